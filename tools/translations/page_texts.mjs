@@ -21,7 +21,7 @@ const NOT_TEXT = new Set([
   ...['quantity.ts durationParts', 'quantity.ts plural', 'quantity.ts symbols'],
   ...['story_finder.ts fillerWords', 'story_finder.ts phrases', 'story_finder.ts synonyms'],
 ]);
-const ID_PROPERTIES = new Set(['id', 'kind', 'way', 'sign', 'keys', 'term', 'forms']);
+const ID_PROPERTIES = new Set(['id', 'kind', 'recovery', 'sign', 'keys', 'term', 'forms']);
 /** Methods whose receiver and first argument are compared, not shown. */
 const LOOKUPS = new Set(['includes', 'startsWith', 'endsWith', 'has', 'get', 'replace', 'split', 'toLocaleString']);
 

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
-import { frameWords } from '../text/frame';
+import { pageWords } from '../text/page';
 import { button, errorNote } from './controls';
 import { details } from './details';
 import { grid } from './grid';
@@ -32,7 +32,7 @@ export function answers(
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
-    <div class="row questions" role="group" aria-label=${words.questions}>${questions(model, result)} ${button(frameWords.findLoss, findLoss)}</div>
+    <div class="row questions" role="group" aria-label=${words.questions}>${questions(model, result)} ${button(pageWords.findLoss, findLoss)}</div>
     ${clusterSummary(model, result, openOnStage)}
     <div class="body">${details(model, result)} ${result.question.kind === 'lag' ? lagTable(model, result, result.question.group) : grid(model, result)}</div>`;
 }
@@ -51,16 +51,16 @@ function clusterSummary(
       label: `${words.minIsr}=${value}`,
     });
   return html`<div class="row source">
-      <p class="quiet"><strong>${overview.summary}.</strong> ${words.staysHere}</p>
+      <p class="quiet"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
       ${link(words.changePaste, () => model.editPaste())}
-      ${link(words.edit, () => model.set({ builderOpen: true }))}
+      ${link(words.editCluster, () => model.set({ builderOpen: true }))}
       ${play === '' ? nothing : link(words.openOnStage, () => openOnStage(setup, false))}
       ${link(words.share, () => openOnStage(setup, true))}
       ${undoStack.length === 0 ? nothing : link(words.undo, () => model.undo())}
     </div>
     <div class="row notices">
       ${overview.minIsrUnknown && question.kind !== 'lag' ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsr)}</span></p>` : nothing}
-      ${hasReplaced ? html`<p class="row">${words.replaced} ${link(words.addInstead, () => model.addToPrevious())}</p>` : nothing}
+      ${hasReplaced ? html`<p class="row">${words.clusterReplaced} ${link(words.addInstead, () => model.addToPrevious())}</p>` : nothing}
     </div>`;
 }
 

@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Choices, Finding, Note } from '../engine/plan';
-import { download } from '../panel/download';
+import { saveFile } from '../panel/download';
 import { clusterWords as words } from '../text/cluster';
 import { button, command } from './controls';
 import type { ClusterModel, Result } from './model';
@@ -22,7 +22,7 @@ export function details(
   return html`<div class="details">
     <div class="row steps-title">
       <h3>${answer.steps.length > 0 ? words.whatToDo : answer.outcome === 'ok' ? words.nothingToDo : words.noSteps}</h3>
-      ${button(words.save, () => download(words.fileName, text, 'text/plain'), { variant: 'link' })}
+      ${button(words.saveAsText, () => saveFile(words.fileName, text, 'text/plain'), { variant: 'link' })}
     </div>
     ${copiesData ? rates(model, input.choices) : nothing}
     <ol class="steps">
@@ -45,7 +45,7 @@ function findings(all: Finding[]): TemplateResult | typeof nothing {
 }
 
 function notes(model: ClusterModel, all: Note[]): TemplateResult {
-  const doubts = Object.entries(words.doubts).flatMap(([kind, word]) => {
+  const doubts = Object.entries(words.noteWarnings).flatMap(([kind, word]) => {
     const { length } = all.filter((note) => note.kind === kind);
     return length === 0 ? [] : `${length} ${word}`;
   });
@@ -55,16 +55,16 @@ function notes(model: ClusterModel, all: Note[]): TemplateResult {
   };
   return html`<details class="notes" .open=${live(model.state.notesOpen)}>
     <summary @click=${toggle}><strong>${words.whatWasRead}</strong> <span class="warning">${doubts.join(', ')}</span></summary>
-    ${all.map(({ kind, text }) => html`<p><strong class=${kind in words.doubts ? 'warning' : 'quiet'}>${kind}:</strong> ${text}</p>`)}
+    ${all.map(({ kind, text }) => html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'quiet'}>${kind}:</strong> ${text}</p>`)}
   </details>`;
 }
 
 function finding({ label, tone, partitions }: Finding): TemplateResult {
   const rest = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
-  const truncationNote = partitions.length > EXPANDED_PARTITIONS ? ` ${words.restInText}` : '';
+  const truncationNote = partitions.length > EXPANDED_PARTITIONS ? ` ${words.restInSavedText}` : '';
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>
     <dd>
       ${partitions.slice(0, COLLAPSED_PARTITIONS).join(', ')}
-      ${rest.length === 0 ? nothing : html`<details><summary>${words.more(partitions.length - COLLAPSED_PARTITIONS)}</summary>${rest.join(', ')}${truncationNote}</details>`}
+      ${rest.length === 0 ? nothing : html`<details><summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>${rest.join(', ')}${truncationNote}</details>`}
     </dd>`;
 }

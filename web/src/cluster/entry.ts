@@ -25,22 +25,22 @@ export function entry(model: ClusterModel, stageStory: string | null): TemplateR
     field.value = '';
   };
   return html`<div class="entry">
-    <h2>${words.invitation}</h2>
-    <p class="reason">${words.promise}</p>
-    <p class="collect">${words.collect}</p>
+    <h2>${words.headline}</h2>
+    <p class="reason">${words.subtitle}</p>
+    <p class="collect">${words.scriptIntroduction}</p>
     ${command(collect.trimEnd())}
     <label for="paste">${isAdding ? words.addLabel : words.pasteLabel}</label>
     <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${draft ?? ''}
       @paste=${onPaste} @input=${({ target }: Event) => model.set({ draft: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
     <div class="row">
-      ${button(words.read, () => model.readDraft(draft ?? ''), { variant: 'primary' })}
+      ${button(words.readPaste, () => model.readDraft(draft ?? ''), { variant: 'primary' })}
       <label class="file">${words.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
-      ${button(words.example, () => model.importText(example))}
-      ${button(words.build, () => model.open(starter, { builderOpen: true, notesOpen: false }))}
+      ${button(words.tryExample, () => model.importText(example))}
+      ${button(words.buildByClicking, () => model.open(starter, { builderOpen: true, notesOpen: false }))}
       ${stageStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(stageStory))}
       ${result === null ? nothing : button(words.back, () => model.set({ draft: null, error: null }), { variant: 'link' })}
     </div>
-    <p class="quiet"><strong>${words.staysHere}</strong> ${words.alsoRead}</p>
+    <p class="quiet"><strong>${words.privacyNote}</strong> ${words.otherFormats}</p>
   </div>`;
 }

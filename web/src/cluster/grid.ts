@@ -25,7 +25,7 @@ export function grid(model: ClusterModel, result: Result): TemplateResult {
   return html`<div class="replicas">
     ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="quiet">${words.controllers}</span> ${controllers.map(controller)}</p>`}
     <div class="grid ${brokers.length > DENSE_THRESHOLD ? 'dense' : ''}">
-      <table aria-label=${words.grid}>
+      <table aria-label=${words.gridLabel}>
         <thead>
           <tr><th class="corner quiet" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeaders(columns)}<td class="rest"></td></tr>
           <tr>${columns.map(partitionHeader)}<td></td></tr>
@@ -46,7 +46,7 @@ function searchField(model: ClusterModel, shown: number, all: number): TemplateR
   return html`<p class="row quiet">
     <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${model.state.filter}
       @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
-    ${words.shown(shown, all)}
+    ${words.partitionsShown(shown, all)}
     ${shown < all ? button(words.showMore, () => model.showColumns({ columns: shown + COLUMNS }), { variant: 'link' }) : nothing}
   </p>`;
 }
@@ -85,7 +85,7 @@ function brokerRow(
   const { id, rack, down, guessed } = broker;
   const isChosen = question.kind === 'what-if' && [id, rack].includes(question.target);
   const link = (text: string, onClick: () => void) =>
-    button(text, onClick, { variant: 'link', label: words.ofBroker(text, id) });
+    button(text, onClick, { variant: 'link', label: words.brokerButtonLabel(text, id) });
   const catchUp = (partition: string | null) =>
     model.choose(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
   const correctGuess = () => model.choose((choices) => ({ down: { ...choices.down, [id]: !down } }));
@@ -101,10 +101,10 @@ function brokerRow(
       <div>
         <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="quiet">${rack === null ? nothing : words.rack(rack)}</span>
         <p class=${tone}>${verdict}</p>
-        ${guessed && !broker.madeUp ? link(down ? words.onlyLate : words.isDown, correctGuess) : nothing}
-        ${isLate ? link(words.caughtUp, () => catchUp(null)) : nothing}
+        ${guessed && !broker.madeUp ? link(down ? words.markLate : words.markDown, correctGuess) : nothing}
+        ${isLate ? link(words.markCaughtUp, () => catchUp(null)) : nothing}
       </div>
-      ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.ofBroker(words.whatIf, id) })}
+      ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.brokerButtonLabel(words.whatIf, id) })}
     </div></th>
     ${columns.map((column) => html`<td data-tone=${column.finding?.tone ?? nothing}>${replica(column)}</td>`)}
     <td></td>

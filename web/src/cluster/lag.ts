@@ -17,7 +17,7 @@ export function lagTable(model: ClusterModel, { overview: { groups }, answer }: 
   const choose = ({ target }: Event) => model.ask({ kind: 'lag', group: (target as HTMLSelectElement).value });
   const choice = html`<label class="row choice"><strong>${words.lag.group}</strong>
     <select @change=${choose}>${groups.map(({ name }) => html`<option value=${name} .selected=${name === group}>${name}</option>`)}</select></label>`;
-  const more = html`<p class="row quiet">${words.shown(shown.length, rows.size)}
+  const more = html`<p class="row quiet">${words.partitionsShown(shown.length, rows.size)}
     ${button(words.showMore, () => model.set({ columns: shown.length + COLUMNS }), { variant: 'link' })}</p>`;
   return html`<div class="replicas">
     ${groups.length > 1 ? choice : nothing}

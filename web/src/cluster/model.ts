@@ -3,7 +3,7 @@
 import type { AnswerView, Choices, Columns, Overview, Question } from '../engine/plan';
 import { PlannerClient } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
-import { Refusal } from '../engine/worker_client';
+import { InvalidInputError } from '../engine/worker_client';
 import { clusterWords as words } from '../text/cluster';
 import { fileText } from '../text/file_text';
 import { noChoices } from './inputs';
@@ -209,13 +209,13 @@ export class ClusterModel {
     this.#pending = null;
     this.#isLoadingColumns = false;
     this.set({ ...change, isBusy: false });
-    this.refuse(error instanceof Refusal ? error.message : words.failed(String(error)));
+    this.refuse(error instanceof InvalidInputError ? error.message : words.failed(String(error)));
   }
 }
 
 async function textOf(files: readonly Blob[]): Promise<string> {
   const bytes = files.reduce((sum, file) => sum + file.size, 0);
-  if (bytes > MAX_MEBIBYTES * 2 ** 20) throw new Refusal(words.tooLarge(MAX_MEBIBYTES));
+  if (bytes > MAX_MEBIBYTES * 2 ** 20) throw new InvalidInputError(words.tooLarge(MAX_MEBIBYTES));
   const texts = await Promise.all(files.map(async (file) => fileText(new Uint8Array(await file.arrayBuffer()))));
   return texts.join('\n');
 }

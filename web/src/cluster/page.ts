@@ -7,9 +7,9 @@ import type { PlannerInput } from '../engine/planner_service';
 import type { PastedContent } from '../model/intent';
 import type { Store } from '../model/store';
 import { noStorage } from '../model/tab_storage';
-import { sheet } from '../render/sheet';
+import { sharedStyleSheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
-import { partLoading } from '../text/trouble';
+import { partLoading } from '../text/problem';
 import { answers } from './answers';
 import { builder } from './builder';
 import style from './cluster.css?inline';
@@ -34,7 +34,7 @@ export class ClusterPage {
     this.#store = store;
     const host = page.querySelector('.cluster-page') as HTMLElement;
     this.#root = host.attachShadow({ mode: 'open' });
-    this.#root.adoptedStyleSheets = [sheet(style)];
+    this.#root.adoptedStyleSheets = [sharedStyleSheet(style)];
     // The stage's shortcuts do not apply here.
     host.addEventListener('keydown', (event) => event.stopPropagation());
     void loadPlanner();
@@ -55,7 +55,7 @@ export class ClusterPage {
 
   close(): void {
     this.#model.set({ builderOpen: false });
-    if (this.#shareAfterOpening) queueMicrotask(() => this.#store.send({ want: 'share', open: true }));
+    if (this.#shareAfterOpening) queueMicrotask(() => this.#store.send({ kind: 'share', open: true }));
     this.#shareAfterOpening = false;
   }
 
@@ -65,7 +65,7 @@ export class ClusterPage {
 
   readonly #openOnStage = (text: string, share: boolean): void => {
     this.#shareAfterOpening = share;
-    this.#store.send({ want: 'own-story', text, title: words.name });
+    this.#store.send({ kind: 'own-story', text, title: words.name });
   };
 
   /** An embed leaves nothing in its host's storage. */
@@ -74,7 +74,7 @@ export class ClusterPage {
   }
 
   #busyText(): string {
-    if (isPlannerLoaded()) return words.working;
+    if (isPlannerLoaded()) return words.busy;
     // A failed download is ignored here, because `ClusterModel` reports it.
     loadPlanner().then(
       () => this.#draw(),
@@ -90,14 +90,14 @@ export class ClusterPage {
     const shown = draft === null ? result : null;
     // A cluster that was built by clicking has no pasted text, so its story's setup is searched instead.
     const findLoss = () =>
-      this.#store.send({ want: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
+      this.#store.send({ kind: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
           ${shown === null ? entry(model, stageStory) : answers(model, shown, this.#openOnStage, findLoss)}
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
-        <dialog aria-label=${words.edit} @close=${() => model.set({ builderOpen: false, error: null })}>
+        <dialog aria-label=${words.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>
           ${builderOpen && result !== null ? builder(model, result) : nothing}
         </dialog>`,
       this.#root,

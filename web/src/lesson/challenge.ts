@@ -1,9 +1,9 @@
 // A challenge being played: the player's moves, the passing of time, and the engine's verdict at the position on screen.
 
 import type { Challenge, Verdict } from '../engine/view';
-import { letItRun, oneStep, wait } from '../model/challenge_time';
+import { letItRun, playToNextMoment, playFor } from '../model/challenge_time';
 import type { Intent } from '../model/intent';
-import type { Shown } from '../model/state';
+import type { ShownRun } from '../model/state';
 import { challengeWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 
@@ -13,7 +13,7 @@ export class ChallengePlay {
   verdict: Verdict | null = null;
   /** Why the last press did nothing. */
   notice = '';
-  #lastJudgedAt: Pick<Shown, 'timeline' | 'position'> | null = null;
+  #lastJudgedAt: Pick<ShownRun, 'timeline' | 'position'> | null = null;
   /** The model time at which the wait that is being played ends. */
   #waitEnd: number | null = null;
   /** The solutions that have been reported. */
@@ -24,7 +24,7 @@ export class ChallengePlay {
     this.challenge = challenge;
   }
 
-  update({ timeline, position }: Shown): void {
+  update({ timeline, position }: ShownRun): void {
     const { store } = this.context;
     if (store.state.playing === null) this.#waitEnd = null;
     if (this.#lastJudgedAt?.timeline === timeline && this.#lastJudgedAt.position === position) return;
@@ -33,21 +33,21 @@ export class ChallengePlay {
     const before = this.verdict;
     this.verdict = store.read((run) => run.session.judge(position));
     if (!isDecided(this.verdict) || isDecided(before)) return;
-    if (store.state.playing === 'forwards') queueMicrotask(() => store.send({ want: 'pause' }));
+    if (store.state.playing === 'forwards') queueMicrotask(() => store.send({ kind: 'pause' }));
     if (this.verdict?.solvedAt && this.isOwnWork) this.#report(this.verdict.moves);
   }
 
   /** False for a solution that is shown, and for somebody's link until the player has made a move in it. */
   get isOwnWork(): boolean {
     const isOwn = this.context.store.read(
-      ({ acts }, { story, fromLink }) => !story?.showsSolution && (!fromLink || acts.length > 0),
+      ({ acts }, { story, isFromLink: fromLink }) => !story?.showsSolution && (!fromLink || acts.length > 0),
     );
     return isOwn ?? false;
   }
 
   #report(moves: number): void {
     const { store } = this.context;
-    const text = store.read((run) => run.byHand()) ?? '';
+    const text = store.read((run) => run.userActsText()) ?? '';
     if (this.#reported.has(text)) return;
     this.#reported.add(text);
     this.context.record({ done: true, solutions: [{ text, moves }] });
@@ -58,16 +58,16 @@ export class ChallengePlay {
 
   /** Gives the page's playback controls their meaning in a challenge. Returns whether the intent is dealt with. */
   intercept(intent: Intent): boolean {
-    if (intent.want === 'next') this.step();
-    else if (intent.want === 'play' && intent.direction === 'forwards') this.run();
-    else return intent.want === 'menu' && intent.target !== null;
+    if (intent.kind === 'next') this.step();
+    else if (intent.kind === 'play' && intent.direction === 'forwards') this.run();
+    else return intent.kind === 'menu' && intent.target !== null;
     return true;
   }
 
   /** Acts at the moment shown, and stays paused. */
   move(line: string): boolean {
     const { store } = this.context;
-    store.send({ want: 'pause' });
+    store.send({ kind: 'pause' });
     const error = store.act(line);
     this.say(error?.reason ?? '');
     return error === null;
@@ -84,7 +84,7 @@ export class ChallengePlay {
     const { store } = this.context;
     const from = store.state.shown;
     if (from === null || !this.move(lines)) return;
-    store.send({ want: 'go', position: from.position, time: from.time });
+    store.send({ kind: 'go', position: from.position, time: from.time });
     this.run();
   }
 
@@ -95,7 +95,7 @@ export class ChallengePlay {
 
   step(): void {
     this.#waitEnd = null;
-    this.context.store.drive((presenter, player) => oneStep(presenter, player) || this.say(words.nothingHappens));
+    this.context.store.drive((presenter, player) => playToNextMoment(presenter, player) || this.say(words.nothingHappens));
   }
 
   /** Presses during a wait add up. */
@@ -103,7 +103,7 @@ export class ChallengePlay {
     const { store } = this.context;
     const now = store.state.shown?.time ?? 0;
     const end = (this.#waitEnd ?? now) + micros;
-    store.drive((presenter, player) => wait(presenter, player, Math.round(end - now), store.state.reducedMotion));
+    store.drive((presenter, player) => playFor(presenter, player, Math.round(end - now), store.state.reducedMotion));
     this.#waitEnd = store.state.playing === null ? null : end;
   }
 
@@ -121,7 +121,7 @@ export class ChallengePlay {
     const { store } = this.context;
     const [text, { story }] = [store.read((run) => run.story), store.state];
     if (text === null || story === null) return false;
-    const error = await store.rerun({ text, byHand }, { ...story, showsSolution }, 'begin');
+    const error = await store.rerun({ text, userActsText: byHand }, { ...story, showsSolution }, 'begin');
     this.say(error?.reason ?? '');
     return error === null;
   }

@@ -3,11 +3,11 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Challenge, Verdict } from '../engine/view';
-import type { Shown, State } from '../model/state';
+import type { ShownRun, State } from '../model/state';
 import { withTerms } from '../panel/terms';
-import { frameWords } from '../text/frame';
+import { pageWords } from '../text/page';
 import { challengeWords as words } from '../text/learn';
-import { clock, duration } from '../text/quantity';
+import { formatSeconds, formatDuration } from '../text/quantity';
 import type { ChallengePlay } from './challenge';
 
 /** The durations (µs) that the wait buttons offer. */
@@ -22,14 +22,14 @@ const withUnbrokenNumber = (label: string) => label.replace(/ (?=\d+$)/, '\u00a0
 
 const withGlossaryTerms = (text: string) => guard([text], () => withTerms(text));
 
-export function challengeView(play: ChallengePlay, state: State, shown: Shown, navigation: unknown): unknown {
+export function challengeView(play: ChallengePlay, state: State, shown: ShownRun, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
   const statusLine = notice || status(play, state, shown, verdict);
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${withGlossaryTerms(challenge.text)}</p>
-      <p class="now">${statusLine || words.standsStill}</p>
+      <p class="now">${statusLine || words.timeIsPaused}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
       ${goal(play, verdict)} ${moves(play, verdict)}
@@ -39,7 +39,7 @@ export function challengeView(play: ChallengePlay, state: State, shown: Shown, n
 }
 
 /** Of the narration only the headline is shown. Its further sentences assume the clients and the pace of free play. */
-function status(play: ChallengePlay, { stopped }: State, { caption, narration }: Shown, verdict: Verdict): unknown {
+function status(play: ChallengePlay, { idleStop: stopped }: State, { caption, narration }: ShownRun, verdict: Verdict): unknown {
   const isStuck = stopped !== null && verdict.solvedAt === null && !verdict.failed && play.challenge.ending === null;
   const more = isStuck ? words.atRest : narration === null ? (caption?.text ?? '') : '';
   return caption === null ? more : html`<b>${caption.headline}</b> ${withGlossaryTerms(more)}`;
@@ -52,10 +52,10 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
   const part = (text: string, index: number) => {
     const isMissed = failed && ending !== null && parts[index] === 'open';
     const state = isMissed ? 'broken' : (parts[index] ?? 'open');
-    return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.states[state]} </span>${text}</span></li>`;
+    return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.goalStates[state]} </span>${text}</span></li>`;
   };
   const solved = () =>
-    play.isOwnWork ? `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim() : words.shown;
+    play.isOwnWork ? `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim() : words.solutionWasShown;
   const outcome = isSolved ? solved() : failed ? words.failed : '';
   return html`<div class="goal" data-news=${isSolved ? 'solved' : failed ? 'failed' : nothing}>
     <h3>${words.goal}</h3>
@@ -65,7 +65,7 @@ function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict):
       ${!outcome && play.isFinishing ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
       ${isSolved && closing ? html`<p class="closing">${withGlossaryTerms(closing)}</p>` : nothing}
     </div>
-    ${next === null ? nothing : action(frameWords.nextLevel, 'primary', next)}
+    ${next === null ? nothing : action(pageWords.nextLevel, 'primary', next)}
   </div>`;
 }
 
@@ -82,25 +82,25 @@ function moves(play: ChallengePlay, { available, moves, solvedAt, failed }: Verd
   const isOver = solvedAt !== null || failed;
   const move = ({ label, line }: Challenge['moves'][number], index: number) => {
     const isEnabled = !isOver && available[index] === true;
-    const press = () => (isEnabled ? play.move(line) : play.say(isOver ? words.failed : words.notNow));
+    const press = () => (isEnabled ? play.move(line) : play.say(isOver ? words.failed : words.moveUnavailable));
     return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${press}>${withUnbrokenNumber(label)}</button>`;
   };
   return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${solvedAt !== null}>
     <h3>${words.moves}</h3>
-    <div>${challenge.moves.map(move)}${ending === null ? nothing : action(words.test, 'move finish', () => play.play(ending), !isOver && !play.isFinishing)}</div>
-    <p class="quiet">${words.count(moves)} ${comparedWithFewest(challenge, null)}</p>
+    <div>${challenge.moves.map(move)}${ending === null ? nothing : action(words.startTest, 'move finish', () => play.play(ending), !isOver && !play.isFinishing)}</div>
+    <p class="quiet">${words.moveCount(moves)} ${comparedWithFewest(challenge, null)}</p>
   </div>`;
 }
 
-function timeControls(play: ChallengePlay, { playing }: State, { time, timeline }: Shown): TemplateResult {
-  const pause = () => play.context.store.send({ want: 'pause' });
+function timeControls(play: ChallengePlay, { playing }: State, { time, timeline }: ShownRun): TemplateResult {
+  const pause = () => play.context.store.send({ kind: 'pause' });
   const waitButton = (micros: number) =>
-    html`<button type="button" class="plain" aria-label=${words.waitFor(micros)} @click=${() => play.wait(micros)}>${duration(micros)}</button>`;
+    html`<button type="button" class="plain" aria-label=${words.waitFor(micros)} @click=${() => play.wait(micros)}>${formatDuration(micros)}</button>`;
   return html`<div class="challenge-time" role="group" aria-label=${words.time}>
     ${action(words.oneStep, 'primary try', () => play.step())}
     ${playing === null ? action(words.letItRun, 'primary', () => play.run()) : action(words.pause, 'primary', pause)}
     <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAITS.map(waitButton)}
-      <span class="elapsed">${words.elapsed(clock(time - timeline.begin.time))}</span></div>
+      <span class="elapsed">${words.elapsed(formatSeconds(time - timeline.begin.time))}</span></div>
   </div>`;
 }
 
@@ -126,9 +126,9 @@ function help(play: ChallengePlay, { actToUndo, story }: State, { solvedAt }: Ve
     </div>
     <div class="help-buttons">
       ${offer}
-      ${action(frameWords.undo, 'plain', () => context.store.send({ want: 'undo' }), actToUndo !== null)}
-      ${action(frameWords.startOver, 'plain', () => play.restart())}
-      ${ownSolution?.text ? action(words.showOwn, 'plain', () => play.replay(ownSolution.text)) : nothing}
+      ${action(pageWords.undo, 'plain', () => context.store.send({ kind: 'undo' }), actToUndo !== null)}
+      ${action(pageWords.startOver, 'plain', () => play.restart())}
+      ${ownSolution?.text ? action(words.replayOwnSolution, 'plain', () => play.replay(ownSolution.text)) : nothing}
     </div>`;
 }
 
@@ -137,7 +137,7 @@ function solutionSteps({ solution, moves, ending }: Challenge): TemplateResult[]
   const inWords = (line: string) => {
     const [, count, unit] = /^run (\d+)(ms|s)$/.exec(line) ?? [];
     if (count !== undefined) return words.waitFor(Number(count) * (unit === 's' ? 1_000_000 : 1_000));
-    return line === ending ? words.test : (moves.find((move) => move.line === line)?.label ?? line);
+    return line === ending ? words.startTest : (moves.find((move) => move.line === line)?.label ?? line);
   };
   return solution.split('\n').flatMap((line) => (line === '' ? [] : html`<li>${inWords(line)}</li>`));
 }

@@ -6,8 +6,8 @@ import { progressOf, readProgress, type SavedProgress, writeProgress } from '../
 import { button, closeButton } from '../panel/controls';
 import { pack, unpack } from '../share/packed';
 import { courseWords as words } from '../text/learn';
-import { page } from '../text/page';
-import { faultWords } from '../text/trouble';
+import { pageWords } from '../text/page';
+import { faultWords } from '../text/problem';
 import { largeDialog } from './large_dialog';
 
 /** The fragment of a link that carries progress. */
@@ -59,7 +59,7 @@ export class CourseDialog {
     const before = this.#countDone(this.#levels);
     if (typeof received !== 'string') this.#host.progress.add(received);
     this.#notice =
-      typeof received === 'string' ? words.badLink[received] : words.merged(this.#countDone(this.#levels) - before);
+      typeof received === 'string' ? words.badLink[received] : words.progressAdded(this.#countDone(this.#levels) - before);
     this.#draw();
   }
 
@@ -78,7 +78,7 @@ export class CourseDialog {
     render(
       html`<div class="course-head">
           <h2 id="course-title">${words.title}</h2>
-          ${closeButton(page.close, () => this.#host.dismiss())}
+          ${closeButton(pageWords.close, () => this.#host.dismiss())}
           <p class="quiet">${words.introduction}</p>
           ${next && html`<button type="button" class="primary" autofocus @click=${() => this.#host.choose(next)}>${(done === 0 ? words.start : words.resume)(next.title)}</button>`}
         </div>
@@ -87,8 +87,8 @@ export class CourseDialog {
         </div>
         <ol class="chapters">${this.#chapters.map((chapter, index) => this.#chapter(chapter, index))}</ol>
         <div class="course-foot">
-          <p class="quiet">${isStored ? words.keptHere : words.notKept}</p>
-          ${button(words.move, () => void this.#makeLink())}${this.#linkField()}
+          <p class="quiet">${isStored ? words.storedLocally : words.notStored}</p>
+          ${button(words.moveProgress, () => void this.#makeLink())}${this.#linkField()}
         </div>`,
       this.#dialog,
     );
@@ -97,7 +97,7 @@ export class CourseDialog {
   #chapter({ title, summary, levels }: Chapter, index: number): TemplateResult {
     return html`<li>
       <h3><span class="quiet">${index + 1}</span> ${title}</h3>
-      <p class="quiet">${summary} <span>${words.done(this.#countDone(levels), levels.length)}</span></p>
+      <p class="quiet">${summary} <span>${words.doneCount(this.#countDone(levels), levels.length)}</span></p>
       ${levelList(levels, this.#currentLevelName, this.#host)}
     </li>`;
   }
@@ -116,7 +116,7 @@ export class CourseDialog {
 
   #linkField(): unknown {
     if (this.#link === null) return nothing;
-    return html`<label class="field">${words.link} ${this.#link.status}<input class="input" readonly .value=${this.#link.address} /></label>`;
+    return html`<label class="field">${words.linkLabel} ${this.#link.status}<input class="input" readonly .value=${this.#link.address} /></label>`;
   }
 }
 
@@ -152,6 +152,6 @@ export function storageProblem(progress: SavedProgress, changed: () => void): un
     progress.setAside();
     changed();
   };
-  return html`<p class="note">${words.problems[problem]}
-    ${problem === 'refused' ? nothing : html`<button type="button" class="plain" @click=${setAside}>${words.setAside}</button>`}</p>`;
+  return html`<p class="note">${words.storageProblems[problem]}
+    ${problem === 'refused' ? nothing : html`<button type="button" class="plain" @click=${setAside}>${words.backUp}</button>`}</p>`;
 }

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { FaultKind, LossSource } from '../engine/plan';
 import type { Store } from '../model/store';
-import { asOptions, choices, inputValue, type Options } from '../panel/controls';
+import { asOptions, choiceButtons, inputValue, type Options } from '../panel/controls';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { fileText } from '../text/file_text';
 import { lossWords as words } from '../text/find_loss';
@@ -38,8 +38,8 @@ export class FindLossDialog {
     this.#root = root;
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'loss', tabs, words, style },
-      turn: (tab) => this.#change({ tab }),
-      closed: () => this.#store.send({ want: 'find-loss', request: null }),
+      onTabChange: (tab) => this.#change({ tab }),
+      onClose: () => this.#store.send({ kind: 'find-loss', request: null }),
       panel: () => this.#panel(),
     });
   }
@@ -48,7 +48,7 @@ export class FindLossDialog {
     const { shown, draft } = this.#store.state;
     this.#isOpen = true;
     // Free play has a producer for each value of acks. The current one is that of the send button.
-    const acks = { ...this.#form.acks, stage: shown?.live ? draft.acks : '' };
+    const acks = { ...this.#form.acks, stage: shown?.isFreePlay ? draft.acks : '' };
     this.#change(paste === undefined ? { acks } : { acks, paste, tab: 'paste' });
   }
 
@@ -84,15 +84,15 @@ export class FindLossDialog {
         @change=${() => this.#change({ allow: FAULT_KINDS.filter((one) => allow.includes(one) !== (one === kind)) })} />${words.kinds[kind]}</label>`;
     const maxFaultOptions = asOptions(['1', '2', '3', '4', '5', '6']);
     const play = (text: string) => {
-      this.#store.send({ want: 'find-loss', request: null });
-      this.#store.send({ want: 'own-story', text, title: words.storyTitle });
+      this.#store.send({ kind: 'find-loss', request: null });
+      this.#store.send({ kind: 'own-story', text, title: words.storyTitle });
     };
-    return html`<p>${words.about}</p>
+    return html`<p>${words.introduction}</p>
       ${tab === 'paste' ? this.#pasteField() : nothing}
-      ${field(words.allowed, (label) => html`<div class="loss-kinds" role="group" aria-label=${label}>${FAULT_KINDS.map(checkbox)}</div>`)}
+      ${field(words.allowedFaults, (label) => html`<div class="loss-kinds" role="group" aria-label=${label}>${FAULT_KINDS.map(checkbox)}</div>`)}
       <div class="loss-fields">
-        ${field(words.most, (label) => choices(label, maxFaultOptions, [faults], (faults) => this.#change({ faults })))}
-        ${field(words.acks, (label) => choices(label, acksOptions, [acks[tab]], (value) => this.#change({ acks: { ...acks, [tab]: value } })))}
+        ${field(words.maxFaults, (label) => choiceButtons(label, maxFaultOptions, [faults], (faults) => this.#change({ faults })))}
+        ${field(words.acks, (label) => choiceButtons(label, acksOptions, [acks[tab]], (value) => this.#change({ acks: { ...acks, [tab]: value } })))}
       </div>
       ${this.#search.view(words.search, this.#start, play)}`;
   }
@@ -106,7 +106,7 @@ export class FindLossDialog {
       if (event.dataTransfer?.files.length) event.preventDefault();
       void read(event.dataTransfer?.files);
     };
-    return html`<label class="field"><span class="hint">${words.paste}</span>
+    return html`<label class="field"><span class="hint">${words.pasteLabel}</span>
         <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${EXAMPLE}
           .value=${this.#form.paste} @input=${(event: Event) => this.#change({ paste: inputValue(event) })} @drop=${dropped}></textarea></label>
       <label class="hint">${words.openFile}

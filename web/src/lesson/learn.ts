@@ -9,9 +9,9 @@ import type { Store } from '../model/store';
 import { noStorage, storageKey } from '../model/tab_storage';
 import { icon } from '../panel/icon';
 import { isTyping } from '../panel/keys';
-import { sheet } from '../render/sheet';
+import { sharedStyleSheet } from '../render/sheet';
 import { pageAddress } from '../share/address';
-import { hash } from '../share/hash';
+import { fnv1aHash } from '../share/hash';
 import { courseWords as words } from '../text/learn';
 import { ChallengePlay } from './challenge';
 import { challengeView } from './challenge_view';
@@ -21,7 +21,7 @@ import type { LessonContext, Notes } from './lesson_context';
 import { Questions } from './questions';
 
 const NO_NOTES: Notes = { hints: 0, answers: {} };
-const notesKey = (story: string) => `lesson ${hash(story)}`;
+const notesKey = (story: string) => `lesson ${fnv1aHash(story)}`;
 
 export class Learn {
   readonly #host: HTMLElement;
@@ -55,10 +55,10 @@ export class Learn {
         return address.href;
       },
       choose: (level) => this.#choose(level),
-      dismiss: () => store.state.learn === '' && store.send({ want: 'learn', page: null }),
+      dismiss: () => store.state.coursePage === '' && store.send({ kind: 'learn', page: null }),
     };
     this.#dialog = new CourseDialog(root, this.#course);
-    root.adoptedStyleSheets.push(sheet(style));
+    root.adoptedStyleSheets.push(sharedStyleSheet(style));
     store.intercept = (intent) => this.#intercept(intent);
     const { signal } = this.#listening;
     root.addEventListener('keydown', (event) => this.#onKeyDown(event as KeyboardEvent), { signal });
@@ -78,7 +78,7 @@ export class Learn {
   }
 
   update(): void {
-    const { learn, story, shown } = this.#store.state;
+    const { coursePage: learn, story, shown } = this.#store.state;
     if (learn !== null || story?.level) void this.#fetchCourse();
     if (learn !== this.#handledPage && this.#chapters !== null) this.#openPage(learn, this.#chapters);
     const isLesson = story?.name === null && Boolean(story.level || shown?.lesson);
@@ -93,12 +93,12 @@ export class Learn {
     this.#isCourseRequested = true;
     const retry = () => {
       this.#isCourseRequested = false;
-      this.#store.send({ want: 'learn', page });
+      this.#store.send({ kind: 'learn', page });
     };
-    const page = this.#store.state.learn;
+    const page = this.#store.state.coursePage;
     const course = await this.#store.download('course', import('../engine/course'), retry);
     if (this.#listening.signal.aborted) return;
-    if (course === null) return this.#store.send({ want: 'learn', page: null });
+    if (course === null) return this.#store.send({ kind: 'learn', page: null });
     this.#chapters = course.chapters;
     this.update();
   }
@@ -119,12 +119,12 @@ export class Learn {
     if (page === null) this.#dialog.close();
     else if (level !== undefined) queueMicrotask(() => this.#choose(level));
     else {
-      this.#dialog.open(chapters, this.#store.state.story?.level, page && words.unknown(page));
+      this.#dialog.open(chapters, this.#store.state.story?.level, page && words.unknownLevel(page));
       this.#handledPage = '';
       this.#receiveProgress();
       queueMicrotask(() => {
-        this.#store.send({ want: 'learn', page: '' });
-        if (this.#lesson !== null) this.#store.send({ want: 'pause' });
+        this.#store.send({ kind: 'learn', page: '' });
+        if (this.#lesson !== null) this.#store.send({ kind: 'pause' });
       });
     }
   }
@@ -133,7 +133,7 @@ export class Learn {
   #receiveProgress(): void {
     const fragment = location.hash;
     if (!this.#host.hasAttribute('fragment') || !fragment.startsWith(PROGRESS_LINK)) return;
-    if (this.#handledPage === null) this.#store.send({ want: 'learn', page: '' });
+    if (this.#handledPage === null) this.#store.send({ kind: 'learn', page: '' });
     else {
       history.replaceState(history.state, '', location.pathname + location.search);
       void this.#dialog.receive(fragment);
@@ -141,7 +141,7 @@ export class Learn {
   }
 
   #choose({ name, title, text }: Level): void {
-    this.#store.send({ want: 'learn', page: null });
+    this.#store.send({ kind: 'learn', page: null });
     if (text === null) {
       void this.#openSearchLevel(name);
       return;
@@ -149,12 +149,12 @@ export class Learn {
     // A level that is opened again asks its questions again.
     this.#store.storage.write(notesKey(text), null);
     this.#startLesson(null);
-    this.#store.send({ want: 'own-story', text, title, level: name });
+    this.#store.send({ kind: 'own-story', text, title, level: name });
     this.#root.querySelector('.playground')?.scrollTo(0, 0);
   }
 
   async #openSearchLevel(name: string): Promise<void> {
-    const retry = () => this.#store.send({ want: 'learn', page: name });
+    const retry = () => this.#store.send({ kind: 'learn', page: name });
     const search = await this.#store.download('loss', import('./find_loss'), retry);
     if (this.#listening.signal.aborted) return;
     search?.openLevel(this.#root, this.#store, (text) =>
@@ -165,7 +165,7 @@ export class Learn {
   /** Goes to a neighbour of the level on screen, or where there is none to the list. */
   #goBy(step: 1 | -1): void {
     const level = this.#level && this.#levels[this.#levels.indexOf(this.#level) + step];
-    if (level === undefined) this.#store.send({ want: 'learn', page: '' });
+    if (level === undefined) this.#store.send({ kind: 'learn', page: '' });
     else this.#choose(level);
   }
 
@@ -196,11 +196,11 @@ export class Learn {
   #intercept(intent: Intent): boolean {
     const { shown, story } = this.#store.state;
     // After a failed download, pressing Learn is another try.
-    if (intent.want === 'learn' && intent.page !== null && this.#chapters === null) this.#isCourseRequested = false;
+    if (intent.kind === 'learn' && intent.page !== null && this.#chapters === null) this.#isCourseRequested = false;
     if (this.#lesson instanceof ChallengePlay) return this.#lesson.intercept(intent);
-    const goesOn = intent.want === 'next' || (intent.want === 'play' && intent.direction === 'forwards');
+    const goesOn = intent.kind === 'next' || (intent.kind === 'play' && intent.direction === 'forwards');
     if (goesOn && this.#lesson?.turnToWaiting()) return true;
-    const isLevelOver = intent.want === 'next' && shown?.next === 'story' && story?.level !== undefined;
+    const isLevelOver = intent.kind === 'next' && shown?.nextAction === 'story' && story?.level !== undefined;
     if (isLevelOver) this.#goBy(1);
     return isLevelOver;
   }
@@ -246,7 +246,7 @@ export class Learn {
     const chapter = level && this.#chapters?.find(({ levels }) => levels.includes(level));
     if (!level || !chapter) return nothing;
     const { levels } = chapter;
-    const place = words.place((this.#chapters?.indexOf(chapter) ?? 0) + 1, levels.indexOf(level) + 1, levels.length);
+    const place = words.levelNumber((this.#chapters?.indexOf(chapter) ?? 0) + 1, levels.indexOf(level) + 1, levels.length);
     const neighbour = (step: 1 | -1, label: string) =>
       html`<button type="button" class="plain icon-button" aria-label=${label} title=${label} @click=${() => this.#goBy(step)}>${icon(step > 0 ? 'step' : 'stepBack')}</button>`;
     // The chapter's levels fill the column until a story has a question to show.
@@ -254,7 +254,7 @@ export class Learn {
     return html`${this.#lesson instanceof Questions ? outline : nothing}${storageProblem(this.#progress, () => this.#draw())}
       <div class="level-nav" role="group" aria-label=${words.levels}>
         ${neighbour(-1, words.previous)}
-        <button type="button" class="plain" aria-haspopup="dialog" @click=${() => this.#store.send({ want: 'learn', page: '' })}>${place}</button>
+        <button type="button" class="plain" aria-haspopup="dialog" @click=${() => this.#store.send({ kind: 'learn', page: '' })}>${place}</button>
         ${neighbour(1, words.skip)}
       </div>`;
   }

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit/html.js';
 import type { LossRequest } from '../engine/plan';
 import type { Store } from '../model/store';
-import { asOptions, choices } from '../panel/controls';
+import { asOptions, choiceButtons } from '../panel/controls';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { lossWords, levelWords as words } from '../text/find_loss';
 import style from './find_loss.css?inline';
@@ -50,22 +50,22 @@ export function openLevel(root: ShadowRoot, store: Store, solved: (solution: str
   };
   const play = (text: string) => {
     close();
-    store.send({ want: 'own-story', text, title: lossWords.storyTitle });
+    store.send({ kind: 'own-story', text, title: lossWords.storyTitle });
   };
   const setting = (name: Name) =>
     field(name === 'replication-factor' ? words.copies : name, (label) =>
-      choices(label, asOptions(OPTIONS[name]), [chosen[name]], (value) => {
+      choiceButtons(label, asOptions(OPTIONS[name]), [chosen[name]], (value) => {
         chosen[name] = value;
         search.clear();
       }),
     );
   const dialog: TabbedDialog<'level'> = new TabbedDialog(root, {
-    ...{ name: 'loss-level', tabs: ['level'], words, style, turn: () => {}, closed: close },
+    ...{ name: 'loss-level', tabs: ['level'], words, style, onTabChange: () => {}, onClose: close },
     panel: () => html`<p>${words.task}</p>
       <div class="loss-fields">${(Object.keys(OPTIONS) as Name[]).map(setting)}</div>
-      ${search.view(words.test, start, play, isSolved() ? words.solved : words.refused)}
-      ${isSolved() ? html`<p>${words.closing}</p>` : nothing}`,
+      ${search.view(words.startSearch, start, play, isSolved() ? words.solved : words.refusesWrites)}
+      ${isSolved() ? html`<p>${words.closingRemark}</p>` : nothing}`,
   });
-  store.send({ want: 'pause' });
+  store.send({ kind: 'pause' });
   dialog.draw('level');
 }

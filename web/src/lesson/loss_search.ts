@@ -3,10 +3,10 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { LossClient, loadLossSearch } from '../engine/loss';
 import type { LossReport, LossRequest } from '../engine/plan';
-import { Refusal } from '../engine/worker_client';
-import { fold } from '../panel/controls';
+import { InvalidInputError } from '../engine/worker_client';
+import { collapsible } from '../panel/controls';
 import { lossWords as words } from '../text/find_loss';
-import { partLoading } from '../text/trouble';
+import { partLoading } from '../text/problem';
 
 export class LossSearch {
   readonly #client = new LossClient();
@@ -40,7 +40,7 @@ export class LossSearch {
         this.#changed();
       }
     } catch (error) {
-      if (isCurrent()) this.#error = error instanceof Refusal ? error.message : words.failed(String(error));
+      if (isCurrent()) this.#error = error instanceof InvalidInputError ? error.message : words.failed(String(error));
     }
     if (isCurrent()) this.stop();
   }
@@ -82,21 +82,21 @@ export class LossSearch {
     if (report === null || report.outcome.kind === 'searching') return html`<p>${words.stopped(report?.runs ?? 0)}</p>`;
     const { outcome, cases, runs, states } = report;
     const notes = report.notes.map((note) => html`<p class="quiet">${note}</p>`);
-    const foldedNotes = notes.length === 0 ? nothing : fold(words.notes, notes);
+    const foldedNotes = notes.length === 0 ? nothing : collapsible(words.assumptions, notes);
     if (outcome.kind === 'lost') {
-      return html`<h3 class="error">${words.lost(outcome.faults.length)}</h3>
-        <p>${cases.filter((_, index) => index === outcome.case).map(words.searched)}.
-          ${cases.length > 1 ? words.weakest(cases.length) : nothing}</p>
+      return html`<h3 class="error">${words.lossFound(outcome.faults.length)}</h3>
+        <p>${cases.filter((_, index) => index === outcome.case).map(words.searchedSettings)}.
+          ${cases.length > 1 ? words.weakestCombination(cases.length) : nothing}</p>
         <ol>${outcome.faults.map((fault) => html`<li>${words.fault(fault)}</li>`)}</ol>
         <button type="button" class="primary" @click=${() => play(outcome.story)}>${words.play}</button>${foldedNotes}`;
     }
     const warning = (index: number) => {
       if (outcome.neverAcknowledged.includes(index)) return words.neverAcknowledged;
-      return outcome.refusingWithOneDown.includes(index) ? words.refusing : nothing;
+      return outcome.refusingWithOneDown.includes(index) ? words.refusesWrites : nothing;
     };
     return html`<h3>${verdict}</h3>
-      ${cases.map((one, index) => html`<p>${words.searched(one)}. <strong>${warning(index)}</strong></p>`)}
-      <p class="quiet">${words.tried(runs, states, request.faults, request.allow)} ${words.method}</p>
+      ${cases.map((one, index) => html`<p>${words.searchedSettings(one)}. <strong>${warning(index)}</strong></p>`)}
+      <p class="quiet">${words.searchSummary(runs, states, request.faults, request.allow)} ${words.method}</p>
       <p class="quiet">${words.notTried}</p>${foldedNotes}`;
   }
 }

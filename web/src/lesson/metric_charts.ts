@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from '../model/metric_history';
-import type { Shown } from '../model/state';
+import type { ShownRun } from '../model/state';
 import type { Store } from '../model/store';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { say } from '../text/messages';
 import { chartWords as words } from '../text/metrics';
-import { clock } from '../text/quantity';
+import { formatSeconds } from '../text/quantity';
 import style from './metric_charts.css?inline';
 
 const tabs = ['alerts', 'all'] as const;
@@ -36,11 +36,11 @@ export class MetricCharts {
     this.#store = store;
     this.#dialog = new TabbedDialog(root, {
       ...{ name: 'charts', tabs, words, style },
-      turn: (tab) => {
+      onTabChange: (tab) => {
         this.#tab = tab;
         this.#dialog.draw(tab);
       },
-      closed: () => this.#store.send({ want: 'metrics', open: false }),
+      onClose: () => this.#store.send({ kind: 'metrics', open: false }),
       panel: (tab) => this.#panel(tab),
     });
   }
@@ -78,11 +78,11 @@ export class MetricCharts {
     if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = this.#history?.series ?? [];
     const chosen = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
-    return html`<p class="quiet">${words.about} ${shown.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
+    return html`<p class="quiet">${words.introduction} ${shown.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
       <ul>${chosen.map((series) => this.#chart(series, shown))}</ul>`;
   }
 
-  #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: Shown): TemplateResult {
+  #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: ShownRun): TemplateResult {
     const peak = changes.reduce((most, change) => ((change.value ?? 0) > (most.value ?? 0) ? change : most));
     const x = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
     // One SVG rectangle per value, lasting until the next change. The chart is 100 wide and 1 high; the peak fills it.
@@ -90,19 +90,19 @@ export class MetricCharts {
       value === null ? '' : `M${x(from)} 1V${1 - value / (peak.value || 1)}H${x(changes[i + 1]?.time ?? end.time)}V1`,
     );
     const goToPeak = () => {
-      this.#store.send({ want: 'metrics', open: false });
-      this.#store.send({ want: 'go', position: peak.position });
+      this.#store.send({ kind: 'metrics', open: false });
+      this.#store.send({ kind: 'go', position: peak.position });
     };
     return html`<li>
       <div class="chart-head"><h3 title=${mbean}>${name}</h3>
-        <strong>${words.now(changes.findLast((change) => change.time <= time)?.value ?? null)}</strong></div>
+        <strong>${words.currentValue(changes.findLast((change) => change.time <= time)?.value ?? null)}</strong></div>
       <p class="quiet">${say(meaning)}</p>
-      <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.changes(changes)}>
+      <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.description(changes)}>
         <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, x(time))} 0V1" />
       </svg>
       <div class="chart-axis"><span>0 s</span>
-        ${peak.value ? html`<button type="button" class="plain" @click=${goToPeak}>${words.peak(peak.value, peak.time)}</button>` : words.flat}
-        <span>${clock(end.time)} s</span></div>
+        ${peak.value ? html`<button type="button" class="plain" @click=${goToPeak}>${words.goToPeak(peak.value, peak.time)}</button>` : words.alwaysZero}
+        <span>${formatSeconds(end.time)} s</span></div>
     </li>`;
   }
 }

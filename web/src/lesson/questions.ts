@@ -3,8 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
 import type { Ask } from '../engine/view';
-import { stopBefore } from '../model/playback_plan';
-import type { Shown } from '../model/state';
+import { previousStop } from '../model/playback_plan';
+import type { ShownRun } from '../model/state';
 import { questionWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 
@@ -22,7 +22,7 @@ export class Questions {
   }
 
   /** Holds the story at a question that has no answer yet. Going on from there skips it, as a presenter's clicker does. */
-  update(shown: Shown): void {
+  update(shown: ShownRun): void {
     const { store } = this.#context;
     if (shown.timeline !== this.#timeline) this.#asks = store.read((run) => run.session.asks()) ?? [];
     this.#timeline = shown.timeline;
@@ -32,8 +32,8 @@ export class Questions {
     );
     this.#lastPosition = reached?.at.position ?? shown.position;
     // The store is still drawing. A microtask comes before the browser paints what lies beyond the question.
-    if (reached) queueMicrotask(() => store.send({ want: 'go', ...reached.at }));
-    else if (shown.next === 'story' && store.state.hasInteracted && this.#context.progress()?.done === false)
+    if (reached) queueMicrotask(() => store.send({ kind: 'go', ...reached.at }));
+    else if (shown.nextAction === 'story' && store.state.hasInteracted && this.#context.progress()?.done === false)
       this.#context.record({ done: true });
   }
 
@@ -47,7 +47,7 @@ export class Questions {
     this.#context.note({ answers: { ...this.#context.notes().answers, [ask.id]: index } });
     this.#context.record({ answers: { [ask.id]: chosen.isRight } });
     this.#context.dispatch('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
-    if (store.state.playing === null) store.send({ want: 'next' });
+    if (store.state.playing === null) store.send({ kind: 'next' });
     return true;
   }
 
@@ -61,32 +61,32 @@ export class Questions {
     return true;
   }
 
-  #askAt(shown: Shown): Ask | undefined {
+  #askAt(shown: ShownRun): Ask | undefined {
     const waiting = this.#waitingAt(shown);
     return this.#asks.findLast((ask) => ask.at.position <= shown.position && ask !== waiting);
   }
 
   /** One step of a story may reveal an outcome and ask the next question. That question waits until the outcome is read. */
-  #waitingAt(shown: Shown): Ask | undefined {
+  #waitingAt(shown: ShownRun): Ask | undefined {
     const index = this.#asks.findLastIndex(({ at }) => at.position === shown.position);
     const [before, ask] = [this.#asks[index - 1], this.#asks[index]];
     if (!before || !ask || ask.id === this.#turnedTo || Object.hasOwn(this.#context.notes().answers, ask.id)) return;
-    return before.reveal.position > stopBefore(shown, shown).position ? ask : undefined;
+    return before.reveal.position > previousStop(shown, shown).position ? ask : undefined;
   }
 
-  view(shown: Shown, navigation: unknown): unknown {
+  view(shown: ShownRun, navigation: unknown): unknown {
     if (this.#asks.length === 0 && navigation === nothing) return nothing;
     const ask = this.#askAt(shown);
     const isRevealed = ask !== undefined && shown.position >= ask.reveal.position;
     const phase = ask === undefined ? 'none' : isRevealed ? 'revealed' : 'open';
     // The story has gone a step beyond the one that showed the outcome.
     const isPast =
-      isRevealed && shown.position > ask.reveal.position && stopBefore(shown, shown).position >= ask.reveal.position;
+      isRevealed && shown.position > ask.reveal.position && previousStop(shown, shown).position >= ask.reveal.position;
     const number = this.#asks.indexOf(ask ?? (this.#asks[0] as Ask)) + 1;
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.title(1, 1)}>
       <div class="question" ?hidden=${number === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${words.title(number, this.#asks.length)}</h3>
-        <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.coming}</p>
+        <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.beforeQuestion}</p>
         ${ask === undefined ? nothing : this.#answers(ask, isRevealed)}
       </div>
       ${navigation}
@@ -101,14 +101,14 @@ export class Questions {
       // If no answer was chosen, as when a presenter skips the question, every answer is explained.
       const isExplained = isRevealed && (one.isRight || one === chosen || chosen === undefined);
       const mark = !isExplained ? null : one.isRight ? 'holds' : 'broken';
-      const prefix = !isRevealed ? '' : one.isRight ? words.happened : one === chosen ? words.yours : '';
+      const prefix = !isRevealed ? '' : one.isRight ? words.rightAnswerPrefix : one === chosen ? words.ownAnswerPrefix : '';
       return html`<li data-state=${mark ?? nothing}>
         <button type="button" class="answer" aria-pressed=${one === chosen} aria-disabled=${isRevealed} aria-keyshortcuts=${index + 1}
           @click=${() => this.answer(index)}><i aria-hidden="true">${mark ? nothing : index + 1}</i><span><span class="unseen">${prefix} </span>${one.text}</span></button>
         ${isExplained ? html`<p>${one.explanation}</p>` : nothing}
       </li>`;
     };
-    return html`<p class=${isRevealed ? 'verdict' : 'quiet'} role="status">${isRevealed ? verdict : chosen ? words.watch : words.choose}</p>
+    return html`<p class=${isRevealed ? 'verdict' : 'quiet'} role="status">${isRevealed ? verdict : chosen ? words.watchHint : words.chooseHint}</p>
       <ol class="answers">${answers.map(item)}</ol>`;
   }
 }

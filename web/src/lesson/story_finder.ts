@@ -7,8 +7,8 @@ import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ListedStory } from '../engine/story_card';
 import type { Store } from '../model/store';
 import { icon } from '../panel/icon';
-import { sheet } from '../render/sheet';
-import { page } from '../text/page';
+import { sharedStyleSheet } from '../render/sheet';
+import { pageWords } from '../text/page';
 import { finderWords as words } from '../text/story_finder';
 import { largeDialog } from './large_dialog';
 import { storySearch } from './search';
@@ -24,7 +24,7 @@ export class StoryFinder {
   constructor(root: ShadowRoot, store: Store) {
     this.#store = store;
     this.#dialog = largeDialog(root, 'stories', () => this.#dismiss());
-    root.adoptedStyleSheets.push(sheet(style));
+    root.adoptedStyleSheets.push(sharedStyleSheet(style));
   }
 
   open(stories: readonly ListedStory[]): void {
@@ -45,23 +45,23 @@ export class StoryFinder {
   }
 
   #dismiss(): void {
-    this.#store.send({ want: 'find-story', open: false });
+    this.#store.send({ kind: 'find-story', open: false });
   }
 
   #choose(listing: ListedStory): void {
     this.#dismiss();
-    this.#store.send({ want: 'story', listing });
+    this.#store.send({ kind: 'story', listing });
   }
 
   #show(query: string): void {
     if (query !== this.#query) this.#dialog.scrollTop = 0;
     this.#query = query;
     const found = this.#search(query);
-    const status = found === null ? '' : found.length === 0 ? words.none(query) : words.found(found.length);
+    const status = found === null ? '' : found.length === 0 ? words.noMatch(query) : words.resultCount(found.length);
     render(
       html`<div class="stories-head">
           <h2 id="stories-title">${words.title}</h2>
-          <button type="button" class="plain icon-button" aria-label=${page.close} @click=${() => this.#dismiss()}>${icon('close')}</button>
+          <button type="button" class="plain icon-button" aria-label=${pageWords.close} @click=${() => this.#dismiss()}>${icon('close')}</button>
           ${this.#searchForm(found?.[0])}
         </div>
         <p class="stories-status" role="status">${status}</p>
@@ -82,7 +82,7 @@ export class StoryFinder {
       html`<button type="button" class="quiet-button" aria-pressed=${word === this.#query}
         @click=${() => this.#show(word === this.#query ? '' : word)}>${word}</button>`;
     return html`<form role="search" @submit=${submit}>
-      <input type="search" aria-label=${words.search} placeholder=${words.hint} .value=${live(this.#query)} ?autofocus=${!isTouch}
+      <input type="search" aria-label=${words.search} placeholder=${words.placeholder} .value=${live(this.#query)} ?autofocus=${!isTouch}
         autocapitalize="off" spellcheck="false" @input=${({ target }: Event) => this.#show((target as HTMLInputElement).value)} />
       <div role="group" aria-label=${words.examplesLabel}>${words.examples.map(example)}</div>
     </form>`;
@@ -103,7 +103,7 @@ export class StoryFinder {
   #card(story: ListedStory): TemplateResult {
     const { name, question, title, summary, picture, steps, minutes = 1 } = story;
     const isCurrent = name === this.#store.state.story?.name;
-    const facts = [steps !== undefined && words.length(steps, minutes), isCurrent && words.current];
+    const facts = [steps !== undefined && words.storyLength(steps, minutes), isCurrent && words.isOpen];
     // The picture is markup from our own build. It holds numbers only, no text of any story.
     return html`<button type="button" class="story-card" data-story=${name} aria-current=${isCurrent} @click=${() => this.#choose(story)}>
       ${unsafeHTML(picture)}

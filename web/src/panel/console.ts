@@ -7,26 +7,26 @@ import type { OutputSpan, Printed } from '../engine/explain';
 import { clientsOf, hasReassigned, type OpenConsole } from '../model/console';
 import type { Send } from '../model/intent';
 import { topicsOf } from '../model/partition_name';
-import type { Shown, State } from '../model/state';
+import type { ShownRun, State } from '../model/state';
 import { type Tool, toolNames, toolOptions, consoleWords as words } from '../text/console';
 import { say } from '../text/messages';
-import { page } from '../text/page';
-import { asOptions, button, choices, closeButton, copyText, select } from './controls';
+import { pageWords } from '../text/page';
+import { asOptions, button, choiceButtons, closeButton, copyText, dropDown } from './controls';
 
 export function consolePanel({ shown, console: open }: State, send: Send): TemplateResult {
   if (shown === null || open === null) return html``;
-  const runs = shown.printed ?? [];
+  const runs = shown.consoleOutput ?? [];
   const isTyped = open.tool === 'typed';
   const onField = (event: Event) => explain(event, send);
   return html`<section class="console ${isTyped ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${onField} @focusin=${onField}>
     <div class="console-head">
-      <h3 id="console-title">${page.console}</h3>
+      <h3 id="console-title">${pageWords.console}</h3>
       ${button(words.copy, (event) => copy(event, send))}
-      ${closeButton(words.close, () => send({ want: 'close-console' }))}
+      ${closeButton(words.close, () => send({ kind: 'close-console' }))}
     </div>
     ${toolBar(open, shown, send)}
     ${isTyped ? nothing : liveOutput(runs, open.tool === 'ran')}
-    <p class="meaning" role="status">${open.said ?? (isTyped ? '' : hint(open.tool, runs))}</p>
+    <p class="meaning" role="status">${open.status ?? (isTyped ? '' : hint(open.tool, runs))}</p>
     <div class="terminal"></div>
   </section>`;
 }
@@ -42,17 +42,17 @@ function liveOutput(runs: readonly Printed[], isTranscript: boolean): TemplateRe
 
 function hint(tool: Tool, runs: readonly Printed[]): string {
   const isEmpty = tool === 'ran' ? runs.length === 0 : runs.every(({ output }) => output === '');
-  if (isEmpty) return words.nothing[tool] ?? words.nothingAtAll;
-  const omissions = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.leftOut(leftOut));
-  return [words.hintOf[tool] ?? words.hint, ...omissions].join(' ');
+  if (isEmpty) return words.noOutputByTool[tool] ?? words.noOutput;
+  const omissions = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.omittedLines(leftOut));
+  return [words.hintByTool[tool] ?? words.hint, ...omissions].join(' ');
 }
 
 /** These tools get a button each; the others are in a drop-down list. */
 const COMMON_TOOLS: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
 
 /** The tools that have something to show, and the options of the chosen one. */
-function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: Send): TemplateResult {
-  const ask = (change: Partial<OpenConsole>) => send({ want: 'console', of: { ...open, ...change, said: null } });
+function toolBar(open: OpenConsole, { board, timeline, position }: ShownRun, send: Send): TemplateResult {
+  const ask = (change: Partial<OpenConsole>) => send({ kind: 'console', view: { ...open, ...change, status: null } });
   const isAvailable: Partial<Record<Tool, boolean>> = {
     'reassign verify': hasReassigned(timeline.acts.filter((act) => act.position <= position)),
     'groups describe': board.groups !== undefined,
@@ -71,11 +71,11 @@ function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: 
   const clients = clientsOf(board, open.tool);
   const options = Object.entries(toolOptions[open.tool] ?? {});
   return html`<div class="console-tools">
-    ${choices(words.tool, common, [open.tool], choose)}
-    ${select(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(open.tool) ? '' : open.tool, choose)}
-    ${topics.length > 1 ? select(words.topic, [['', words.everyTopic], ...asOptions(topics)], open.topic ?? '', (topic) => ask({ topic: topic || null })) : nothing}
-    ${clients.length > 1 ? select(words.client, asOptions(clients), open.client ?? clients[0] ?? '', (client) => ask({ client })) : nothing}
-    ${options.length > 0 ? select(words.option, options, open.option, (option) => ask({ option })) : nothing}
+    ${choiceButtons(words.tool, common, [open.tool], choose)}
+    ${dropDown(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(open.tool) ? '' : open.tool, choose)}
+    ${topics.length > 1 ? dropDown(words.topic, [['', words.everyTopic], ...asOptions(topics)], open.topic ?? '', (topic) => ask({ topic: topic || null })) : nothing}
+    ${clients.length > 1 ? dropDown(words.client, asOptions(clients), open.client ?? clients[0] ?? '', (client) => ask({ client })) : nothing}
+    ${options.length > 0 ? dropDown(words.option, options, open.option, (option) => ask({ option })) : nothing}
   </div>`;
 }
 
@@ -92,7 +92,7 @@ export function explainedOutput(spans: readonly OutputSpan[]): (string | Templat
 /** Shows the meaning of the clicked or focused field. */
 function explain(event: Event, send: Send): void {
   const { meaning } = (event.target as HTMLElement).dataset;
-  if (meaning !== undefined) send({ want: 'console-says', words: meaning });
+  if (meaning !== undefined) send({ kind: 'console-status', words: meaning });
 }
 
 async function copy(event: Event, send: Send): Promise<void> {
@@ -102,5 +102,5 @@ async function copy(event: Event, send: Send): Promise<void> {
   const text = parts.map((part) => (part.matches('b') ? `$ ${part.textContent}\n` : part.textContent)).join('');
   const isCopied = await copyText(text);
   if (!isCopied) getSelection()?.selectAllChildren(output);
-  send({ want: 'console-says', words: isCopied ? words.copied : words.notCopied });
+  send({ kind: 'console-status', words: isCopied ? words.copied : words.notCopied });
 }

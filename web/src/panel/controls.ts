@@ -13,7 +13,7 @@ export const asOptions = <Value extends string>(values: readonly Value[]): Optio
 export const inputValue = (event: Event): string => (event.target as HTMLInputElement | HTMLSelectElement).value;
 
 /** Where the control that handles the event is on screen. */
-export const placeOf = (event: Event): ScreenRect => (event.currentTarget as Element).getBoundingClientRect();
+export const controlRect = (event: Event): ScreenRect => (event.currentTarget as Element).getBoundingClientRect();
 
 /** The Tools button of the playground that contains `node`. Panels opened from it give the focus back to it. */
 export function toolsButtonOf(node: EventTarget | null): HTMLElement | null {
@@ -29,7 +29,7 @@ export function closeButton(label: string, close: (event: Event) => void): Templ
 }
 
 /** A row of buttons, of which those in `chosen` are pressed. */
-export function choices<Value extends string>(
+export function choiceButtons<Value extends string>(
   label: string,
   options: Options<Value>,
   chosen: readonly string[],
@@ -41,7 +41,7 @@ export function choices<Value extends string>(
   )}</div>`;
 }
 
-export function select<Value extends string>(
+export function dropDown<Value extends string>(
   label: string,
   options: Options<Value>,
   chosen: string,
@@ -53,7 +53,7 @@ export function select<Value extends string>(
 }
 
 /** Content that is hidden until its summary is clicked. */
-export function fold(summary: string, content: unknown): TemplateResult {
+export function collapsible(summary: string, content: unknown): TemplateResult {
   return html`<details class="folded"><summary>${summary}</summary><div>${content}</div></details>`;
 }
 

@@ -1,6 +1,6 @@
 // Hands a text or a blob to the browser as a file to save.
 
-export function download(name: string, content: string | Blob, type: string): void {
+export function saveFile(name: string, content: string | Blob, type: string): void {
   const address = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement('a');
   link.href = address;

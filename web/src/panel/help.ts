@@ -6,12 +6,12 @@ import type { Send } from '../model/intent';
 import { embeddedWords } from '../text/embedded';
 import { glossary, termOf } from '../text/glossary';
 import { type HelpRow, helpKeys, helpWords } from '../text/help';
-import { page } from '../text/page';
-import { closeButton, fold, setModal, whenChanged } from './controls';
+import { pageWords } from '../text/page';
+import { closeButton, collapsible, setModal, whenChanged } from './controls';
 import { leftOutPart } from './left_out';
 
 export function help(open: boolean, send: Send): TemplateResult {
-  return html`<dialog class="help" ${whenChanged([open], (dialog: HTMLDialogElement) => setModal(dialog, open))} aria-labelledby="help-title" @close=${() => send({ want: 'help', open: false })}>
+  return html`<dialog class="help" ${whenChanged([open], (dialog: HTMLDialogElement) => setModal(dialog, open))} aria-labelledby="help-title" @close=${() => send({ kind: 'help', open: false })}>
     ${open ? content(send) : ''}
   </dialog>`;
 }
@@ -19,16 +19,16 @@ export function help(open: boolean, send: Send): TemplateResult {
 function content(send: Send): TemplateResult {
   return html`<div class="help-head">
       <h2 id="help-title" tabindex="-1" autofocus>${helpWords.title}</h2>
-      ${closeButton(page.close, () => send({ want: 'help', open: false }))}
+      ${closeButton(pageWords.close, () => send({ kind: 'help', open: false }))}
     </div>
-    <p>${page.whatItIs}</p>
+    <p>${pageWords.description}</p>
     <p>${helpWords.intro}</p>
     ${isServedFromPackage ? [pageLink('conformance.html', helpWords.conformance), pageLink('gallery.html', embeddedWords.gallery)] : nothing}
-    <h3>${helpWords.everywhere}</h3>
+    <h3>${helpWords.globalKeys}</h3>
     ${keys(helpKeys.everywhere)}
-    ${fold(helpWords.onBoard, keys(helpKeys.onBoard))}
-    ${fold(helpWords.inTimeBar, keys(helpKeys.inTimeBar))}
-    ${fold(helpWords.terms, html`<dl class="terms">${glossary.map((entry) => html`<dt>${termOf(entry)}</dt><dd>${entry.definition}</dd>`)}</dl>`)}
+    ${collapsible(helpWords.stageKeys, keys(helpKeys.onBoard))}
+    ${collapsible(helpWords.timeBarKeys, keys(helpKeys.inTimeBar))}
+    ${collapsible(helpWords.glossary, html`<dl class="terms">${glossary.map((entry) => html`<dt>${termOf(entry)}</dt><dd>${entry.definition}</dd>`)}</dl>`)}
     ${leftOutPart()}`;
 }
 

@@ -8,8 +8,8 @@ import { definitionOf, type Entry } from '../text/glossary';
 import { menuWords } from '../text/menu';
 import { say } from '../text/messages';
 import { metricWords } from '../text/metrics';
-import { inspectorWords, page } from '../text/page';
-import { button, fold, placeOf } from './controls';
+import { inspectorWords, pageWords } from '../text/page';
+import { button, collapsible, controlRect } from './controls';
 import { term, withTerms } from './terms';
 import { questionButtons } from './why';
 
@@ -20,16 +20,16 @@ export function inspector(
   send: Send,
 ): TemplateResult | typeof nothing {
   if (shown === null || selected === null) return nothing;
-  const { inspection = null, questions = [] } = shown.inspected ?? {};
-  const isGone = shown.inspected !== null && inspection === null;
+  const { inspection = null, questions = [] } = shown.inspectorContent ?? {};
+  const isGone = shown.inspectorContent !== null && inspection === null;
   const actions = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
-    @click=${(event: Event) => send({ want: 'menu', target: selected, at: placeOf(event) })}>${menuWords.actions} …</button>`;
+    @click=${(event: Event) => send({ kind: 'menu', target: selected, at: controlRect(event) })}>${menuWords.actions} …</button>`;
   return html`<section class="inspector ${hiddenClass}" part="inspector" aria-labelledby="inspector-title">
-    <h3 id="inspector-title">${say(inspection?.title ?? page.tabs.inspector)}</h3>
+    <h3 id="inspector-title">${say(inspection?.title ?? pageWords.tabs.inspector)}</h3>
     <div class="inspector-actions">
-      ${isGone ? nothing : actions}${button(menuWords.clearSelection, () => send({ want: 'select', entity: null }))}
+      ${isGone ? nothing : actions}${button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }))}
     </div>
-    ${inspection === null ? html`<p class="quiet">${isGone ? inspectorWords.gone : inspectorWords.needsEngine}</p>` : [content(inspection, questionButtons(questions, send)), metrics(shown.metrics)]}
+    ${inspection === null ? html`<p class="quiet">${isGone ? inspectorWords.doesNotExist : inspectorWords.needsEngine}</p>` : [content(inspection, questionButtons(questions, send)), metrics(shown.metrics)]}
   </section>`;
 }
 
@@ -59,7 +59,7 @@ function metrics(reported: readonly ExplainedMetric[]): TemplateResult | typeof 
   if (reported.length === 0) return nothing;
   const row = ({ mbean, name, value, meaning }: ExplainedMetric, i: number) =>
     html`${mbean === reported[i - 1]?.mbean ? nothing : html`<h4>${mbean}</h4>`}<dl class="facts">${fact(name, String(value), say(meaning))}</dl>`;
-  return fold(metricWords.title, html`<p class="quiet hint">${metricWords.note}</p>${reported.map(row)}`);
+  return collapsible(metricWords.title, html`<p class="quiet hint">${metricWords.note}</p>${reported.map(row)}`);
 }
 
 function fact(name: unknown, value: string, meaning: unknown): TemplateResult {

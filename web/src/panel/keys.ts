@@ -18,17 +18,17 @@ const CLICKER: Record<string, 'next' | 'back'> = {
 const KEY_USING_ELEMENTS = 'select, .side, .console, .ledger, .ov, .st-internals, [popover]';
 
 /** Moves the story to its next or previous step if `event` is a `CLICKER` key that the focused element does not use. */
-export function clickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
-  const want = CLICKER[event.key];
+export function handleClickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
+  const kind = CLICKER[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
   // "Your cluster", or the "What if" form in which no change is chosen yet, is shown in place of the stage.
   const isStageReplaced = clusterOpen || whatIf?.change === null;
-  if (want === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
+  if (kind === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
   // Inputs such as sliders use the arrows, but leave Page Up and Page Down to the remote.
   const keyUsersSelector = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
   if ((event.target as Element).closest(keyUsersSelector) !== null) return;
   event.preventDefault();
-  send({ want });
+  send({ kind });
 }
 
 export function handleShortcut(event: KeyboardEvent, state: State, send: Send): void {
@@ -41,7 +41,7 @@ export function handleShortcut(event: KeyboardEvent, state: State, send: Send): 
   // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
   const isFullPage = (target.getRootNode() as ShadowRoot).host.hasAttribute('fragment');
   // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.
-  if (isFullPage) clickerKey(event, state, send);
+  if (isFullPage) handleClickerKey(event, state, send);
   const intent = intentOf(event, state);
   if (intent === null) return;
   // This also keeps the key from the page around the element.
@@ -51,20 +51,20 @@ export function handleShortcut(event: KeyboardEvent, state: State, send: Send): 
 
 function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, state: State): Intent | null {
   if (ctrlKey || metaKey) {
-    if (key.toLowerCase() === 'z') return { want: shiftKey ? 'redo' : 'undo' };
-    return key === 'y' ? { want: 'redo' } : null;
+    if (key.toLowerCase() === 'z') return { kind: shiftKey ? 'redo' : 'undo' };
+    return key === 'y' ? { kind: 'redo' } : null;
   }
-  if (key === ',' || key === '.') return { want: 'step', by: key === ',' ? -1 : 1 };
-  if (key === '?') return { want: 'help', open: true };
+  if (key === ',' || key === '.') return { kind: 'step', by: key === ',' ? -1 : 1 };
+  if (key === '?') return { kind: 'help', open: true };
   return key === 'Escape' ? closeTopmost(state, (target as Node).getRootNode() as ShadowRoot) : null;
 }
 
 /** What Escape closes. The browser handles dialogs and popovers itself. */
 function closeTopmost(state: State, root: ShadowRoot): Intent | null {
   if (root.querySelector(':modal, :popover-open') !== null) return null;
-  if (state.console !== null) return { want: 'close-console' };
-  if (state.ledger !== null) return { want: 'ledger', open: false };
-  return state.selected === null ? null : { want: 'select', entity: null };
+  if (state.console !== null) return { kind: 'close-console' };
+  if (state.ledger !== null) return { kind: 'ledger', open: false };
+  return state.selected === null ? null : { kind: 'select', entity: null };
 }
 
 export function isTyping(target: EventTarget | null): boolean {

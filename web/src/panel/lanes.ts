@@ -7,12 +7,12 @@ import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 
 import type { Band, Lane, LaneOffsets, Mark } from '../engine/view';
 import { isSameStory } from '../model/branch';
 import type { Send } from '../model/intent';
-import { drawn, VISIBLE_LANES } from '../model/lanes';
-import { type PlaybackSchedule, placeAt, wallOf } from '../model/schedule';
-import type { Shown, State } from '../model/state';
+import { drawnLanes, VISIBLE_LANES } from '../model/lanes';
+import { type PlaybackSchedule, pointAt, wallMsAt } from '../model/schedule';
+import type { ShownRun, State } from '../model/state';
 import { remOf } from '../render/sheet';
 import { runName } from '../text/branch';
-import { brokers, clock } from '../text/quantity';
+import { idList, formatSeconds } from '../text/quantity';
 import {
   actSaid,
   clientSaid,
@@ -25,7 +25,7 @@ import {
   lineWords,
   offsetsSaid,
 } from '../text/time_line';
-import { epochTones } from '../tokens/tokens';
+import { EPOCH_COLOUR_COUNT } from '../tokens/tokens';
 import { moveFocus } from './controls';
 import { type LineMark, marks, toolbar } from './marks';
 
@@ -46,9 +46,9 @@ export interface LaneData {
   at: (mark: Mark) => number;
 }
 
-const cache = new WeakMap<Shown['lanes'], { of: readonly unknown[]; laneData: LaneData }>();
+const cache = new WeakMap<ShownRun['lanes'], { of: readonly unknown[]; laneData: LaneData }>();
 
-export function laneDataOf(shown: Shown, state: State): LaneData {
+export function laneDataOf(shown: ShownRun, state: State): LaneData {
   const of = [shown.timeline, shown.schedule, state.branches];
   const known = cache.get(shown.lanes);
   if (known?.of.every((one, i) => one === of[i])) return known.laneData;
@@ -57,8 +57,8 @@ export function laneDataOf(shown: Shown, state: State): LaneData {
   return laneData;
 }
 
-function computeLaneData({ schedule, timeline, lanes, rows }: Shown, state: State): LaneData {
-  const at = (mark: Mark) => (schedule.length === 0 ? 0 : wallOf(schedule, mark) / schedule.length);
+function computeLaneData({ schedule, timeline, lanes, laneRows: rows }: ShownRun, state: State): LaneData {
+  const at = (mark: Mark) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, mark) / schedule.durationMs);
   const laneOf = (place: number) => lanes.lanes.find((lane) => lane.partition === place);
   const name = (place: number | null) => (place === null ? '' : (timeline.partitions[place] ?? ''));
   const placed = (mark: Mark, sign: string, says: string): LineMark => ({ ...mark, x: at(mark), sign, says });
@@ -73,25 +73,25 @@ function computeLaneData({ schedule, timeline, lanes, rows }: Shown, state: Stat
       ...timeline.findings.map((finding) => placed(finding, 'finding', findingSaid(finding))),
       ...forks(state).map(({ place, name }) => placed(place, 'fork', forkSaid(name, place.time))),
     ].sort((a, b) => a.x - b.x || a.position - b.position),
-    others: drawn(rows).map(({ place, row }) => ({ partition: name(place), row, lane: laneOf(place) })),
+    others: drawnLanes(rows).map(({ place, row }) => ({ partition: name(place), row, lane: laneOf(place) })),
     at,
   };
 }
 
 /** The points where other branches fork from this one, and where this one forked. */
-function forks({ branches, branch, story }: State): { place: Mark; name: string }[] {
+function forks({ branches, currentBranch: branch, story }: State): { place: Mark; name: string }[] {
   const ofThisStory = branches.filter((one) => isSameStory(one.story, story));
   const current = ofThisStory.find(({ id }) => id === branch);
-  const parent = ofThisStory.find(({ id }) => id === current?.parted?.from);
+  const parent = ofThisStory.find(({ id }) => id === current?.forkPoint?.from);
   const children = ofThisStory.flatMap((one) =>
-    one.parted?.from === branch ? [{ place: one.parted, name: runName(one) }] : [],
+    one.forkPoint?.from === branch ? [{ place: one.forkPoint, name: runName(one) }] : [],
   );
-  return current?.parted == null || parent === undefined
+  return current?.forkPoint == null || parent === undefined
     ? children
-    : [...children, { place: current.parted, name: runName(parent) }];
+    : [...children, { place: current.forkPoint, name: runName(parent) }];
 }
 
-export function lanes({ schedule, timeline, rows }: Shown, laneData: LaneData, send: Send): TemplateResult {
+export function lanes({ schedule, timeline, laneRows: rows }: ShownRun, laneData: LaneData, send: Send): TemplateResult {
   const { partition, lane, at } = laneData;
   const row = (kind: keyof typeof heights, name: TemplateResult | string, inner: unknown, hidden = false) =>
     html`<div class="lane ${kind}" data-lane=${kind}>
@@ -131,12 +131,12 @@ export function stretches<T extends Mark>(
 /** The text on a band of the lanes for the leader and the ISR. The order within an ISR has no meaning. */
 const bandLabel = {
   leader: ({ leader, leaderEpoch }: Band) => leaderBand(leader, leaderEpoch),
-  isr: ({ isr }: Band) => brokers(isr.toSorted((a, b) => a - b)),
+  isr: ({ isr }: Band) => idList(isr.toSorted((a, b) => a - b)),
 };
 
 /** The CSS class that colours a band by its leader epoch. */
 export const tone = ({ leader, leaderEpoch }: Band) =>
-  leader === null ? 'nobody' : `epoch-${leaderEpoch % epochTones}`;
+  leader === null ? 'nobody' : `epoch-${leaderEpoch % EPOCH_COLOUR_COUNT}`;
 
 /** The lane for the leader or the ISR. Its bands are focusable like marks, and seek to their start. */
 function bandLane(kind: 'leader' | 'isr', { lane, at, partition }: LaneData, send: Send): SVGTemplateResult {
@@ -181,16 +181,16 @@ function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResu
 function others(count: number, { others, at }: LaneData, send: Send): TemplateResult {
   const scrolled = (event: Event) => {
     const box = event.currentTarget as HTMLElement;
-    send({ want: 'lane-rows', first: Math.floor(box.scrollTop / (box.scrollHeight / count)) });
+    send({ kind: 'lane-rows', first: Math.floor(box.scrollTop / (box.scrollHeight / count)) });
   };
   const first = others[0]?.row ?? 0;
   const row = ({ partition, row, lane }: LaneData['others'][number]) =>
     html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * heights.other)}`}>
-      <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.open(partition)} tabindex=${row === first ? 0 : -1}
-        @click=${() => send({ want: 'open-partition', partition })}>${partitionName(partition)}</button>
+      <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.showInFull(partition)} tabindex=${row === first ? 0 : -1}
+        @click=${() => send({ kind: 'open-partition', partition })}>${partitionName(partition)}</button>
       <svg class="lane-line" height=${remOf(heights.other)} role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>${lane && compactLane(lane, at)}</svg>
     </div>`;
-  return html`<div class="other-lanes" role="group" aria-label=${lineWords.others} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`} @scroll=${scrolled}
+  return html`<div class="other-lanes" role="group" aria-label=${lineWords.otherPartitions} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`} @scroll=${scrolled}
     @keydown=${(event: KeyboardEvent) => moveFocus(event, 'button', { ArrowUp: -1, ArrowDown: 1 })}>
     <div .style=${`height: ${remOf(count * heights.other)}`}>${others.map(row)}</div>
   </div>`;
@@ -217,8 +217,8 @@ function compactLane({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateRe
 function shortenedWaits(schedule: PlaybackSchedule): SVGTemplateResult[] {
   return schedule.segments
     .filter(({ mode }) => mode === 'fold')
-    .map(({ starts, ends }) => {
-      const [x, width] = [percent(starts / schedule.length), percent((ends - starts) / schedule.length)];
+    .map(({ startMs: starts, endMs: ends }) => {
+      const [x, width] = [percent(starts / schedule.durationMs), percent((ends - starts) / schedule.durationMs)];
       return svg`<rect class="fold" x=${x} width=${width} height="100%" />`;
     });
 }
@@ -226,8 +226,8 @@ function shortenedWaits(schedule: PlaybackSchedule): SVGTemplateResult[] {
 /** Evenly spaced time labels. Their values are uneven, because waits are shortened. */
 function axis(schedule: PlaybackSchedule): SVGTemplateResult[] {
   const labels = Array.from({ length: AXIS_TICK_COUNT }, (_, i) =>
-    placeAt(schedule, (i / AXIS_TICK_COUNT) * schedule.length),
-  ).map((place) => (place === undefined ? '' : `${clock(place.time)} s`));
+    pointAt(schedule, (i / AXIS_TICK_COUNT) * schedule.durationMs),
+  ).map((place) => (place === undefined ? '' : `${formatSeconds(place.time)} s`));
   return labels.flatMap((label, i) =>
     label === labels[i - 1]
       ? []

@@ -7,21 +7,21 @@ import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import type { ExplainedLedger, History, Problem } from '../engine/explain';
 import type { LedgerCopy, LedgerRow } from '../engine/view';
 import type { Send } from '../model/intent';
-import { type OpenLedger, recordOf } from '../model/ledger';
+import { type OpenLedger, recordEntityOf } from '../model/ledger';
 import type { State } from '../model/state';
 import type { Entry } from '../text/glossary';
 import {
-  copyTitle,
+  copyDescription,
   type FateSign,
   fateSign,
-  fateWord,
-  placeOf,
+  fateLabel,
+  recordLocation,
   recordName,
-  toldWord,
+  producerResult,
   ledgerWords as words,
 } from '../text/ledger';
 import { say } from '../text/messages';
-import { choices, closeButton, toolsButtonOf } from './controls';
+import { choiceButtons, closeButton, toolsButtonOf } from './controls';
 import { costs } from './ledger_costs';
 import { withTerms } from './terms';
 
@@ -40,7 +40,7 @@ function head({ summary }: ExplainedLedger, open: OpenLedger, send: Send): Templ
   return html`<div class="ledger-head">
     <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
     <p class="quiet ledger-summary">${say(summary)}</p>
-    ${choices(words.part, words.parts, [open.part], (part) => send({ want: 'ledger-part', part }))}
+    ${choiceButtons(words.viewSelector, words.views, [open.part], (part) => send({ kind: 'ledger-part', part }))}
     ${closeButton(words.close, (event) => close(event, send))}
   </div>`;
 }
@@ -57,7 +57,7 @@ function takeFocus(title: Element | undefined): void {
 
 function close(event: Event, send: Send): void {
   const tools = toolsButtonOf(event.currentTarget);
-  send({ want: 'ledger', open: false });
+  send({ kind: 'ledger', open: false });
   tools?.focus();
 }
 
@@ -74,7 +74,7 @@ function records(
       <thead>
         <tr>
           ${head(words.record, 'record')}${head(words.producer, 'producer')}${head(words.acks, 'with')}
-          ${head(words.place, 'place')}${head(words.told, 'told')}${head(words.copies, 'copies')}${head(words.fate, 'fate')}
+          ${head(words.location, 'place')}${head(words.producerResult, 'told')}${head(words.copies, 'copies')}${head(words.fate, 'fate')}
         </tr>
       </thead>
       <tbody>${ledger.rows.map((row) => record(row, row.producer === open.row?.producer && row.n === open.row.n ? history : null, send))}</tbody>
@@ -88,29 +88,29 @@ function record(row: LedgerRow, history: History | null, send: Send): TemplateRe
   const { producer, n } = row;
   const isOpen = history !== null;
   const toggle = () =>
-    send({ want: 'ledger-row', row: isOpen ? null : { producer, n }, record: isOpen ? null : recordOf(row) });
+    send({ kind: 'ledger-row', row: isOpen ? null : { producer, n }, record: isOpen ? null : recordEntityOf(row) });
   return html`<tr class="ledger-row ${row.fate} ${isOpen ? 'open' : ''}" @click=${toggle}>
       <th scope="row" class="record"><button type="button" class="plain" aria-expanded=${isOpen}>${opener}${recordName(row)}</button></th>
       <td class="producer">${row.producer}</td>
       <td class="with">${row.acks}</td>
-      <td class="place">${placeOf(row)}</td>
-      <td class="told">${toldWord(row)}</td>
+      <td class="place">${recordLocation(row)}</td>
+      <td class="told">${producerResult(row)}</td>
       <td class="copies">${row.copies.map(copy)}</td>
-      <td class="fate">${sign(fateSign(row))} ${fateWord(row)}</td>
+      <td class="fate">${sign(fateSign(row))} ${fateLabel(row)}</td>
     </tr>
     ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${chain(row, history)}</td></tr>` : nothing}`;
 }
 
 /** One copy of a record: its broker's id, and whether it is absent, in the page cache or on disk. */
 function copy(one: LedgerCopy): TemplateResult {
-  const title = copyTitle(one);
+  const title = copyDescription(one);
   return html`<span class="copy ${one.process === 'down' ? 'down' : ''}" title=${title}><span aria-hidden="true"><span class="broker">${one.broker}</span>${disk(one)}</span><span class="unseen">${title}; </span></span>`;
 }
 
 /** The cause of a problem comes first, then the record's history. */
 function chain(row: LedgerRow, { problems, steps }: History): TemplateResult {
   const markedTerms = new Set<Entry>();
-  return html`<div class="became" role="group" aria-label=${words.chain(recordName(row))}>
+  return html`<div class="became" role="group" aria-label=${words.historyLabel(recordName(row))}>
     ${problems.map((problem) => verdict(problem, markedTerms))}
     <ol class="chain">${steps.map((step) => html`<li>${withTerms(say(step), markedTerms)}</li>`)}</ol>
   </div>`;
@@ -131,9 +131,9 @@ function legend(diskLayer: boolean, send: Send): TemplateResult {
   return html`<div class="ledger-legend quiet">
     ${sample({ offset: 0, flushed: true }, words.onDisk)}
     ${sample({ offset: 0, flushed: false }, words.inPageCache)}
-    ${sample({ offset: null, flushed: false }, words.onNone)}
-    <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.down}</span>
-    <label class="layer"><input type="checkbox" .checked=${live(diskLayer)} @change=${() => send({ want: 'disk-layer', shown: !diskLayer })} />
+    ${sample({ offset: null, flushed: false }, words.noCopy)}
+    <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.processDown}</span>
+    <label class="layer"><input type="checkbox" .checked=${live(diskLayer)} @change=${() => send({ kind: 'disk-layer', shown: !diskLayer })} />
       ${words.showFlushed}</label>
   </div>`;
 }

@@ -50,7 +50,7 @@ export function toolbar(className: string, label: string, moments: readonly Mark
     focused.tabIndex = -1;
     next.tabIndex = 0;
     const moment = moments[[...(event.currentTarget as Element).children].indexOf(focused)];
-    if (!event.key.startsWith('Arrow') && moment) send({ want: 'go', position: moment.position, time: moment.time });
+    if (!event.key.startsWith('Arrow') && moment) send({ kind: 'go', position: moment.position, time: moment.time });
   };
   return svg`<g class=${className} role="toolbar" aria-label=${label} @keydown=${onKey}>${nodes}</g>`;
 }

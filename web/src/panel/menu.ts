@@ -3,28 +3,28 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { initialConsole, type OpenConsole } from '../model/console';
-import type { ConfigOf, Intent, Send } from '../model/intent';
-import { isPlain, lineOf, type Menu, type MenuEntry, menuOf, own } from '../model/menu';
+import type { ConfigOwner, Intent, Send } from '../model/intent';
+import { runsWithoutForm, storyLineOf, type Menu, type MenuEntry, menuOf, CONNECTION_FIELDS } from '../model/menu';
 import { isRare } from '../model/menu_rules';
 import { isServer } from '../model/presenter';
-import { addMember, addTransactionalProducer } from '../model/recipes';
-import type { OpenMenu, Shown, State } from '../model/state';
+import { addMemberLines, addTransactionalProducerLines } from '../model/recipes';
+import type { OpenMenu, ShownRun, State } from '../model/state';
 import type { Target } from '../model/target';
 import { offerLabel, sectionTitle, menuWords as words } from '../text/menu';
-import { page } from '../text/page';
-import { titleName } from '../text/quantity';
+import { pageWords } from '../text/page';
+import { nodeTitle } from '../text/quantity';
 import { withCode } from './code';
-import { asOptions, choices, closeButton, fold, placeNear, select, setModal, whenChanged } from './controls';
+import { asOptions, choiceButtons, closeButton, collapsible, placeNear, dropDown, setModal, whenChanged } from './controls';
 import { icon } from './icon';
 import { errorNote, form } from './menu_form';
 
 export function menu(state: State, send: Send): TemplateResult {
   const { menu: open, shown } = state;
-  const close = () => send({ want: 'menu', target: null });
+  const close = () => send({ kind: 'menu', target: null });
   const back = (event: Event) => {
-    if (open?.offer == null) return;
+    if (open?.formKey == null) return;
     event.preventDefault();
-    send({ want: 'offer', key: null });
+    send({ kind: 'menu-form', key: null });
   };
   // Expanding a section changes the menu's height, so it is placed again. The `toggle` event does not bubble.
   const toggled = { capture: true, handleEvent: (event: Event) => place(event.currentTarget as HTMLElement, open) };
@@ -34,7 +34,7 @@ export function menu(state: State, send: Send): TemplateResult {
     place(dialog, open);
     dialog.querySelector<HTMLElement>('.entry, .primary')?.focus();
   };
-  return html`<dialog class="menu" aria-labelledby="menu-title" ${whenChanged([JSON.stringify([open?.target, open?.offer])], show)}
+  return html`<dialog class="menu" aria-labelledby="menu-title" ${whenChanged([JSON.stringify([open?.target, open?.formKey])], show)}
     @cancel=${back} @close=${() => open !== null && close()} @toggle=${toggled}
     @keydown=${moveFocus} @click=${(event: Event) => event.target === event.currentTarget && close()}>
     ${open === null || shown === null ? nothing : content(state, shown, open, send)}
@@ -58,48 +58,48 @@ function moveFocus(event: KeyboardEvent): void {
   all.at(to % all.length)?.focus();
 }
 
-function content(state: State, shown: Shown, open: OpenMenu, send: Send): TemplateResult {
+function content(state: State, shown: ShownRun, open: OpenMenu, send: Send): TemplateResult {
   const menu = menuOf({ board: shown.board, ...shown.timeline }, state.commands, open.target, state.formValues);
-  const chosen = menu.sections.flatMap(({ offers }) => offers).find(({ key }) => key === open.offer);
+  const chosen = menu.sections.flatMap(({ entries: offers }) => offers).find(({ key }) => key === open.formKey);
   const back = html`<button type="button" class="plain icon-button" aria-label=${words.back} title=${words.back}
-    @click=${() => send({ want: 'offer', key: null })}>${icon('backwards')}</button>`;
+    @click=${() => send({ kind: 'menu-form', key: null })}>${icon('backwards')}</button>`;
   return html`<div class="menu-head">
       ${chosen === undefined ? nothing : back}
       <h2 id="menu-title">${chosen === undefined ? titleOf(open.target, menu) : offerLabel(chosen.label, chosen.choice)}</h2>
-      ${closeButton(words.close, () => send({ want: 'menu', target: null }))}
+      ${closeButton(words.close, () => send({ kind: 'menu', target: null }))}
     </div>
     ${chosen === undefined ? list(state, shown, open, menu, send) : form(state, chosen, send)}`;
 }
 
 function titleOf(target: Target, { sections: [first] }: Menu): string {
-  if (target.kind === 'cluster') return page.cluster;
+  if (target.kind === 'cluster') return pageWords.cluster;
   if (target.kind === 'connection') return words.connection(target.from, target.to);
-  if (target.kind === 'several') return words.several(target.nodes);
+  if (target.kind === 'several') return words.processList(target.nodes);
   if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(target.kind, target.name);
-  if ('node' in target) return titleName(target.node);
-  return first === undefined ? words.actions : titleName(first.subject.name);
+  if ('node' in target) return nodeTitle(target.node);
+  return first === undefined ? words.actions : nodeTitle(first.subject.name);
 }
 
 /** The menu's entries: common ones, then rare ones and connections in collapsed sections. */
-function list(state: State, shown: Shown, { target, error }: OpenMenu, { sections, connections }: Menu, send: Send) {
+function list(state: State, shown: ShownRun, { target, error }: OpenMenu, { sections, connections }: Menu, send: Send) {
   const entries = (rare: boolean) =>
-    sections.flatMap(({ subject, offers }, i) => {
+    sections.flatMap(({ subject, entries: offers }, i) => {
       const matching = offers.filter(({ command, choice }) => isRare(command.name, choice) === rare);
-      const title = matching.length > 0 && i > 0 ? [html`<h3>${sectionTitle(subject.of, subject.name)}</h3>`] : [];
+      const title = matching.length > 0 && i > 0 ? [html`<h3>${sectionTitle(subject.kind, subject.name)}</h3>`] : [];
       return [...title, ...matching.map((offer) => offerEntry(offer, send))];
     });
   const more = [
     ...entries(true),
-    ...(isServer(target) ? [entry(words.selectMore, { want: 'select-more' }, send)] : []),
+    ...(isServer(target) ? [entry(words.selectMore, { kind: 'select-more' }, send)] : []),
   ];
   const chip = (target: Menu['connections'][number]) =>
-    html`<button type="button" class="entry short" @click=${() => send({ want: 'menu', target })}>${target.to === null ? words.allConnections : words.toOther(target.to)}</button>`;
+    html`<button type="button" class="entry short" @click=${() => send({ kind: 'menu', target })}>${target.to === null ? words.allConnections : words.connectionWith(target.to)}</button>`;
   return html`${target.kind === 'connection' && target.to !== null ? direction(state, target.from, target.to, send) : nothing}
     ${errorNote(error)}
     ${sections.length + connections.length === 0 ? html`<p class="quiet">${words.nothingToDo}</p>` : nothing}
     ${entries(false)}${recipes(shown, target, send)}
-    ${more.length === 0 ? nothing : fold(words.more, more)}
-    ${connections.length === 0 ? nothing : fold(words.connections, html`<div class="chips">${connections.map(chip)}</div>`)}`;
+    ${more.length === 0 ? nothing : collapsible(words.moreActions, more)}
+    ${connections.length === 0 ? nothing : collapsible(words.connections, html`<div class="chips">${connections.map(chip)}</div>`)}`;
 }
 
 function entry([label, help = '']: readonly string[], intent: Intent, send: Send, extra: unknown = nothing) {
@@ -110,12 +110,12 @@ function entry([label, help = '']: readonly string[], intent: Intent, send: Send
 /** An entry that runs at once has a second button if it has options. */
 function offerEntry(offer: MenuEntry, send: Send): TemplateResult {
   const intent = intentOf(offer);
-  const only = offer.only.length === 0 ? '' : ` (${words.only(offer.only)})`;
-  const label = `${offerLabel(offer.label, offer.choice)}${intent.want === 'act' ? '' : ' …'}${only}`;
+  const only = offer.applicableNodes.length === 0 ? '' : ` (${words.appliesOnlyTo(offer.applicableNodes)})`;
+  const label = `${offerLabel(offer.label, offer.choice)}${intent.kind === 'act' ? '' : ' …'}${only}`;
   const options = html`<button type="button" class="plain icon-button" aria-label=${words.optionsOf(offer.label)} title=${words.options}
-    @click=${() => send({ want: 'offer', key: offer.key })}>${icon('options')}</button>`;
+    @click=${() => send({ kind: 'menu-form', key: offer.key })}>${icon('options')}</button>`;
   const help = words.elections[offer.choice] ?? offer.command.summary;
-  return entry([label, help], intent, send, intent.want === 'act' && offer.fields.length > 0 ? options : nothing);
+  return entry([label, help], intent, send, intent.kind === 'act' && offer.fields.length > 0 ? options : nothing);
 }
 
 /**
@@ -123,11 +123,11 @@ function offerEntry(offer: MenuEntry, send: Send): TemplateResult {
  * form.
  */
 function intentOf(offer: MenuEntry): Intent {
-  const [command, { of, name }] = [offer.command.name, offer.subject];
-  const openConsole = (view: Partial<OpenConsole>): Intent => ({ want: 'console', of: { ...initialConsole, ...view } });
-  const settings = (scope: ConfigOf['scope']): Intent => ({
-    want: 'edit',
-    editing: { tab: 'settings', of: { scope, of: name } },
+  const [command, { kind: of, name }] = [offer.command.name, offer.subject];
+  const openConsole = (view: Partial<OpenConsole>): Intent => ({ kind: 'console', view: { ...initialConsole, ...view } });
+  const settings = (scope: ConfigOwner['scope']): Intent => ({
+    kind: 'edit',
+    editing: { tab: 'settings', owner: { scope, of: name } },
   });
   const tool = (['describe', 'get-offsets', 'reassign list', 'groups describe'] as const).find(
     (one) => one === command,
@@ -139,35 +139,35 @@ function intentOf(offer: MenuEntry): Intent {
   }
   if (command === 'config process') return settings(name.startsWith('c') ? 'controller' : 'broker');
   if (command === 'config topic' || command === 'config cluster') return settings('topic');
-  if (command === 'produce' && of === 'partition') return { want: 'produce-to', partition: name };
-  return isPlain(offer) ? { want: 'act', line: lineOf(offer, {}) } : { want: 'offer', key: offer.key };
+  if (command === 'produce' && of === 'partition') return { kind: 'produce-to', partition: name };
+  return runsWithoutForm(offer) ? { kind: 'act', line: storyLineOf(offer, {}) } : { kind: 'menu-form', key: offer.key };
 }
 
 /** Entries that run several story lines, and the choice of the number of controllers. */
-function recipes(shown: Shown, target: Target, send: Send): unknown {
+function recipes(shown: ShownRun, target: Target, send: Send): unknown {
   const { groups = [], controllers, quorum } = shown.board;
   if (target.kind !== 'cluster' && target.kind !== 'group') return nothing;
   const group = target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1);
-  const line = addMember(shown, group);
-  const member = line === null ? nothing : entry(words.member, { want: 'act', line }, send);
+  const line = addMemberLines(shown, group);
+  const member = line === null ? nothing : entry(words.addMember, { kind: 'act', line }, send);
   if (target.kind === 'group') return member;
-  const current = words.controllers(controllers.length, quorum?.members.some(({ broker }) => broker !== null) ?? false);
+  const current = words.controllerChoice(controllers.length, quorum?.members.some(({ broker }) => broker !== null) ?? false);
   // The last choice (index 3) is three combined nodes, each both broker and controller.
   const counts = [1, 3, 5, 3];
-  const names = counts.map((count, index) => words.controllers(count, index === 3));
+  const names = counts.map((count, index) => words.controllerChoice(count, index === 3));
   const choose = (name: string) =>
     name !== current &&
-    send({ want: 'controllers', count: counts[names.indexOf(name)] ?? 1, combined: name === names[3] });
-  return html`${member}${entry(words.transactional, { want: 'act', line: addTransactionalProducer(shown) }, send)}
-    <div class="field"><span aria-hidden="true">${words.runAgain}</span>
-      ${choices(words.runAgain, asOptions(names), [current], choose)}</div>`;
+    send({ kind: 'controllers', count: counts[names.indexOf(name)] ?? 1, combined: name === names[3] });
+  return html`${member}${entry(words.addTransactionalProducer, { kind: 'act', line: addTransactionalProducerLines(shown) }, send)}
+    <div class="field"><span aria-hidden="true">${words.controllersLabel}</span>
+      ${choiceButtons(words.controllersLabel, asOptions(names), [current], choose)}</div>`;
 }
 
 /** Narrows a connection to one direction or one kind of traffic. */
-function direction({ formValues, purposes }: State, from: string, to: string, send: Send): TemplateResult {
-  const enter = (key: string) => (value: string) => send({ want: 'enter', key, value });
+function direction({ formValues, trafficKinds: purposes }: State, from: string, to: string, send: Send): TemplateResult {
+  const enter = (key: string) => (value: string) => send({ kind: 'menu-input', key, value });
   return html`<div class="ways">
-    ${choices(words.way, words.ways(from, to), [formValues[own.way] ?? 'both'], enter(own.way))}
-    ${select(words.purpose, [['', words.allTraffic], ...asOptions(purposes)], formValues[own.purpose] ?? '', enter(own.purpose))}
+    ${choiceButtons(words.direction, words.directions(from, to), [formValues[CONNECTION_FIELDS.way] ?? 'both'], enter(CONNECTION_FIELDS.way))}
+    ${dropDown(words.traffic, [['', words.allTraffic], ...asOptions(purposes)], formValues[CONNECTION_FIELDS.purpose] ?? '', enter(CONNECTION_FIELDS.purpose))}
   </div>`;
 }

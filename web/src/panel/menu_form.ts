@@ -3,11 +3,11 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
 import type { Send } from '../model/intent';
-import { enteredKey, type Field, fieldValue, isPlain, lineOf, type MenuEntry } from '../model/menu';
+import { formValueKey, type Field, fieldValue, runsWithoutForm, storyLineOf, type MenuEntry } from '../model/menu';
 import type { State } from '../model/state';
 import { asSentence, fieldLabel, menuWords as words } from '../text/menu';
 import { withCode } from './code';
-import { asOptions, choices, fold } from './controls';
+import { asOptions, choiceButtons, collapsible } from './controls';
 import { valueField } from './value_field';
 
 export function errorNote(error: StoryError | null | undefined): TemplateResult | typeof nothing {
@@ -15,18 +15,18 @@ export function errorNote(error: StoryError | null | undefined): TemplateResult 
 }
 
 export function form(state: State, offer: MenuEntry, send: Send): TemplateResult {
-  const line = lineOf(offer, state.formValues);
+  const line = storyLineOf(offer, state.formValues);
   const submit = (event: Event) => {
     event.preventDefault();
-    send({ want: 'act', line });
+    send({ kind: 'act', line });
   };
   // A form without common fields is opened for its options, so they are not folded.
-  const folded = isPlain(offer) ? [] : offer.fields.filter(({ isCommon }) => !isCommon);
+  const folded = runsWithoutForm(offer) ? [] : offer.fields.filter(({ isCommon }) => !isCommon);
   const draw = (one: Field) => field(state, offer, one, send);
   return html`<form @submit=${submit} autocomplete="off">
     <p class="quiet" title=${offer.command.help}>${withCode(offer.command.summary)}</p>
     ${offer.fields.filter((one) => !folded.includes(one)).map(draw)}
-    ${folded.length === 0 ? nothing : fold(words.options, folded.map(draw))}
+    ${folded.length === 0 ? nothing : collapsible(words.options, folded.map(draw))}
     <div class="menu-foot">
       ${errorNote(state.menu?.error)}
       <button type="submit" class="primary">${offer.label}</button>
@@ -37,7 +37,7 @@ export function form(state: State, offer: MenuEntry, send: Send): TemplateResult
 
 function field({ formValues, shown }: State, offer: MenuEntry, field: Field, send: Send): TemplateResult {
   const value = fieldValue(formValues, offer, field);
-  const enter = (value: string) => send({ want: 'enter', key: enteredKey(offer.key, field.name), value });
+  const enter = (value: string) => send({ kind: 'menu-input', key: formValueKey(offer.key, field.name), value });
   const label = fieldLabel(offer.command.name, field.name);
   // The help text is omitted for a common field that offers values to pick from and has no default.
   const hasHint = field.fallback !== '' || !field.isCommon || field.choices.length + field.presets.length === 0;
@@ -52,5 +52,5 @@ function field({ formValues, shown }: State, offer: MenuEntry, field: Field, sen
 function brokerToggles(brokers: readonly string[], list: string, enter: (list: string) => void): TemplateResult {
   const chosen = list.match(/\d+/g) ?? ([] as string[]);
   const toggle = (id: string) => (chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id]);
-  return choices(words.brokers, asOptions(brokers), chosen, (id) => enter(toggle(id).join(',')));
+  return choiceButtons(words.brokers, asOptions(brokers), chosen, (id) => enter(toggle(id).join(',')));
 }

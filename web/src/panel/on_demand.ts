@@ -2,8 +2,8 @@
 // replaces each panel that is needed.
 
 import { html, nothing } from 'lit/html.js';
-import { inTime } from '../engine/download';
-import { panelMissing, partLoading } from '../text/trouble';
+import { withTimeout } from '../engine/download';
+import { panelMissing, partLoading } from '../text/problem';
 
 type Loaded = typeof import('./panels');
 type Panels = Omit<Loaded, 'style'>;
@@ -23,7 +23,7 @@ function drawAgain(): void {
 
 /** Starts the download unless it has started already. Never rejects: after a failure, a later call tries again. */
 export function fetchPanels(): Promise<void> {
-  download ??= inTime('the panels', import('./panels')).then(
+  download ??= withTimeout('the panels', import('./panels')).then(
     (loaded) => {
       panels = loaded;
       drawAgain();

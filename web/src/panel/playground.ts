@@ -1,14 +1,13 @@
 // The page as a function of the state. It leaves a slot for the stage, which draws itself.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { lastAct } from '../model/branch';
+import { lastUserAct } from '../model/branch';
 import type { Send, Tab } from '../model/intent';
-import { hasOverview, MAX_BROKERS } from '../model/picture';
+import { hasOverview, MAX_STAGE_BROKERS } from '../model/picture';
 import type { State } from '../model/state';
-import { frameWords } from '../text/frame';
+import { pageWords, storyTitle } from '../text/page';
 import { language } from '../text/language';
-import { page, storyTitle } from '../text/page';
-import { partLoading } from '../text/trouble';
+import { partLoading } from '../text/problem';
 import { caption } from './caption';
 import { closeButton, tabList, whenChanged } from './controls';
 import { header } from './header';
@@ -17,10 +16,10 @@ import { notKafkaNote } from './not_kafka';
 import { onDemand } from './on_demand';
 import { positions } from './positions';
 import { produce } from './produce';
-import { progress } from './progress';
+import { progressBar } from './progress';
 import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
-import { trouble } from './trouble';
+import { problemBanner } from './trouble';
 import { whatHappened } from './what_happened';
 import { why } from './why';
 
@@ -40,15 +39,15 @@ export function playground(
   openInFull: (() => void) | null,
 ): TemplateResult {
   const { shown } = state;
-  const dismiss = shown && (() => send({ want: 'dismiss' }));
-  const faultLink = state.trouble?.kind === 'engine-stopped' ? state.faultLink : null;
-  return html`<section class="playground ${isMinimal ? 'bare' : ''}" lang=${language ? language.tag : 'en'} aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
+  const dismiss = shown && (() => send({ kind: 'dismiss' }));
+  const faultLink = state.problem?.kind === 'engine-stopped' ? state.panicLink : null;
+  return html`<section class="playground ${isMinimal ? 'bare' : ''}" lang=${language ? language.tag : 'en'} aria-label=${pageWords.playgroundLabel(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send)}
-      <div class="cluster-page" ?hidden=${isMinimal || !state.clusterOpen || state.waiting || state.loading === 'cluster' || state.opening !== null}></div>
+      <div class="cluster-page" ?hidden=${isMinimal || !state.clusterOpen || state.isWaitingForDownload || state.loadingPart === 'cluster' || state.progressPercent !== null}></div>
       <div class="main">
-        ${state.trouble === null ? nothing : trouble(state.trouble, () => send({ want: 'recover' }), dismiss, faultLink)}
-        ${state.loading !== null ? loading(partLoading(state.loading)) : state.waiting ? loading(page.loading(state.actsWaiting)) : nothing}
-        ${state.editing === null ? progress(state.opening, send) : nothing}
+        ${state.problem === null ? nothing : problemBanner(state.problem, () => send({ kind: 'recover' }), dismiss, faultLink)}
+        ${state.loadingPart !== null ? loadingNote(partLoading(state.loadingPart)) : state.isWaitingForDownload ? loadingNote(pageWords.loadingEngine(state.actsWaiting)) : nothing}
+        ${state.editing === null ? progressBar(state.progressPercent, send) : nothing}
         ${shown === null || shown.board.rulesOff.length === 0 ? nothing : notKafkaNote(shown.board.rulesOff, isMinimal, send)}
         ${shown === null ? nothing : caption(state, send)}
         ${isMinimal ? nothing : selection(state.alsoSelected.length > 0 || state.isAddingToSelection, state, send)}
@@ -74,12 +73,12 @@ export function playground(
  */
 function foldedBrokers(state: State, send: Send): TemplateResult | typeof nothing {
   const count = state.shown?.board.brokers.length ?? 0;
-  if (count <= MAX_BROKERS || hasOverview(state)) return nothing;
-  return html`<p><button type="button" class="plain" @click=${() => send({ want: 'overview', shown: true })}>${frameWords.allBrokers(count)}</button></p>`;
+  if (count <= MAX_STAGE_BROKERS || hasOverview(state)) return nothing;
+  return html`<p><button type="button" class="plain" @click=${() => send({ kind: 'overview', shown: true })}>${pageWords.showAllBrokers(count)}</button></p>`;
 }
 
 /** A notice that names what is loading. */
-export function loading(words = page.loading()): TemplateResult {
+export function loadingNote(words = pageWords.loadingEngine()): TemplateResult {
   return html`<p class="loading" role="status">${words}</p>`;
 }
 
@@ -90,12 +89,12 @@ function side(state: State, send: Send): TemplateResult {
   const tabs = (['happened', 'why', 'inspector', 'produce'] as const).filter(
     (one) => (one !== 'inspector' || selected !== null) && (one !== 'produce' || shown.lesson !== 'challenge'),
   );
-  const labels = tabs.map((one) => [one, page.tabs[one]] as const);
+  const labels = tabs.map((one) => [one, pageWords.tabs[one]] as const);
   const hiddenClass = (name: Tab) => (name === tab ? '' : 'off');
-  return html`<section class="side on-${tab}" part="side" aria-label=${page.side}>
+  return html`<section class="side on-${tab}" part="side" aria-label=${pageWords.sidePanel}>
     <div class="tab-line">
-      ${tabList(page.side, labels, tab, (tab) => send({ want: 'tab', tab }))}
-      ${closeButton(frameWords.closeDetails, () => send({ want: 'details', open: false }))}
+      ${tabList(pageWords.sidePanel, labels, tab, (tab) => send({ kind: 'tab', tab }))}
+      ${closeButton(pageWords.closeDetails, () => send({ kind: 'details', open: false }))}
     </div>
     <div class="side-scroll" ${whenChanged([tab, selected, state.userQuestion], (panel) => panel.scrollTo(0, 0))}>
       ${produce(state, hiddenClass('produce'), send)}
@@ -104,6 +103,6 @@ function side(state: State, send: Send): TemplateResult {
       ${inspector(selected !== null, state, hiddenClass('inspector'), send)}
     </div>
     ${positions(state, hiddenClass('why'))}
-    ${branchControls(state.branches.length > 1 || lastAct(shown.timeline) !== undefined, state, send)}
+    ${branchControls(state.branches.length > 1 || lastUserAct(shown.timeline) !== undefined, state, send)}
   </section>`;
 }

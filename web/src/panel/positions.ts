@@ -5,7 +5,7 @@ import { partitionInView } from '../model/question';
 import type { State } from '../model/state';
 import { boardText } from '../text/board';
 import { define } from '../text/glossary';
-import { page, positionWords } from '../text/page';
+import { pageWords, positionWords } from '../text/page';
 import { term } from './terms';
 
 export function positions({ shown, selected, openPartition }: State, hiddenClass: string): TemplateResult {
@@ -14,7 +14,7 @@ export function positions({ shown, selected, openPartition }: State, hiddenClass
   if (partition === null) return html``;
   return html`<section class="positions ${hiddenClass}" part="positions">
     <table>
-      <caption>${page.positions} <code>${partition.name}</code></caption>
+      <caption>${pageWords.positions} <code>${partition.name}</code></caption>
       <thead>
         <tr>
           <th scope="col">${positionWords.who}</th>

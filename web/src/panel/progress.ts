@@ -2,13 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';
-import { page } from '../text/page';
+import { pageWords } from '../text/page';
 
-export function progress(percent: number | null, send: Send): TemplateResult | typeof nothing {
+export function progressBar(percent: number | null, send: Send): TemplateResult | typeof nothing {
   if (percent === null) return nothing;
   return html`<div class="opening">
-    <span role="status">${page.opening}</span>
-    <progress max="100" value=${percent} aria-label=${page.opening}></progress>
-    <button type="button" class="quiet-button" @click=${() => send({ want: 'stop-opening' })}>${page.stopOpening}</button>
+    <span role="status">${pageWords.computingRun}</span>
+    <progress max="100" value=${percent} aria-label=${pageWords.computingRun}></progress>
+    <button type="button" class="quiet-button" @click=${() => send({ kind: 'stop-opening' })}>${pageWords.stopComputing}</button>
   </div>`;
 }

@@ -2,27 +2,27 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, svg, type TemplateResult } from 'lit/html.js';
-import { stopOf } from '../engine/timeline';
+import { captionStop } from '../engine/timeline';
 import type { Mark } from '../engine/view';
-import type { Shown } from '../model/state';
+import type { ShownRun } from '../model/state';
 import { styled } from '../render/styled';
 import { type LaneData, stretches, tone } from './lanes';
 
 /** The share of the playback schedule that the line spans. Free play is computed ahead, and its line ends at the present. */
-export function spanOf({ live, reached, schedule }: Shown): number {
-  return live && schedule.length > 0 ? Math.min(1, Math.max(reached, MIN_SPAN_MS) / schedule.length) : 1;
+export function spanOf({ isFreePlay: live, furthestWallMs: reached, schedule }: ShownRun): number {
+  return live && schedule.durationMs > 0 ? Math.min(1, Math.max(reached, MIN_SPAN_MS) / schedule.durationMs) : 1;
 }
 
 /** In free play the line spans at least this many ms of playback. */
 const MIN_SPAN_MS = 12_000;
 
 /** The line's dots: one per caption and per act of the user. `x` is a share (0 to 1) of the playback schedule. */
-export function pointsOf({ timeline }: Shown, { at }: LaneData): (Mark & { x: number })[] {
-  const moments = [...timeline.captions.map(stopOf), ...timeline.acts.filter(({ byHand }) => byHand)];
+export function pointsOf({ timeline }: ShownRun, { at }: LaneData): (Mark & { x: number })[] {
+  const moments = [...timeline.captions.map(captionStop), ...timeline.acts.filter(({ byHand }) => byHand)];
   return moments.map((mark) => ({ ...mark, x: at(mark) }));
 }
 
-export function rail(shown: Shown, laneData: LaneData, playedShare: number): TemplateResult {
+export function rail(shown: ShownRun, laneData: LaneData, playedShare: number): TemplateResult {
   const marks = () => [
     stretches(laneData.lane?.bands ?? [], laneData.at).map(
       ({ state, from, to }) =>

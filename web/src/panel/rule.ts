@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
 import type { ScreenRect, Send } from '../model/intent';
 import type { State } from '../model/state';
-import { page } from '../text/page';
+import { pageWords } from '../text/page';
 import { ruleWords } from '../text/rule';
 import { closeButton, placeNear, whenChanged } from './controls';
 
@@ -13,7 +13,7 @@ export function rulePopover(state: State, send: Send): TemplateResult {
   const { rule: open, rules } = state;
   const rule = open === null ? undefined : rules.statement.find(({ name }) => name === open.name);
   const onToggle = (event: ToggleEvent) => {
-    if (event.newState === 'closed') send({ want: 'rule', rule: null });
+    if (event.newState === 'closed') send({ kind: 'rule', rule: null });
   };
   return html`<div class="definition rule" popover role="dialog" aria-label=${ruleWords.title} @toggle=${onToggle}
     ${whenChanged([open], (popover) => open && show(popover, open.at))}>${rule === undefined ? nothing : content(rule, state)}</div>`;
@@ -23,13 +23,13 @@ function content(rule: EventRule, { rules, shown }: State): TemplateResult {
   const parts = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => ((event.currentTarget as Element).closest('[popover]') as HTMLElement).hidePopover();
   return html`<div class="rule-head"><strong>${ruleWords.title}</strong>
-      ${closeButton(page.close, close)}</div>
+      ${closeButton(pageWords.close, close)}</div>
     <p>${rule.says}</p>
     ${rule.source === '' ? nothing : html`<p class="quiet">${ruleWords.source} <code>${rule.source}</code></p>`}
     ${
       parts.length === 0
         ? nothing
-        : html`<p class="quiet">${ruleWords.without}</p>
+        : html`<p class="quiet">${ruleWords.switchesHeading}</p>
       <ul>${parts.map((part) => switchItem(part, shown?.board.rulesOff.includes(part.name) ?? false))}</ul>`
     }`;
 }

@@ -2,7 +2,7 @@
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
-import { sheet } from '../render/sheet';
+import { sharedStyleSheet } from '../render/sheet';
 import { closeButton, setModal, tabList } from './controls';
 import style from './tabbed_dialog.css?inline';
 
@@ -14,8 +14,8 @@ export interface TabbedDialogOwner<Tab extends string> {
   words: { title: string; close: string; tabs: Readonly<Record<Tab, string>> };
   /** Added to the dialog's own style. */
   style: string;
-  turn(tab: Tab): void;
-  closed(): void;
+  onTabChange(tab: Tab): void;
+  onClose(): void;
   panel(tab: Tab): TemplateResult;
 }
 
@@ -26,7 +26,7 @@ export class TabbedDialog<Tab extends string> {
 
   constructor(root: ShadowRoot, owner: TabbedDialogOwner<Tab>) {
     this.#owner = owner;
-    root.adoptedStyleSheets.push(sheet(style), sheet(owner.style));
+    root.adoptedStyleSheets.push(sharedStyleSheet(style), sharedStyleSheet(owner.style));
     root.append(this.#container);
   }
 
@@ -35,7 +35,7 @@ export class TabbedDialog<Tab extends string> {
     this.#tab = tab;
     const { name } = this.#owner;
     const closed = () => {
-      if (this.#tab !== null) this.#owner.closed();
+      if (this.#tab !== null) this.#owner.onClose();
     };
     render(
       html`<dialog class="tabbed ${name}" aria-labelledby="${name}-title" @close=${closed}>
@@ -54,7 +54,7 @@ export class TabbedDialog<Tab extends string> {
 
   /** Each tab gets a new panel element, so that it does not inherit the scroll position of the previous one. */
   #content(tab: Tab, closed: () => void): TemplateResult {
-    const { name, tabs, words, panel, turn } = this.#owner;
+    const { name, tabs, words, panel, onTabChange: turn } = this.#owner;
     const labels = tabs.map((one) => [one, words.tabs[one]] as const);
     return html`<div class="tabbed-head"><h2 id="${name}-title">${words.title}</h2>${closeButton(words.close, closed)}</div>
       ${tabList(words.title, labels, tab, turn)}

@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { type Entry, markTerms, termOf } from '../text/glossary';
-import { placeNear, placeOf } from './controls';
+import { placeNear, controlRect } from './controls';
 
 export function withTerms(text: string, markedTerms?: Set<Entry>): (string | TemplateResult)[] {
   const parts = markTerms(text, markedTerms).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
@@ -32,5 +32,5 @@ function showDefinition(event: Event, entry: Entry): void {
   (popover.querySelector('strong') as HTMLElement).textContent = termOf(entry);
   (popover.querySelector('p') as HTMLElement).textContent = entry.definition;
   popover.showPopover();
-  placeNear(popover, placeOf(event));
+  placeNear(popover, controlRect(event));
 }

@@ -7,11 +7,11 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';
 import type { Send } from '../model/intent';
-import { placeAt } from '../model/schedule';
-import type { Shown, State } from '../model/state';
+import { pointAt } from '../model/schedule';
+import type { ShownRun, State } from '../model/state';
 import { styled } from '../render/styled';
 import { timeWords } from '../text/page';
-import { clock } from '../text/quantity';
+import { formatSeconds } from '../text/quantity';
 import { legend, lineWords, readout } from '../text/time_line';
 import { type LaneData, laneDataOf, lanes } from './lanes';
 import { shapes } from './marks';
@@ -23,11 +23,11 @@ const SLIDER_STEPS = 10_000;
 const SNAP_PX = 8;
 const TOUCH_SNAP_PX = 16;
 
-export function timeLine(shown: Shown, state: State, send: Send): TemplateResult {
+export function timeLine(shown: ShownRun, state: State, send: Send): TemplateResult {
   const laneData = laneDataOf(shown, state);
   const span = state.lanesOpen ? 1 : spanOf(shown);
-  const length = shown.schedule.length * span;
-  const x = length === 0 ? 0 : Math.min(1, shown.wall / length);
+  const length = shown.schedule.durationMs * span;
+  const x = length === 0 ? 0 : Math.min(1, shown.wallMs / length);
   return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, laneData, span, send)}
       @pointermove=${(event: PointerEvent) => showReadout(event, shown, laneData, span)} @pointerleave=${hideReadout}>
     ${state.lanesOpen ? html`<div class="lanes">${guard([laneData], () => lanes(shown, laneData, send))}</div>` : rail(shown, laneData, x)}
@@ -45,11 +45,11 @@ export function timeLine(shown: Shown, state: State, send: Send): TemplateResult
   </div>`;
 }
 
-function slider({ wall, time, caption }: Shown, length: number, send: Send): TemplateResult {
+function slider({ wallMs: wall, time, caption }: ShownRun, length: number, send: Send): TemplateResult {
   const scrub = (event: Event) =>
-    send({ want: 'scrub', wall: (Number((event.target as HTMLInputElement).value) / SLIDER_STEPS) * length });
+    send({ kind: 'scrub', wallMs: (Number((event.target as HTMLInputElement).value) / SLIDER_STEPS) * length });
   const at = length === 0 ? 0 : Math.round((wall / length) * SLIDER_STEPS);
-  const spoken = [`${clock(time)} s`, caption?.headline].filter(Boolean).join(', ');
+  const spoken = [`${formatSeconds(time)} s`, caption?.headline].filter(Boolean).join(', ');
   return html`<input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1" .value=${live(String(at))}
     aria-label=${timeWords.scrubber} aria-valuetext=${spoken} @input=${scrub} />`;
 }
@@ -64,7 +64,7 @@ function pointerShare(event: PointerEvent, over: Element): number {
  * Seeks to the mark near the pointer, or else to the pointer, and scrubs until it is released. `span` is the share of the run
  * that the line shows.
  */
-function press(event: PointerEvent, shown: Shown, laneData: LaneData, span: number, send: Send): void {
+function press(event: PointerEvent, shown: ShownRun, laneData: LaneData, span: number, send: Send): void {
   const target = event.target as Element;
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');
@@ -82,30 +82,30 @@ function press(event: PointerEvent, shown: Shown, laneData: LaneData, span: numb
   event.preventDefault();
 
   const scrub = (moved: PointerEvent) =>
-    send({ want: 'scrub', wall: pointerShare(moved, over) * span * shown.schedule.length });
+    send({ kind: 'scrub', wallMs: pointerShare(moved, over) * span * shown.schedule.durationMs });
   if (mark === undefined) scrub(event);
-  else send({ want: 'go', position: mark.position, time: mark.time });
+  else send({ kind: 'go', position: mark.position, time: mark.time });
   track.setPointerCapture(event.pointerId);
   track.addEventListener('pointermove', scrub);
   track.addEventListener('lostpointercapture', () => track.removeEventListener('pointermove', scrub), { once: true });
 }
 
 /** Updates the hover readout directly, to avoid a full render on every pointer move. */
-function showReadout(event: PointerEvent, { schedule }: Shown, { lane, others }: LaneData, span: number): void {
+function showReadout(event: PointerEvent, { schedule }: ShownRun, { lane, others }: LaneData, span: number): void {
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');
   const tip = track.querySelector<HTMLElement>('.peek');
   if (event.pointerType === 'touch' || over === null || tip === null) return;
   const row = (event.target as Element).closest<HTMLElement>('[data-lane]');
   const at = pointerShare(event, over);
-  const place = placeAt(schedule, at * span * schedule.length);
+  const place = pointAt(schedule, at * span * schedule.durationMs);
   const { left } = over.getBoundingClientRect();
   tip.hidden = place === undefined || event.clientX < left;
   if (place === undefined) return;
   const other = row?.dataset.partition;
   const hoveredLane = other === undefined ? lane : others.find(({ partition }) => partition === other)?.lane;
   const stateThere = <T extends Mark>(states: readonly T[] = []) =>
-    states.findLast(({ time, position }) => time < place.time || (time === place.time && position <= place.most)) ??
+    states.findLast(({ time, position }) => time < place.time || (time === place.time && position <= place.maxPosition)) ??
     states[0];
   const words = readout(place.time, stateThere(hoveredLane?.bands), stateThere(hoveredLane?.offsets));
   tip.textContent = other === undefined ? words : `${other} · ${words}`;

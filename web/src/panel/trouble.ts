@@ -1,29 +1,29 @@
 // An error or notice with a button for recovery. It appears above the picture, or in its place if there is no picture.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { page } from '../text/page';
-import { faultWords, type Trouble, troubleText, wayWords } from '../text/trouble';
+import { pageWords } from '../text/page';
+import { faultWords, type Problem, problemText, recoveryLabels } from '../text/problem';
 import { copyText } from './controls';
 import { icon } from './icon';
 
-export function trouble(
-  problem: Trouble,
+export function problemBanner(
+  problem: Problem,
   onRecover: () => void,
   onDismiss: (() => void) | null,
   faultLink: string | null = null,
 ): TemplateResult {
-  const { title, text, way, calm = false } = troubleText(problem);
+  const { title, text, recovery: way, isNotice: calm = false } = problemText(problem);
   return html`<section class="trouble ${calm ? 'calm' : ''}" role=${calm ? 'status' : 'alert'}>
     <div>
       <h2>${title}</h2>
       <p>${text}</p>
       ${faultLink === null ? nothing : faultLinkField(faultLink)}
     </div>
-    ${way === null ? nothing : html`<button type="button" class="primary" @click=${onRecover}>${wayWords[way]}</button>`}
+    ${way === null ? nothing : html`<button type="button" class="primary" @click=${onRecover}>${recoveryLabels[way]}</button>`}
     ${
       onDismiss === null
         ? nothing
-        : html`<button type="button" class="plain" aria-label=${page.close} @click=${onDismiss}>${icon('close')}</button>`
+        : html`<button type="button" class="plain" aria-label=${pageWords.close} @click=${onDismiss}>${icon('close')}</button>`
     }
   </section>`;
 }

@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { menuWords } from '../text/menu';
-import { asOptions, choices, inputValue, select } from './controls';
+import { asOptions, choiceButtons, inputValue, dropDown } from './controls';
 
 export interface ValueField {
   label: string;
@@ -24,16 +24,16 @@ export function valueField(field: ValueField, value: string, enter: (value: stri
   const { label, presets, fallback, isOptional } = field;
   const chosen = value || fallback;
   if (field.choices.length > MAX_BUTTONS)
-    return select(
+    return dropDown(
       label,
       asOptions([...new Set([...(isOptional ? [fallback] : []), chosen, ...field.choices])]),
       chosen,
       enter,
     );
   if (field.choices.length > 0)
-    return choices(label, asOptions(field.choices), [chosen], (one) => enter(isOptional && one === value ? '' : one));
+    return choiceButtons(label, asOptions(field.choices), [chosen], (one) => enter(isOptional && one === value ? '' : one));
   return html`<div class="value-field">
-    ${presets.length === 0 ? nothing : choices(menuWords.presets, asOptions(presets), [chosen], enter)}
+    ${presets.length === 0 ? nothing : choiceButtons(menuWords.presets, asOptions(presets), [chosen], enter)}
     <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false" autocapitalize="off"
       enterkeyhint="done" @input=${(event: Event) => enter(inputValue(event))} />
   </div>`;

@@ -8,12 +8,12 @@ import { sameQuestion } from '../model/question';
 import type { State } from '../model/state';
 import type { Entry } from '../text/glossary';
 import { say } from '../text/messages';
-import { page, whyWords } from '../text/page';
+import { pageWords, whyWords } from '../text/page';
 import { whenChanged } from './controls';
 import { withTerms } from './terms';
 
 export function why({ shown, selected, userQuestion }: State, hiddenClass: string, send: Send): TemplateResult {
-  const { question = null, answer = null, inspected, board } = shown ?? {};
+  const { question = null, answer = null, inspectorContent: inspected, board } = shown ?? {};
   const chain = answer?.chain ?? [];
   const others = (inspected?.questions ?? []).filter(
     (other) => question === null || !sameQuestion(other.question, question),
@@ -25,11 +25,11 @@ export function why({ shown, selected, userQuestion }: State, hiddenClass: strin
     !isDefaultQuestion(question) &&
     !others.some((one) => isDefaultQuestion(one.question));
   return html`<section class="why ${hiddenClass}" part="why" aria-labelledby="why-title">
-    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], (title) => userQuestion !== null && title.focus())}>${answer === null ? page.tabs.why : say(answer.title)}</h3>
+    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], (title) => userQuestion !== null && title.focus())}>${answer === null ? pageWords.tabs.why : say(answer.title)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
-    ${chain.length === 0 ? html`<p class="quiet">${page.nothingToAsk}</p>` : causeList(chain, countCauses(chain) > MAX_EXPANDED_CAUSES, new Set())}
+    ${chain.length === 0 ? html`<p class="quiet">${pageWords.nothingToAsk}</p>` : causeList(chain, countCauses(chain) > MAX_EXPANDED_CAUSES, new Set())}
     ${questionButtons(others, send)}
-    ${offersDefaultQuestion ? html`<button type="button" class="plain ask" @click=${() => send({ want: 'select', entity: null })}>${page.askAboutHighWatermark}</button>` : nothing}
+    ${offersDefaultQuestion ? html`<button type="button" class="plain ask" @click=${() => send({ kind: 'select', entity: null })}>${pageWords.askAboutHighWatermark}</button>` : nothing}
   </section>`;
 }
 
@@ -37,8 +37,8 @@ export function why({ shown, selected, userQuestion }: State, hiddenClass: strin
 export function questionButtons(questions: readonly SuggestedQuestion[], send: Send): TemplateResult | typeof nothing {
   if (questions.length === 0) return nothing;
   const one = ({ question, title }: SuggestedQuestion) =>
-    html`<li><button type="button" class="plain ask" @click=${() => send({ want: 'ask', question })}>${say(title)}</button></li>`;
-  return html`<ul class="asks" aria-label=${page.askAlso}>${questions.map(one)}</ul>`;
+    html`<li><button type="button" class="plain ask" @click=${() => send({ kind: 'ask', question })}>${say(title)}</button></li>`;
+  return html`<ul class="asks" aria-label=${pageWords.otherQuestions}>${questions.map(one)}</ul>`;
 }
 
 /** The default question asks about a partition's high watermark, without naming a broker. */
@@ -68,9 +68,9 @@ function causeItem(
   const branch = (markedTerms: Set<Entry>) => (chain: Step[]) =>
     html`<li>${causeList(chain, collapsesCauses, markedTerms)}</li>`;
   return html`<li class=${isRoot ? 'root' : ''}>
-    ${isRoot ? html`<span class="unseen">${whyWords.root}: </span>` : nothing}${withTerms(say(message), markedTerms)}
-    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.severalHold}>${branches.slice(0, expanded).map(branch(markedTerms))}</ul>`}
-    ${expanded === branches.length ? nothing : html`<details class="between"><summary>${whyWords.branchesMore(branches.length - expanded)}</summary><ul class="branching">${branches.slice(expanded).map(branch(new Set(markedTerms)))}</ul></details>`}
+    ${isRoot ? html`<span class="unseen">${whyWords.rootCause}: </span>` : nothing}${withTerms(say(message), markedTerms)}
+    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.allCausesApply}>${branches.slice(0, expanded).map(branch(markedTerms))}</ul>`}
+    ${expanded === branches.length ? nothing : html`<details class="between"><summary>${whyWords.moreBranches(branches.length - expanded)}</summary><ul class="branching">${branches.slice(expanded).map(branch(new Set(markedTerms)))}</ul></details>`}
   </li>`;
 }
 

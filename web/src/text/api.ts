@@ -19,12 +19,12 @@ const known: Readonly<Record<string, readonly [string, string]>> = {
 };
 
 /** The names of most other requests read well as words: ElectLeaders is "elect leaders". */
-export function apiWords(api: string, isAnswer: boolean): string {
+export function apiLabel(api: string, isAnswer: boolean): string {
   return known[api]?.[Number(isAnswer)] ?? (isAnswer ? 'answer' : api.replace(/\B[A-Z]/g, ' $&').toLowerCase());
 }
 
 /** The error of an answer, whether it is about a partition or about the whole request. */
-export function errorOf({ parts, fields }: MessageView): string | null {
+export function responseError({ parts, fields }: MessageView): string | null {
   const error = parts[0]?.error ?? fields.find(({ name }) => name === 'errorCode')?.value ?? 'NONE';
   return error === 'NONE' ? null : error;
 }

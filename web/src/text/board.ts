@@ -2,7 +2,7 @@
 // `Said`).
 
 import type { ParkedKind, RecordView, ReplicaView } from '../engine/view';
-import { duration, plural } from './quantity';
+import { formatDuration, plural } from './quantity';
 
 const list = (items: readonly (string | number)[]): string => items.join(', ');
 const range = (first: number, count: number) => (count > 1 ? `${first}–${first + count - 1}` : first);
@@ -49,8 +49,8 @@ export const boardText = {
   adding: 'being added',
   removing: 'being removed',
   highWatermark: (offset: number) => `HW ${offset}`,
-  saved: (offset: number) => `saved ${offset}`,
-  flushed: (offset: number) => `${offset} flushed`,
+  savedOffset: (offset: number) => `saved ${offset}`,
+  flushedOffset: (offset: number) => `${offset} flushed`,
   /** A tile is a small box that stands for one replica whose log is not drawn. */
   tileRole: {
     leader: 'leader',
@@ -58,27 +58,27 @@ export const boardText = {
     follower: 'follower',
     offline: 'offline',
   },
-  tileSigns: { leader: '★', believes: '☆', preferred: '◦', eligible: '◇', joining: '+' },
-  tileSaid: (partition: string, broker: number, marks: readonly string[], end: number, behind: number) =>
+  tileSymbols: { leader: '★', believes: '☆', preferred: '◦', eligible: '◇', joining: '+' },
+  tileDescription: (partition: string, broker: number, marks: readonly string[], end: number, behind: number) =>
     `${partition} on broker ${broker}: ${list(marks)}, log end offset ${end}${behind > 0 ? `, ${behind} behind` : ''}`,
   /** Abbreviates a partition that is drawn as a slim column: "or2", or "p2" if `topic` is null (same topic as the log beside it). */
-  foldedName: (topic: string | null, partition: number) =>
+  shortPartitionName: (topic: string | null, partition: number) =>
     `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`,
   brokers: 'brokers',
 
   replicaOn: (partition: string, broker: number) => `${partition} on broker ${broker}`,
-  offsetsSaid: ({ logStartOffset, highWatermark, logEndOffset }: ReplicaView) =>
+  offsetsDescription: ({ logStartOffset, highWatermark, logEndOffset }: ReplicaView) =>
     `Log start offset ${logStartOffset}, high watermark ${highWatermark ?? 'not known'}, log end offset ${logEndOffset}.`,
-  flushedSaid: (offset: number) => `Flushed to disk below ${offset}.`,
-  divergesSaid: (offset: number) => `From ${offset} on its log is not the leader's.`,
+  flushedDescription: (offset: number) => `Flushed to disk below ${offset}.`,
+  divergenceDescription: (offset: number) => `From ${offset} on its log is not the leader's.`,
   /** What a leader knows of the follower `broker`. A negative offset means that it has not fetched yet. */
-  followerSaid: (broker: number, offset: number) =>
+  followerDescription: (broker: number, offset: number) =>
     offset < 0
       ? `It has not heard from broker ${broker} in this epoch.`
       : `It knows that broker ${broker} is at ${offset}.`,
-  consumerSaid: (node: string, position: number) => `Consumer ${node} is at ${position}.`,
+  consumerDescription: (node: string, position: number) => `Consumer ${node} is at ${position}.`,
   /** One phrase for each fact. They are the lines of a tooltip, and together the record's label. */
-  recordSaid: (of: RecordView) =>
+  recordFacts: (of: RecordView) =>
     [
       `Offset ${of.offset}, epoch ${of.epoch}`,
       of.name && of.name !== of.key && `record ${of.name}`,
@@ -94,17 +94,17 @@ export const boardText = {
 
   fetchAt: (offset: number | null) => (offset === null ? 'fetch' : `fetch at ${offset}`),
   recordCount: (count: number) => plural(count, 'record'),
-  records: (first: number, count: number) => (count === 1 ? `record ${first}` : `records ${range(first, count)}`),
+  recordRange: (first: number, count: number) => (count === 1 ? `record ${first}` : `records ${range(first, count)}`),
   nothingNew: 'nothing new',
-  writtenAt: (first: number | null, count: number) =>
+  acknowledgedRange: (first: number | null, count: number) =>
     first === null ? 'acknowledged' : `acknowledged ${range(first, count)}`,
   held: 'held',
-  slowedBy: (one: string, other: string, ms: number) => `${one} to ${other} and back: each message ${ms} ms longer`,
-  between: (one: string, other: string) => `Connection of ${one} and ${other}`,
+  addedLatency: (one: string, other: string, ms: number) => `${one} to ${other} and back: each message ${ms} ms longer`,
+  connection: (one: string, other: string) => `Connection of ${one} and ${other}`,
   /** Describes a parked request: one that waits at its broker until it can be answered. */
-  waitsFor: (kind: ParkedKind, offset: number) =>
+  parkedRequest: (kind: ParkedKind, offset: number) =>
     kind === 'produce' ? `waits for HW ${offset}` : `fetch at ${offset} waits`,
-  endsIn: (micros: number) => `at most ${duration(micros)} more`,
-  parkedSaid: (from: string, broker: number, what: string) => `Parked on broker ${broker}, from ${from}: ${what}`,
-  messageSaid: (api: string, from: string, to: string, what: string) => `${api} from ${from} to ${to}: ${what}`,
+  timeLeft: (micros: number) => `at most ${formatDuration(micros)} more`,
+  parkedDescription: (from: string, broker: number, what: string) => `Parked on broker ${broker}, from ${from}: ${what}`,
+  messageDescription: (api: string, from: string, to: string, what: string) => `${api} from ${from} to ${to}: ${what}`,
 };

@@ -1,19 +1,19 @@
 // Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first action.
 
-import { clock, plural } from './quantity';
+import { formatSeconds, plural } from './quantity';
 
 export const branchWords = {
-  runs: (count: number) => `${plural(count, 'run')}. Showing:`,
-  changed: (title: string) => `${title === '' ? 'A story' : title}, changed`,
-  asTold: 'original',
+  runCount: (count: number) => `${plural(count, 'run')}. Showing:`,
+  changedStoryTitle: (title: string) => `${title === '' ? 'A story' : title}, changed`,
+  originalName: 'original',
   /** Describes the original run, which no action started. */
-  first: 'the story without your actions',
+  originalDescription: 'the story without your actions',
   /** Says at which time (µs) a run branches from the run named `from`. */
-  parts: (from: string, time: number) => `branches from “${from}” at ${clock(time)} s`,
-  more: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
-  ofStory: (title: string) => `from another story: ${title}`,
-  name: (name: string) => `Name of the run “${name}”`,
-  here: 'on screen',
+  forkedFrom: (from: string, time: number) => `branches from “${from}” at ${formatSeconds(time)} s`,
+  laterActs: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
+  fromOtherStory: (title: string) => `from another story: ${title}`,
+  nameField: (name: string) => `Name of the run “${name}”`,
+  isCurrent: 'on screen',
   goTo: 'Go to it',
   goToNamed: (name: string) => `Go to “${name}” at the same time`,
   compare: 'Compare with',
@@ -23,7 +23,7 @@ export const branchWords = {
 } as const;
 
 /** The name that the user gave, or else the action that started the branch. */
-export function runName({ title, act }: { title: string | null; act: { label: string; time: number } | null }): string {
+export function runName({ title, firstAct }: { title: string | null; firstAct: { label: string; time: number } | null }): string {
   if (title !== null) return title;
-  return act === null ? branchWords.asTold : `${act.label}, ${clock(act.time)} s`;
+  return firstAct === null ? branchWords.originalName : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`;
 }

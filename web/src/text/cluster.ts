@@ -2,37 +2,37 @@
 // themselves are worded by the planner, the Rust code that tries each question on a model of the pasted cluster.
 
 import type { Fault, NoteKind, Role } from '../engine/plan';
-import { frameWords } from './frame';
+import { pageWords } from './page';
 
 import { plural } from './quantity';
 
 export const clusterWords = {
-  name: frameWords.yourCluster,
-  invitation: 'Bring your cluster, and ask what would happen.',
+  name: pageWords.yourCluster,
+  headline: 'Bring your cluster, and ask what would happen.',
   /** The subtitle: examples of questions that the page answers. */
-  promise: 'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
+  subtitle: 'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
   /** Introduces a shell script that users run against their real cluster. */
-  collect: 'This script collects what the answers need. It changes nothing in your cluster.',
+  scriptIntroduction: 'This script collects what the answers need. It changes nothing in your cluster.',
   pasteLabel: 'Paste or drop cluster.txt, or just the output of kafka-topics --describe',
   addLabel: 'Your paste is too long to edit here. What you put in this field is added to it.',
   placeholder: 'Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2',
-  alsoRead:
+  otherFormats:
     'Also read, alone or mixed: kafka-consumer-groups --describe, kcat -L, reassignment JSON, server.properties, topic configs, quorum status, log sizes, and log lines about the ISR.',
-  staysHere: 'What you paste stays in this browser.',
-  read: 'Read it',
+  privacyNote: 'What you paste stays in this browser.',
+  readPaste: 'Read it',
   openFile: 'Open a file',
-  example: 'Try an example',
-  build: 'Build one by clicking',
+  tryExample: 'Try an example',
+  buildByClicking: 'Build one by clicking',
   fromStage: 'Use the cluster on the stage',
   back: 'Back to the answers',
-  working: 'Trying it on a copy of your cluster…',
+  busy: 'Trying it on a copy of your cluster…',
   tooLarge: (mebibytes: number) => `That is more than ${mebibytes} MiB. Highwater reads at most 64 MiB of text.`,
   failed: (detail: string) => `That did not work (${detail}). Your text is still here; try again.`,
-  replaced: 'This replaced your previous cluster.',
+  clusterReplaced: 'This replaced your previous cluster.',
   /** Follows `replaced`: merges the new paste into the previous cluster. */
   addInstead: 'Add it to that one instead',
   changePaste: 'Change the paste',
-  edit: 'Edit the cluster',
+  editCluster: 'Edit the cluster',
   undo: 'Undo',
   share: 'Share',
   play: 'Play it on the stage',
@@ -58,17 +58,17 @@ export const clusterWords = {
   broker: (id: number) => `Broker ${id}`,
   rack: (name: string) => `rack ${name}`,
   /** The label, for screen readers, of a button that belongs to one broker. */
-  ofBroker: (action: string, id: number) => `${action} (broker ${id})`,
+  brokerButtonLabel: (action: string, id: number) => `${action} (broker ${id})`,
   /** This and `isDown` correct a guess about a broker. A late broker or copy is running, but out of the ISR. */
-  onlyLate: 'Mark as late',
-  isDown: 'Mark as down',
-  caughtUp: 'Mark caught up',
+  markLate: 'Mark as late',
+  markDown: 'Mark as down',
+  markCaughtUp: 'Mark caught up',
   replicaCaughtUp: (role: Role, partition: string, id: number) =>
     `${role}: ${partition} on broker ${id}. Press when it has caught up.`,
-  grid: 'Replicas by broker and partition, as they are now',
+  gridLabel: 'Replicas by broker and partition, as they are now',
   ifRestarted: 'If restarted now',
   filter: 'Find a topic',
-  shown: (shown: number, all: number) => `${shown} of ${all} partitions, affected ones first`,
+  partitionsShown: (shown: number, all: number) => `${shown} of ${all} partitions, affected ones first`,
   showMore: 'Show more',
   lateHint: 'A late copy stays behind until you press it to say that it has caught up.',
   minIsr: 'min.insync.replicas',
@@ -76,7 +76,7 @@ export const clusterWords = {
   minIsrMissing: 'min.insync.replicas is not in the text. Yours is',
   whatWasRead: 'What was read',
   /** The kinds of notes about the paste that are shown as warnings. */
-  doubts: {
+  noteWarnings: {
     Guessed: 'guessed',
     Missing: 'missing',
     Conflict: 'in conflict',
@@ -91,13 +91,13 @@ export const clusterWords = {
   nothingToDo: 'Nothing to do',
   noSteps: 'No steps to offer',
   /** Ends a list of partitions that was cut short. The text is the file that `save` downloads. */
-  restInText: '… The saved text names all.',
-  more: (count: number) => `and ${count} more`,
+  restInSavedText: '… The saved text names all.',
+  morePartitions: (count: number) => `and ${count} more`,
   copy: 'Copy',
   copied: 'Copied',
   /** Shown in place of `copied` if the text could only be selected, not copied. */
   selected: 'Selected',
-  save: 'Save as text',
+  saveAsText: 'Save as text',
   fileName: 'highwater-plan.txt',
   /** The form in which brokers and topics are edited by hand. */
   builder: {

@@ -62,21 +62,21 @@ export const consoleWords = {
   copied: 'Copied.',
   notCopied: 'The browser does not let this page copy. The text is selected: copy it with the keyboard.',
   hint: 'This output is live. Select a field to see what it means.',
-  hintOf: {
+  hintByTool: {
     producer: 'What kafka-console-producer would print for this producer: only retries and failures.',
     consumer: 'What kafka-console-consumer would print for this consumer.',
     ran: 'Every administrative command of this run, with its output.',
   } as Partial<Record<Tool, string>>,
-  nothing: {
+  noOutputByTool: {
     describe: 'No output: no partition or topic matches.',
     'get-offsets': 'No output: no partition has such an offset.',
     producer: 'No output: no record has failed or been retried.',
     consumer: 'No output: no record has been read yet.',
     ran: 'Nobody has run a command yet. Type one below, or use a menu: elect a leader, move a partition, create a topic.',
   } as Partial<Record<Tool, string>>,
-  nothingAtAll: 'No output.',
+  noOutput: 'No output.',
   waiting: 'waiting for the response …',
-  leftOut: (lines: number) => (lines === 1 ? 'One earlier line is omitted.' : `${lines} earlier lines are omitted.`),
+  omittedLines: (lines: number) => (lines === 1 ? 'One earlier line is omitted.' : `${lines} earlier lines are omitted.`),
   output: 'Output',
   close: 'Close the console',
 } as const;

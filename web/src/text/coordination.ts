@@ -1,7 +1,7 @@
 // Labels for the messages of the quorum and of coordinators, in everyday words. The inspector shows Kafka's fields.
 
 import type { MessageView } from '../engine/view';
-import { apiWords } from './api';
+import { apiLabel } from './api';
 
 /** By API name: [label of the request, label of its response]. */
 const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
@@ -23,7 +23,7 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
 
 /** A message's label (empty for idle, routine traffic), and in `refuses` whether it is an error or a rejected vote. */
-export function gistOf({ api, kind, fields, idle }: MessageView): { words: string; refuses: boolean } {
+export function messageLabel({ api, kind, fields, idle }: MessageView): { label: string; isRefusal: boolean } {
   const field = (name: string) => fields.find((one) => one.name === name)?.value;
   const says = (words: string, refuses = false) => ({ words: idle ? '' : words, refuses });
   const isAnswer = kind.endsWith('-answer');
@@ -34,5 +34,5 @@ export function gistOf({ api, kind, fields, idle }: MessageView): { words: strin
   if (kind === 'metadata-fetch') return says(`fetch ${field('fetchOffset')}`);
   if (kind === 'metadata-fetch-answer')
     return says(field('divergingEpoch') === undefined ? 'metadata' : 'cut your log');
-  return says(coordinatorApis[api]?.[Number(isAnswer)] ?? apiWords(api, isAnswer));
+  return says(coordinatorApis[api]?.[Number(isAnswer)] ?? apiLabel(api, isAnswer));
 }

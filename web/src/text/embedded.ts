@@ -9,8 +9,8 @@ export const embeddedWords = {
 const publishIt = 'Check that the site publishes the story file at that address.';
 
 export const storyFileWords = {
-  refused: (address: string, status: number) => `${address}: the server answered ${status}. ${publishIt}`,
-  isPage: (address: string) => `${address}: found a web page instead of a story. ${publishIt}`,
+  httpError: (address: string, status: number) => `${address}: the server answered ${status}. ${publishIt}`,
+  foundWebPage: (address: string) => `${address}: found a web page instead of a story. ${publishIt}`,
   unreachable: (address: string) =>
     `${address}: the file could not be fetched. Check the address and the connection; another origin has to allow it (CORS).`,
 } as const;

@@ -2,11 +2,11 @@
 
 /** Without a byte order mark, and with LF line ends as a text area has them. */
 export function fileText(bytes: Uint8Array): string {
-  return decode(bytes).text.replace(/\r\n?/g, '\n');
+  return decodeText(bytes).text.replace(/\r\n?/g, '\n');
 }
 
 /** The text without its byte order mark, and the encoding it was found to have. */
-export function decode(bytes: Uint8Array): { text: string; encoding: string } {
+export function decodeText(bytes: Uint8Array): { text: string; encoding: string } {
   const as = (encoding: string, fatal = false) => ({
     text: new TextDecoder(encoding, { fatal }).decode(bytes),
     encoding,

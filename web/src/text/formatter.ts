@@ -3,7 +3,7 @@
 
 import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue } from '@fluent/bundle';
 import type { Arg, Message } from '../engine/explain';
-import { clock, durationParts, sentenceCase } from './quantity.ts';
+import { formatSeconds, durationParts, sentenceCase } from './quantity.ts';
 
 /** Offsets and ids are printed as Kafka prints them, without digit grouping. */
 class PlainNumber extends FluentNumber {
@@ -39,7 +39,7 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
         const { unit, ...args } = durationParts(numberOf(micros));
         return format({ id: `format-${unit}`, args });
       },
-      CLOCK: ([micros]) => clock(numberOf(micros)),
+      CLOCK: ([micros]) => formatSeconds(numberOf(micros)),
       OFFSETS(values) {
         const [first, count] = [numberOf(values[0]), numberOf(values[1])];
         return format({ id: 'format-offsets', args: { first, count, last: first + count - 1 } });

@@ -9,7 +9,7 @@ export const groupText = {
   name: (name: string) => `group ${name}`,
   lag: ({ lag, offsets }: GroupView) =>
     offsets.every(({ saved }) => saved === null) ? 'nothing saved' : `lag ${lag ?? 'unknown'}`,
-  generation: ({ protocol, epoch }: GroupView) => `${protocol === 'classic' ? 'generation' : 'group epoch'} ${epoch}`,
+  epochLabel: ({ protocol, epoch }: GroupView) => `${protocol === 'classic' ? 'generation' : 'group epoch'} ${epoch}`,
   whyLag: (name: string) => `Why? The lag of group ${name}`,
   coordinator: ({ coordinator, loading }: GroupView) =>
     coordinator === null ? 'no coordinator' : `broker ${coordinator} ${loading ? 'loads it' : 'coordinates'}`,
@@ -18,7 +18,7 @@ export const groupText = {
     state === null || state === 'Stable' ? '' : state === 'Empty' ? 'no members' : 'rebalancing',
   inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
   addMember: 'Add a member',
-  more: (count: number) => `+${count} more`,
+  moreMembers: (count: number) => `+${count} more`,
   /** `position`, `saved` and `pending` label offsets in a log. Each returns [long form, short form]. */
   position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
   saved: (offset: number, group: string) => [`${group} saved ${offset}`, `saved ${offset}`],
@@ -52,10 +52,10 @@ export const transactionText = {
     'abortable-error': 'must abort',
     'fatal-error': 'fatal error',
   } satisfies Record<NonNullable<TransactionView['state']>, string>,
-  verbs: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
-  verbOn: (verb: string, node: string) => `${verb}: transaction of ${node}`,
+  buttons: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
+  buttonLabel: (verb: string, node: string) => `${verb}: transaction of ${node}`,
   /** The label below a record's offset, in wordings from the longest to the shortest. */
-  cell: {
+  cellLabels: {
     open: ['open'],
     committed: [],
     aborted: [],
@@ -63,7 +63,7 @@ export const transactionText = {
     'abort-marker': ['abort', '✕'],
   } satisfies Record<RecordNature, string[]>,
   /** Names the producer whose open transaction holds back the last stable offset; longest wording first. */
-  holder({ node, producerId, hanging }: HolderView): string[] {
+  lastStableLabels({ node, producerId, hanging }: HolderView): string[] {
     const who = node ?? `producer ${producerId}`;
     const holds = hanging ? `hanging, from ${who}` : `held by ${who}`;
     return [`last stable offset: ${holds}`, `last stable: ${holds}`, holds];
@@ -81,6 +81,6 @@ const gists: Readonly<Record<string, string>> = {
 };
 
 /** The word on a coordinator's record. The engine writes a saved offset as `at 42`. */
-export function gistWord(gist: string): string {
+export function coordinatorRecordLabel(gist: string): string {
   return gist.startsWith('at ') ? `at ${gist.slice(3)}` : (gists[gist] ?? gist);
 }

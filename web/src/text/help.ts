@@ -10,10 +10,10 @@ export const helpWords = {
   intro:
     "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. Internals adds a line under each follower's log that says how far the leader knows it to be.",
   conformance: 'How the model compares with a real Kafka cluster',
-  everywhere: 'Keys that work anywhere',
-  onBoard: 'Keys on the stage and the overview',
-  inTimeBar: 'Keys in the time bar',
-  terms: 'Glossary',
+  globalKeys: 'Keys that work anywhere',
+  stageKeys: 'Keys on the stage and the overview',
+  timeBarKeys: 'Keys in the time bar',
+  glossary: 'Glossary',
 } as const;
 
 export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly HelpRow[]> = {

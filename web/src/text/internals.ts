@@ -1,22 +1,22 @@
 // Texts of Internals, an optional layer on the stage that shows offsets, metadata lag and all messages in Kafka's own terms.
 
-import { duration, plural } from './quantity';
+import { formatDuration, plural } from './quantity';
 
 const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
 
 export const internalsText = {
-  internals: 'Internals',
-  onTheWay: 'In flight or parked',
-  nothingOnTheWay: 'nothing',
+  title: 'Internals',
+  messagesHeading: 'In flight or parked',
+  noMessages: 'nothing',
   more: (count: number) => `and ${count} more`,
 
   logEnd: (offset: number) => `LEO ${offset}`,
   lastStable: (offset: number) => `LSO ${offset}`,
   logStart: (offset: number) => `starts at ${offset}`,
   notHeardYet: 'leader has not heard from it',
-  late: (micros: number) => `late ${duration(micros)}`,
-  waitsFor: (ids: readonly number[]) => `HW waits for ${ids.length === 0 ? 'no follower' : brokers(ids)}`,
-  known: (follower: number, offset: number) =>
+  followerLag: (micros: number) => `late ${formatDuration(micros)}`,
+  highWatermarkWaitsFor: (ids: readonly number[]) => `HW waits for ${ids.length === 0 ? 'no follower' : brokers(ids)}`,
+  leaderKnowledge: (follower: number, offset: number) =>
     offset < 0
       ? `The leader has not heard from broker ${follower} in this epoch`
       : `Broker ${follower}'s last fetch told the leader that it has everything below ${offset}`,
@@ -38,6 +38,6 @@ export const internalsText = {
   inFlight: (count: number) => `${count} in flight`,
   position: (offset: number | null) => `position ${offset ?? 'unknown'}`,
   lag: (lag: number) => `lag ${lag}`,
-  waited: (micros: number) => (micros < 1000 ? '' : `, for ${duration(micros)} so far`),
-  link: (from: string, to: string, state: string) => `${from} → ${to} ${state}`,
+  waitedFor: (micros: number) => (micros < 1000 ? '' : `, for ${formatDuration(micros)} so far`),
+  connectionState: (from: string, to: string, state: string) => `${from} → ${to} ${state}`,
 } as const;

@@ -1,13 +1,13 @@
 // The labels and table cells of the ledger. The engine words its totals and each record's history.
 
 import type { Fate, LedgerCopy, LedgerRow, ProcessState } from '../engine/view';
-import { duration } from './quantity';
+import { formatDuration } from './quantity';
 
 export const ledgerWords = {
   title: 'Durability ledger',
   close: 'Close the ledger',
-  part: 'What to show',
-  parts: [
+  viewSelector: 'What to show',
+  views: [
     ['records' as const, 'Records'],
     ['costs' as const, 'Costs'],
   ],
@@ -15,25 +15,25 @@ export const ledgerWords = {
   record: 'Record',
   producer: 'Producer',
   acks: 'acks',
-  place: 'Partition @ offset',
-  told: 'Producer was told',
+  location: 'Partition @ offset',
+  producerResult: 'Producer was told',
   copies: 'Copies, by broker',
   fate: 'State',
   noneYet: 'No record has been sent yet.',
-  chain: (record: string) => `What became of ${record}`,
+  historyLabel: (record: string) => `What became of ${record}`,
   inPageCache: 'in the page cache',
   onDisk: 'flushed to disk',
-  onNone: 'no copy',
-  down: 'process down',
+  noCopy: 'no copy',
+  processDown: 'process down',
   showFlushed: 'Show flushed data on the stage',
-  waited: 'From send() to the answer',
-  waitedNote: 'Since the story began. With acks=0 a record counts as done once it is sent.',
-  nobodyWaited: 'No record has been acknowledged since the story began.',
+  latencyTitle: 'From send() to the answer',
+  latencyNote: 'Since the story began. With acks=0 a record counts as done once it is sent.',
+  noLatencies: 'No record has been acknowledged since the story began.',
   shortest: 'shortest',
   median: 'median',
   longest: 'longest',
-  counted: 'records',
-  bytes: 'Record batches, in bytes',
+  recordCount: 'records',
+  bytesTitle: 'Record batches, in bytes',
   bytesNote:
     'Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is not included.',
   broker: 'broker',
@@ -43,7 +43,7 @@ export const ledgerWords = {
   fromLeaders: 'copied in',
   toFollowers: 'copied out',
   toConsumers: 'consumed',
-  replicas: 'Size of each replica',
+  replicaSizes: 'Size of each replica',
   partition: 'partition',
   size: 'bytes',
 } as const;
@@ -65,7 +65,7 @@ const fates: Record<Fate, string> = {
   lost: 'lost',
 };
 
-export function fateWord(row: LedgerRow): string {
+export function fateLabel(row: LedgerRow): string {
   if (row.transaction === 'aborted') return 'stored, aborted';
   if (row.transaction === 'open') return `${fates[row.fate]}, transaction open`;
   return row.onceWith === null ? fates[row.fate] : `${fates[row.fate]}, twice`;
@@ -77,7 +77,7 @@ export function recordName({ key, name }: LedgerRow): string {
 }
 
 /** A record's partition and offsets: "orders.placed-0 @ 4, 5". */
-export function placeOf({ partition, places, fate }: LedgerRow): string {
+export function recordLocation({ partition, places, fate }: LedgerRow): string {
   const here = places.filter(({ holds }) => holds);
   const offsets = (here.length > 0 ? here : places.slice(-1)).map(({ offset }) => offset);
   if (partition === null) return '–';
@@ -86,30 +86,30 @@ export function placeOf({ partition, places, fate }: LedgerRow): string {
 }
 
 /** The result that the producer received, for a table cell. */
-export function toldWord({ told }: LedgerRow): string {
+export function producerResult({ told }: LedgerRow): string {
   switch (told.kind) {
     case 'nothing':
       return 'nothing yet';
     case 'acknowledged':
-      return `success, after ${duration(told.after)}`;
+      return `success, after ${formatDuration(told.after)}`;
     case 'unasked':
       return 'nothing (acks=0)';
     case 'failed':
-      return `${told.error}, after ${duration(told.after)}`;
+      return `${told.error}, after ${formatDuration(told.after)}`;
     case 'timed-out':
-      return `timeout, after ${duration(told.after)}`;
+      return `timeout, after ${formatDuration(told.after)}`;
     case 'unknown':
       return 'nothing: connection lost';
   }
 }
 
 /** The tooltip of one copy of a record. */
-export function copyTitle({ broker, process, offset, flushed }: LedgerCopy): string {
-  const where = offset === null ? ledgerWords.onNone : flushed ? ledgerWords.onDisk : ledgerWords.inPageCache;
+export function copyDescription({ broker, process, offset, flushed }: LedgerCopy): string {
+  const where = offset === null ? ledgerWords.noCopy : flushed ? ledgerWords.onDisk : ledgerWords.inPageCache;
   return `broker ${broker}: ${where}${processNote(process)}`;
 }
 
 function processNote(process: ProcessState): string {
-  if (process === 'down') return `, ${ledgerWords.down}`;
+  if (process === 'down') return `, ${ledgerWords.processDown}`;
   return process === 'paused' ? ', process paused' : '';
 }

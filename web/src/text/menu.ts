@@ -1,17 +1,17 @@
 // Texts of the action menus. The entries' labels come from the engine's command list.
 
-import { listed, nodeName, sentenceCase, titleName } from './quantity';
+import { joinWithAnd, nodeName, sentenceCase, nodeTitle } from './quantity';
 
 export const menuWords = {
   actions: 'Actions',
-  more: 'More actions',
+  moreActions: 'More actions',
   connections: 'Connections',
   allConnections: 'all its connections',
-  toOther: (node: string) => `with ${nodeName(node)}`,
+  connectionWith: (node: string) => `with ${nodeName(node)}`,
   connection: (from: string, to: string | null) =>
     to === null ? `All connections of ${nodeName(from)}` : `Between ${nodeName(from)} and ${nodeName(to)}`,
-  several: (nodes: readonly string[]) => listed(nodes.map(titleOrName)),
-  only: (nodes: readonly string[]) => `${listed(nodes.map(titleOrName))} only`,
+  processList: (nodes: readonly string[]) => joinWithAnd(nodes.map(titleOrName)),
+  appliesOnlyTo: (nodes: readonly string[]) => `${joinWithAnd(nodes.map(titleOrName))} only`,
   selectMore: ['Select others as well', 'The next action then applies to all of them.'],
   chooseMore: 'Now choose the others.',
   actOnAll: 'Act on all of them',
@@ -24,19 +24,19 @@ export const menuWords = {
   optionsOf: (action: string) => `Options for “${action}”`,
   presets: 'Common values',
   brokers: 'Brokers',
-  way: 'Direction',
-  ways: (from: string, to: string) =>
+  direction: 'Direction',
+  directions: (from: string, to: string) =>
     [
       ['both' as const, 'both ways'],
       ['there' as const, `${from} → ${to}`],
       ['back' as const, `${to} → ${from}`],
     ] as const,
-  purpose: 'Traffic',
+  traffic: 'Traffic',
   allTraffic: 'all traffic',
-  member: ['Add a group member', 'Members of a group share the partitions.'],
-  transactional: ['Add a transactional producer', 'Send records, then commit or abort.'],
-  runAgain: 'Controllers (runs the story again)',
-  controllers: (count: number, combined: boolean) => `${count}${combined ? ' in the brokers' : ''}`,
+  addMember: ['Add a group member', 'Members of a group share the partitions.'],
+  addTransactionalProducer: ['Add a transactional producer', 'Send records, then commit or abort.'],
+  controllersLabel: 'Controllers (runs the story again)',
+  controllerChoice: (count: number, combined: boolean) => `${count}${combined ? ' in the brokers' : ''}`,
   elections: {
     preferred: 'The first replica of the assignment leads again.',
     unclean: 'If there is no leader, any live replica may lead. Records may be lost.',
@@ -90,7 +90,7 @@ export function fieldLabel(command: string, name: string): string {
 
 /** Names the `i`th process of a list, capitalising only the first: "Broker 1, broker 2 and broker 3". */
 function titleOrName(node: string, i: number): string {
-  return i === 0 ? titleName(node) : nodeName(node);
+  return i === 0 ? nodeTitle(node) : nodeName(node);
 }
 
 const sectionNames: Readonly<Record<string, string>> = {
@@ -106,7 +106,7 @@ const sectionNames: Readonly<Record<string, string>> = {
 /** The heading of a menu section: `Topic orders.placed`. */
 export function sectionTitle(of: string, name: string): string {
   if (of === 'controller') return 'Quorum';
-  return of === 'broker' || of === 'connection' ? titleName(name) : `${sectionNames[of] ?? sentenceCase(of)} ${name}`;
+  return of === 'broker' || of === 'connection' ? nodeTitle(name) : `${sectionNames[of] ?? sentenceCase(of)} ${name}`;
 }
 
 export function offerLabel(label: string, choice: string): string {

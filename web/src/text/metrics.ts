@@ -1,20 +1,20 @@
 // The headings and notes around Kafka's metrics.
 
-import { clock } from './quantity';
+import { formatSeconds } from './quantity';
 
 export const chartWords = {
   title: 'Metrics over time',
   close: 'Close',
   tabs: { alerts: 'Worth an alert', all: 'All metrics' },
-  about:
+  introduction:
     'Each chart is the sum over all running processes (MaxLag: the maximum). PerSec metrics are counts since the process started. The dashed line marks the moment on screen.',
   sampled: 'This run is long, so it was sampled at intervals: a short peak may be missing.',
   reading: 'Reading the run …',
-  flat: '0 throughout',
-  now: (value: number | null) => `now ${value ?? '–'}`,
-  peak: (value: number, time: number) => `Go to the peak: ${value} at ${clock(time)} s`,
-  changes: (changes: readonly { value: number | null; time: number }[]) =>
-    changes.map(({ value, time }) => `${value ?? 'not reported'} from ${clock(time)} s`).join(', '),
+  alwaysZero: '0 throughout',
+  currentValue: (value: number | null) => `now ${value ?? '–'}`,
+  goToPeak: (value: number, time: number) => `Go to the peak: ${value} at ${formatSeconds(time)} s`,
+  description: (changes: readonly { value: number | null; time: number }[]) =>
+    changes.map(({ value, time }) => `${value ?? 'not reported'} from ${formatSeconds(time)} s`).join(', '),
 } as const;
 
 export const metricWords = {

@@ -21,20 +21,20 @@ function troubles(topics: readonly TopicView[]): string {
 const { tileSigns: signs } = boardText;
 
 export const overviewText = {
-  overview: 'All partitions: a row for each broker, a column for each partition',
+  label: 'All partitions: a row for each broker, a column for each partition',
   find: 'find a partition',
   onlyTroubled: 'only those in trouble',
-  counts: (all: number, found: number | null, topics: readonly TopicView[]) =>
+  summary: (all: number, found: number | null, topics: readonly TopicView[]) =>
     `${found === null ? '' : `${found} of `}${plural(all, 'partition')}${troubles(topics)}`,
-  topic: (topic: TopicView) => `${plural(topic.health.length, 'partition')}${troubles([topic])}`,
+  topicSummary: (topic: TopicView) => `${plural(topic.health.length, 'partition')}${troubles([topic])}`,
   /** By the letter that the engine gives each partition in `TopicView.health`. */
   health: { w: 'all replicas in sync', u: boardText.underReplicated, m: boardText.underMinIsr, n: boardText.noLeader },
-  page: (first: number, last: number, total: number) => `${first}–${last} of ${total}`,
+  pageRange: (first: number, last: number, total: number) => `${first}–${last} of ${total}`,
   previous: 'Previous partitions',
   next: 'Next partitions',
   leads: (count: number) => `leads ${count}`,
   inSync: (count: number, of: number) => `${count} of ${of} in sync`,
-  behind: (count: number) => `−${count}`,
-  pick: 'Pick a partition to see its logs. What the tiles mean',
+  recordsBehind: (count: number) => `−${count}`,
+  legendSummary: 'Pick a partition to see its logs. What the tiles mean',
   legend: `The number is where a log ends. ${signs.leader} leader · ${signs.preferred} preferred leader · ${signs.eligible} may lead (ELR) · ${signs.joining} joining the ISR · partly filled: behind · dashed: out of the ISR · hatched: offline · double frame: its log diverges · wavy line: in trouble`,
 } as const;

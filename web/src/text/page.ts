@@ -1,14 +1,14 @@
 // General texts of the page: controls, headings and empty states.
 
-export const page = {
+export const pageWords = {
   name: 'Highwater',
-  playground: (story: string) => `Highwater: ${story}`,
+  playgroundLabel: (story: string) => `Highwater: ${story}`,
 
-  whatItIs: 'A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.',
-  loading: (acts = 0) =>
+  description: 'A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.',
+  loadingEngine: (acts = 0) =>
     `Loading the engine …${acts === 0 ? '' : acts === 1 ? ' Your action waits for it.' : ` ${acts} actions wait for it.`}`,
-  opening: 'Computing the run …',
-  stopOpening: 'Stop',
+  computingRun: 'Computing the run …',
+  stopComputing: 'Stop',
   ownStory: 'A story of this page',
   storyText: 'Story text',
   idleMessages: 'heartbeats and idle fetches',
@@ -17,28 +17,58 @@ export const page = {
   help: 'Help',
   share: 'Share',
   cluster: 'Cluster',
-  openCluster: 'Actions on the cluster',
+  clusterActions: 'Actions on the cluster',
   console: 'Console',
   ledger: 'Ledger',
   metrics: 'Metrics',
   tabs: { happened: 'Events', why: 'Why', inspector: 'Inspector', produce: 'Produce' },
   nextStep: 'Next step',
   next: (what: string) => `Next: ${what}`,
-  orNow: (what: string) => `Skip to: ${what}`,
-  more: 'More',
+  skipTo: (what: string) => `Skip to: ${what}`,
   nextStory: 'Next story',
   playOn: 'Play on',
-  side: 'Explanation and actions',
+  sidePanel: 'Explanation and actions',
   whatHappened: 'What happened',
   goToEvent: 'Go to this moment (seconds since the start)',
-  nothingYet: 'Nothing yet. The story begins here.',
+  noEventsYet: 'Nothing yet. The story begins here.',
   whyRefused: 'Why was this refused?',
   nothingToAsk: 'Select a record, a replica or a waiting request to ask about it.',
   askAboutHighWatermark: 'Ask about the high watermark',
-  askAlso: 'Other questions',
+  otherQuestions: 'Other questions',
   positions: 'Positions',
   produce: 'Produce',
   close: 'Close',
+  navigation: 'Main navigation',
+  freePlay: 'Free play',
+  learn: 'Learn',
+  nextLevel: 'Next level',
+  stories: 'Stories',
+  yourCluster: 'Your cluster',
+  untitled: 'A simulated Kafka cluster.',
+  tools: 'Tools',
+  settings: 'Settings',
+  findLoss: 'Can my settings lose a record?',
+  details: 'Details',
+  closeDetails: 'Close the details',
+  viewSwitches: { overview: 'All partitions', internals: 'Internals' },
+  viewSwitchHints: {
+    overview: 'Every replica on every broker, to pick what the stage shows',
+    internals: 'What the leader knows of each follower, metadata lag, and every message',
+  },
+  showAllBrokers: (count: number) => `Brokers without a copy are left out. Show all ${count}`,
+  startOver: 'Start over',
+  undo: 'Undo',
+  whatIf: 'What if …?',
+  back: 'Back',
+  slowMotionNote: 'slowed network in slow motion',
+  stepOf: (step: number, steps: number) => `${step} of ${steps}`,
+  tryThis: (what: string) => `Try: ${what}`,
+  /** The button that resumes free play after it has paused by itself. */
+  letItCopy: 'Let it copy',
+  changesButton: (count: number) => `What changed (${count})`,
+  changesTitle: 'What changed since your action, the most important first',
+  clusterAtRest: 'The cluster has come to rest. Play shows its heartbeats and idle fetches.',
+  nextTimer: 'Next timer:',
 } as const;
 
 export const timeWords = {
@@ -75,15 +105,15 @@ export const produceWords = {
   key: 'Key',
   value: 'Value',
   partition: 'Partition',
-  auto: 'by key',
+  partitionByKey: 'by key',
   /** Says where a record with this key goes. `aim` is the partition that the key hashes to, if known. */
-  aim: (key: string, aim: number | null) =>
+  partitionHint: (key: string, aim: number | null) =>
     key === ''
       ? "Without a key the producer stays with one partition for a batch's worth of bytes."
       : aim === null
         ? ''
         : `Partition ${aim} by the key's murmur2 hash.`,
-  more: 'Many records, size, headers',
+  moreOptions: 'Many records, size, headers',
   count: 'Number of records',
   rate: 'Per second',
   rateHint: 'all at once',
@@ -91,7 +121,7 @@ export const produceWords = {
   sizeHint: 'such as 500KB',
   headers: 'Headers',
   headersHint: 'source:order-service,trace:7',
-  moreHint: 'A number at the end of the key is incremented. {n} in the value becomes that number.',
+  numberingHint: 'A number at the end of the key is incremented. {n} in the value becomes that number.',
   acks: 'acks',
   acksHint: {
     '0': 'Does not wait for a response.',
@@ -114,13 +144,13 @@ export const positionWords = {
 } as const;
 
 export const whyWords = {
-  root: 'Root cause',
+  rootCause: 'Root cause',
   stepsBetween: (count: number) => `${count} steps between`,
-  branchesMore: (count: number) => `${count} more`,
-  severalHold: 'All of these at once:',
+  moreBranches: (count: number) => `${count} more`,
+  allCausesApply: 'All of these at once:',
 };
 
 export const inspectorWords = {
-  gone: 'This does not exist at the moment shown. Step to a moment when it does.',
+  doesNotExist: 'This does not exist at the moment shown. Step to a moment when it does.',
   needsEngine: 'The details appear when the engine has loaded.',
 };

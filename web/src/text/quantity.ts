@@ -1,7 +1,7 @@
 // Formats values for people: durations with two or three digits, offset ranges, lists, and process names.
 
 /** 450 µs · 1.2 ms · 31.2 s · 4 min 12 s */
-export function duration(micros: number): string {
+export function formatDuration(micros: number): string {
   const parts = durationParts(micros);
   if (parts.unit !== 'minutes') return `${parts.value} ${symbols[parts.unit]}`;
   return parts.seconds === 0 ? `${parts.minutes} min` : `${parts.minutes} min ${parts.seconds} s`;
@@ -27,23 +27,23 @@ function threeDigits(value: number): string {
 }
 
 /** A time in seconds since the run's `begin`, such as 0.006 or 12.500. */
-export function clock(micros: number): string {
+export function formatSeconds(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }
 
-export const thousands = (count: number): string => count.toLocaleString('en' as const);
+export const withThousandsSeparators = (count: number): string => count.toLocaleString('en' as const);
 
 export function plural(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }
 
 /** offset 42 · offsets 42–44 */
-export function offsets(base: number, count: number): string {
+export function offsetRange(base: number, count: number): string {
   return count === 1 ? `offset ${base}` : `offsets ${base}–${base + count - 1}`;
 }
 
 /** Lists broker ids as "1, 2, 3", or "none" if there are none. */
-export function brokers(ids: readonly number[]): string {
+export function idList(ids: readonly number[]): string {
   return ids.length === 0 ? 'none' : ids.join(', ');
 }
 
@@ -55,13 +55,13 @@ export function nodeName(node: string): string {
 }
 
 /** A panel's title: `Broker 1`. User-given names keep their case. */
-export function titleName(node: string): string {
+export function nodeTitle(node: string): string {
   const name = nodeName(node);
   return name === node ? node : sentenceCase(name);
 }
 
 /** one · one and two · one, two and three */
-export function listed(words: readonly string[]): string {
+export function joinWithAnd(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
 }
 

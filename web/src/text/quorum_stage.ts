@@ -2,7 +2,7 @@
 
 import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView } from '../engine/view';
 import { boardText } from './board';
-import { nodeName, offsets, plural } from './quantity';
+import { nodeName, offsetRange, plural } from './quantity';
 
 /**
  * For each kind of metadata change: the two lines on its cell, and a description in Kafka's terms. `%` is replaced by its
@@ -41,11 +41,11 @@ export const quorumText = {
       'no-majority': 'no majority',
     })[state],
   whyState: 'Why? The state of the controllers',
-  cell: (batch: MetadataBatchView) => wordsFor(batch).slice(0, 2),
+  cellLines: (batch: MetadataBatchView) => wordsFor(batch).slice(0, 2),
   change: (batch: MetadataBatchView) => wordsFor(batch)[2],
-  batchSaid: (batch: MetadataBatchView): string =>
-    `${offsets(batch.offset, batch.records)}, epoch ${batch.epoch}: ${quorumText.change(batch)}${fateOf(batch)}`,
-  idle: 'empty',
+  batchDescription: (batch: MetadataBatchView): string =>
+    `${offsetRange(batch.offset, batch.records)}, epoch ${batch.epoch}: ${quorumText.change(batch)}${fateOf(batch)}`,
+  emptyBatch: 'empty',
   logEnd: (offset: number) => `log ends at ${offset}`,
   uncommitted: (count: number) => `${plural(count, 'record')} not committed`,
   cutOff: (nodes: readonly string[]) => `cut off from ${nodes.map(nodeName).join(', ')}`,
@@ -58,7 +58,7 @@ function fateOf({ committed, diverges }: MetadataBatchView): string {
 }
 
 /** A controller's part in the quorum, in two or three words. */
-export function roleWords(
+export function controllerRoleLabel(
   { state, active }: ControllerView,
   member: QuorumMemberView,
   { majority, state: ofQuorum }: QuorumView,

@@ -2,10 +2,10 @@
 
 export const ruleWords = {
   /** The label of the "§" button after an event. */
-  open: 'The rule behind this',
+  buttonLabel: 'The rule behind this',
   title: 'The rule',
   source: 'In Kafka’s source:',
-  without: 'Parts that you can switch off under Settings:',
+  switchesHeading: 'Parts that you can switch off under Settings:',
   since: (version: string) => `since ${version}`,
   isOff: 'It is switched off here.',
 } as const;

@@ -1,59 +1,59 @@
 // Texts about links and of the Share dialog.
 
 import { sentenceCase } from './quantity';
-import type { TroubleText } from './trouble';
+import type { ProblemText } from './problem';
 
 /** What is wrong with a link, and what to do about it. */
-export const linkTrouble = {
+export const linkProblems = {
   damaged: {
     title: 'This link is damaged.',
     text: 'It was cut off or altered, so it cannot be read. Copy the whole address, from #v1. to its last character.',
-    way: 'first-story',
+    recovery: 'first-story',
   },
   tooLong: {
     title: 'This link is too long.',
     text: 'It exceeds the size limit for a story, and was not read.',
-    way: 'first-story',
+    recovery: 'first-story',
   },
-  newer: (version: number) => ({
+  newerFormat: (version: number) => ({
     title: 'This link is newer than this page.',
     text: `It has format ${version}, and this page reads format 1. Reload to get the newest page.`,
-    way: 'first-story',
+    recovery: 'first-story',
   }),
-  unreadable: (field: string) => ({
+  invalidField: (field: string) => ({
     title: 'This link cannot be read.',
     text: `Its field ${field} is invalid. The link was altered, or was not made by Highwater.`,
-    way: 'first-story',
+    recovery: 'first-story',
   }),
-  noUnpacking: {
+  cannotDecompress: {
     title: 'This browser cannot unpack links.',
     text: 'Links are compressed, and this browser lacks DecompressionStream. Use a recent browser.',
-    way: 'first-story',
+    recovery: 'first-story',
   },
   storyUnknown: (name: string) => ({
     title: `There is no story called ${name} here.`,
     text: 'The link was made with a version that has this story.',
-    way: 'first-story',
+    recovery: 'first-story',
   }),
-  broken: (message: string) => ({
+  storyBroken: (message: string) => ({
     title: 'The story of this link cannot be played.',
     text: message,
-    way: 'first-story',
+    recovery: 'first-story',
   }),
-  long: (message: string) => ({
+  slowToPlay: (message: string) => ({
     title: 'This link takes a long time to play.',
     text: `Its run is large or long. The page may not respond for seconds or minutes while it is computed. ${sentenceCase(message)}.`,
-    way: 'play-anyway',
+    recovery: 'play-anyway',
   }),
-} as const satisfies Record<string, TroubleText | ((...of: never[]) => TroubleText)>;
+} as const satisfies Record<string, ProblemText | ((...of: never[]) => ProblemText)>;
 
 /** The notice for a link whose engine version, story or result differs. `made` is the link's version, `here` this page's. */
-export function linkNews(of: {
+export function linkDifferenceNotice(of: {
   made: string;
   here: string;
   isSameStory: boolean;
   isSameOutcome: boolean;
-}): TroubleText | null {
+}): ProblemText | null {
   const { made, here, isSameStory, isSameOutcome } = of;
   if (made === here && isSameStory && isSameOutcome) return null;
   const facts: string[] = [];
@@ -67,7 +67,7 @@ export function linkNews(of: {
     : made === here
       ? 'This link gives a different result than when it was made.'
       : 'This link is from another version, and gives a different result.';
-  return { title, text: [...facts, outcome].join(' '), way: null, calm: isSameOutcome };
+  return { title, text: [...facts, outcome].join(' '), recovery: null, isNotice: isSameOutcome };
 }
 
 export const shareWords = {
@@ -81,7 +81,7 @@ export const shareWords = {
     text: 'Text',
     diagram: 'Sequence',
   },
-  about: {
+  introductions: {
     link: 'Opens this story at this moment, with everything you did in it. The link contains the story and your actions; nothing is stored on a server.',
     embed: 'Plays from this moment in your own page. Until it has loaded, readers see its picture.',
     story:
@@ -90,7 +90,7 @@ export const shareWords = {
     text: 'The event log between two times.',
     diagram: 'The messages between two times as a Mermaid diagram, which GitHub and many documentation tools render.',
   },
-  content: {
+  contentLabels: {
     link: 'The link',
     embed: 'The markup to paste',
     story: 'The story',
@@ -98,7 +98,7 @@ export const shareWords = {
     text: 'The text',
     diagram: 'The diagram',
   },
-  copy: {
+  copyButtons: {
     link: 'Copy link',
     embed: 'Copy embed',
     story: 'Copy story',
@@ -106,7 +106,7 @@ export const shareWords = {
     text: 'Copy text',
     diagram: 'Copy diagram',
   },
-  onDisk: 'This link names a file on your computer. The part that begins with # opens in any copy of the playground.',
+  localFileNote: 'This link names a file on your computer. The part that begins with # opens in any copy of the playground.',
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying. It is selected: press Ctrl+C, or ⌘C on a Mac.',
   preview: 'What it looks like',
@@ -115,12 +115,12 @@ export const shareWords = {
   seconds: 's',
   wholeRun: 'The whole run',
   sinceCaption: 'Since the caption began',
-  idle: 'With routine traffic: heartbeats, idle fetches, Metadata, ApiVersions',
+  includeRoutineTraffic: 'With routine traffic: heartbeats, idle fetches, Metadata, ApiVersions',
   playIt: 'Play it',
   tooLong: 'This run is too long for a link. Its story can be copied instead.',
-  nothing: 'Nothing happened between these times.',
+  emptyInterval: 'Nothing happened between these times.',
   ownStory: 'A story of my own',
-  length: (letters: number) => `${letters} characters`,
+  characterCount: (letters: number) => `${letters} characters`,
 } as const;
 
 export const embedFormWords = {
@@ -131,7 +131,7 @@ export const embedFormWords = {
   otherOrigin:
     'A page on another site can load them only if this server allows it (CORS). An iframe needs no such permission.',
   onlyLocal: 'This address works only on your computer. Your readers need one on your site, such as /highwater/.',
-  bare: 'With the time bar only',
+  minimalControls: 'With the time bar only',
   withScript: 'With the script tag',
 } as const;
 

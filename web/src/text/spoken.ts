@@ -3,9 +3,9 @@
 import type { LogLine } from '../engine/explain';
 import type { Caption } from '../engine/view';
 import { withPartition } from './messages';
-import { clock } from './quantity';
+import { formatSeconds } from './quantity';
 
 export function spokenMoment(time: number, caption: Caption | null, lines: readonly LogLine[]): string {
   const headline = caption === null ? [] : [`${caption.headline} ${caption.text}`];
-  return [`${clock(time)} s.`, ...headline, ...lines.map(withPartition)].join(' ');
+  return [`${formatSeconds(time)} s.`, ...headline, ...lines.map(withPartition)].join(' ');
 }

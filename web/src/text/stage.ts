@@ -1,6 +1,6 @@
 // Texts on the stage. They use everyday words first, with Kafka's term beside them.
 
-import { duration, nodeName, plural } from './quantity';
+import { formatDuration, nodeName, plural } from './quantity';
 
 const brokers = (ids: readonly number[]) =>
   ids.length === 0 ? 'nobody' : `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
@@ -84,7 +84,7 @@ export const stageText = {
   producerTo: (partition: string) => `producer → ${partition}`,
   consumer: 'consumer',
   readsNext: (positions: readonly number[]) => (positions.length === 0 ? '' : `next offset ${positions.join(', ')}`),
-  took: (result: string, micros: number) => `${result} in ${duration(micros)}`,
+  took: (result: string, micros: number) => `${result} in ${formatDuration(micros)}`,
   wasTold: 'was told',
   hasRead: 'has read',
   told: {

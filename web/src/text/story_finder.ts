@@ -5,14 +5,14 @@ import { plural } from './quantity';
 export const finderWords = {
   title: 'What do you want to know?',
   search: 'Search stories',
-  hint: 'A question, a setting or an error',
+  placeholder: 'A question, a setting or an error',
   examples: ['lost', 'duplicate', 'restart', 'slow', 'ISR'],
   examplesLabel: 'Common searches',
   otherGroup: 'More stories',
-  current: 'open now',
-  length: (steps: number, minutes: number) => `${plural(steps, 'step')} · ${minutes} min`,
-  found: (count: number) => (count === 1 ? '1 story' : `${count} stories, the closest first`),
-  none: (query: string) => `No story matches “${query}”. Here are all of them.`,
+  isOpen: 'open now',
+  storyLength: (steps: number, minutes: number) => `${plural(steps, 'step')} · ${minutes} min`,
+  resultCount: (count: number) => (count === 1 ? '1 story' : `${count} stories, the closest first`),
+  noMatch: (query: string) => `No story matches “${query}”. Here are all of them.`,
 } as const;
 
 /** Words of a question that say nothing about its subject. */

@@ -1,7 +1,7 @@
 // Builds story lines from the user's actions.
 
 /** The records to send, as typed into the Produce form. */
-export interface Produced {
+export interface ProduceFields {
   topic: string;
   key: string;
   value: string;
@@ -18,7 +18,7 @@ export interface Produced {
   from: string | null;
 }
 
-export function produceLine({ topic, key, value, acks, from, ...typed }: Produced): string {
+export function produceLine({ topic, key, value, acks, from, ...typed }: ProduceFields): string {
   const [headers, count, rate] = [typed.headers.trim(), typed.count.trim(), typed.rate.trim()];
   const partition = String(typed.partition).trim();
   const isSeveral = count !== '' && count !== '1';

@@ -1,17 +1,17 @@
 // Texts about playback: what is skipped, and why it stopped.
 
 import { momentLabels } from '../engine/view';
-import { duration } from './quantity';
+import { formatDuration } from './quantity';
 
 /** The note shown while playback skips a wait of `micros` of model time. */
-export function folded(micros: number, backwards: boolean): string {
-  return `wait shortened: ${duration(micros)} ${backwards ? 'earlier' : 'later'}`;
+export function shortenedWaitNote(micros: number, backwards: boolean): string {
+  return `wait shortened: ${formatDuration(micros)} ${backwards ? 'earlier' : 'later'}`;
 }
 
 /** Summarises a burst of similar events: "24 × connection lost, within 12.6 s". */
-export function crowd({ kind, count, lasts }: { kind: string; count: number; lasts: number }): string {
+export function crowd({ kind, count, durationMicros }: { kind: string; count: number; durationMicros: number }): string {
   const often = `${count} × ${momentLabels[kind] ?? kind}`;
-  return lasts === 0 ? often : `${often}, within ${duration(lasts)}`;
+  return durationMicros === 0 ? often : `${often}, within ${formatDuration(durationMicros)}`;
 }
 
 export const stoppedWords = {

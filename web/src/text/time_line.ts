@@ -3,7 +3,7 @@
 
 import type { Timeline } from '../engine/timeline';
 import type { Band, LaneOffsets } from '../engine/view';
-import { brokers, clock, plural } from './quantity';
+import { idList, formatSeconds, plural } from './quantity';
 
 export const lineWords = {
   isr: 'ISR',
@@ -17,8 +17,8 @@ export const lineWords = {
   isrLane: (partition: string) => `Who is in the ISR of ${partition}`,
   clientLane: (partition: string) => `What clients did and were told in ${partition}`,
   actLane: 'Actions, branches and violated invariants',
-  others: 'Other partitions',
-  open: (partition: string) => `Show ${partition} in full`,
+  otherPartitions: 'Other partitions',
+  showInFull: (partition: string) => `Show ${partition} in full`,
 } as const;
 
 export interface Interval {
@@ -28,7 +28,7 @@ export interface Interval {
 }
 
 function fromTo({ from, to }: Interval): string {
-  return `from ${clock(from)} s ${to === null ? 'on' : `to ${clock(to)} s`}`;
+  return `from ${formatSeconds(from)} s ${to === null ? 'on' : `to ${formatSeconds(to)} s`}`;
 }
 
 /** On a band: broker 2, epoch 1 */
@@ -57,19 +57,19 @@ export function clientSaid(mark: { sign: string; count: number; records: number;
   const { sign, count, records, time } = mark;
   const said = signs[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
   const often = count === 1 ? '' : `, ${count} times from here on`;
-  return `${said}${often}, ${clock(time)} s.`;
+  return `${said}${often}, ${formatSeconds(time)} s.`;
 }
 
 export function actSaid(line: string, byHand: boolean, time: number): string {
-  return `${byHand ? 'Your command' : 'Story command'} at ${clock(time)} s: ${line}`;
+  return `${byHand ? 'Your command' : 'Story command'} at ${formatSeconds(time)} s: ${line}`;
 }
 
 export function findingSaid(finding: Timeline['findings'][number]): string {
-  return `${finding.invariant} does not hold in ${finding.partition}: ${finding.statement}, ${clock(finding.time)} s.`;
+  return `${finding.invariant} does not hold in ${finding.partition}: ${finding.statement}, ${formatSeconds(finding.time)} s.`;
 }
 
 export function forkSaid(name: string, time: number): string {
-  return `The run “${name}” branches off at ${clock(time)} s.`;
+  return `The run “${name}” branches off at ${formatSeconds(time)} s.`;
 }
 
 /** A partition's lane in one sentence, for screen readers. */
@@ -77,7 +77,7 @@ export function laneSaid(partition: string, bands: readonly { leader: number | n
   const changes = bands.filter((band, i) => i > 0 && band.leader !== bands[i - 1]?.leader);
   const who = (leader: number | null) => (leader === null ? 'nobody' : `broker ${leader}`);
   const first = bands[0] === undefined ? '' : `, led by ${who(bands[0].leader)}`;
-  const told = changes.slice(0, 3).map(({ leader, time }) => `, from ${clock(time)} s by ${who(leader)}`);
+  const told = changes.slice(0, 3).map(({ leader, time }) => `, from ${formatSeconds(time)} s by ${who(leader)}`);
   const more = changes.length > 3 ? `, and ${plural(changes.length - 3, 'change')} more` : '';
   return `${partition}${first}${told.join('')}${more}`;
 }
@@ -90,8 +90,8 @@ export function offsetsSaid(points: readonly { highWatermark: number; logEndOffs
 
 /** Under the pointer: 9.204 s · broker 2 leads, epoch 1 · ISR 2, 3 · HW 45 · LEO 46 */
 export function readout(time: number, band: Band | undefined, offsets: LaneOffsets | undefined): string {
-  const parts = [`${clock(time)} s`];
-  if (band !== undefined) parts.push(leaderBand(band.leader, band.leaderEpoch), `ISR ${brokers(band.isr)}`);
+  const parts = [`${formatSeconds(time)} s`];
+  if (band !== undefined) parts.push(leaderBand(band.leader, band.leaderEpoch), `ISR ${idList(band.isr)}`);
   if (offsets !== undefined) parts.push(`HW ${offsets.highWatermark}`, `LEO ${offsets.logEndOffset}`);
   return parts.join(' · ');
 }

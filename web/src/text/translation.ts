@@ -18,7 +18,7 @@ const CHALLENGE_TEXT = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
  * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the text is
  * part of: a caption's id, a question, or a challenge's task.
  */
-export function keyOf(scope: string, english: string): string {
+export function dictionaryKey(scope: string, english: string): string {
   let hash = 0x811c9dc5;
   for (const letter of `${scope}\n${english}`) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
   return (hash >>> 0).toString(36) + english.length.toString(36);
@@ -34,13 +34,13 @@ export function setEngineDictionary(dictionary: Dictionary): void {
 type Words = Pick<Caption, 'headline' | 'text'> & { english?: string };
 
 export function translatedCaption(caption: Caption, dictionary: Dictionary): Caption & Words {
-  const [headline, text] = [caption.headline, caption.text].map((one) => one && dictionary[keyOf(caption.id, one)]);
+  const [headline, text] = [caption.headline, caption.text].map((one) => one && dictionary[dictionaryKey(caption.id, one)]);
   if (headline === undefined || text === undefined) return caption;
-  return { ...caption, headline, text, english: inEnglish(caption) };
+  return { ...caption, headline, text, english: englishTextOf(caption) };
 }
 
 /** A caption's original English text. Record names and the reading time are taken from it. */
-export function inEnglish(caption: Words | null): string {
+export function englishTextOf(caption: Words | null): string {
   return caption?.english ?? `${caption?.headline} ${caption?.text}`;
 }
 
@@ -68,7 +68,7 @@ export const dictionaryFile = (file: string, code: string): string => `${file.re
 export function translatedJson(text: string, dictionary: Dictionary): string {
   return JSON.stringify(JSON.parse(text), (name, value) => {
     if (name === 'captions') return (value as Caption[]).map((caption) => translatedCaption(caption, dictionary));
-    return typeof value === 'string' ? (dictionary[keyOf('', value)] ?? value) : value;
+    return typeof value === 'string' ? (dictionary[dictionaryKey('', value)] ?? value) : value;
   });
 }
 
@@ -104,7 +104,7 @@ function translateResult<Result>(owner: object, method: string, translate: (resu
 }
 
 function withTranslatedFields<T>(value: T, fields: readonly string[], scope: string): T {
-  const translated = (text: string) => engineDictionary[keyOf(scope, text)] ?? text;
+  const translated = (text: string) => engineDictionary[dictionaryKey(scope, text)] ?? text;
   return JSON.parse(JSON.stringify(value), (name, field) => {
     if (!fields.includes(name) || field === null) return field;
     return Array.isArray(field) ? field.map(translated) : translated(field);

@@ -12,7 +12,7 @@ import { pageTexts, translateSource } from '../../../tools/translations/page_tex
 const source = `const plural = (count, word) => count + word;
 export const words = {
   'a key': 'Close',
-  way: 'try-again',
+  recovery: 'try-again',
   pair: ['records' as const, 'Records'],
   behind: (id, count) => (id === 'none' ? 'nobody' : \`broker \${id} lacks \${plural(count, 'record')}\`),
   hint: 'Use {n} here',

@@ -1,8 +1,8 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
-import { thousands } from './quantity';
+import { withThousandsSeparators } from './quantity';
 
-export type Trouble =
+export type Problem =
   | { kind: 'no-webassembly' }
   | { kind: 'engine-did-not-load'; detail: string }
   | { kind: 'story-unknown'; name: string; names: readonly string[] }
@@ -11,15 +11,15 @@ export type Trouble =
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
   | { kind: 'engine-stopped-for-good' }
   /** A bad link or a missing script. It carries its own text, because the texts about links are loaded on demand. */
-  | { kind: 'link'; words: TroubleText };
+  | { kind: 'link'; words: ProblemText };
 
-export interface TroubleText {
+export interface ProblemText {
   title: string;
   text: string;
   /** The recovery action that is offered as a button. */
-  way: 'try-again' | 'first-story' | 'start-again' | 'play-anyway' | null;
+  recovery: 'try-again' | 'first-story' | 'start-again' | 'play-anyway' | null;
   /** Set for a notice that is not an error. */
-  calm?: boolean;
+  isNotice?: boolean;
 }
 
 /** The parts of the page that are downloaded when they are needed. */
@@ -43,17 +43,17 @@ const partNames = {
   panel: 'this panel',
 } as const;
 
-export type Part = keyof typeof partNames;
+export type LazyPart = keyof typeof partNames;
 
-export const partLoading = (part: Part): string => `Loading ${partNames[part]} …`;
+export const partLoading = (part: LazyPart): string => `Loading ${partNames[part]} …`;
 
 /** A script failed to load. The kind stays `link`, because embedding pages already get that name in the element's event. */
-export const partMissing = (part: Part): Trouble => ({
+export const partMissing = (part: LazyPart): Problem => ({
   kind: 'link',
   words: {
     title: 'A part of this page could not be loaded.',
     text: `Missing: ${partNames[part]}. Your work is kept. Check the connection and try again.`,
-    way: 'try-again',
+    recovery: 'try-again',
   },
 });
 
@@ -61,7 +61,7 @@ export const partMissing = (part: Part): Trouble => ({
 export const panelMissing =
   'This part of the page could not be loaded. Your work is kept, and the page retries every few seconds.';
 
-export function troubleText(trouble: Trouble): TroubleText {
+export function problemText(trouble: Problem): ProblemText {
   switch (trouble.kind) {
     case 'link':
       return trouble.words;
@@ -69,49 +69,49 @@ export function troubleText(trouble: Trouble): TroubleText {
       return {
         title: 'This browser does not run WebAssembly.',
         text: "The cluster is simulated by a WebAssembly module. Any recent browser runs it, unless its settings or this page's content security policy forbid it: the policy needs 'wasm-unsafe-eval'.",
-        way: null,
+        recovery: null,
       };
     case 'engine-did-not-load':
       return {
         title: 'The engine could not be loaded.',
         text: `Cause: ${trouble.detail}. Check the connection and try again. If this is your page: serve highwater-playground.wasm and the other files beside the script, or with a bundler import 'highwater-playground/inline'.`,
-        way: 'try-again',
+        recovery: 'try-again',
       };
     case 'story-unknown':
       return {
         title: `There is no story called ${trouble.name}.`,
         text: `Available stories: ${trouble.names.join(', ')}.`,
-        way: 'first-story',
+        recovery: 'first-story',
       };
     case 'story-broken':
       return {
         title: 'This story cannot be played.',
         text: trouble.message,
-        way: 'first-story',
+        recovery: 'first-story',
       };
     case 'opening-stopped':
       return {
         title: 'Stopped before the run was computed.',
         text: 'A long story takes a few seconds.',
-        way: 'start-again',
-        calm: true,
+        recovery: 'start-again',
+        isNotice: true,
       };
     case 'engine-stopped':
       return {
-        title: `The engine stopped on an internal error at step ${thousands(trouble.position)}.`,
-        text: `Your run was rebuilt up to step ${thousands(trouble.rebuilt)}, with what you did before.`,
-        way: null,
+        title: `The engine stopped on an internal error at step ${withThousandsSeparators(trouble.position)}.`,
+        text: `Your run was rebuilt up to step ${withThousandsSeparators(trouble.rebuilt)}, with what you did before.`,
+        recovery: null,
       };
     case 'engine-stopped-for-good':
       return {
         title: 'The engine stopped on an internal error, and your run could not be rebuilt.',
         text: 'The story itself can be played from its start.',
-        way: 'start-again',
+        recovery: 'start-again',
       };
   }
 }
 
-export const wayWords = {
+export const recoveryLabels = {
   'try-again': 'Try again',
   'first-story': 'Play the first story',
   'start-again': 'Start again',
