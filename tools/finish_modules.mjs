@@ -1,6 +1,6 @@
 // @ts-check
-// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The modules are processed
-// side by side, and each only if its input has changed. The argument is the Cargo profile.
+// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt for the engine. The modules
+// are processed side by side, and each only if its input has changed. The argument is the Cargo profile.
 
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -13,6 +13,8 @@ import { wasmTools } from './wasm_tools.mjs';
 const profile = process.argv[2];
 const folder = join(root, 'web/engine');
 
+const withoutNames = ['--remove-name-section', '--remove-producers-section'];
+
 const modules = [
   {
     name: 'engine',
@@ -22,8 +24,9 @@ const modules = [
     // Sorting by name brings similar functions together, which compresses better.
     passes: ['--reorder-functions-by-name'],
   },
-  { name: 'planner', crate: 'planner_bindings', glue: [], passes: [] },
-  { name: 'loss', crate: 'loss_bindings', glue: [], passes: [] },
+  // These two load on demand. wasm-opt would add half a minute to the build, and make their downloads only 1 % smaller.
+  { name: 'planner', crate: 'planner_bindings', glue: withoutNames, passes: null },
+  { name: 'loss', crate: 'loss_bindings', glue: withoutNames, passes: null },
 ];
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */
@@ -51,10 +54,12 @@ async function finish({ name, crate, glue, passes }) {
   rmSync(stamp, { force: true });
   const output = ['--out-dir', folder, '--out-name', name];
   await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
-  const file = join(folder, `${name}_bg.wasm`);
-  // Higher levels take longer, and the packed module gets hardly smaller.
-  const optimise = ['node_modules/binaryen/bin/wasm-opt', '--low-memory-unused', '-O1', ...passes, ...features];
-  if (profile !== 'quick') await run(process.execPath, [...optimise, file, '-o', file]);
+  if (passes !== null && profile !== 'quick') {
+    const file = join(folder, `${name}_bg.wasm`);
+    // Higher levels take longer, and the packed module gets hardly smaller.
+    const options = ['--low-memory-unused', '-O1', ...passes, ...features];
+    await run(process.execPath, ['node_modules/binaryen/bin/wasm-opt', ...options, file, '-o', file]);
+  }
   writeFileSync(stamp, hash);
 }
 
