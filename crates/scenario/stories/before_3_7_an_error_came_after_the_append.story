@@ -17,7 +17,7 @@ cut b1-b2
 cut b1-b3
 produce orders.placed k1 from=order-service
 run until orders.placed-0 leo=2
-say appended "k1 is only in the leader's log. Both links are cut." "No follower can fetch it: the copies on their way will not arrive. The ISR still has three members, so the leader had no reason to refuse."
+say appended "k1 is only in the leader's log. Both links are cut." "No follower can fetch it. The ISR still has three members, so the leader had no reason to refuse."
 focus orders.placed-0@1
 run until order-service failed=1
 run until reporting.orders.placed-0 position=2

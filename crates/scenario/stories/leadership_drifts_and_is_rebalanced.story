@@ -31,7 +31,7 @@ describe orders.placed
 pace steady per-second=30s
 run until orders.placed-2 leader=3 max=400s
 say balanced "The controller gives partition 2 back to broker 3." "Every five minutes (leader.imbalance.check.interval.seconds) it hands partitions back to their preferred leaders, if those are in sync."
-focus orders.placed-2 b3 preferred
+focus orders.placed-2 b3 preferred controller
 show for 10ms
 # The check runs every 300 s since the controller started, a few seconds before begin.
 expect time at=280s..300s

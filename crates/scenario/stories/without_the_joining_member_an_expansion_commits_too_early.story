@@ -20,7 +20,7 @@ hold c1>b1:metadata                     # nor does the news
 release b3>b1:fetch
 run until orders.placed-0 isr=1,2,3 max=20s
 hold b1>b3:fetch                        # broker 3 gets nothing new
-say joined "The ISR lists broker 3, which still shows as joining." "The controller accepted the proposal. Its answer is held on the way, so the leader does not know."
+say joined "Broker 3 is in the ISR, and the leader is unaware." "The controller accepted the proposal. Its answer is held on the way, so the leader does not know."
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
@@ -65,7 +65,7 @@ run 20ms
   43.696161  c1 orders.placed-0: isr 1,2 → 1,2,3
   43.696161  > hold b1>b3:fetch
   43.696161  b1>b3:fetch is held
-  43.696161    -- The ISR lists broker 3, which still shows as joining.
+  43.696161    -- Broker 3 is in the ISR, and the leader is unaware.
   43.696161  > produce orders.placed k2 from=app
   43.701161  app sends 1 record of orders.placed-0 to b1
   43.701535  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0

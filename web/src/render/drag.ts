@@ -17,6 +17,7 @@ interface Drag {
 /** A shorter movement, in px, is not a drag. */
 const DRAG_THRESHOLD = 12;
 
+/** While a connection is dragged, a note at the pointer shows the text from `describe`. Releasing it calls `slow`. */
 export function onLinkDragged(
   root: HTMLElement,
   /** For a message or a parked request, the connection it is on. */
@@ -34,8 +35,8 @@ export function onLinkDragged(
     note.hidden = true;
   };
   root.addEventListener('pointerdown', (event) => {
-    const hit = event.button === 0 ? event.composedPath().find(isInteractive)?.interaction.entity : undefined;
-    const entity = hit && linkOf(hit);
+    const pressed = event.button === 0 ? event.composedPath().find(isInteractive)?.interaction.entity : undefined;
+    const entity = pressed && linkOf(pressed);
     const isLink = entity?.kind === 'connection' && entity.to !== null;
     drag = isLink ? { link: entity, x: event.clientX, y: event.clientY, latency: 0 } : null;
   });

@@ -7,7 +7,7 @@ import type { Send } from '../model/intent';
 import { isInteractive } from './interaction';
 import { navigateByKeys } from './keyboard';
 import { onMenuRequest } from './menu_request';
-import { tooltipOf } from './tooltip';
+import { addTooltip } from './tooltip';
 
 /** The callbacks through which a picture reports what the user wants. */
 export interface PictureIntents {
@@ -17,9 +17,9 @@ export interface PictureIntents {
   /** With `add`, extends the selection. */
   select(entity: Entity, add: boolean): void;
   /** Brings a partition onto the stage. */
-  open(partition: string): void;
+  openPartition(partition: string): void;
   /** Opens an item's menu next to a rectangle on screen. */
-  menu(entity: Entity, at: DOMRect): void;
+  openMenu(entity: Entity, at: DOMRect): void;
   /** Asks the engine for a different part of the board. */
   setViewport(viewport: Viewport): void;
 }
@@ -29,7 +29,7 @@ const KINDS_WITH_MENU = ['broker', 'controller', 'partition', 'producer', 'consu
 
 /** Returns a function through which the picture must be drawn, so that the focus and the tooltip stay correct. */
 export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: () => void) => void {
-  const showTooltip = tooltipOf(root);
+  const showTooltip = addTooltip(root);
   const openMenu = (event: Event, path: EventTarget[]) => {
     const element = path.find(isInteractive);
     const entity = element?.interaction.entity;
@@ -38,13 +38,13 @@ export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: 
     const hasPointer = event instanceof MouseEvent && !(event.type === 'click' && event.detail === 0);
     const atPointer = hasPointer && entity.kind === 'connection';
     showTooltip();
-    intents.menu(entity, atPointer ? new DOMRect(event.x, event.y) : element.getBoundingClientRect());
+    intents.openMenu(entity, atPointer ? new DOMRect(event.x, event.y) : element.getBoundingClientRect());
   };
   const activate = (event: Event) => {
     const { entity, opensPartition, onActivate } = event.composedPath().find(isInteractive)?.interaction ?? {};
     const { shiftKey } = event as MouseEvent | KeyboardEvent;
     if (onActivate !== undefined) onActivate();
-    else if (opensPartition !== undefined) intents.open(opensPartition);
+    else if (opensPartition !== undefined) intents.openPartition(opensPartition);
     else if (entity && !shiftKey && KINDS_WITH_MENU.includes(entity.kind)) openMenu(event, event.composedPath());
     else if (entity) intents.select(entity, shiftKey);
   };

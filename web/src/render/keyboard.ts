@@ -2,7 +2,7 @@
 // a selected replica moves into its records.
 
 import { type Entity, sameEntity } from '../model/entity';
-import { type Direction, nearest } from '../scene/navigate';
+import { type Direction, nearestInDirection } from '../scene/navigate';
 import { type Interactive, isInteractive } from './interaction';
 
 const DIRECTIONS: Record<string, Direction> = {
@@ -13,16 +13,19 @@ const DIRECTIONS: Record<string, Direction> = {
 };
 const RECORD_SELECTOR = '.hw-record-stop';
 
-/** Returns a function that calls `draw` and keeps one item in the tab order. If that item disappears, a replica takes its place and its focus. */
+/**
+ * Returns a function that calls `draw` and keeps one item in the tab order. If that item disappears, a replica takes its place and
+ * its focus. Items are the focusable nodes other than records.
+ */
 export function navigateByKeys(root: HTMLElement, activate: (event: Event) => void): (draw: () => void) => void {
   const items = () => [...root.querySelectorAll(`[tabindex]:not(${RECORD_SELECTOR})`)].filter(isInteractive);
   let tabStop: Interactive | undefined;
   /** What `tabStop` represented when it was chosen. Its node may since have been reused for another item. */
-  let entity: Entity | undefined;
+  let tabStopEntity: Entity | undefined;
   const setTabStop = (item: Interactive | undefined) => {
     tabStop?.setAttribute('tabindex', '-1');
     item?.setAttribute('tabindex', '0');
-    [tabStop, entity] = [item, item?.interaction.entity];
+    [tabStop, tabStopEntity] = [item, item?.interaction.entity];
   };
   root.addEventListener('focusin', ({ target }) => {
     if (isInteractive(target) && items().includes(target)) setTabStop(target);
@@ -30,11 +33,12 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
   root.addEventListener('keydown', (event) => {
     const focused = event.target as HTMLElement;
     // Native controls and scrollable lists handle keys themselves.
-    if (event.altKey || event.ctrlKey || event.metaKey || focused.matches('button, input, summary, ul, section'))
-      return;
+    const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
+    if (hasModifier || focused.matches('button, input, summary, ul, section')) return;
     const next = destination(event.key, focused, items());
     if (next) (next as HTMLElement).focus({ preventScroll: next.matches(RECORD_SELECTOR) });
     else if (event.key === 'Enter' || event.key === ' ') activate(event);
+    // An arrow key at the edge is still ours, so that it does not scroll the page.
     else if (next === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -43,7 +47,7 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
     const focused = (root.getRootNode() as ShadowRoot).activeElement;
     const wasInside = root.contains(focused);
     draw();
-    if (tabStop?.isConnected && sameEntity(tabStop.interaction.entity ?? null, entity ?? null)) return;
+    if (tabStop?.isConnected && sameEntity(tabStop.interaction.entity ?? null, tabStopEntity ?? null)) return;
     const hadFocus = wasInside && (!focused?.isConnected || focused === tabStop);
     setTabStop(items().find((item) => item.matches('.st-panel')) ?? items()[0]);
     if (hadFocus) tabStop?.focus({ preventScroll: true });
@@ -61,7 +65,7 @@ function destination(key: string, focused: HTMLElement, items: HTMLElement[]): E
     return direction || key === 'Escape' ? focused.closest('[role=gridcell]') : undefined;
   }
   const rects = () => new Map(items.map((item) => [item, item.getBoundingClientRect()]));
-  if (direction) return nearest(rects(), focused, direction);
+  if (direction) return nearestInDirection(rects(), focused, direction);
   const inRows = items.filter((item) => item.closest('.st-row, .ov-row'));
   return { Home: inRows[0], End: inRows.at(-1) }[key];
 }

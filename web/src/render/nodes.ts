@@ -1,6 +1,6 @@
 // DOM helpers for elements that no template renders.
 
-import { sheet } from './sheet';
+import { sharedStyleSheet } from './sheet';
 
 export function createElement(tag: string, className: string, ...children: Node[]): HTMLElement {
   const element = document.createElement(tag);
@@ -12,7 +12,7 @@ export function createElement(tag: string, className: string, ...children: Node[
 /** Adds a style sheet to the root that a node is in, once. */
 export function adoptStyle(within: Node, css: string): void {
   const owner = within.getRootNode() as Document | ShadowRoot;
-  if (!owner.adoptedStyleSheets.includes(sheet(css))) owner.adoptedStyleSheets.push(sheet(css));
+  if (!owner.adoptedStyleSheets.includes(sharedStyleSheet(css))) owner.adoptedStyleSheets.push(sharedStyleSheet(css));
 }
 
 /** Screen pixels per CSS pixel of an element. It differs from 1 under a host page's `transform` or `zoom`. */

@@ -1,21 +1,22 @@
 // The overview: a grid of brokers by partitions. It asks the engine only for the page of partitions that it shows, so its cost
-// follows the screen and not the cluster.
+// follows the screen and not the cluster. A large cluster also gets a search field and a list of topics, each with a health map:
+// one small cell for each partition. `.interaction` tells input.ts what a node stands for.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, render, svg, type TemplateResult } from 'lit/html.js';
 import type { Board, TopicView } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
-import { MAX_BROKERS } from '../model/picture';
+import { MAX_STAGE_BROKERS } from '../model/picture';
 import { type Frame, isSelected } from '../scene/frame';
 import {
   type Health,
+  healthMapPaths,
   isSearch,
-  mapPaths,
+  type OverviewPage,
   type OverviewRow,
   type OverviewScene,
   overviewScene,
-  type Page,
-  tileWords,
+  tileLabel,
 } from '../scene/overview';
 import { rackDivider } from '../scene/stage/resources';
 import { boardText } from '../text/board';
@@ -31,26 +32,31 @@ import { styled } from './styled';
 /** What the overview adds to the stage's request for a board. */
 export type OverviewViewport = Pick<Viewport, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
 
-/** Widths in em: the minimum and maximum of a column, and the column of broker names on a narrow and a wide screen. */
-const [MIN_COLUMN_EM, MAX_COLUMN_EM, NARROW_NAMES_EM, WIDE_NAMES_EM] = [2.1, 12, 6.3, 14];
+/** Widths in em. */
+const COLUMN_WIDTH = { min: 2.1, withWarning: 11, max: 12 };
+const NAMES_WIDTH = { narrow: 6.3, wide: 14 };
+const MIN_WIDE_WIDTH = 50;
+/** CSS counts grid columns from 1, and the first has the brokers' names. */
+const FIRST_GRID_COLUMN = 2;
 /** The size in px of a cell in a topic's health map, for a mouse and for touch. */
 const [MAP_CELL, TOUCH_MAP_CELL] = [10, 24];
 
 export class OverviewView {
   readonly #content = createElement('div', '');
   readonly #root = createElement('div', 'ov', this.#content);
+  /** Calls `draw`, and keeps the focus and the tooltip correct. */
   readonly #redraw: (draw: () => void) => void;
   readonly #intents: PictureIntents;
   readonly #setViewport: (viewport: OverviewViewport) => void;
   // Drawing changes the height, which an observer must not do in its own callback.
-  readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
+  readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
   /** The width and the font size, in px. */
   #size = { width: 0, em: 14 };
-  #page: Page = { first: 0, count: 1, topic: null, find: '', troubled: false };
+  #page: OverviewPage = { first: 0, count: 1, topic: null, find: '', troubled: false };
   #frame: Frame | null = null;
   #onStage: readonly string[] = [];
   /** The partition on the stage that the overview last paged to. */
-  #followed: string | undefined;
+  #pagedTo: string | undefined;
 
   constructor(host: HTMLElement, intents: PictureIntents, setViewport: (viewport: OverviewViewport) => void) {
     this.#intents = intents;
@@ -58,7 +64,7 @@ export class OverviewView {
     host.append(this.#root);
     adoptStyle(host, dividerStyle + style);
     this.#redraw = handleInput(this.#root, intents);
-    this.#resized.observe(this.#root);
+    this.#resizeObserver.observe(this.#root);
   }
 
   /** `onStage` are the partitions that the stage shows. */
@@ -72,25 +78,25 @@ export class OverviewView {
     this.#frame = frame;
     this.#onStage = onStage;
     if (before === null) this.#measure();
-    else if (onStage[0] !== this.#followed) this.#pageToStagedPartition(frame.board);
+    else if (onStage[0] !== this.#pagedTo) this.#pageToStagedPartition(frame.board);
     else if (!isSame) this.#draw();
   }
 
   destroy(): void {
-    this.#resized.disconnect();
+    this.#resizeObserver.disconnect();
     this.#root.remove();
     this.#frame = null;
   }
 
   get #namesWidth(): number {
-    return this.#size.width < 50 * this.#size.em ? NARROW_NAMES_EM : WIDE_NAMES_EM;
+    return this.#size.width < MIN_WIDE_WIDTH * this.#size.em ? NAMES_WIDTH.narrow : NAMES_WIDTH.wide;
   }
 
   #measure(): void {
     const size = { width: this.#root.clientWidth, em: Number.parseFloat(getComputedStyle(this.#root).fontSize) };
     if (this.#frame === null || size.width === 0 || JSON.stringify(size) === JSON.stringify(this.#size)) return;
     this.#size = size;
-    const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / MIN_COLUMN_EM));
+    const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / COLUMN_WIDTH.min));
     this.#page = { ...this.#page, count };
     this.#pageToStagedPartition(this.#frame.board);
   }
@@ -99,14 +105,14 @@ export class OverviewView {
   #pageToStagedPartition({ partitions, topics }: Board): void {
     const shown = partitions.find(({ name }) => name === this.#onStage[0]);
     const { count } = this.#page;
-    this.#followed = this.#onStage[0];
+    this.#pagedTo = this.#onStage[0];
+    // A small cluster lists all its partitions together, and a large one those of one topic.
     const index = (topics.length === 0 ? shown?.row : shown?.partition) ?? 0;
-    this.#setPage(
-      shown === undefined || isSearch(this.#page) ? {} : { topic: shown.topic, first: index - (index % count) },
-    );
+    const staysOnPage = shown === undefined || isSearch(this.#page);
+    this.#setPage(staysOnPage ? {} : { topic: shown.topic, first: index - (index % count) });
   }
 
-  #setPage(change: Partial<Page>): void {
+  #setPage(change: Partial<OverviewPage>): void {
     this.#page = { ...this.#page, ...change };
     const { topic, ...rest } = this.#page;
     this.#setViewport({ ...rest, unfolded: topic === null ? [] : [topic] });
@@ -119,28 +125,28 @@ export class OverviewView {
     const scene = overviewScene(board, this.#page);
     const { first, count } = this.#page;
     // The list has become shorter, as when partitions recover or time runs backwards.
-    if (first > 0 && first >= scene.total) {
-      this.#setPage({ first: Math.max(0, Math.ceil(scene.total / count) - 1) * count });
+    if (first > 0 && first >= scene.partitionCount) {
+      this.#setPage({ first: Math.max(0, Math.ceil(scene.partitionCount / count) - 1) * count });
       return;
     }
     const content = html`${board.topics.length === 0 ? nothing : this.#topics(board, scene)}${this.#grid(scene)}
-      <div class="ov-foot">${scene.total > count ? this.#pager(scene) : nothing}
-        <details class="ov-legend"><summary>${text.pick}</summary>${text.legend}</details></div>`;
+      <div class="ov-foot">${scene.partitionCount > count ? this.#pager(scene) : nothing}
+        <details class="ov-legend"><summary>${text.legendSummary}</summary>${text.legend}</details></div>`;
     this.#redraw(() => render(content, this.#content));
   }
 
-  #topics({ topics, partitionCount }: Board, { total }: OverviewScene): TemplateResult {
+  #topics({ topics, partitionCount }: Board, { partitionCount: total }: OverviewScene): TemplateResult {
     const isSearching = isSearch(this.#page);
     const field = (event: Event) => event.target as HTMLInputElement;
     const topic = (one: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${one.name === this.#page.topic}
-        .interaction=${{ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }}><b>${one.name}</b> ${text.topic(one)}</span>
+        .interaction=${{ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }}><b>${one.name}</b> ${text.topicSummary(one)}</span>
       ${guard([one.name, one.health, this.#size], () => this.#healthMap(one))}
     </li>`;
     return html`<div class="ov-finder">
         <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ find: field(event).value.trim(), first: 0 })} />
         <label><input type="checkbox" @change=${(event: Event) => this.#setPage({ troubled: field(event).checked, first: 0 })} /> ${text.onlyTroubled}</label>
-        <span class="ov-counts" role="status">${text.counts(partitionCount, isSearching ? total : null, topics)}</span>
+        <span class="ov-counts" role="status">${text.summary(partitionCount, isSearching ? total : null, topics)}</span>
       </div>
       <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topic)}</ul>`;
   }
@@ -152,60 +158,60 @@ export class OverviewView {
     const withCellAtPointer =
       (use: (name: string, health: Health, map: HTMLElement) => void) => (event: MouseEvent) => {
         const map = event.currentTarget as HTMLElement;
-        const [{ left, top }, size] = [map.getBoundingClientRect(), cell * scaleOf(map)];
+        const { left, top } = map.getBoundingClientRect();
+        const size = cell * scaleOf(map);
         const column = Math.min(cellsPerRow - 1, Math.floor((event.clientX - left) / size));
         const index = Math.floor((event.clientY - top) / size) * cellsPerRow + column;
         if (index >= 0 && index < topic.health.length)
           use(`${topic.name}-${index}`, topic.health[index] as Health, map);
       };
-    const paths = Object.entries(mapPaths(topic, cellsPerRow, cell));
-    return html`<div class="ov-map" aria-hidden="true" @click=${withCellAtPointer(this.#intents.open)}
+    const paths = Object.entries(healthMapPaths(topic, cellsPerRow, cell));
+    return html`<div class="ov-map" aria-hidden="true" @click=${withCellAtPointer(this.#intents.openPartition)}
       @pointermove=${withCellAtPointer((name, health, map) => map.setAttribute('title', `${name}: ${text.health[health]}`))}>
       <svg width=${cellsPerRow * cell} height=${Math.ceil(topic.health.length / cellsPerRow) * cell}>${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}</svg>
     </div>`;
   }
 
-  #pager({ total }: OverviewScene): TemplateResult {
+  #pager({ partitionCount: total }: OverviewScene): TemplateResult {
     const { first, count } = this.#page;
-    const button = (label: string, sign: string, to: number) => {
-      const hasPage = to > -count && to < total;
-      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ first: Math.max(0, to) })}>${sign}</button>`;
+    const button = (label: string, sign: string, newFirst: number) => {
+      const hasPage = newFirst > -count && newFirst < total;
+      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ first: Math.max(0, newFirst) })}>${sign}</button>`;
     };
     return html`<div class="ov-pager">${button(text.previous, '‹', first - count)}
-      ${text.page(first + 1, Math.min(total, first + count), total)} ${button(text.next, '›', first + count)}</div>`;
+      ${text.pageRange(first + 1, Math.min(total, first + count), total)} ${button(text.next, '›', first + count)}</div>`;
   }
 
   #grid({ columns, topics, rows }: OverviewScene): TemplateResult {
-    const columnEm = Math.min(
-      MAX_COLUMN_EM,
-      (this.#size.width / this.#size.em - this.#namesWidth) / Math.max(1, columns.length),
-    );
+    const freeEm = this.#size.width / this.#size.em - this.#namesWidth;
+    const columnEm = Math.min(COLUMN_WIDTH.max, freeEm / Math.max(1, columns.length));
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
       return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
-        .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && columnEm > 11 ? ` · ${warning}` : ''}</span>`;
+        .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && columnEm > COLUMN_WIDTH.withWarning ? ` · ${warning}` : ''}</span>`;
     };
-    return html`<div class="ov-grid" role="grid" aria-label=${text.overview} ?data-dense=${rows.length > MAX_BROKERS} ?data-narrow=${this.#namesWidth === NARROW_NAMES_EM}
+    return html`<div class="ov-grid" role="grid" aria-label=${text.label} ?data-dense=${rows.length > MAX_STAGE_BROKERS} ?data-narrow=${this.#namesWidth === NAMES_WIDTH.narrow}
       ${styled(`--columns:${this.#namesWidth}em repeat(${Math.max(1, columns.length)},${columnEm.toFixed(3)}em)`)}>
-      <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + 2}/span ${span}`)}>${name}</b>`)}</div>
+      <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + FIRST_GRID_COLUMN}/span ${span}`)}>${name}</b>`)}</div>
       <div class="ov-row" role="row"><span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}</div>
       ${rows.map((row, index) => this.#row(row, rows[index - 1], columnEm))}
     </div>`;
   }
 
   /** The first broker of a rack is preceded by the rack's heading. */
-  #row({ broker, state, tiles }: OverviewRow, previous: OverviewRow | undefined, columnEm: number): TemplateResult {
-    const [frame, { send }] = [this.#frame as Frame, this.#intents];
+  #row({ broker, stateLabel, tiles }: OverviewRow, previous: OverviewRow | undefined, columnEm: number) {
+    const frame = this.#frame as Frame;
+    const { send } = this.#intents;
     const { id, rack, leads } = broker;
     const entity = { kind: 'broker', id } as const;
-    const facts = state || text.leads(leads);
+    const facts = stateLabel || text.leads(leads);
     const newRack = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
     const description = `${boardText.broker(id)}: ${facts}`;
     return html`${newRack ? html`<div role="row"><div role="gridcell">${divider(rackDivider(newRack), '', { frame, send })}</div></div>` : nothing}
     <div class="ov-row" role="row" data-ov-broker=${id}>
-      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${state !== ''}
+      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${stateLabel !== ''}
         .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
-      ${tiles.map((one) => tile(one.tile, `grid-column:${one.column + 2}`, tileWords(one.tile, columnEm)))}
+      ${tiles.map((one) => tile(one.tile, `grid-column:${one.column + FIRST_GRID_COLUMN}`, tileLabel(one.tile, columnEm)))}
     </div>`;
   }
 }

@@ -4,7 +4,7 @@ const sheets = new Map<string, CSSStyleSheet>();
 /** The factor applied to all `rem` lengths. The first playground element on the page sets it. */
 let remScale: number | undefined;
 
-export function sheet(css: string): CSSStyleSheet {
+export function sharedStyleSheet(css: string): CSSStyleSheet {
   let shared = sheets.get(css);
   if (shared === undefined) {
     shared = new CSSStyleSheet();
@@ -25,7 +25,8 @@ export const remOf = (px: number): string => `${((remScale ?? 1) * px) / 16}rem`
 export function fitRemTo(root: ShadowRoot): void {
   if (remScale !== undefined) return;
   const sizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
-  const [rootSize, around] = [sizeOf(document.documentElement), sizeOf(root.host.parentElement ?? root.host)];
+  const rootSize = sizeOf(document.documentElement);
+  const around = sizeOf(root.host.parentElement ?? root.host);
   remScale = 1;
   if (!(around < rootSize)) return;
   const probe = root.appendChild(document.createElement('span'));

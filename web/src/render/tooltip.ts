@@ -3,8 +3,10 @@
 import type { Interactive } from './interaction';
 import { createElement, scaleOf } from './nodes';
 
+const GAP_PX = 6;
+
 /** Adds a tooltip to `root`. The result shows it beside an element, or hides it if there is no element or it has no text. */
-export function tooltipOf(root: HTMLElement): (element?: Interactive) => void {
+export function addTooltip(root: HTMLElement): (element?: Interactive) => void {
   const tip = Object.assign(root.appendChild(createElement('div', 'hw-tip')), { hidden: true });
   tip.setAttribute('aria-hidden', 'true');
   return (element) => {
@@ -13,9 +15,12 @@ export function tooltipOf(root: HTMLElement): (element?: Interactive) => void {
     if (!element || !text) return;
     tip.textContent = text;
     const { offsetWidth: width, offsetHeight: height } = tip;
-    const [target, bounds, scale] = [element.getBoundingClientRect(), root.getBoundingClientRect(), scaleOf(root)];
+    const target = element.getBoundingClientRect();
+    const bounds = root.getBoundingClientRect();
+    const scale = scaleOf(root);
     const x = Math.max(0, Math.min((target.left - bounds.left) / scale, root.offsetWidth - width));
-    const [above, below] = [(target.top - bounds.top) / scale - height - 6, (target.bottom - bounds.top) / scale + 6];
+    const above = (target.top - bounds.top) / scale - height - GAP_PX;
+    const below = (target.bottom - bounds.top) / scale + GAP_PX;
     const y = below + height > root.offsetHeight && above > 0 ? above : below;
     tip.style.transform = `translate(${Math.round(x)}px,${Math.round(y)}px)`;
   };

@@ -1,11 +1,11 @@
 // A frame is the input of rendering: the engine's snapshot of the cluster (the board), a time, and the user's selection and
-// options.
+// options. `internals` and `diskLayer` switch on layers of detail, and `idleMessages` shows routine traffic.
 
 import type { Board } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
+import type { Acks } from '../model/draft';
 import { type Entity, sameEntity } from '../model/entity';
-import type { Acks } from '../model/intent';
-import type { Shown, State } from '../model/state';
+import type { ShownRun, State } from '../model/state';
 
 /** The user's choices that affect the picture. */
 const OPTIONS = [
@@ -18,12 +18,12 @@ const OPTIONS = [
   'diskLayer',
 ] as const;
 
-type FromRun = Pick<Shown, 'board' | 'time' | 'focus' | 'caption' | 'happened' | 'live'>;
+type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'>;
 
 /** `board` is compared by identity. `focus` lists the partitions, processes and records (`orders-0@42`) that the caption mentions. */
 export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   /** The partitions, captions and acts of the whole run, not only of this position. */
-  timeline: Pick<Shown['timeline'], 'partitions' | 'captions' | 'acts'>;
+  timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts'>;
   /** False with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
@@ -33,9 +33,10 @@ export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   skipsWait: boolean;
 }
 
-export function frameOf(state: State, shown: Shown, canAct = true): Frame {
-  const board = state.openedAtSetUp && !state.hasInteracted ? withoutSetUpTraffic(shown.board) : shown.board;
-  const [animates, skipsWait] = [state.playing !== null && !state.reducedMotion, state.skipping?.fold != null];
+export function frameOf(state: State, shown: ShownRun, canAct = true): Frame {
+  const board = state.isOpenedAtSetup && !state.hasInteracted ? withoutSetUpTraffic(shown.board) : shown.board;
+  const animates = state.playing !== null && !state.reducedMotion;
+  const skipsWait = state.skipping?.waitMicros != null;
   return { ...state, ...shown, board, canAct, acks: state.draft.acks, animates, skipsWait };
 }
 
@@ -58,11 +59,11 @@ function withoutSetUpTraffic(board: Board): Board {
 }
 
 /** The fields that determine a picture, apart from the time and `focus`. */
-const inputs = [...OPTIONS, 'board', 'caption', 'canAct', 'acks', 'animates'] as const;
+const PICTURE_INPUTS = [...OPTIONS, 'board', 'caption', 'canAct', 'acks', 'animates'] as const;
 
 /** Whether two frames differ only in their time. */
 export function isSamePicture(a: Frame, b: Frame): boolean {
-  return inputs.every((name) => a[name] === b[name]) && a.focus.join() === b.focus.join();
+  return PICTURE_INPUTS.every((name) => a[name] === b[name]) && a.focus.join() === b.focus.join();
 }
 
 /** Up to this many partitions, the whole board is requested. */
@@ -71,11 +72,19 @@ const WHOLE_BOARD_LIMIT = 40;
 /** The number of message fields in a tooltip. The inspector shows all. */
 export const TOOLTIP_FIELDS = 6;
 
-/** The part of the board that the stage needs: `records` records of each partition in `drawn`, and the selected item. */
-export function viewportOf({ selected }: Frame, drawn: readonly string[], records: number): Viewport {
-  const picked =
-    selected?.kind === 'partition' ? selected.name : selected && 'partition' in selected && selected.partition;
-  const open = [...new Set(picked ? [...drawn, picked] : drawn)];
+/** The part of the board that the stage needs: the newest `records` of the drawn and the selected partitions, and all messages. */
+export function viewportOf({ selected }: Frame, drawnPartitions: readonly string[], records: number): Viewport {
+  const open = new Set(drawnPartitions);
+  if (selected?.kind === 'partition') open.add(selected.name);
+  else if (selected && 'partition' in selected) open.add(selected.partition);
   const message = selected && 'key' in selected ? selected.key : null;
-  return { ...emptyViewport, whole: WHOLE_BOARD_LIMIT, open, message, records, idle: true, fields: TOOLTIP_FIELDS };
+  return {
+    ...emptyViewport,
+    whole: WHOLE_BOARD_LIMIT,
+    open: [...open],
+    message,
+    records,
+    idle: true,
+    fields: TOOLTIP_FIELDS,
+  };
 }

@@ -1,9 +1,12 @@
-// A message's symbol, label and position. The position is a pure function of the time, so seeking is exact.
+// A message's symbol, label and position, and the state of the connection that it travels on. The position is a pure function of
+// the time, so seeking is exact. A message's part is its content for one partition.
 
-import type { Board, LinkState, MessagePartView, MessageView } from '../engine/view';
+import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
+import { USUAL_DELAY_MICROS } from '../model/free_play';
 import { boardText as text } from '../text/board';
 import { nodeName } from '../text/quantity';
-import { pointAlong, type Route, round } from './route';
+import type { Frame } from './frame';
+import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
 import { remainingShare } from './timer';
 
@@ -13,6 +16,8 @@ export interface Flight {
   boardTime: number;
   /** Runs from the requester to the responder. A response travels it backwards. */
   route: Route;
+  /** Its progress while it does not move; by default halfway. */
+  restingProgress?: number;
 }
 
 export const isResponse = ({ kind }: MessageView): boolean => kind.endsWith('-answer');
@@ -22,25 +27,23 @@ export function endpointsOf(message: MessageView) {
   return { requester, responder };
 }
 
-/**
- * A message's progress from 0 (sender) to 1 (receiver). One that is not moving is drawn halfway. Under a bandwidth limit, the
- * engine says how far it has come, in thousandths.
- */
-export function progress({ view, boardTime }: Flight, time: number, reducedMotion: boolean): number {
-  const { transfer, deliverAt } = view;
-  const [since, done] = transfer ? [boardTime, transfer.progress / 1000] : [view.sentAt, 0];
-  if (reducedMotion || view.held || deliverAt === null) return transfer ? done : 0.5;
+/** A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit, the engine gives it in thousandths. */
+export function routeProgress(flight: Flight, time: number, reducedMotion: boolean): number {
+  const { transfer, sentAt, deliverAt, held } = flight.view;
+  const [since, done] = transfer ? [flight.boardTime, transfer.progress / 1000] : [sentAt, 0];
+  if (reducedMotion || held || deliverAt === null) return transfer ? done : (flight.restingProgress ?? 0.5);
   return 1 - (1 - done) * remainingShare({ since, until: deliverAt }, time);
 }
 
 export function positionAt(flight: Flight, time: number, reducedMotion: boolean): ReturnType<typeof pointAlong> {
-  const [done, isReversed] = [progress(flight, time, reducedMotion), isResponse(flight.view)];
+  const [done, isReversed] = [routeProgress(flight, time, reducedMotion), isResponse(flight.view)];
   const { x, y, angle } = pointAlong(flight.route, isReversed ? 1 - done : done);
-  return { x: round(x), y: round(y), angle: isReversed ? angle + 180 : angle };
+  return { x: roundPx(x), y: roundPx(y), angle: isReversed ? angle + 180 : angle };
 }
 
 export function glyphOf(message: MessageView, part: MessagePartView | null): Glyph {
-  const [{ kind }, isAnswer] = [message, isResponse(message)];
+  const { kind } = message;
+  const isAnswer = isResponse(message);
   if (part?.error) return 'error';
   if (kind.startsWith('produce')) return isAnswer ? 'done' : 'records';
   if (kind.startsWith('heartbeat')) return 'pulse';
@@ -51,32 +54,27 @@ export function glyphOf(message: MessageView, part: MessagePartView | null): Gly
 }
 
 /** A short label for what a message says about one partition. Messages without a partition show their API name. */
-export function messageLabel(message: MessageView, part: MessagePartView | null): string {
-  if (part?.error) return part.error;
-  switch (message.kind) {
-    case 'produce':
-      return text.recordCount(part?.records ?? 0);
-    case 'produce-answer':
-      return text.writtenAt(part?.baseOffset ?? null, part?.records ?? 0);
-    case 'fetch':
-    case 'consumer-fetch':
-      return text.fetchAt(part?.fetchOffset ?? null);
-    case 'fetch-answer':
-    case 'consumer-fetch-answer':
-      if (part && part.records > 0) return text.records(part.baseOffset ?? 0, part.records);
-      return part?.highWatermark == null ? text.nothingNew : text.highWatermark(part.highWatermark);
-    default:
-      return message.api;
-  }
+export function messageLabel({ kind, api }: MessageView, part: MessagePartView | null): string {
+  const { error, records = 0, baseOffset = null, fetchOffset = null, highWatermark = null } = part ?? {};
+  if (error) return error;
+  if (kind === 'produce') return text.recordCount(records);
+  if (kind === 'produce-answer') return text.acknowledgedRange(baseOffset, records);
+  if (kind === 'fetch' || kind === 'consumer-fetch') return text.fetchAt(fetchOffset);
+  if (kind !== 'fetch-answer' && kind !== 'consumer-fetch-answer') return api;
+  if (records > 0) return text.recordRange(baseOffset ?? 0, records);
+  return highWatermark === null ? text.nothingNew : text.highWatermark(highWatermark);
 }
 
-export function describeMessage(message: MessageView, part: MessagePartView | null): string {
-  return text.messageSaid(message.api, nodeName(message.from), nodeName(message.to), messageLabel(message, part));
-}
+export const describeMessage = (view: MessageView, part: MessagePartView | null): string =>
+  text.messageDescription(view.api, nodeName(view.from), nodeName(view.to), messageLabel(view, part));
+
+/** The connections that are cut, held or slow. The small delay that free play adds to every connection is not a fault. */
+export const faultyLinks = ({ board, isFreePlay }: Frame): LinkView[] =>
+  board.links.filter(({ state, delay = 0 }) => !isFreePlay || state !== 'slow' || delay > USUAL_DELAY_MICROS);
 
 /** The worst state of the connections between two processes, in either direction. `purpose` restricts it to one kind of traffic. */
-export function linkState({ links }: Board, one: string, other: string, purpose?: string): LinkState | null {
-  const states = links
+export function linkState(board: Pick<Board, 'links'>, one: string, other: string, purpose?: string): LinkState | null {
+  const states = board.links
     .filter(({ from, to }) => (from === one && to === other) || (from === other && to === one))
     .filter((link) => link.purpose === null || purpose === undefined || link.purpose === purpose)
     .map(({ state }) => state);

@@ -1,42 +1,27 @@
 // Spatial navigation: finds the nearest focus target in an arrow key's direction, in any layout.
 
-import { middle, type Rect } from './geometry';
+import { bottom, middle, type Rect, right } from './geometry';
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
-/**
- * The key of the nearest target in that direction, if any. Left and right prefer targets in the same row; up and down also reach
- * targets between rows.
- */
-export function nearest<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, direction: Direction): Key | null {
+const MIN_AHEAD_PX = 2;
+/** How much more a px to the side costs than a px ahead. */
+const SIDEWAYS_WEIGHT = 1.5;
+/** The cost of leaving the row with the left or right key. It is larger than any distance on screen. */
+const OFF_ROW_COST = 100_000;
+
+/** The key of the nearest target in that direction, if any. Left and right prefer targets in the same row. */
+export function nearestInDirection<Key>(targets: ReadonlyMap<Key, Rect>, from: Key, direction: Direction): Key | null {
   const start = targets.get(from);
   if (!start) return null;
-  const origin = middle(start);
+  const { x, y } = middle(start);
   const isHorizontal = direction === 'left' || direction === 'right';
-  const forward = direction === 'right' || direction === 'down' ? 1 : -1;
-  let best: Key | null = null;
-  let lowestCost = Number.POSITIVE_INFINITY;
-  for (const [key, rect] of targets) {
-    if (key === from) continue;
-    const { x, y } = middle(rect);
-    const ahead = (isHorizontal ? x - origin.x : y - origin.y) * forward;
-    if (ahead < MIN_AHEAD_PX) continue;
-    const aside = isHorizontal
-      ? distanceToInterval(origin.y, rect.y, rect.height)
-      : distanceToInterval(origin.x, rect.x, rect.width);
-    const cost = ahead + (isHorizontal && aside > 0 ? OFF_ROW_PENALTY : 0) + aside * SIDEWAYS_WEIGHT;
-    if (cost < lowestCost) {
-      lowestCost = cost;
-      best = key;
-    }
-  }
-  return best;
+  const candidates = [...targets].flatMap(([key, rect]) => {
+    const [dx, dy] = [middle(rect).x - x, middle(rect).y - y];
+    const ahead = { right: dx, left: -dx, down: dy, up: -dy }[direction];
+    const aside = isHorizontal ? Math.max(0, rect.y - y, y - bottom(rect)) : Math.max(0, rect.x - x, x - right(rect));
+    const cost = ahead + aside * SIDEWAYS_WEIGHT + (isHorizontal && aside > 0 ? OFF_ROW_COST : 0);
+    return ahead < MIN_AHEAD_PX ? [] : { key, cost };
+  });
+  return candidates.sort((a, b) => a.cost - b.cost)[0]?.key ?? null;
 }
-
-const [MIN_AHEAD_PX, SIDEWAYS_WEIGHT] = [2, 1.5];
-/** A cost penalty larger than any distance on screen. */
-const OFF_ROW_PENALTY = 100_000;
-
-/** The distance from a coordinate to an interval. */
-const distanceToInterval = (point: number, start: number, length: number): number =>
-  Math.max(0, start - point, point - (start + length));

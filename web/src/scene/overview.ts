@@ -4,24 +4,27 @@
 import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
 import { boardText } from '../text/board';
 import { overviewText as text } from '../text/overview';
-import { brokerState } from './replica';
+import { sum } from './geometry';
+import { brokerStateLabel } from './replica';
 import { brokersInOrder } from './stage/selection';
 import { type TileScene, tileOf } from './tile';
 
-/** The partitions to show. `first` and `count` refer to the engine's list of partitions (`row`); `find` and `troubled` filter it. */
-export interface Page {
+/** The partitions to show. `first` and `count` refer to the engine's list of partitions (`row`); the others filter it. */
+export interface OverviewPage {
   first: number;
   count: number;
   /** In a paginated cluster, the topic whose partitions are listed. A search overrides it. */
   topic: string | null;
+  /** The search text. */
   find: string;
+  /** Lists only unhealthy partitions. */
   troubled: boolean;
 }
 
 export interface OverviewRow {
   broker: BrokerView;
   /** The broker's abnormal conditions; empty if it is healthy. */
-  state: string;
+  stateLabel: string;
   tiles: { column: number; tile: TileScene }[];
 }
 
@@ -31,36 +34,30 @@ export interface OverviewScene {
   topics: { name: string; column: number; span: number }[];
   rows: OverviewRow[];
   /** The number of partitions on all pages. */
-  total: number;
+  partitionCount: number;
 }
 
-export const isSearch = ({ find, troubled }: Page): boolean => find !== '' || troubled;
+export const isSearch = ({ find, troubled }: OverviewPage): boolean => find !== '' || troubled;
 
 /** The columns of one page, and a row for each broker with its tiles. */
-export function overviewScene(board: Board, page: Page): OverviewScene {
+export function overviewScene(board: Board, page: OverviewPage): OverviewScene {
   const { first, count } = page;
   const partitions = board.partitions.filter(({ row }) => row !== null && row >= first && row < first + count);
-  const rows = new Map(
-    brokersInOrder(board).map((broker): [number, OverviewRow] => [
-      broker.id,
-      { broker, state: brokerState(broker), tiles: [] },
-    ]),
-  );
-  const topics: OverviewScene['topics'] = [];
-  partitions.forEach((partition, column) => {
-    const last = topics.at(-1);
-    if (last?.name === partition.topic) last.span += 1;
-    else topics.push({ name: partition.topic, column, span: 1 });
-    for (const replica of partition.replicas)
-      rows.get(replica.broker)?.tiles.push({ column, tile: tileOf(partition, replica) });
+  const rows = brokersInOrder(board).map((broker): OverviewRow => {
+    const tiles = partitions.flatMap((partition, column) => {
+      const replica = partition.replicas.find((one) => one.broker === broker.id);
+      return replica ? { column, tile: tileOf(partition, replica) } : [];
+    });
+    return { broker, stateLabel: brokerStateLabel(broker), tiles };
   });
-  const listed = board.topics.filter(({ name }) => isSearch(page) || name === page.topic);
-  return {
-    columns: partitions.map((partition) => ({ partition, warning: warningOf(partition) })),
-    topics,
-    rows: [...rows.values()],
-    total: board.topics.length === 0 ? board.partitionCount : listed.reduce((sum, { matching }) => sum + matching, 0),
-  };
+  const topics = [...new Set(partitions.map(({ topic }) => topic))].map((name) => {
+    const isOfTopic = ({ topic }: PartitionView) => topic === name;
+    return { name, column: partitions.findIndex(isOfTopic), span: partitions.filter(isOfTopic).length };
+  });
+  const columns = partitions.map((partition) => ({ partition, warning: warningOf(partition) }));
+  // Only the board of a large cluster has topic summaries.
+  const matches = board.topics.flatMap(({ name, matching }) => (isSearch(page) || name === page.topic ? matching : []));
+  return { columns, topics, rows, partitionCount: board.topics.length === 0 ? board.partitionCount : sum(matches) };
 }
 
 function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: PartitionView): string {
@@ -69,13 +66,13 @@ function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: Part
   return underReplicated ? text.inSync(isr.length, assigned.length) : '';
 }
 
-/** The longest text for a tile that fits a column `ems` wide. */
-export function tileWords({ sign, end, behind }: TileScene, ems: number): string {
-  const lag = behind > 0 ? text.behind(behind) : '';
-  const wordings = [[sign, end, lag && `(${lag})`], [sign, lag || end], [sign || lag]];
-  const written = wordings.map((words) => words.join(' ').trim());
-  const [letterEms, paddingEms] = [0.6, 0.5];
-  return written.find((words) => letterEms * words.length + paddingEms <= ems) ?? sign;
+/** The longest text for a tile that fits its column. Widths are in em. */
+export function tileLabel({ symbol, logEndOffset, recordsBehind }: TileScene, columnWidth: number): string {
+  const lag = recordsBehind > 0 ? text.recordsBehind(recordsBehind) : '';
+  const wordings = [[symbol, logEndOffset, lag && `(${lag})`], [symbol, lag || logEndOffset], [symbol || lag]];
+  const [charWidth, padding] = [0.6, 0.5];
+  const labels = wordings.map((parts) => parts.join(' ').trim());
+  return labels.find(({ length }) => charWidth * length + padding <= columnWidth) ?? symbol;
 }
 
 export type Health = keyof typeof text.health;
@@ -91,12 +88,12 @@ const cellPaths: Record<Health, (size: number) => string> = {
   n: (size) => `l${size} ${size}m0 ${-size}l${-size} ${size}`,
 };
 
-/** A topic's map, with `across` cells of `cell` px in a line: one SVG path for each state of health. */
-export function mapPaths({ health }: TopicView, across: number, cell: number): Record<Health, string> {
-  const paths = { w: '', u: '', m: '', n: '' };
-  ([...health] as Health[]).forEach((letter, index) => {
-    paths[letter] +=
-      `M${(index % across) * cell + 1} ${Math.floor(index / across) * cell + 1}${cellPaths[letter](cell - 3)}`;
-  });
+/** A topic's map with one cell for each partition, as one SVG path for each state of health. */
+export function healthMapPaths({ health }: TopicView, cellsPerRow: number, cellPx: number): Record<Health, string> {
+  const [paths, gapPx] = [{ w: '', u: '', m: '', n: '' }, 3];
+  for (const [index, letter] of ([...health] as Health[]).entries()) {
+    const [x, y] = [(index % cellsPerRow) * cellPx, Math.floor(index / cellsPerRow) * cellPx];
+    paths[letter] += `M${x + 1} ${y + 1}${cellPaths[letter](cellPx - gapPx)}`;
+  }
   return paths;
 }

@@ -1,15 +1,23 @@
-// Text for a replica and its broker: role, state, and a full description for screen readers.
+// Labels and colours for a replica and its broker, and a full description for screen readers.
 
 import type { Board, BrokerView, PartitionView, RecordView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';
+import { EPOCH_COLOUR_COUNT } from '../tokens/tokens';
 import type { Frame } from './frame';
 
 /** Below or above the high watermark as this replica knows it; unknown while its process is down. */
 export type RecordState = 'below' | 'above' | 'unknown';
 
-/** The replica's own view of its role, compared with the controller's metadata. */
-export function roleOf(replica: ReplicaView, broker: BrokerView): string {
-  const { standing, leaderEpoch, logStartOffset, logEndOffset } = replica;
+export function recordState({ committed }: Pick<RecordView, 'committed'>): RecordState {
+  if (committed === null) return 'unknown';
+  return committed ? 'below' : 'above';
+}
+
+/** The index of a leader epoch's colour. The colours repeat. */
+export const epochColorOf = (epoch: number): number => Math.max(0, epoch) % EPOCH_COLOUR_COUNT;
+
+/** `standing` is the replica's own view of its role, compared with the controller's metadata. */
+export function roleLabel({ standing, leaderEpoch, logStartOffset, logEndOffset }: ReplicaView, broker: BrokerView) {
   return {
     leads: text.leader,
     'believes-to-lead': text.believesToLead(leaderEpoch),
@@ -21,7 +29,7 @@ export function roleOf(replica: ReplicaView, broker: BrokerView): string {
 }
 
 /** The positions of the consumers that read from this replica. */
-export function consumersOf(board: Board, { name }: PartitionView, { broker }: ReplicaView) {
+export function consumerPositionsOn(board: Board, { name }: PartitionView, { broker }: ReplicaView) {
   return board.consumers.flatMap(({ node, partitions }) =>
     partitions.flatMap(({ partition, readsFrom, position }) =>
       partition === name && readsFrom === broker && position !== null ? { node, position } : [],
@@ -29,36 +37,25 @@ export function consumersOf(board: Board, { name }: PartitionView, { broker }: R
   );
 }
 
-export function recordState({ committed }: Pick<RecordView, 'committed'>): RecordState {
-  if (committed === null) return 'unknown';
-  return committed ? 'below' : 'above';
-}
-
 /** The broker's abnormal conditions as a comma-separated list. Empty for a healthy broker. */
-export function brokerState({ state, fenced, slowDisk }: BrokerView): string {
-  return [text.state[state], fenced && state !== 'fenced' && text.state.fenced, slowDisk > 0 && text.slowDisk]
-    .filter(Boolean)
-    .join(', ');
+export function brokerStateLabel({ state, fenced, slowDisk }: BrokerView): string {
+  const labels = [text.state[state], fenced && state !== 'fenced' && text.state.fenced, slowDisk > 0 && text.slowDisk];
+  return labels.filter(Boolean).join(', ');
 }
 
 /** A list of sentences. */
 export function describeReplica(frame: Frame, partition: PartitionView, replica: ReplicaView, broker: BrokerView) {
-  const marks = (['adding', 'removing', 'preferred', 'inElr'] as const).flatMap((mark) =>
-    replica[mark] ? text[mark] : [],
-  );
-  const states = [
-    roleOf(replica, broker),
-    text.epoch(replica.leaderEpoch),
-    ...marks,
-    text.membership[replica.membership],
-  ];
+  const { leaderEpoch, membership, divergesAt } = replica;
+  const flags = (['adding', 'removing', 'preferred', 'inElr'] as const).filter((flag) => replica[flag]);
+  const states = [roleLabel(replica, broker), text.epoch(leaderEpoch), ...flags.map((flag) => text[flag])];
   const followers = replica.role === 'leader' ? partition.replicas : [];
+  const consumers = consumerPositionsOn(frame.board, partition, replica);
   return [
-    `${text.replicaOn(partition.name, broker.id)}: ${states.join(', ')}.`,
-    text.offsetsSaid(replica),
-    frame.diskLayer && text.flushedSaid(replica.flushed),
-    replica.divergesAt !== null && text.divergesSaid(replica.divergesAt),
-    ...followers.map(({ broker, leaderKnows }) => leaderKnows !== null && text.followerSaid(broker, leaderKnows)),
-    ...consumersOf(frame.board, partition, replica).map(({ node, position }) => text.consumerSaid(node, position)),
+    `${text.replicaOn(partition.name, broker.id)}: ${states.join(', ')}, ${text.membership[membership]}.`,
+    text.offsetsDescription(replica),
+    frame.diskLayer && text.flushedDescription(replica.flushed),
+    divergesAt !== null && text.divergenceDescription(divergesAt),
+    ...followers.map((one) => one.leaderKnows !== null && text.followerDescription(one.broker, one.leaderKnows)),
+    ...consumers.map(({ node, position }) => text.consumerDescription(node, position)),
   ].filter(Boolean);
 }

@@ -1,6 +1,6 @@
 // The route of a message or an arrow: a polyline with rounded corners.
 
-import { distance, type Point } from './geometry';
+import { clamp, distance, type Point } from './geometry';
 
 export interface Route {
   /** The route as short straight segments, with the corners rounded. */
@@ -11,16 +11,16 @@ export interface Route {
 
 /** A route through `corners`, each rounded with at most `radius` px. */
 export function roundedRoute(corners: readonly Point[], radius: number): Route {
-  const all = corners.flatMap((corner, index) => {
+  const rounded = corners.flatMap((corner, index) => {
     const [before, after] = [corners[index - 1], corners[index + 1]];
     if (!before || !after) return corner;
-    const reach = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
-    const towards = (end: Point) => between(corner, end, reach / (distance(corner, end) || 1));
+    const curveStart = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
+    const towards = (end: Point) => between(corner, end, curveStart / (distance(corner, end) || 1));
     // Points of a quadratic Bézier curve whose control point is the corner.
     const curve = (t: number) => between(between(towards(before), corner, t), between(corner, towards(after), t), t);
     return [0, 0.25, 0.5, 0.75, 1].map(curve);
   });
-  const points = all.filter((point, index) => index === 0 || distance(point, all[index - 1] as Point) > 0.01);
+  const points = rounded.filter((point, index) => index === 0 || distance(point, rounded[index - 1] as Point) > 0.01);
   let length = 0;
   const lengths = points.map((point, index) => {
     length += distance(points[index - 1] ?? point, point);
@@ -31,7 +31,7 @@ export function roundedRoute(corners: readonly Point[], radius: number): Route {
 
 /** The point and heading at a fraction (0 to 1) of the route. The heading is in degrees, with 0 pointing right. */
 export function pointAlong({ points, lengths }: Route, fraction: number): Point & { angle: number } {
-  const target = Math.min(1, Math.max(0, fraction)) * (lengths.at(-1) ?? 0);
+  const target = clamp(fraction, 0, 1) * (lengths.at(-1) ?? 0);
   const end = lengths.findIndex((length, index) => index > 0 && length >= target);
   const [from = { x: 0, y: 0 }, to = from] = points.slice(Math.max(0, end - 1));
   const point = between(from, to, (target - (lengths[end - 1] ?? 0)) / (distance(from, to) || 1));
@@ -39,11 +39,11 @@ export function pointAlong({ points, lengths }: Route, fraction: number): Point 
 }
 
 export function svgPath({ points }: Route): string {
-  return points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${round(x)} ${round(y)}`).join('');
+  return points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${roundPx(x)} ${roundPx(y)}`).join('');
 }
 
 /** Rounds to 0.1 px, so that invisible changes cause no DOM writes. */
-export const round = (value: number): number => Math.round(value * 10) / 10;
+export const roundPx = (value: number): number => Math.round(value * 10) / 10;
 
 const between = (a: Point, b: Point, share: number) => ({ x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share });
 

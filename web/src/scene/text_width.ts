@@ -1,30 +1,34 @@
-// Estimates the width of text, erring on the wide side, so that labels can be placed without measuring.
+// Estimates the width of text, erring on the wide side, so that labels can be placed without measuring. Widths are in em (multiples
+// of the font size) unless marked px.
 
-const narrow = /[iIjlt.,;:'|!()[\] f·]/;
-const wide = /[mwMW@%—…★☆✓✕]/;
-const capitalOrDigit = /[A-Z0-9]/;
+export const MONO_CHAR_WIDTH = 0.61;
+/** Chinese, Japanese and Korean characters begin here, and are full width. */
+const [FIRST_CJK_CHAR, CJK_CHAR_WIDTH] = ['\u2e80', 1.05];
+const [LOWER_CASE_WIDTH, BOLD_FACTOR] = [0.56, 1.05];
+const CHAR_CLASSES = [
+  { pattern: /[iIjlt.,;:'|!()[\] f·]/, width: 0.32 },
+  { pattern: /[mwMW@%—…★☆✓✕]/, width: 0.92 },
+  { pattern: /[A-Z0-9]/, width: 0.66 },
+];
 
-const emsOf = (letter: string) =>
-  narrow.test(letter) ? 0.32 : wide.test(letter) ? 0.92 : capitalOrDigit.test(letter) ? 0.66 : 0.56;
-const latin1Ems = Array.from({ length: 256 }, (_, code) => emsOf(String.fromCharCode(code)));
+const charWidth = (char: string) => CHAR_CLASSES.find(({ pattern }) => pattern.test(char))?.width ?? LOWER_CASE_WIDTH;
+const latin1Widths = Array.from({ length: 256 }, (_, code) => charWidth(String.fromCharCode(code)));
 
-/** Width in px at the given font size. */
-export function textWidth(text: string, size: number, { bold = false, mono = false } = {}): number {
-  let ems = 0;
-  for (const letter of text) {
-    // Chinese, Japanese and Korean characters are full width.
-    if (letter >= '\u2e80') ems += 1.05;
-    else if (mono) ems += 0.61;
-    else ems += latin1Ems[letter.charCodeAt(0)] ?? emsOf(letter);
+/** The width in px at the given font size in px. */
+export function textWidth(text: string, fontSize: number, { bold = false, mono = false } = {}): number {
+  let width = 0;
+  for (const char of text) {
+    if (char >= FIRST_CJK_CHAR) width += CJK_CHAR_WIDTH;
+    else width += mono ? MONO_CHAR_WIDTH : (latin1Widths[char.charCodeAt(0)] ?? charWidth(char));
   }
-  return ems * size * (bold ? 1.05 : 1);
+  return width * fontSize * (bold ? BOLD_FACTOR : 1);
 }
 
-/** Fills lines of this width with `parts`, each of which ends where a line may break. */
-export function fillLines(parts: readonly string[], width: number, size: number): string[] {
+/** Fills lines of `width` px with `parts`, each of which ends where a line may break. */
+export function fillLines(parts: readonly string[], width: number, fontSize: number): string[] {
   const lines: string[] = [];
   for (const part of parts) {
-    const fits = lines.length > 0 && textWidth(`${lines.at(-1)}${part}`.trim(), size) <= width;
+    const fits = lines.length > 0 && textWidth(`${lines.at(-1)}${part}`.trim(), fontSize) <= width;
     lines.push(fits ? lines.pop() + part : part);
   }
   return lines;

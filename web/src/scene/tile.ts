@@ -1,68 +1,55 @@
-// A tile summarises a replica: its role, its log end offset and its problems. The overview consists of tiles, and the stage uses
-// them for partitions whose logs do not fit.
+// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The overview consists of tiles,
+// and the stage uses them for partitions whose logs do not fit.
 
-import type { PartitionView, ReplicaView, RoleStatus } from '../engine/view';
+import type { PartitionView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';
-import { epochTones } from '../tokens/tokens';
+import { epochColorOf } from './replica';
 
 export interface TileScene {
   partition: string;
   broker: number;
+  /** `believes` is a broker that acts as leader in an outdated epoch. */
   role: keyof typeof text.tileRole;
-  /** Index into the sequence of epoch colours. */
-  tone: number;
-  /** The share of the tile that is filled: the farther the replica is behind, the less. */
-  fill: number;
-  /** Outside the ISR, or about to be. */
-  out: boolean;
+  epochColor: number;
+  /** From 0 to 1. The farther the replica is behind, the emptier its tile. */
+  filledShare: number;
+  /** Also true while it is being removed from the ISR. */
+  isOutOfIsr: boolean;
   diverges: boolean;
   /** One character for the replica's role or status, such as a star for the leader. */
-  sign: string;
-  end: number;
-  behind: number;
+  symbol: string;
+  logEndOffset: number;
+  recordsBehind: number;
   description: string;
 }
 
-const roles: Record<RoleStatus, TileScene['role']> = {
-  leads: 'leader',
-  'believes-to-lead': 'believes',
-  unaware: 'follower',
-  follows: 'follower',
-  'follows-in-other-epoch': 'follower',
-  offline: 'offline',
-};
+/** The filled share of a tile that is at most 0, 2, 10, 100 or any number of records behind. */
+const LAG_LIMITS = [0, 2, 10, 100, Number.POSITIVE_INFINITY];
+const FILLED_SHARES = [1, 0.84, 0.66, 0.46, 0.26];
 
-/** The filled share of a tile for a lag in records. The steps are finer near zero. */
-const fillOf = (behind: number): number =>
-  behind <= 0 ? 1 : behind <= 2 ? 0.84 : behind <= 10 ? 0.66 : behind <= 100 ? 0.46 : 0.26;
-
-function signOf({ membership, inElr, preferred }: ReplicaView, role: TileScene['role']): string {
-  if (role === 'leader' || role === 'believes') return text.tileSigns[role];
-  if (membership === 'joining') return text.tileSigns.joining;
-  return inElr ? text.tileSigns.eligible : preferred ? text.tileSigns.preferred : '';
+function symbolOf({ membership, inElr, preferred }: ReplicaView, role: TileScene['role']): string {
+  if (role === 'leader' || role === 'believes') return text.tileSymbols[role];
+  if (membership === 'joining') return text.tileSymbols.joining;
+  if (inElr) return text.tileSymbols.eligible;
+  return preferred ? text.tileSymbols.preferred : '';
 }
 
-/** The tile for one replica of a partition. */
 export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene {
-  const { broker, behind, membership, logEndOffset: end } = replica;
-  const role = roles[replica.standing];
-  const marks = [
-    text.tileRole[role],
-    replica.preferred && text.preferred,
-    text.membership[membership],
-    replica.inElr && text.inElr,
-  ].filter((mark) => mark !== false);
+  const { broker, behind, membership, logEndOffset, preferred, inElr } = replica;
+  const role = replica.standing === 'believes-to-lead' ? 'believes' : replica.role;
+  const facts = [text.tileRole[role], preferred && text.preferred, text.membership[membership], inElr && text.inElr];
+  const trueFacts = facts.filter((fact) => fact !== false);
   return {
     partition: name,
     broker,
     role,
-    tone: Math.max(0, replica.leaderEpoch) % epochTones,
-    fill: fillOf(behind),
-    out: membership === 'out' || membership === 'leaving',
+    epochColor: epochColorOf(replica.leaderEpoch),
+    filledShare: FILLED_SHARES[LAG_LIMITS.findIndex((limit) => behind <= limit)] ?? 0,
+    isOutOfIsr: membership === 'out' || membership === 'leaving',
     diverges: replica.divergesAt !== null,
-    sign: signOf(replica, role),
-    end,
-    behind,
-    description: text.tileSaid(name, broker, marks, end, behind),
+    symbol: symbolOf(replica, role),
+    logEndOffset,
+    recordsBehind: behind,
+    description: text.tileDescription(name, broker, trueFacts, logEndOffset, behind),
   };
 }

@@ -1,33 +1,29 @@
 // Decides when the stage shows a countdown for a broker's session or a follower's lag time.
 
 import type { Board, BrokerView, ReplicaView } from '../engine/view';
+import { clamp } from './geometry';
+
+/** Times in µs. */
+type Countdown = { since: number; until: number };
 
 /** The share of the time that is left. */
-export function remainingShare({ since, until }: { since: number; until: number }, time: number): number {
-  const duration = until - since;
-  return duration <= 0 ? 0 : Math.min(1, Math.max(0, (until - time) / duration));
+export const remainingShare = ({ since, until }: Countdown, time: number): number =>
+  until <= since ? 0 : clamp((until - time) / (until - since), 0, 1);
+
+/** A countdown appears after this share of it has passed. Heartbeats have pauses, and every follower lags briefly. */
+const VISIBLE_AFTER = { session: 1 / 3, lag: 0.05 };
+
+/** Null while the broker's heartbeats arrive, or while no controller could end its session. */
+export function sessionCountdown({ time, controllers, quorum }: Board, broker: BrokerView): Countdown | null {
+  const { state, fenced, lastHeartbeat: since, sessionEnds: until } = broker;
+  const hasController = quorum?.state !== 'no-majority' && controllers.some((one) => one.state === 'running');
+  if (fenced || since === null || until === null || !hasController) return null;
+  const isSilent = state === 'down' || state === 'paused' || time - since > (until - since) * VISIBLE_AFTER.session;
+  return isSilent ? { since, until } : null;
 }
 
-/** The session countdown of a running broker appears after this share of the timeout has passed without a heartbeat. */
-const SILENT_SHARE = 1 / 3;
-
-/** The share of its lag time after which a follower's countdown appears. Every follower lags briefly. */
-const LAG_SHARE = 0.05;
-
-export function showsSessionTimer(
-  { time, controllers, quorum }: Board,
-  { state, fenced, lastHeartbeat, sessionEnds }: BrokerView,
-): boolean {
-  if (fenced || lastHeartbeat === null || sessionEnds === null) return false;
-  // Only a running controller ends a session.
-  if (quorum?.state === 'no-majority' || !controllers.some((controller) => controller.state === 'running'))
-    return false;
-  if (state === 'down' || state === 'paused') return true;
-  return time - lastHeartbeat > (sessionEnds - lastHeartbeat) * SILENT_SHARE;
-}
-
-/** Whether an ISR member has lagged long enough to show its countdown. */
-export function showsLagTimer({ time, quorum }: Board, { caughtUpAt, lagEnds }: ReplicaView): boolean {
-  if (quorum?.state === 'no-majority') return false;
-  return caughtUpAt !== null && lagEnds !== null && time - caughtUpAt > (lagEnds - caughtUpAt) * LAG_SHARE;
+/** Null unless an ISR member has lagged for a while, and a controller could remove it. */
+export function lagCountdown({ time, quorum }: Board, { caughtUpAt: since, lagEnds: until }: ReplicaView) {
+  if (quorum?.state === 'no-majority' || since === null || until === null) return null;
+  return time - since > (until - since) * VISIBLE_AFTER.lag ? { since, until } : null;
 }

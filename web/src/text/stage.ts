@@ -5,6 +5,8 @@ import { formatDuration, nodeName, plural } from './quantity';
 const brokers = (ids: readonly number[]) =>
   ids.length === 0 ? 'nobody' : `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
 const some = (names: readonly string[]) => (names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', '));
+/** Long times are rounded to whole seconds. */
+const roughly = (micros: number) => formatDuration(micros < 2e6 ? micros : Math.round(micros / 1e6) * 1e6);
 
 export const stageText = {
   stage: 'The cluster: a row for each broker, a column for each partition',
@@ -18,6 +20,8 @@ export const stageText = {
     `ISR: b${ids.join(' b')}`,
   ],
   tooFew: (needed: number) => [`too few, needs ${needed} copies`, 'too few', 'too few'],
+  needs: (needed: number) => `needs ${needed}`,
+  later: (micros: number) => `${roughly(micros)} later`,
 
   verbs: { crash: 'Crash', start: 'Start it again', resume: 'Resume' },
   verbOn: (verb: string, node: string) => `${verb}: ${nodeName(node)}`,
@@ -43,10 +47,27 @@ export const stageText = {
 
   leader: '★ leader',
   stillNamed: 'still named leader',
+  leaderInOldEpoch: (epoch: number) => `★ leader, still in epoch ${epoch}`,
   down: 'down',
+  /** By how the process ended. A gauge explains that a broker has halted. */
+  downBy: {
+    stopped: 'down: stopped',
+    crashed: 'down: crashed',
+    'power-lost': 'down: no power',
+    'disk-lost': 'down: disk lost',
+    halted: 'down',
+  },
   membership: { in: 'in sync', out: 'not in sync', joining: 'joining the ISR', leaving: 'leaving the ISR' },
+  joinedUnheard: 'in the ISR, leader unaware',
   stillInIsr: 'still in the ISR',
   eligible: 'may lead (ELR)',
+  ledLast: 'last known leader',
+  writeDelay: (micros: number) => `${roughly(micros)} per write`,
+  linkDelay: (micros: number) => `link +${roughly(micros)}`,
+  logStart: (offset: number) => `deleted before ${offset}`,
+  sizeOfEach: (size: string) => `${size} each`,
+  commitMarkerKey: '✓ commit marker',
+  copiesInBursts: (micros: number) => `copies in bursts, ${roughly(micros)} left`,
 
   /** Labels of the flag that marks the high watermark; the first that fits is shown. */
   flag: ['safe up to here: high watermark', 'safe: high watermark', 'high watermark'],
@@ -74,6 +95,9 @@ export const stageText = {
 
   fetch: (offset: number) => `fetch ${offset}`,
   fetchesWait: (count: number) => (count === 1 ? '1 fetch waits' : `${count} fetches wait`),
+  fetchHeld: 'fetch held',
+  answerHeld: 'answer held',
+  refused: 'refused',
   ackWaits: 'ack waits',
   session: 'session ends in',
   lagTime: 'out of sync in',
@@ -83,6 +107,7 @@ export const stageText = {
   producer: 'producer',
   producerTo: (partition: string) => `producer → ${partition}`,
   consumer: 'consumer',
+  readsFrom: (broker: number) => `from broker ${broker}`,
   readsNext: (positions: readonly number[]) => (positions.length === 0 ? '' : `next offset ${positions.join(', ')}`),
   took: (result: string, micros: number) => `${result} in ${formatDuration(micros)}`,
   wasTold: 'was told',

@@ -1,27 +1,28 @@
 // The scene (the data from which the stage is drawn): logs, messages, timers, what is left out for lack of room, and the
-// optional layer of internals.
+// optional layer of internals. In the fixture boards, broker 1 leads, every log ends at offset 42, and a batch of three records is
+// then written. Times are in µs. `largeBoard` takes the numbers of brokers, partitions and messages.
 
 import { describe, expect, it } from 'vitest';
-import type { Board, ReplicaView } from '../../src/engine/view';
+import type { Board, Caption, LinkState, ReplicaView } from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
 import { right } from '../../src/scene/geometry';
-import { positionAt, progress } from '../../src/scene/message';
-import { nearest } from '../../src/scene/navigate';
+import { positionAt, routeProgress } from '../../src/scene/message';
+import { nearestInDirection } from '../../src/scene/navigate';
 import { pointAlong, roundedRoute } from '../../src/scene/route';
 import { bandsOf, factsOf, trafficOf, withInternals } from '../../src/scene/stage/internals';
 import { stageLayout } from '../../src/scene/stage/layout';
-import { recordLines } from '../../src/scene/stage/record_list';
-import { withResourceSpace, withResources } from '../../src/scene/stage/resources';
+import { arrangeRecords } from '../../src/scene/stage/record_list';
+import { resourcesOf, withResourceSpace, withResources } from '../../src/scene/stage/resources';
 import { contentsOf, stageScene } from '../../src/scene/stage/scene';
 import { isRowAbove, partitionsOnStage } from '../../src/scene/stage/selection';
 import { remainingShare } from '../../src/scene/timer';
-import { amount } from '../../src/text/resources';
+import { formatBytes } from '../../src/text/resources';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 
-/** The room for the stage, in pixels. `text` is the font size. */
-const desktop = { width: 1232, height: 600, text: 14 };
-const phone = { width: 366, height: 560, text: 14 };
+/** The room for the stage, in pixels. */
+const desktop = { width: 1232, height: 600, fontSize: 14 };
+const phone = { width: 366, height: 560, fontSize: 14 };
 
 const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) =>
   stageScene(frame(board, more), stageLayout(room, contentsOf(frame(board, more))));
@@ -42,21 +43,23 @@ describe('logs', () => {
   it('are solid below the high watermark that each replica knows, and do not guess on a broker that is down', () => {
     const states = (board: Board, broker: number) =>
       panel(board, broker)?.records.flatMap(({ offset, state }) => (offset > 40 ? `${offset} ${state}` : []));
-    expect(states(boards.pulled, 2)).toEqual(['41 below', '42 above', '43 above', '44 above']);
-    expect(states(boards.pulled, 3)).toEqual(['41 below']);
+    expect(states(boards.copiedByOneFollower, 2)).toEqual(['41 below', '42 above', '43 above', '44 above']);
+    expect(states(boards.copiedByOneFollower, 3)).toEqual(['41 below']);
     expect(states(boards.elected, 1)?.at(-1)).toBe('45 unknown');
   });
 
   it('colour records by their epoch, and mark those that the leader does not have', () => {
     const last = (broker: number) => panel(boards.elected, broker)?.records.slice(-2);
-    expect(last(2)?.map(({ tone, doomed }) => `${tone} ${doomed}`)).toEqual(['0 false', '1 false']);
-    expect(last(1)?.map(({ doomed }) => doomed)).toEqual([false, true]);
+    expect(last(2)?.map(({ epochColor, isDoomed }) => `${epochColor} ${isDoomed}`)).toEqual(['0 false', '1 false']);
+    expect(last(1)?.map(({ isDoomed }) => isDoomed)).toEqual([false, true]);
   });
 
   it('show what was just truncated in the place where it was', () => {
     const event = { kind: 'truncated', broker: 3, partition: 'orders.placed-0', from: 44, to: 42 } as const;
-    const happened = [{ position: 103, time: boards.pulled.time, event, rule: 'cut-where-logs-part' }];
-    expect(panel(boards.pulled, 3, { happened })?.cut.map(({ offset }) => offset)).toEqual([42, 43]);
+    const recentEvents = [{ position: 103, time: boards.copiedByOneFollower.time, event, rule: 'cut-where-logs-part' }];
+    expect(
+      panel(boards.copiedByOneFollower, 3, { recentEvents })?.truncatedRecords.map(({ offset }) => offset),
+    ).toEqual([42, 43]);
   });
 
   it('tell a leader that the controller has replaced from the one it has named', () => {
@@ -76,7 +79,7 @@ describe('logs', () => {
   });
 
   it('are read out in full, with what is flushed only where that is shown', () => {
-    expect(panel(boards.oneOfTwo, 1)?.description).toBe(
+    expect(panel(boards.confirmedByOneFollower, 1)?.description).toBe(
       'orders.placed-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 42, ' +
         'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. Consumer reporting is at 42.',
     );
@@ -87,18 +90,18 @@ describe('logs', () => {
 
 describe('messages', () => {
   it('travel exactly as far as the time says, and stand halfway when held or when motion is reduced', () => {
-    const fetch = scene(boards.pulled).messages.find(({ glyph }) => glyph === 'request');
+    const fetch = scene(boards.copiedByOneFollower).messages.find(({ glyph }) => glyph === 'request');
     if (!fetch) throw new Error('no fetch');
-    expect([5000, 5250, 9000].map((time) => progress(fetch, time, false))).toEqual([0, 0.25, 1]);
+    expect([5000, 5250, 9000].map((time) => routeProgress(fetch, time, false))).toEqual([0, 0.25, 1]);
     expect(positionAt(fetch, 6000, false).y).toBeLessThan(positionAt(fetch, 5000, false).y);
     expect([
-      progress(fetch, 5900, true),
-      progress({ ...fetch, view: { ...fetch.view, held: true } }, 5900, false),
+      routeProgress(fetch, 5900, true),
+      routeProgress({ ...fetch, view: { ...fetch.view, held: true } }, 5900, false),
     ]).toEqual([0.5, 0.5]);
   });
 
   it('under a bandwidth limit are as far as their bytes, and stand there while nothing is transferred', () => {
-    const [fetch] = scene(boards.pulled).messages;
+    const [fetch] = scene(boards.copiedByOneFollower).messages;
     if (!fetch) throw new Error('no message');
     const transfer = { progress: 250, bytesLeft: 750, rate: 1000, bottleneck: null };
     const limited = (deliverAt: number | null) => ({
@@ -106,15 +109,15 @@ describe('messages', () => {
       boardTime: 1000,
       view: { ...fetch.view, bytes: 1000, transfer, deliverAt },
     });
-    expect([1000, 2000, 4000].map((time) => progress(limited(4000), time, false))).toEqual([0.25, 0.5, 1]);
-    expect(progress(limited(null), 3000, false)).toBe(0.25);
+    expect([1000, 2000, 4000].map((time) => routeProgress(limited(4000), time, false))).toEqual([0.25, 0.5, 1]);
+    expect(routeProgress(limited(null), 3000, false)).toBe(0.25);
   });
 
   it('that are idle are hidden unless asked for, and an error has its name', () => {
     const board = { ...boards.start, messages: [boards.message('heartbeat', 'b1', 'c1', 0, 10)] };
     expect(scene(board).messages).toEqual([]);
     expect(scene(board, { idleMessages: true }).messages.map(({ glyph }) => glyph)).toEqual(['pulse']);
-    expect(scene(boards.cutOff).messages.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
+    expect(scene(boards.followerCutOff).messages.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
   });
 
   it('that refuse a whole request say so', () => {
@@ -165,9 +168,9 @@ describe('a countdown on the stage', () => {
 
   it('shows the time a follower has left in the ISR, once it is behind for longer than a moment', () => {
     const behind = (caughtUpAt: number) =>
-      timers(withReplica(boards.cutOff, 3, { membership: 'in', caughtUpAt, lagEnds: caughtUpAt + 30e6 })).filter(
-        ([key]) => String(key).includes('b3'),
-      );
+      timers(
+        withReplica(boards.followerCutOff, 3, { membership: 'in', caughtUpAt, lagEnds: caughtUpAt + 30e6 }),
+      ).filter(([key]) => String(key).includes('b3'));
     expect(behind(20e6)).toEqual([['timer|b3|orders.placed-0', 20e6, 50e6]]);
     expect(behind(30.9e6)).toEqual([]);
   });
@@ -175,9 +178,13 @@ describe('a countdown on the stage', () => {
 
 describe('when the stage is short of room', () => {
   it('on a phone, the other partitions are slim columns beside the log', () => {
-    const { headings, rows, more } = scene(boards.large(3, 3, 0), { openPartition: 'big-1' }, phone);
+    const {
+      headings,
+      rows,
+      hiddenPartitions: more,
+    } = scene(boards.largeBoard(3, 3, 0), { openPartition: 'big-1' }, phone);
     expect([headings.map(({ partition }) => partition.name), more]).toEqual([['big-1'], null]);
-    expect(rows.map(({ tiles }) => tiles.map(({ lines, tile }) => lines[0] + tile.sign).join(' '))).toEqual([
+    expect(rows.map(({ tiles }) => tiles.map(({ lines, tile }) => lines[0] + tile.symbol).join(' '))).toEqual([
       'p0★ p2',
       'p0 p2',
       'p0 p2★',
@@ -191,26 +198,33 @@ describe('when the stage is short of room', () => {
 
   it('the partitions that a caption speaks of come first, also if they are no neighbours', () => {
     const focus = ['big-7', 'big-1'];
-    expect(partitionsOnStage(frame(boards.large(3, 9, 0), { focus }))).toEqual(['big-1', 'big-6', 'big-7']);
+    expect(partitionsOnStage(frame(boards.largeBoard(3, 9, 0), { focus }))).toEqual(['big-1', 'big-6', 'big-7']);
   });
 
   it('a picked partition does not displace those of the caption, except from a single column', () => {
-    const shown = frame(boards.large(3, 9, 0), { openPartition: 'big-1', focus: ['big-7'] });
+    const shown = frame(boards.largeBoard(3, 9, 0), { openPartition: 'big-1', focus: ['big-7'] });
     expect([partitionsOnStage(shown), partitionsOnStage(shown, 1)]).toEqual([['big-0', 'big-1', 'big-7'], ['big-1']]);
   });
 
   it('the controls that add a fourth broker stay on a phone that has no room for it', () => {
     const low = { ...phone, height: 460 };
     for (const brokers of [3, 4])
-      expect(scene(boards.large(brokers, 1, 0), { live: true }, low).layout.topicBar).not.toBeNull();
+      expect(scene(boards.largeBoard(brokers, 1, 0), { isFreePlay: true }, low).layout.topicBar).not.toBeNull();
   });
 
   it("a client's records that have no room leave an ellipsis, and those that the caption names stay", () => {
-    const records = [...'ABCDEF'].map((name) => ({ name, tone: 0, mark: null, words: '', warns: false, isDone: true }));
-    const lines = (count: number, named: string[] = []) =>
-      recordLines(records, 90, count, 14, named).map(({ records, gap }) => [
+    const records = [...'ABCDEF'].map((name) => ({
+      name,
+      epochColor: 0,
+      mark: null,
+      label: '',
+      isWarning: false,
+      isDone: true,
+    }));
+    const lines = (maxLines: number, namesInCaption: string[] = []) =>
+      arrangeRecords(records, { width: 90, maxLines, fontSize: 14, namesInCaption }).map(({ records, ellipsis }) => [
         records.map(({ name }) => name).join(''),
-        gap,
+        ellipsis,
       ]);
     expect(lines(2)).toEqual([
       ['ABC', null],
@@ -221,31 +235,89 @@ describe('when the stage is short of room', () => {
   });
 
   it('of more than eight brokers, those stay that hold the partition or that the caption names', () => {
-    const { rows } = scene(boards.large(12, 12, 0), { focus: ['big-4', 'b11'] });
+    const { rows } = scene(boards.largeBoard(12, 12, 0), { focus: ['big-4', 'b11'] });
     expect(rows.map(({ broker }) => broker.id)).toEqual([5, 6, 7, 11]);
+  });
+});
+
+describe('the facts that captions state', () => {
+  const caption = (headline: string, time = 0, position = 0): Caption => {
+    const subjects = { signs: [], processes: [], topics: [] };
+    return { id: headline, position, time, headline, text: '', focus: [], subjects };
+  };
+
+  it('include the time since the previous step, once a step has stopped and unless it is short', () => {
+    const elapsed = (micros: number, position: number) => {
+      const captions = [caption('first'), caption('second', micros, position)];
+      const timeline = { partitions: [], acts: [], captions };
+      return scene(boards.copiedByOneFollower, { timeline, caption: captions[1] ?? null }).elapsed?.label;
+    };
+    const { position } = boards.copiedByOneFollower;
+    expect(elapsed(9_200_000, position)).toBe('9 s later');
+    expect(elapsed(9_200_000, position + 1)).toBeUndefined();
+    expect(elapsed(2000, position)).toBeUndefined();
+  });
+
+  it('include how a broker went down', () => {
+    const ends = ['stopped', 'crashed', 'power-lost'] as const;
+    const brokers = ends.map((ended, index) => boards.broker(index + 1, { state: 'down', ended }));
+    const labels = scene({ ...boards.start, brokers }).rows.map(({ stateLabel }) => stateLabel);
+    expect(labels).toEqual(['down: stopped', 'down: crashed', 'down: no power']);
+  });
+
+  it('include min.insync.replicas, but only where a caption names it', () => {
+    const isrLabel = (headline: string) =>
+      scene(boards.largeBoard(3, 1, 0), { caption: caption(headline) }).headings[0]?.isrLabel;
+    expect(isrLabel('min.insync.replicas is 2.')).toMatch(/ · needs 2$/);
+    expect(isrLabel('Three copies.')).not.toMatch(/needs/);
+  });
+
+  it('do not call a follower joining once the ISR lists it', () => {
+    expect(panel(withReplica(boards.start, 3, { membership: 'joining' }), 3)?.roleDetails).toContain('leader unaware');
+  });
+
+  it('tell a held fetch from a held answer, and draw neither on a cut connection', () => {
+    const messages = [
+      { ...boards.message('fetch', 'b2', 'b1', 0, 10, { fetchOffset: 42 }), held: true },
+      { ...boards.message('fetch-answer', 'b1', 'b3', 0, 10, { records: 0 }), held: true },
+    ];
+    const labels = (state: LinkState) => {
+      const links = ['b2', 'b3'].map((from) => ({ from, to: 'b1', purpose: null, state }));
+      return scene({ ...boards.start, messages, links }).messages.map(({ label }) => label);
+    };
+    expect(labels('held')).toEqual(expect.arrayContaining(['fetch held', 'answer held']));
+    expect(labels('cut')).toEqual([]);
   });
 });
 
 describe('the layer of internals', () => {
   const layer = (board: Board, more: Partial<Frame> = {}) => {
     const shown = frame(board, { internals: true, ...more });
-    return [withInternals(stageScene(shown, stageLayout(desktop, contentsOf(shown)))), shown] as const;
+    return withInternals(stageScene(shown, stageLayout(desktop, contentsOf(shown))));
   };
-  const bands = (board: Board) => bandsOf(layer(board)[0]).filter(({ panel }) => panel.partition.partition === 0);
-  const lines = (facts: { name: string; words: string }[]) => facts.map(({ name, words }) => `${name} ${words}`.trim());
+  const bands = (board: Board) => bandsOf(layer(board)).filter(({ panel }) => panel.partition.partition === 0);
+  const lines = (facts: { name: string; details: string }[]) =>
+    facts.map(({ name, details }) => `${name} ${details}`.trim());
 
   it('puts what the leader knows of each follower on the scale of its offsets', () => {
-    const all = bands(boards.oneOfTwo);
-    expect(all.map(({ known }) => known)).toEqual(['HW waits for brokers 2, 3', 'leader knows 45', 'leader knows 42']);
+    const all = bands(boards.confirmedByOneFollower);
+    expect(all.map(({ leaderKnowledge }) => leaderKnowledge)).toEqual([
+      'HW waits for brokers 2, 3',
+      'leader knows 45',
+      'leader knows 42',
+    ]);
     expect(all[0]?.offsets).toBe('LEO 45 · HW 42 · epoch 0 · preferred');
     const third = all[2];
-    expect(third && third.rect.x + (third.reach ?? 0)).toBeCloseTo(third?.panel.grid.x(42) ?? 0);
+    expect(third && third.rect.x + (third.knownOffsetX ?? 0)).toBeCloseTo(third?.panel.grid.xOf(42) ?? 0);
   });
 
   it('says that a follower is late, or has not been heard', () => {
     const known = (change: Partial<ReplicaView>) => bands(withReplica(boards.start, 3, change))[2];
-    expect(known({ behindSince: boards.start.time - 3e6 })?.known).toBe('leader knows 42 · late 3 s');
-    expect(known({ leaderKnows: -1 })).toMatchObject({ known: 'leader has not heard from it', reach: null });
+    expect(known({ behindSince: boards.start.time - 3e6 })?.leaderKnowledge).toBe('leader knows 42 · late 3 s');
+    expect(known({ leaderKnows: -1 })).toMatchObject({
+      leaderKnowledge: 'leader has not heard from it',
+      knownOffsetX: null,
+    });
   });
 
   it('shows metadata lag at the broker and below the stage', () => {
@@ -253,12 +325,12 @@ describe('the layer of internals', () => {
       ...boards.start,
       brokers: [1, 2, 3].map((id) => boards.broker(id, { metadataBehind: id === 2 ? 2 : 0 })),
     };
-    expect(layer(board)[0].rows.map(({ state }) => state)).toEqual(['', 'metadata −2', '']);
-    expect(lines(factsOf(...layer(board))).join('\n')).toMatch(/^metadata offset \d+ · broker 2 lacks 2 records$/m);
+    expect(layer(board).rows.map(({ stateLabel }) => stateLabel)).toEqual(['', 'metadata −2', '']);
+    expect(lines(factsOf(layer(board))).join('\n')).toMatch(/^metadata offset \d+ · broker 2 lacks 2 records$/m);
   });
 
   it('lists partitions, clients and broken connections', () => {
-    const facts = lines(factsOf(...layer(boards.cutOff))).join('\n');
+    const facts = lines(factsOf(layer(boards.followerCutOff))).join('\n');
     expect(facts).toMatch(/^orders.placed-0 epoch \d · ISR [\d, ]+ · min.insync.replicas 2/);
     expect(facts).toMatch(/^order-service acks=all · sent \d+/m);
     expect(facts).toMatch(/^reporting orders.placed-0: position \d+, saved 30/m);
@@ -269,10 +341,10 @@ describe('the layer of internals', () => {
     const fetch = boards.message('fetch', 'b3', 'b1', 0, 10, { fetchOffset: 42 }, { partition: 'orders.placed-1' });
     const beat = boards.message('heartbeat', 'b1', 'c1', 0, 10);
     const board = { ...boards.start, messages: [{ ...fetch, idle: false }, beat], parked: [] };
-    expect(lines(trafficOf(...layer(board)))).toEqual(['Fetch from broker 3 to broker 1: fetch at 42']);
-    expect(trafficOf(...layer(board, { idleMessages: true }))).toHaveLength(2);
-    expect(trafficOf(...layer(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(2);
-    expect(lines(trafficOf(...layer(boards.start)))[0]).toMatch(/: fetch at 42 waits, for 100 ms so far$/);
+    expect(lines(trafficOf(layer(board)))).toEqual(['Fetch from broker 3 to broker 1: fetch at 42']);
+    expect(trafficOf(layer(board, { idleMessages: true }))).toHaveLength(2);
+    expect(trafficOf(layer(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(2);
+    expect(lines(trafficOf(layer(boards.start)))[0]).toMatch(/: fetch at 42 waits, for 100 ms so far$/);
   });
 });
 
@@ -281,21 +353,27 @@ describe('arrow keys', () => {
   const stops = new Map(Object.entries({ a: box(0, 0), b: box(100, 0), c: box(0, 50), d: box(100, 55) }));
 
   it('go to what is straight ahead rather than to what is nearest, and stay at the edge', () => {
-    expect([nearest(stops, 'a', 'right'), nearest(stops, 'a', 'down'), nearest(stops, 'd', 'left')]).toEqual([
-      ...'bcc',
+    expect([
+      nearestInDirection(stops, 'a', 'right'),
+      nearestInDirection(stops, 'a', 'down'),
+      nearestInDirection(stops, 'd', 'left'),
+    ]).toEqual([...'bcc']);
+    expect([nearestInDirection(stops, 'a', 'left'), nearestInDirection(stops, 'nothing', 'left')]).toEqual([
+      null,
+      null,
     ]);
-    expect([nearest(stops, 'a', 'left'), nearest(stops, 'nothing', 'left')]).toEqual([null, null]);
   });
 });
 
 describe('racks, splits and gauges', () => {
   const resources = (board: Board, size = desktop) => {
     const shown = frame(board);
-    return withResources(stageScene(shown, stageLayout(size, withResourceSpace(contentsOf(shown), shown))), shown);
+    const found = resourcesOf(shown);
+    return withResources(stageScene(shown, stageLayout(size, withResourceSpace(contentsOf(shown), found))), found);
   };
 
   it('writes bytes with three digits, in powers of ten', () => {
-    expect([0, 999, 1000, 999_600, 1_048_576, 12_345_678_901].map(amount)).toEqual([
+    expect([0, 999, 1000, 999_600, 1_048_576, 12_345_678_901].map(formatBytes)).toEqual([
       '0 B',
       '999 B',
       '1 KB',

@@ -2,19 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isSelected } from '../../scene/frame';
-import { round } from '../../scene/route';
-import {
-  type BandScene,
-  bandsOf,
-  factsOf,
-  type ListEntry,
-  trafficOf,
-  withInternals,
-} from '../../scene/stage/internals';
+import { roundPx } from '../../scene/route';
+import * as internals from '../../scene/stage/internals';
 import type { StageScene } from '../../scene/stage/scene';
 import { internalsText as text } from '../../text/internals';
 import { styled } from '../styled';
-import { box, type RenderContext, type StageVariant } from './parts';
+import { type RenderContext, rectStyle, type StageVariant } from './parts';
 import { recycled } from './recycled';
 
 export { default as style } from './internals.css?inline';
@@ -22,31 +15,32 @@ export { default as style } from './internals.css?inline';
 /** Wraps a variant of the stage so that it also draws the layer. */
 export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
   contents,
-  scene: (frame, layout) => withInternals(scene(frame, layout)),
+  scene: (layout) => internals.withInternals(scene(layout)),
   extras: (shown, context) => html`${extras?.(shown, context)}${layer(shown, context)}`,
 });
 
 function layer(scene: StageScene, context: RenderContext): TemplateResult {
-  const traffic = trafficOf(scene, context.frame);
-  return html`${bandsOf(scene).map(band)}
-    <section class="st-internals" tabindex="0" aria-label=${text.internals}>
-      <ul>${recycled(factsOf(scene, context.frame), (one) => line(one, context))}</ul>
+  const traffic = internals.trafficOf(scene);
+  return html`${internals.bandsOf(scene).map(band)}
+    <section class="st-internals" tabindex="0" aria-label=${text.title}>
+      <ul>${recycled(internals.factsOf(scene), (one) => line(one, context))}</ul>
       <div>
-        <b>${text.onTheWay}</b>${traffic.length === 0 ? `: ${text.nothingOnTheWay}` : nothing}
+        <b>${text.messagesHeading}</b>${traffic.length === 0 ? `: ${text.noMessages}` : nothing}
         <ul class="st-traffic">${recycled(traffic, (one) => line(one, context))}</ul>
       </div>
     </section>`;
 }
 
 /** The two lines below a log. They are hidden from screen readers, because the replica's label has the same facts. */
-function band({ panel: { partition, replica }, rect, known, description, reach, offsets }: BandScene): TemplateResult {
+function band({ panel, rect, leaderKnowledge, description, knownOffsetX, offsets }: internals.BandScene) {
+  const { partition, replica } = panel;
   const entity = { kind: 'replica', partition: partition.name, broker: replica.broker } as const;
-  return html`<div class="st-band" aria-hidden="true" ?data-counts=${replica.counts} ${styled(box(rect))} .interaction=${{ entity, tooltip: `${description}\n${offsets}`.trim() }}>
-    ${reach === null ? nothing : html`<i ${styled(`width:${round(reach)}px`)}></i>`}<span>${known}</span><span>${offsets}</span>
+  return html`<div class="st-band" aria-hidden="true" ?data-counts=${replica.counts} ${styled(rectStyle(rect))} .interaction=${{ entity, tooltip: `${description}\n${offsets}`.trim() }}>
+    ${knownOffsetX === null ? nothing : html`<i ${styled(`width:${roundPx(knownOffsetX)}px`)}></i>`}<span>${leaderKnowledge}</span><span>${offsets}</span>
   </div>`;
 }
 
-function line({ entity, name, words }: ListEntry, { frame }: RenderContext): TemplateResult {
-  if (entity === null) return html`<li><span><b>${name}</b> ${words}</span></li>`;
-  return html`<li><span role="button" tabindex="-1" ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}><b>${name}</b> ${words}</span></li>`;
+function line({ entity, name, details }: internals.ListEntry, { frame }: RenderContext): TemplateResult {
+  if (entity === null) return html`<li><span><b>${name}</b> ${details}</span></li>`;
+  return html`<li><span role="button" tabindex="-1" ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}><b>${name}</b> ${details}</span></li>`;
 }

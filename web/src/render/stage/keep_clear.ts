@@ -1,11 +1,11 @@
 // When a story step stops, a message may happen to cover a text. This file moves it along its route to the nearest free place. It
 // measures the DOM, which is slow, so it runs only at such stops.
 
-import { stopOf } from '../../engine/timeline';
+import { captionStop } from '../../engine/timeline';
 import type { Mark } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
 import type { Rect } from '../../scene/geometry';
-import { freeSpace, priorityOf } from '../../scene/stage/free_space';
+import { freeSpace, placementPriority } from '../../scene/stage/free_space';
 import type { MessageScene } from '../../scene/stage/messages';
 import type { StageScene } from '../../scene/stage/scene';
 
@@ -15,7 +15,7 @@ const OBSTACLES = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
 /** Whether playback rests at a caption: at its stop (after Next or Back) or its beginning (after a link or `at`). */
 function isAtStop({ timeline, board, time, animates }: Frame): boolean {
   const isHere = (mark: Mark) => mark.position === board.position && mark.time === Math.round(time);
-  return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(stopOf(caption)));
+  return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(captionStop(caption)));
 }
 
 export function keepClear(stage: HTMLElement, { messages, layout }: StageScene, frame: Frame): void {
@@ -40,7 +40,7 @@ export function keepClear(stage: HTMLElement, { messages, layout }: StageScene, 
     [...stage.querySelectorAll(OBSTACLES)].map(measure).concat(textBoxes(stage).map(onStage)),
   );
   const sprites = [...stage.querySelectorAll<HTMLElement & { scene: MessageScene }>('.st-mover')];
-  for (const sprite of sprites.sort((a, b) => priorityOf(b.scene) - priorityOf(a.scene))) {
+  for (const sprite of sprites.sort((a, b) => placementPriority(b.scene) - placementPriority(a.scene))) {
     const [body, label] = [...sprite.children] as [Element, HTMLElement?];
     let from = measure(body);
     const to = space.placeMessage(sprite.scene, from, () => {

@@ -3,33 +3,37 @@
 // of a split: `rect` is the heading's own box, and `area` (racks only) spans the heading and the rack's rows.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Frame } from '../../scene/frame';
 import { sum } from '../../scene/geometry';
-import { type ResourceScene, withResourceSpace, withResources } from '../../scene/stage/resources';
+import { type ResourceScene, resourcesOf, withResourceSpace, withResources } from '../../scene/stage/resources';
 import { styled } from '../styled';
 import { divider } from './divider';
 import dividerStyle from './divider.css?inline';
-import { box, type RenderContext, type StageVariant } from './parts';
+import { type RenderContext, rectStyle, type StageVariant } from './parts';
 import gaugeStyle from './resources.css?inline';
 
 export const style = dividerStyle + gaugeStyle;
 
 /** Wraps a variant of the stage so that it also reserves space for, lays out and draws dividers and gauges. */
-export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
-  contents: (frame) => withResourceSpace(contents(frame), frame),
-  scene: (frame, layout) => withResources(scene(frame, layout), frame),
-  extras: (shown: ResourceScene, context) => html`${extras?.(shown, context)}
-    ${shown.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(box(area))}></div>` : nothing))}
-    ${shown.dividers.map((heading) => divider(heading, box(heading.rect), context))}${shown.gauges.map((one) => gauge(one, context))}`,
-});
+export function extend({ contents, scene, extras }: StageVariant, frame: Frame): StageVariant {
+  const resources = resourcesOf(frame);
+  return {
+    contents: withResourceSpace(contents, resources),
+    scene: (layout) => withResources(scene(layout), resources),
+    extras: (shown: ResourceScene, context) => html`${extras?.(shown, context)}
+      ${shown.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(rectStyle(area))}></div>` : nothing))}
+      ${shown.dividers.map((heading) => divider(heading, rectStyle(heading.rect), context))}${shown.gauges.map((one) => gauge(one, context))}`,
+  };
+}
 
 function gauge(scene: ResourceScene['gauges'][number], { frame, send }: RenderContext): TemplateResult {
-  const { broker, rect, label, description, shares, tone, question } = scene;
-  const onActivate = question && frame.canAct ? () => send({ want: 'ask', question }) : undefined;
+  const { broker, rect, label, description, shares, color, question } = scene;
+  const onActivate = question && frame.canAct ? () => send({ kind: 'ask', question }) : undefined;
   // `shares` are the filled fractions of the bar. Only a bandwidth gauge has two: clients' traffic, then replication.
   const replicationShare = shares[1] ?? 0;
   const bar = `background-size:${100 * replicationShare}% 100%,${100 * sum(shares)}% 100%`;
-  return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${tone} data-of-broker=${broker}
-    ${styled(box(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
+  return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${color} data-of-broker=${broker}
+    ${styled(rectStyle(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
     <span>${label}</span><i ?hidden=${shares.length === 0} ${styled(bar)}></i>
   </div>`;
 }

@@ -4,7 +4,7 @@
 import { html, render } from 'lit/html.js';
 import { needsExtension } from '../../model/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
-import { heightsFor, type StageContents, type StageSize, smallText, stageLayout } from '../../scene/stage/layout';
+import { heightsFor, type StageContents, type StageSize, smallFontSize, stageLayout } from '../../scene/stage/layout';
 import { contentsOf, type StageScene, stageScene } from '../../scene/stage/scene';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import { needsResources } from '../../scene/stage/subjects';
@@ -14,7 +14,7 @@ import { clients } from './clients';
 import { linkControls, topicControls } from './controls';
 import { keepClear } from './keep_clear';
 import type { StageVariant } from './parts';
-import { rows } from './rows';
+import { elapsed, rows } from './rows';
 import { arrows, motion } from './traffic';
 
 /**
@@ -27,25 +27,26 @@ const RECORDS_STEP = 8;
 const LAYERS = [
   {
     name: 'extension',
-    isNeeded: ({ board }: Frame) => needsExtension(board),
+    isNeeded: (frame: Frame) => needsExtension(frame.board),
     load: () => import('./extended/extension'),
   },
   { name: 'resources', isNeeded: needsResources, load: () => import('./resource_layer') },
   { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
 ] as const;
 
-type LayerScript = { style: string; extend(inner: StageVariant): StageVariant };
+type LayerScript = { style: string; extend(inner: StageVariant, frame: Frame): StageVariant };
 
 export class StageView {
-  readonly #fixed = createElement('div', '');
-  readonly #moving = createElement('div', 'st-motion');
+  readonly #stillParts = createElement('div', '');
+  readonly #movingParts = createElement('div', 'st-motion');
   /** An element whose width is the user's font size, so that a change of it can be observed. */
   readonly #fontSizeProbe = createElement('span', 'st-ruler');
-  readonly #root = createElement('div', 'st-stage', this.#fontSizeProbe, this.#fixed, this.#moving);
+  readonly #root = createElement('div', 'st-stage', this.#fontSizeProbe, this.#stillParts, this.#movingParts);
+  /** Calls `draw`, and keeps the focus and the tooltip correct. */
   readonly #redraw: (draw: () => void) => void;
   readonly #intents: PictureIntents;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
-  readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
+  readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
   #available: StageSize | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
@@ -59,7 +60,7 @@ export class StageView {
     this.#intents = intents;
     host.append(this.#root);
     this.#redraw = handleInput(this.#root, intents);
-    for (const element of [this.#root, this.#fontSizeProbe]) this.#resized.observe(element);
+    for (const element of [this.#root, this.#fontSizeProbe]) this.#resizeObserver.observe(element);
   }
 
   update(frame: Frame): void {
@@ -67,13 +68,13 @@ export class StageView {
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
       const variant = this.#variant(frame);
-      const scene = variant.scene(frame, this.#layoutFor(variant.contents(frame)));
+      const scene = variant.scene(this.#layoutFor(variant.contents));
       this.#scene = null;
       this.#requestViewport(frame, scene);
       // Changing the viewport has already delivered and drawn a newer frame.
       if (this.#frame !== frame) return;
       this.#draw(frame, scene, variant);
-    } else render(motion(this.#scene, frame), this.#moving);
+    } else render(motion(this.#scene, frame), this.#movingParts);
     this.#root.toggleAttribute('data-glides', frame.animates);
     this.#root.toggleAttribute('data-rushes', frame.skipsWait);
     if (this.#scene !== null) keepClear(this.#root, this.#scene, frame);
@@ -85,17 +86,17 @@ export class StageView {
   }
 
   destroy(): void {
-    this.#resized.disconnect();
+    this.#resizeObserver.disconnect();
     this.#root.remove();
     this.#frame = null;
   }
 
   /** The plain stage, extended by those layers that the frame needs and that have loaded. */
   #variant(frame: Frame): StageVariant {
-    let variant: StageVariant = { contents: contentsOf, scene: stageScene };
+    let variant: StageVariant = { contents: contentsOf(frame), scene: (layout) => stageScene(frame, layout) };
     for (const layer of LAYERS.filter(({ isNeeded }) => isNeeded(frame))) {
       if (!this.#layers.has(layer.name)) void this.#load(layer);
-      variant = this.#layers.get(layer.name)?.extend(variant) ?? variant;
+      variant = this.#layers.get(layer.name)?.extend(variant, frame) ?? variant;
     }
     return variant;
   }
@@ -112,13 +113,14 @@ export class StageView {
 
   /** In the stage's own px, which a transform or zoom of the host page does not change. */
   #measure(): StageSize {
-    return { width: this.#root.clientWidth, height: this.#root.clientHeight, text: this.#fontSizeProbe.clientWidth };
+    const { clientWidth: width, clientHeight: height } = this.#root;
+    return { width, height, fontSize: this.#fontSizeProbe.clientWidth };
   }
 
   /** Tells the host which heights the stage wants, and lays it out in the size that it then has. */
   #layoutFor(contents: StageContents) {
-    const { least, preferred } = heightsFor(this.#available ?? this.#measure(), contents);
-    this.#root.parentElement?.style.setProperty('--least', `${least}`);
+    const { minimum, preferred } = heightsFor(this.#available ?? this.#measure(), contents);
+    this.#root.parentElement?.style.setProperty('--least', `${minimum}`);
     this.#root.parentElement?.style.setProperty('--liked', `${preferred}`);
     this.#available ??= this.#measure();
     return stageLayout(this.#available, contents);
@@ -126,8 +128,8 @@ export class StageView {
 
   #resize(): void {
     const available = this.#measure();
-    if (this.#frame === null || available.width === 0 || JSON.stringify(available) === JSON.stringify(this.#available))
-      return;
+    const isSameSize = JSON.stringify(available) === JSON.stringify(this.#available);
+    if (this.#frame === null || available.width === 0 || isSameSize) return;
     this.#available = available;
     this.#scene = null;
     this.update({ ...this.#frame, animates: false });
@@ -135,9 +137,8 @@ export class StageView {
     this.#measure();
   }
 
-  #requestViewport(frame: Frame, { rows, headings }: StageScene): void {
-    const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
-    const cells = panels.map(({ panel, grid }) => Math.floor((panel.width - grid.labelWidth) / grid.cellWidth));
+  #requestViewport(frame: Frame, { panels, headings }: StageScene): void {
+    const cells = panels.map(({ rect, grid }) => Math.floor((rect.width - grid.labelWidth) / grid.cellWidth));
     // The count never shrinks: cell widths vary with the offsets, and each change would cost a second board.
     this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cells) / RECORDS_STEP) * RECORDS_STEP;
     const drawn = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
@@ -148,16 +149,17 @@ export class StageView {
   }
 
   #draw(frame: Frame, scene: StageScene, { extras }: StageVariant): void {
-    const [{ layout }, context] = [scene, { frame, send: this.#intents.send }];
+    const { layout } = scene;
+    const context = { frame, send: this.#intents.send };
     this.#scene = scene;
     this.#root.style.setProperty('--em', `${layout.em}`);
-    this.#root.style.setProperty('--small-em', `${smallText(layout.em)}`);
-    Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlighted.join(' ') });
-    this.#root.toggleAttribute('data-flat', layout.flat);
-    const fixed = html`${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${extras?.(scene, context)}${arrows(scene)}${linkControls(scene, context)}`;
+    this.#root.style.setProperty('--small-em', `${smallFontSize(layout.em)}`);
+    Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlightedSigns.join(' ') });
+    this.#root.toggleAttribute('data-flat', layout.hasLowRows);
+    const stillParts = html`${elapsed(scene)}${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${extras?.(scene, context)}${arrows(scene)}${linkControls(scene, context)}`;
     this.#redraw(() => {
-      render(fixed, this.#fixed);
-      render(motion(scene, frame), this.#moving);
+      render(stillParts, this.#stillParts);
+      render(motion(scene, frame), this.#movingParts);
     });
   }
 }

@@ -1,43 +1,47 @@
 // Renders the stage's arrows, messages and countdown rings. Arrows change with the board; messages and rings are redrawn in every
-// frame.
+// frame. `.interaction` tells input.ts what a node stands for, and keep_clear.ts reads a message's `.scene`.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import { type Frame, isSelected, TOOLTIP_FIELDS } from '../../scene/frame';
-import { around } from '../../scene/geometry';
-import { describeMessage, positionAt } from '../../scene/message';
-import { pointAlong, round, svgPath } from '../../scene/route';
-import type { ArrowLine, ArrowScene } from '../../scene/stage/arrows';
+import { rectAround } from '../../scene/geometry';
+import { describeMessage } from '../../scene/message';
+import { roundPx, svgPath } from '../../scene/route';
+import { type ArrowLine, type ArrowScene, arrowSigns } from '../../scene/stage/arrows';
 import type { StageLayout } from '../../scene/stage/layout';
-import type { MessageScene } from '../../scene/stage/messages';
+import { type MessageScene, spritePosition } from '../../scene/stage/messages';
 import type { StageScene } from '../../scene/stage/scene';
-import type { WaitScene } from '../../scene/stage/waits';
+import { type WaitScene, waitLabel } from '../../scene/stage/waits';
 import { ARROW_HEAD, glyphs, linkSymbols } from '../../scene/symbols';
 import { remainingShare } from '../../scene/timer';
-import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
-import { box } from './parts';
+import { rectStyle } from './parts';
 import { recycled } from './recycled';
+
+/** The font size in px for which the symbols of arrows are drawn. */
+const SYMBOL_FONT_SIZE = 16;
 
 const byKey = ({ key }: { key: string }) => key;
 
 /** The fetch arrows with their labels, and the dotted routes of other messages. */
 export function arrows({ arrows, messages, layout }: StageScene): TemplateResult {
-  const label = ({ label, labelRect, phase, link, entity, description }: ArrowScene) =>
-    html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${description} data-phase=${phase} data-link=${link ?? nothing} ${styled(box(labelRect))} .interaction=${{ entity }}>${label}</span>`;
+  const label = ({ label, labelRect, phase, linkFault, entity, description }: ArrowScene) =>
+    html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${description} data-phase=${phase} data-link=${linkFault ?? nothing} ${styled(rectStyle(labelRect))} .interaction=${{ entity }}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
       <path class="st-trail" d=${messages.map(({ hasTrail, route }) => (hasTrail ? svgPath(route) : '')).join('')} />
-      ${repeat(arrows, byKey, (one) => arrow(one, layout.em / 16))}
+      ${repeat(arrows, byKey, (one) => arrow(one, layout.em / SYMBOL_FONT_SIZE))}
     </svg>
     ${repeat(arrows, byKey, label)}`;
 }
 
-export function arrow({ route, phase, link, entity }: ArrowLine, scale: number) {
-  const [tip, faultSign, line] = [pointAlong(route, 1), pointAlong(route, 0.2), svgPath(route)];
-  return svg`<g class="st-arrow" data-phase=${phase} data-link=${link ?? nothing} .interaction=${{ entity }}>
+export function arrow(scene: ArrowLine, scale: number) {
+  const { phase, linkFault, entity } = scene;
+  const { tip, faultSign } = arrowSigns(scene);
+  const line = svgPath(scene.route);
+  return svg`<g class="st-arrow" data-phase=${phase} data-link=${linkFault ?? nothing} .interaction=${{ entity }}>
     <path class="st-arrow-hit" d=${line} /><path class="st-arrow-line" d=${line} />
-    <path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${round(tip.x)} ${round(tip.y)}) rotate(${round(tip.angle)}) scale(${scale})" />
-    ${link === null ? nothing : svg`<g class="st-link" transform="translate(${round(faultSign.x)} ${round(faultSign.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[link]} /></g>`}
+    <path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${roundPx(tip.x)} ${roundPx(tip.y)}) rotate(${roundPx(tip.angle)}) scale(${scale})" />
+    ${linkFault === null ? nothing : svg`<g class="st-link" transform="translate(${roundPx(faultSign.x)} ${roundPx(faultSign.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[linkFault]} /></g>`}
   </g>`;
 }
 
@@ -49,26 +53,27 @@ export function motion({ messages, waits, layout }: StageScene, frame: Frame): T
 /** One message: the records that it carries, or else its symbol, and its label. */
 function sprite(scene: MessageScene, layout: StageLayout, frame: Frame): TemplateResult {
   const { view, part, glyph, recordLabels, cell, label } = scene;
-  const { x, y, angle } = positionAt(scene, frame.time, frame.reducedMotion);
-  const left = Math.min(x, scene.edge - Math.max(0, recordLabels.length - 0.5) * cell.width);
+  const { x, y, angle } = spritePosition(scene, frame);
+  const maxLabelWidth = 18 * layout.em;
+  const isLabelOnLeft = x > Math.max(layout.width / 2, layout.width - maxLabelWidth);
   const entity = { kind: 'message', key: view.key } as const;
   const description = describeMessage(view, part);
   const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
   const records = () =>
-    html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`)}>${recordLabels.map((words, index) => html`<span class="st-record" data-name=${part?.names?.[index] ?? nothing} data-state=${view.kind === 'consumer-fetch-answer' ? 'below' : 'above'}>${words}</span>`)}</span>`;
+    html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${roundPx(cell.fontSize)}px`)}>${recordLabels.map((name, index) => html`<span class="st-record" data-name=${part?.names?.[index] ?? nothing} data-state=${scene.recordState}>${name}</span>`)}</span>`;
   const symbol = () =>
     html`<svg viewBox="-10 -10 20 20" ${styled(glyph === 'request' ? `rotate:${Math.round(angle)}deg` : '')}>${Object.entries(glyphs[glyph]).map(([style, d]) => svg`<path class="hw-${style}" d=${d} />`)}</svg>`;
-  return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" aria-label=${[description, ...recordLabels, label].join(' ')} data-glyph=${glyph} ?data-held=${view.held} ?data-transfer=${view.transfer} ?data-selected=${isSelected(frame, entity)}
-    ${styled(`translate:${round(left)}px ${y}px`)} .scene=${scene} .interaction=${{ entity, tooltip: [description, ...fields].join('\n') }}>
-    ${recordLabels.length > 0 ? records() : symbol()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
+  return html`<span class="st-mover epoch-${scene.epochColor}" role="button" tabindex="-1" aria-label=${[description, ...recordLabels, label].join(' ')} data-glyph=${glyph} ?data-held=${view.held} ?data-transfer=${view.transfer} ?data-selected=${isSelected(frame, entity)}
+    ${styled(`translate:${roundPx(x)}px ${y}px`)} .scene=${scene} .interaction=${{ entity, tooltip: [description, ...fields].join('\n') }}>
+    ${recordLabels.length > 0 ? records() : symbol()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${isLabelOnLeft}>${label}</span>`}
   </span>`;
 }
 
 function ring(wait: WaitScene, { time }: Frame): TemplateResult {
   const { kind, x, y, radius, entity, description } = wait;
-  const label = kind === 'timer' ? `${wait.label} ${text.seconds(wait.until - time)}` : wait.label;
+  const label = waitLabel(wait, time);
   return html`<span class="st-wait" role="button" tabindex="-1" aria-label=${`${description} ${label}`} data-kind=${kind}
-    ${styled(box(around({ x, y }, 2 * radius, 2 * radius)))} .interaction=${{ entity, tooltip: description }}>
+    ${styled(rectStyle(rectAround({ x, y }, 2 * radius, 2 * radius)))} .interaction=${{ entity, tooltip: description }}>
     <svg><circle cx="50%" cy="50%" r="50%" /><circle cx="50%" cy="50%" r="50%" pathLength="100" stroke-dasharray="${Math.round(remainingShare(wait, time) * 100)} 100" /></svg>
     ${label === '' ? nothing : html`<span class="st-label">${label}</span>`}
   </span>`;

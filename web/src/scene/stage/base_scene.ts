@@ -1,4 +1,5 @@
-// The parts of a scene that are placed first. Arrows, messages and countdowns are positioned relative to them.
+// The parts of a scene that are placed first. Arrows, messages and countdowns are positioned relative to them. A panel is the box
+// of one replica's log, and a cell the box of one record in it.
 
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
@@ -6,18 +7,16 @@ import type { ClientsScene } from './clients';
 import type { StageLayout } from './layout';
 import type { PanelScene } from './replica';
 
-export interface BaseScene {
+export interface BaseScene extends ClientsScene {
   frame: Frame;
   layout: StageLayout;
   panels: readonly PanelScene[];
-  clients: ClientsScene;
-  /** The cards of the brokers, by node. */
+  /** The rectangle of each broker's row, by the broker's node name (`b1`). */
   cards: ReadonlyMap<string, Rect>;
 }
 
-/** The cell of an offset in a replica's panel. */
-export function cellRect({ panel, grid }: PanelScene, offset: number): Rect {
-  return { x: grid.x(offset), y: panel.y + grid.top, width: grid.cellWidth, height: grid.cellHeight };
+export function cellRect({ rect, grid }: PanelScene, offset: number): Rect {
+  return { x: grid.xOf(offset), y: rect.y + grid.cellsTop, width: grid.cellWidth, height: grid.cellHeight };
 }
 
 export const findPanel = (panels: readonly PanelScene[], node: string | undefined, partition: string) =>

@@ -1,17 +1,17 @@
-// Places everything around the brokers: producers, the send button, consumers, and a single controller.
+// Places everything around the brokers: producers, consumers, a single controller, and the send form (the send button with its
+// choice of acks). Each client has a name, some lines of text and a list of records. `em` is the font size in px.
 
-import type { ConsumerView, ProducerView } from '../../engine/view';
+import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
 import { boardText } from '../../text/board';
 import { language } from '../../text/language';
 import { stageText as text } from '../../text/stage';
-import { inEnglish } from '../../text/translation';
+import { englishTextOf } from '../../text/translation';
 import type { Frame } from '../frame';
-import { bottom, middle, type Point, type Rect, right } from '../geometry';
-import { textWidth } from '../text_width';
-import { CLIENTS_HEIGHT, type StageLayout, smallText } from './layout';
-import { type ListedRecord, RECORD_LINE, type RecordLine, readRecords, recordLines, sentRecords } from './record_list';
-import { hasSign, isHighlighted } from './subjects';
+import { bottom, clamp, middle, type Point, type Rect, right, sum } from '../geometry';
+import { CLIENTS_HEIGHT, labelWidth, type StageLayout, smallFontSize } from './layout';
+import * as lists from './record_list';
+import { hasSign, isHighlighted, namesSetting } from './subjects';
 
 export interface Client {
   kind: 'producer' | 'consumer' | 'controller';
@@ -19,274 +19,240 @@ export interface Client {
   name: string;
   lines: string[];
   /** The records that a producer has sent, with their results, or that a consumer has read. */
-  records?: ListedRecord[];
+  records?: lists.ListedRecord[];
+  /** `member` is a consumer that is drawn inside its group's card. */
   variant?: 'member' | 'member down' | 'down';
-  /** For a consumer, the broker that it fetches from. */
-  source?: string;
+  /** For a consumer, the node that it fetches from. */
+  sourceBroker?: string;
 }
 
-export interface ClientScene extends Client {
-  rect: Rect;
-  highlighted: boolean;
-  /** The records that fit, in lines. */
-  list?: RecordLine[];
-}
+type PlacedClient = Client & { rect: Rect };
+export type ClientScene = PlacedClient & { isHighlighted: boolean; recordLines?: lists.RecordLine[] };
 
 export interface ClientsScene {
   clients: ClientScene[];
-  send: { rect: Rect; hasAcks: boolean } | null;
+  sendForm: { rect: Rect; hasAcks: boolean } | null;
   /** In free play, the results of the records sent with the send button. */
-  results: { rect: Rect; list: RecordLine[] } | null;
-  /** The point where the messages of a client or controller begin and end. */
-  anchor(node: string): Point;
+  sendResults: { rect: Rect; recordLines: lists.RecordLine[] } | null;
+  /** Where the messages of clients that are not drawn begin and end. */
+  defaultAnchor: Point;
 }
 
-/** Heights in em on a wide stage: of a client, and of the parts of the send form. */
-export const CLIENT = 5.8;
-const SEND_BUTTON_HEIGHT = 3.4;
-const SEND_FORM = 14.6;
-const LOSE_ANSWER = 2.7;
-/** The most lines used for a client's records. */
-const MAX_LINES = 8;
+type Arrangement = Pick<ClientsScene, 'sendForm' | 'defaultAnchor'> & { placed: PlacedClient[]; resultsRect?: Rect };
 
-/** In em of the small text: the height of a line of text, and a client's padding. */
-const [TEXT_LINE, PADDING] = [1.3, 1.2];
-
-/** Adjustments for a stage with groups or transactions. */
-interface Extension {
-  /** On a wide stage, consumers are placed below this y coordinate. */
-  consumersTop: number;
-  /** px reserved in the producers' column for transaction buttons. */
-  buttons: number;
-  reword(client: Client): Client;
+/** What the clients are placed around. */
+export interface Surroundings {
+  frame: Frame;
+  layout: StageLayout;
+  /** The rectangle of each broker's row, by node. */
+  cards: ReadonlyMap<string, Rect>;
+  /** The partitions on the stage. Consumers list only records of these. */
+  partitionNames: readonly string[];
+  /** Where the cards of consumer groups end. */
+  groupsBottom?: number;
+  /** px reserved in the producers' column for the buttons of transactions. */
+  buttonsHeight?: number;
 }
 
-/** Places the clients around the brokers' `cards`. `partitions` are those on the stage; consumers list only records of these. */
-export function clientsScene(
-  frame: Frame,
-  layout: StageLayout,
-  cards: ReadonlyMap<string, Rect>,
-  partitions: readonly string[],
-  { consumersTop, buttons, reword }: Extension = { consumersTop: 0, buttons: 0, reword: (client) => client },
-): ClientsScene {
-  const { board, live, canAct } = frame;
-  const hasButton = live && canAct;
+/** Heights in em on a wide stage. */
+const SEND_FORM_HEIGHT = { buttonOnly: 3.4, withAcks: 14.6, minInFreePlay: 13, maxInFreePlay: 17.3 };
+/** In em: the gaps between two clients and between producers and brokers, and the controller's width. */
+const [CLIENT_GAP, COLUMN_GAP, CONTROLLER_WIDTH] = [0.3, 1.1, 10.6];
+/** In em of the small text: the height of a line of text, and a client's vertical and horizontal padding. */
+const [TEXT_LINE, PADDING_Y, PADDING_X] = [1.3, 1.2, 0.6];
+const MAX_RECORD_LINES = 8;
+const WIDTH_SAFETY_FACTOR = 1.07;
+
+/** `reword` lets a caller change the text of each producer and consumer. */
+export function clientsScene(around: Surroundings, reword = (client: Client) => client): ClientsScene {
+  const { frame, layout } = around;
+  const { board } = around.frame;
+  const { body, em, shape } = around.layout;
+  const hasFreePlayForm = frame.isFreePlay && frame.canAct;
   // Free play's own producers are not drawn: the send button stands for them.
-  const freePlayProducers = board.producers.filter(({ node }) => hasButton && FREE_PLAY_PRODUCERS.includes(node));
-  const producers = board.producers
-    .filter((one) => !freePlayProducers.includes(one))
-    .map((one) => reword(producerOf(one)));
-  for (const raw of board.rawClients ?? []) {
-    // Raw requests in a story's set-up only prepare the log, so only those from time 0 on, or marked ones, are shown.
-    const records = sentRecords([raw], 0);
-    if (records.length > 0) producers.push({ kind: 'producer', node: raw.node, name: raw.node, lines: [], records });
-  }
-  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, frame, partitions)));
-  const showsController =
-    frame.idleMessages ||
-    hasSign(frame, 'controller') ||
-    board.messages.some(({ kind }) => kind.startsWith('alter-partition'));
-  const controllers = (board.quorum === undefined ? board.controllers : [])
-    .filter(
-      ({ state, node }) =>
-        state !== 'running' || frame.focus.includes(node) || (showsController && layout.shape !== 'narrow'),
-    )
-    .map(
-      ({ node, state }): Client => ({
-        kind: 'controller',
-        node,
-        name: text.controller,
-        lines: [boardText.state[state]],
-      }),
-    );
-  const { placed, send, resultsRect, anchor } =
-    layout.shape === 'wide'
-      ? placeBeside(frame, layout, producers, consumers, cards, consumersTop, buttons)
-      : placeBelow(hasButton, layout, [...producers, ...(layout.shape === 'narrow' ? controllers : []), ...consumers]);
-  const { body, em } = layout;
-  if (layout.shape !== 'narrow')
-    placed.push(
-      ...controllers.map((one) => ({ ...one, rect: { x: body.x, y: 0, width: 9 * em, height: body.y - 0.3 * em } })),
-    );
+  const formProducers = board.producers.filter(({ node }) => hasFreePlayForm && FREE_PLAY_PRODUCERS.includes(node));
+  const producers = [
+    ...board.producers.flatMap((one) => (formProducers.includes(one) ? [] : reword(producerOf(one)))),
+    ...(board.rawClients ?? []).flatMap((one) => rawProducerOf(one, frame)),
+  ];
+  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, around)));
+  // The controller is above the brokers, except on a narrow stage.
+  const controllers = controllersOf(around);
+  const controllerRect = { x: body.x, y: 0, width: CONTROLLER_WIDTH * em, height: body.y - CLIENT_GAP * em };
+  const above = shape === 'narrow' ? [] : controllers.map((one) => ({ ...one, rect: controllerRect }));
+  const below = [...producers, ...(shape === 'narrow' ? controllers : []), ...consumers];
+  const { placed, resultsRect, ...arrangement } =
+    shape === 'wide' ? placeBeside(around, producers, consumers) : placeBelow(around, below);
 
-  const size = smallText(em);
-  const captionText = language ? inEnglish(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
-  const captionWords = live ? [] : (captionText.match(/[\w-]+/g) ?? []);
-  const listIn = ({ width, height }: Rect, records: ListedRecord[] = [], textLines: number, padding: number) => {
-    const count = Math.floor((height / size - textLines * TEXT_LINE - padding) / RECORD_LINE + 0.01);
-    return recordLines(records, width - 0.6 * size, count, size, captionWords);
+  const fontSize = smallFontSize(em);
+  const captionText = language ? englishTextOf(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
+  const namesInCaption = frame.isFreePlay ? [] : (captionText.match(/[\w-]+/g) ?? []);
+  /** `textHeight` is what the text above the records takes, in em of the small text. */
+  const listIn = ({ width, height }: Rect, records: lists.ListedRecord[] = [], textHeight = TEXT_LINE) => {
+    const maxLines = Math.floor((height / fontSize - textHeight) / lists.RECORD_LINE_HEIGHT + 0.01);
+    return lists.arrangeRecords(records, { width: width - PADDING_X * fontSize, maxLines, fontSize, namesInCaption });
   };
-  const clients = placed.map((client) => {
-    const isOnlyOne = placed.filter(({ kind }) => kind === client.kind).length === 1;
-    const highlighted =
-      isHighlighted(frame, client.node) || (isOnlyOne && client.kind !== 'controller' && hasSign(frame, client.kind));
-    const lines = client.lines.filter(Boolean);
-    if (layout.shape === 'wide')
-      return { ...client, lines, highlighted, list: listIn(client.rect, client.records, 1 + lines.length, 0.7) };
-    // Below the brokers there is little space, and records matter more than text.
-    const list = listIn(client.rect, client.records, 1, 0);
-    return { ...client, lines: fittingBelow({ ...client, lines }, list.length > 0, layout), highlighted, list };
+  const clients = [...placed, ...above].map((client): ClientScene => {
+    const { kind, node, rect, records, lines } = client;
+    const isOnlyOne = placed.filter((other) => other.kind === kind).length === 1;
+    const isSubject = isHighlighted(frame, node) || (isOnlyOne && kind !== 'controller' && hasSign(frame, kind));
+    const recordLines = listIn(rect, records, shape === 'wide' ? (1 + lines.length) * TEXT_LINE + 0.7 : TEXT_LINE);
+    const scene = { ...client, isHighlighted: isSubject, recordLines };
+    return shape === 'wide' ? scene : { ...scene, lines: linesFittingBelow(scene, layout) };
   });
-  return {
-    clients,
-    send,
-    results: resultsRect && { rect: resultsRect, list: listIn(resultsRect, sentRecords(freePlayProducers, 0), 1, 0) },
-    anchor(node) {
-      const client = clients.find((one) => one.node === node);
-      return client === undefined ? anchor : anchorOf(client, layout);
-    },
-  };
+  const results = lists.sentRecords(formProducers.flatMap(sentSinceBegin));
+  const sendResults = resultsRect ? { rect: resultsRect, recordLines: listIn(resultsRect, results) } : null;
+  return { ...arrangement, clients, sendResults };
 }
 
-/** The width in px of small text, with a safety margin of 7%. */
-const widthOf = (words: string, em: number) => textWidth(words, smallText(em)) * 1.07;
-
-/**
- * The lines that fit a client below the brokers. They follow its name; on a narrow stage they appear only if it has no records.
- */
-function fittingBelow(
-  { name, lines, rect }: Client & { rect: Rect },
-  hasRecords: boolean,
-  { shape, em }: StageLayout,
-): string[] {
-  const fits = (words: string) => widthOf(words, em) + 0.6 * em <= rect.width;
-  if (shape === 'narrow') return hasRecords ? [] : lines.filter(fits);
+/** Below the brokers, a client's lines follow its name. A narrow stage has room only for them or for records. */
+function linesFittingBelow({ name, lines, rect, recordLines }: ClientScene, { shape, em }: StageLayout): string[] {
+  const fits = (label: string) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR + PADDING_X * em <= rect.width;
+  if (shape === 'narrow') return recordLines?.length ? [] : lines.filter(fits);
   return lines.filter((_, index) => fits([name, ...lines.slice(0, index + 1)].join(' · ')));
 }
 
 /** The point on a client's edge where its messages begin and end. */
-export function anchorOf({ rect, kind }: ClientScene, { shape, em }: StageLayout): Point {
-  // Only the controller is at the very top.
-  if (rect.y === 0) return { x: rect.x + em, y: bottom(rect) };
+export function clientAnchor(scene: ClientsScene & { layout: StageLayout }, node: string): Point {
+  const { rect, kind } = scene.clients.find((one) => one.node === node) ?? {};
+  const { shape, em } = scene.layout;
+  if (rect === undefined) return scene.defaultAnchor;
+  if (kind === 'controller' && shape !== 'narrow') return { x: rect.x + em, y: bottom(rect) };
   if (shape !== 'wide') return { x: middle(rect).x, y: rect.y };
   return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
 }
 
-interface Arrangement extends Pick<ClientsScene, 'send'> {
-  resultsRect: Rect | null;
-  placed: (Client & { rect: Rect })[];
-  /** The anchor for messages of clients that are not drawn. */
-  anchor: Point;
-}
+const textHeightOf = ({ lines }: Client, em: number) =>
+  ((1 + lines.length) * TEXT_LINE + PADDING_Y) * smallFontSize(em);
 
-/** The wide arrangement: producers on the left, and each consumer on the right beside the broker that it reads from. */
-function placeBeside(
-  { live, canAct }: Frame,
-  { body, em, width, aside }: StageLayout,
-  producers: Client[],
-  consumers: Client[],
-  cards: ReadonlyMap<string, Rect>,
-  consumersTop: number,
-  buttons: number,
-): Arrangement {
-  const column = (y: number, height: number) => ({ x: 0, y, width: body.x - 1.1 * em, height });
-  const size = smallText(em);
-  const textHeight = ({ lines }: Client) => ((1 + lines.filter(Boolean).length) * TEXT_LINE + PADDING) * size;
-  // Each gets the height of its words, and an equal share of the rest for its records.
-  const stack = (clients: Client[], within: Rect) => {
-    const spare = (within.height - clients.reduce((sum, one) => sum + textHeight(one), 0)) / clients.length;
-    let y = within.y;
-    return clients.flatMap((client) => {
-      const list = recordLines(client.records ?? [], within.width - 0.6 * size, MAX_LINES, size);
-      const wanted = Math.max(list.length, 2) * RECORD_LINE * size;
-      const height = Math.max(2 * em, textHeight(client) + Math.min(spare, wanted));
-      y += height;
-      return y > bottom(within) + 1 ? [] : { ...client, rect: { ...within, y: y - height, height: height - 0.3 * em } };
-    });
-  };
-  const sourceY = ({ source = '' }: Client) => (cards.get(source) ?? body).y;
-  let nextY = Math.max(body.y, consumersTop);
-  const x = right(body) + aside + 0.4 * em;
-  const side = { x, y: nextY, width: width - x, height: bottom(body) - nextY };
-  // Each consumer is level with its broker, as far as the consumers above and below it allow.
-  const placedConsumers = stack(
-    consumers.toSorted((a, b) => sourceY(a) - sourceY(b)),
-    side,
-  ).map((client, index, all) => {
-    const step = client.rect.height + 0.3 * em;
-    const rest = all.slice(index).reduce((sum, { rect }) => sum + rect.height + 0.3 * em, 0);
-    const y = Math.max(nextY, Math.min(sourceY(client), bottom(body) - rest));
-    nextY = y + step;
-    return { ...client, rect: { ...client.rect, y } };
+/** Stacks as many clients as fit into a column. Each gets the height of its text, and an equal share of the rest for records. */
+function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
+  const fontSize = smallFontSize(em);
+  const spareHeight = (column.height - sum(clients.map((one) => textHeightOf(one, em)))) / clients.length;
+  const space = { width: column.width - PADDING_X * fontSize, maxLines: MAX_RECORD_LINES, fontSize };
+  let y = column.y;
+  return clients.flatMap((client) => {
+    const wantedLines = Math.max(2, lists.arrangeRecords(client.records ?? [], space).length);
+    const recordsHeight = Math.min(spareHeight, wantedLines * lists.RECORD_LINE_HEIGHT * fontSize);
+    const height = Math.max(2 * em, textHeightOf(client, em) + recordsHeight);
+    const rect = { ...column, y, height: height - CLIENT_GAP * em };
+    y += height;
+    return y > bottom(column) + 1 ? [] : { ...client, rect };
   });
-  const anchor = { x: body.x - 1.1 * em, y: body.y + (SEND_BUTTON_HEIGHT / 2) * em };
-  // In free play the send button is at the top of the left column. In a story it is at the bottom.
-  if (live && canAct) {
-    const rect = column(body.y, Math.max(13 * em, Math.min((SEND_FORM + LOSE_ANSWER) * em, body.height - 5.5 * em)));
-    const free = bottom(body) - bottom(rect) - 0.8 * em;
-    const resultsRect = column(bottom(rect) + 0.8 * em, producers.length === 0 ? free : Math.min(5 * em, free));
-    const others = stack(producers, column(bottom(resultsRect), bottom(body) - bottom(resultsRect) - buttons));
-    return { placed: [...others, ...placedConsumers], send: { rect, hasAcks: true }, resultsRect, anchor };
+}
+
+/** On the right, each consumer is level with the broker that it reads from, as far as those above and below it allow. */
+function placeConsumers({ layout, cards, groupsBottom = 0 }: Surroundings, consumers: Client[]): PlacedClient[] {
+  const { body, em, width, besideRows } = layout;
+  const sourceY = ({ sourceBroker = '' }: Client) => (cards.get(sourceBroker) ?? body).y;
+  const x = right(body) + besideRows + 0.4 * em;
+  let freeY = Math.max(body.y, groupsBottom);
+  const column = { x, y: freeY, width: width - x, height: bottom(body) - freeY };
+  const topFirst = consumers.toSorted((a, b) => sourceY(a) - sourceY(b));
+  return stack(topFirst, column, em).map((client, index, all) => {
+    const heightOfRest = sum(all.slice(index).map(({ rect }) => rect.height + CLIENT_GAP * em));
+    const rect = { ...client.rect, y: clamp(sourceY(client), freeY, bottom(body) - heightOfRest) };
+    freeY = bottom(rect) + CLIENT_GAP * em;
+    return { ...client, rect };
+  });
+}
+
+/** On a wide stage, producers and the send form share the left column. The form is at its top in free play, else at its bottom. */
+function placeBeside(around: Surroundings, producers: Client[], consumers: Client[]): Arrangement {
+  const { frame, buttonsHeight = 0 } = around;
+  const { body, em } = around.layout;
+  const { buttonOnly, withAcks, minInFreePlay, maxInFreePlay } = SEND_FORM_HEIGHT;
+  const column = (y: number, height: number) => ({ x: 0, y, width: body.x - COLUMN_GAP * em, height });
+  const withProducersIn = (y: number, height: number) => ({
+    placed: [...stack(producers, column(y, height), em), ...placeConsumers(around, consumers)],
+    defaultAnchor: { x: body.x - COLUMN_GAP * em, y: body.y + (buttonOnly / 2) * em },
+  });
+  if (frame.isFreePlay && frame.canAct) {
+    const [minResultsHeight, gap] = [5 * em, 0.8 * em];
+    const rect = column(body.y, clamp(body.height - 1.1 * minResultsHeight, minInFreePlay * em, maxInFreePlay * em));
+    const freeHeight = bottom(body) - bottom(rect) - gap;
+    const resultsRect = column(
+      bottom(rect) + gap,
+      producers.length === 0 ? freeHeight : Math.min(minResultsHeight, freeHeight),
+    );
+    const y = bottom(resultsRect);
+    return { ...withProducersIn(y, bottom(body) - y - buttonsHeight), sendForm: { rect, hasAcks: true }, resultsRect };
   }
-  const needed = producers.reduce((sum, one) => sum + textHeight(one) + 3 * RECORD_LINE * size, buttons);
-  const hasAcks = body.height >= needed + SEND_FORM * em;
-  const height = canAct ? (hasAcks ? SEND_FORM : SEND_BUTTON_HEIGHT) * em : 0;
-  const send = canAct ? { rect: column(bottom(body) - height, height), hasAcks } : null;
-  const available = body.height - height - (needed + height > body.height ? 0 : buttons);
-  return {
-    placed: [...stack(producers, column(body.y, available)), ...placedConsumers],
-    send,
-    resultsRect: null,
-    anchor,
-  };
+  const threeRecordLines = 3 * lists.RECORD_LINE_HEIGHT * smallFontSize(em);
+  const neededHeight = sum(producers.map((one) => textHeightOf(one, em) + threeRecordLines)) + buttonsHeight;
+  const hasAcks = body.height >= neededHeight + withAcks * em;
+  const formHeight = (hasAcks ? withAcks : buttonOnly) * em;
+  const sendForm = frame.canAct ? { rect: column(bottom(body) - formHeight, formHeight), hasAcks } : null;
+  const freeHeight = body.height - (sendForm ? formHeight : 0);
+  return { ...withProducersIn(body.y, freeHeight - (neededHeight > freeHeight ? 0 : buttonsHeight)), sendForm };
 }
 
-/** On a medium or narrow stage: one line of clients below the brokers. In free play the send button is below them. */
-function placeBelow(hasButton: boolean, { body, em, width, height }: StageLayout, clients: Client[]): Arrangement {
-  const y = bottom(body) + 0.2 * em;
-  const line = hasButton ? (CLIENTS_HEIGHT - 0.1) * em : height - y;
-  const available = hasButton ? 9.5 * em : width;
-  const shown = clients.slice(-Math.max(1, Math.floor(available / (5.8 * em))));
+/** On a medium or narrow stage: one line of clients below the brokers. In free play the send form is below them. */
+function placeBelow({ frame, layout, groupsBottom = 0 }: Surroundings, clients: Client[]): Arrangement {
+  const { body, em, width, height } = layout;
+  const hasForm = frame.isFreePlay && frame.canAct;
+  const top = Math.max(bottom(body), groupsBottom);
+  const [y, formY] = [top + 0.2 * em, top + CLIENTS_HEIGHT * em];
+  const line = { x: 0, y, width, height: hasForm ? (CLIENTS_HEIGHT - 0.1) * em : height - y };
+  const [clientsWidth, minClientWidth] = [hasForm ? 9.5 * em : width, 5.8 * em];
+  const shown = clients.slice(-Math.max(1, Math.floor(clientsWidth / minClientWidth)));
   // Each client gets a share of the width in proportion to its longest text.
-  const neededWidths = shown.map(
-    ({ name, lines, records = [] }) =>
-      Math.max(
-        4 * em,
-        textWidth(name, smallText(em), { bold: true }),
-        ...(records.length > 0 ? records.map(({ words }) => words) : lines).map((words) => widthOf(words, em)),
-      ) + em,
-  );
-  const before = (index: number) => neededWidths.slice(0, index).reduce((sum, need) => sum + need, 0);
-  const edge = (index: number) => width - available + (available * before(index)) / before(shown.length);
-  const buttons = bottom(body) + CLIENTS_HEIGHT * em;
-  return {
-    placed: shown.map((client, index) => ({
-      ...client,
-      rect: { x: edge(index), y, width: edge(index + 1) - edge(index), height: line },
-    })),
-    send: hasButton ? { rect: { x: 0, y: buttons, width, height: height - buttons }, hasAcks: true } : null,
-    resultsRect: hasButton ? { x: 0, y, width: width - available, height: line } : null,
-    anchor: { x: 6 * em, y: hasButton ? buttons : y },
-  };
+  const weights = shown.map(({ name, lines, records = [] }) => {
+    const labels = records.length > 0 ? records.map(({ label }) => label) : lines;
+    const labelWidths = labels.map((label) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR);
+    return Math.max(4 * em, labelWidth(name, em, { bold: true }), ...labelWidths) + em;
+  });
+  const xOf = (index: number) => width - (clientsWidth * sum(weights.slice(index))) / sum(weights);
+  const placed = shown.map((one, i) => ({ ...one, rect: { ...line, x: xOf(i), width: xOf(i + 1) - xOf(i) } }));
+  const defaultAnchor = { x: 6 * em, y: hasForm ? formY : y };
+  if (!hasForm) return { placed, defaultAnchor, sendForm: null };
+  const sendForm = { rect: { x: 0, y: formY, width, height: height - formY }, hasAcks: true };
+  return { placed, defaultAnchor, sendForm, resultsRect: { ...line, width: width - clientsWidth } };
 }
 
-function producerOf(producer: ProducerView): Client {
-  const { node, acks, latency } = producer;
-  const records = sentRecords([producer]);
+/** A story's set-up runs before time 0 and only prepares the log. Its records matter only once they are marked, as lost for example. */
+const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
+  told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null);
+
+function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
+  const records = lists.sentRecords(told);
   const newest = records.findLast(({ isDone }) => isDone);
-  if (newest && latency !== undefined) newest.words = text.took(newest.words, latency);
+  if (newest && latency !== undefined) newest.label = text.took(newest.label, latency);
   return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records };
 }
 
-/** A consumer's text: its next offsets, its committed offsets if the caption is about them, and the records that it has read. */
-function consumerOf(consumer: ConsumerView, frame: Frame, onStage: readonly string[]): Client {
+/** A client that sends bare requests. Each has its own acks, which are shown while the caption is about that setting. */
+function rawProducerOf(client: RawClientView, frame: Frame): Client[] {
+  const acksOf = ({ act }: SentRecordView) =>
+    frame.timeline.acts.findLast(({ position }) => position <= act)?.line.match(/ acks=(\w+)/)?.[1];
+  const records = lists.sentRecords(sentSinceBegin(client), namesSetting(frame, 'acks=') ? acksOf : undefined);
+  return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];
+}
+
+/** A consumer's text: its next offsets, and its broker and committed offsets if the caption is about them. */
+function consumerOf(consumer: ConsumerView, { frame, partitionNames }: Surroundings): Client {
   const { node, partitions } = consumer;
-  const records = readRecords(consumer, onStage);
-  const saved = hasSign(frame, 'saved-offsets')
-    ? partitions.flatMap(({ saved }) => saved ?? []).map(boardText.saved)
-    : [];
-  const next = text.readsNext(partitions.flatMap(({ position }) => position ?? []));
-  return {
-    kind: 'consumer',
-    node,
-    source: `b${partitions[0]?.readsFrom}`,
-    name: node,
-    lines: [
-      records.length > 0 || node === text.consumer ? '' : text.consumer,
-      frame.live ? '' : next,
-      ...saved,
-      records.length > 0 ? text.hasRead : '',
-    ],
-    records,
-  };
+  const records = lists.readRecords(consumer, partitionNames);
+  const source = partitions[0]?.readsFrom;
+  const savedOffsets = hasSign(frame, 'saved-offsets') ? partitions.flatMap(({ saved }) => saved ?? []) : [];
+  const lines = [
+    records.length === 0 && node !== text.consumer ? text.consumer : '',
+    source && hasSign(frame, 'racks') ? text.readsFrom(source) : '',
+    frame.isFreePlay ? '' : text.readsNext(partitions.flatMap(({ position }) => position ?? [])),
+    ...savedOffsets.map(boardText.savedOffset),
+    records.length > 0 ? text.hasRead : '',
+  ];
+  return { kind: 'consumer', node, sourceBroker: `b${source}`, name: node, lines: lines.filter(Boolean), records };
+}
+
+/** A single controller is drawn only while it matters. Those of a quorum are drawn by the extended stage. */
+function controllersOf({ frame, layout }: Surroundings): Client[] {
+  const { quorum, controllers, messages } = frame.board;
+  const changesIsr = messages.some(({ kind }) => kind.startsWith('alter-partition'));
+  const isWanted = layout.shape !== 'narrow' && (frame.idleMessages || hasSign(frame, 'controller') || changesIsr);
+  return (quorum === undefined ? controllers : []).flatMap(({ node, state }) => {
+    const lines = state === 'running' ? [] : [boardText.state[state]];
+    const isShown = isWanted || state !== 'running' || frame.focus.includes(node);
+    return isShown ? { kind: 'controller', node, name: text.controller, lines } : [];
+  });
 }

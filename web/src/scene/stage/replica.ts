@@ -1,245 +1,209 @@
-// Lays out one replica's panel on the stage: its role, the cells of its records, its high watermark and short notes. A `tone` is
-// the index of a leader epoch's colour. `replica.named` means that the controller names this replica as the leader. `hasSign` asks
-// whether the caption is about a subject.
+// Lays out one replica's panel, the box of its log: a line with its role and details, a cell for each record, the flag of its high
+// watermark, and notes below the cells. `em` is the font size in px. In the engine's view, `replica.named` means that the
+// controller names it as the leader, and `replica.standing` compares its own idea of its role with the controller's.
 
-import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
-import { CUT_SHOWN } from '../../model/recent_events';
-import { boardText } from '../../text/board';
-import { offsets } from '../../text/quantity';
+import type { PartitionView, RecordView } from '../../engine/view';
+import { TRUNCATED_VISIBLE_MICROS } from '../../model/recent_events';
+import { offsetRange } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
-import { epochTones } from '../../tokens/tokens';
-import type { Frame } from '../frame';
-import { describeReplica, type RecordState, recordState, roleOf } from '../replica';
-import { textWidth } from '../text_width';
-import { CELL_EDGES, type Grid, MONO, type PlacedReplica, shortName } from './grid';
-import { smallText } from './layout';
+import { right } from '../geometry';
+import { describeReplica, epochColorOf, type RecordState, recordState } from '../replica';
+import { MONO_CHAR_WIDTH } from '../text_width';
+import { CELL_EDGES, type PlacedReplica, shortName } from './grid';
+import { labelWidth, smallFontSize } from './layout';
+import { fitRoleDetails, roleDetailsOf, roleOf } from './role';
 import { isRowAbove } from './selection';
 import { type SpanScene, spansOf } from './spans';
 import { hasSign } from './subjects';
 
-/** The name shown in a record's cell. Empty if the record has none or it does not fit. */
-export interface CellName {
-  name: string;
-  /** Font size in px. */
-  size: number;
-}
-
-/** Shortens a record's name to its cell, and picks the largest font size that fits. */
-export function cellName(full: string, { letters, text, cellWidth, isInline }: Grid, em: number): CellName {
-  const name = letters < Math.min(3, full.length) ? '' : shortName(full, letters);
-  const fitting = isInline ? 0 : Math.floor((cellWidth - CELL_EDGES) / (MONO * name.length));
-  return { name, size: Math.max(smallText(em), Math.min(text, fitting)) };
-}
+/** The name shown in a record's cell, and its font size in px. Empty if the record has none or it does not fit. */
+export type CellName = { name: string; fontSize: number };
 
 /** A record's cell. `view` is the record as the engine describes it. */
 export interface RecordScene extends CellName {
   view: RecordView;
   offset: number;
-  highlighted: boolean;
-  tone: number;
+  isHighlighted: boolean;
+  epochColor: number;
   state: RecordState;
   /** It is lost or will be truncated. */
-  doomed: boolean;
+  isDoomed: boolean;
   /** A word shown below the offset, such as "commit" on a transaction marker. */
-  word?: string | undefined;
+  kindLabel?: string | undefined;
 }
 
-/** A note below the cells. It ends at `x` if `ends` is set, and otherwise begins there. */
 export interface Note {
-  words: string;
+  label: string;
   x: number;
-  ends: boolean;
-  warns: boolean;
+  /** Otherwise it begins at `x`. */
+  endsAtX: boolean;
+  isWarning: boolean;
 }
 
 export interface PanelScene extends PlacedReplica {
-  tone: number;
+  epochColor: number;
   role: string;
   /** The text after the role, such as " · in sync · epoch 2". */
-  marks: string;
+  roleDetails: string;
   /** px by which the role is indented to avoid an arrow in the first column. */
-  indent: number;
-  warns: boolean;
-  highlighted: boolean;
+  roleIndent: number;
+  isWarning: boolean;
+  isHighlighted: boolean;
   records: RecordScene[];
   /** Whether earlier records are scrolled out of view. */
-  hasEarlier: boolean;
+  hasHiddenRecords: boolean;
   /** Records that were truncated a moment ago. */
-  cut: (CellName & { offset: number; fullName: string | undefined })[];
+  truncatedRecords: (CellName & { offset: number; x: number; fullName: string | undefined })[];
   spans: SpanScene[];
-  /** The x coordinates of the high watermark and the last stable offset; null if they are out of view. */
-  flag: number | null;
-  stable: number | null;
+  /** Both are null if that offset is out of view. */
+  highWatermarkX: number | null;
+  lastStableX: number | null;
   notes: Note[];
   description: string;
+}
+
+/** A name shortened to fewer characters says nothing. */
+const MIN_NAME_LENGTH = 3;
+
+/** Shortens a record's name to its cell, and picks the largest font size that fits. */
+export function cellName(fullName: string, { grid, em }: PlacedReplica): CellName {
+  const { maxNameLength, cellWidth, isInline } = grid;
+  const name = maxNameLength < Math.min(MIN_NAME_LENGTH, fullName.length) ? '' : shortName(fullName, maxNameLength);
+  const fittingSize = isInline ? 0 : Math.floor((cellWidth - CELL_EDGES) / (MONO_CHAR_WIDTH * name.length));
+  return { name, fontSize: Math.max(smallFontSize(em), Math.min(grid.fontSize, fittingSize)) };
 }
 
 /** Everything that is drawn in one replica's panel. */
 export function panelScene(placed: PlacedReplica): PanelScene {
   const { frame, em, partition, replica, broker, grid } = placed;
-  const { highWatermark, lastStableOffset } = replica;
-  const visibleX = (offset: number | null) => (offset !== null && offset >= grid.first ? grid.x(offset) : null);
-  const records = replica.records.filter(({ offset }) => offset >= grid.first);
-  const flag = visibleX(highWatermark);
-  const stable = visibleX(lastStableOffset) === flag ? null : visibleX(lastStableOffset);
-  const cut = truncatedOffsets(placed).filter((offset) => offset >= grid.first);
-  const tail = tailNote(placed, records, cut);
-  const note = stable === null ? logNote(placed, flag) : noteAt(placed, [text.lastStable], stable);
-  // Two notes share the line only where the first ends before the second begins.
-  const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
-  const spans = spansOf(placed, notes.length === 0);
-  const fullRole = roleWords(replica, broker);
-  // If the role does not fit, the detail after its comma is dropped.
-  const hasRoom = textWidth(fullRole, smallText(em), { bold: true }) * 1.15 + 1.4 * em < placed.panel.width;
-  const role = hasRoom ? fullRole : fullRole.replace(/,.*/, '');
-  // Fetch arrows pass just after the end of the log, so they would cross a role that is longer than the log.
-  const logWidth = grid.x(replica.logEndOffset) - grid.x(grid.first);
-  const isCrossed = logWidth < textWidth(`${role} · ${text.membership.in}`, smallText(em));
-  const lacksWatermarkLabel = replica.role === 'leader' && highWatermark !== null && note === null;
-  const marks = [
-    ...spans.flatMap(({ words, labelX }) => (labelX === null ? words : [])),
-    ...factsAfterRole(frame, replica).filter((mark) => !isCrossed || mark !== text.membership.in),
-    ...(lacksWatermarkLabel && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
-    ...(grid.hasNotes ? [] : notes.map(({ words }) => words)),
+  const { highWatermark, lastStableOffset, logEndOffset } = replica;
+  const visibleX = (offset: number | null) => (offset !== null && offset >= grid.firstOffset ? grid.xOf(offset) : null);
+  const records = replica.records.filter(({ offset }) => offset >= grid.firstOffset);
+  const truncatedRecords = truncatedRecordsOf(placed);
+  const highWatermarkX = visibleX(highWatermark);
+  const lastStableX = visibleX(lastStableOffset) === highWatermarkX ? null : visibleX(lastStableOffset);
+
+  const warning = tailWarning(placed, records, truncatedRecords[0]?.offset);
+  const note = lastStableX === null ? logNote(placed, highWatermarkX) : noteAt(placed, [text.lastStable], lastStableX);
+  const isNoteClear = warning === null || (note?.endsAtX && note.x <= warning.x);
+  const notes = [isNoteClear ? note : null, warning].filter((one) => one !== null);
+  const spans = spansOf(placed, { hasNoteBelow: notes.length > 0 });
+
+  const role = roleOf(placed);
+  // Fetch arrows pass just after the end of the log. "In sync" is left out where they would cross it.
+  const logWidth = grid.xOf(logEndOffset) - grid.xOf(grid.firstOffset);
+  const isCrossed = logWidth < labelWidth(`${role} · ${text.membership.in}`, em);
+  const isFlagUnlabelled = replica.role === 'leader' && note === null && replica.records.length > 0;
+  const isFlagSubject = !frame.isFreePlay && hasSign(frame, 'high-watermark') && replica.role === 'follower';
+  // Labels that found no place of their own follow the role too.
+  const details = [
+    ...spans.flatMap(({ label, labelX }) => (labelX === null ? label : [])),
+    ...roleDetailsOf(placed).filter((detail) => !isCrossed || detail !== text.membership.in),
+    ...(highWatermark !== null && (isFlagUnlabelled || isFlagSubject) ? [text.flagAt(highWatermark)] : []),
+    ...(grid.hasNotes ? [] : notes.map(({ label }) => label)),
   ];
-  const indent = logWidth === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
+  const roleIndent = logWidth === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
+  const sentences = [...describeReplica(frame, partition, replica, broker), ...spans.map(({ label }) => `${label}.`)];
   return {
     ...placed,
-    tone: Math.max(0, replica.leaderEpoch) % epochTones,
+    epochColor: epochColorOf(replica.leaderEpoch),
     role,
-    indent,
-    marks: fittingMarks(placed, role, indent, marks),
-    warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
-    highlighted: replica.role === 'follower' && hasSign(frame, 'followers'),
+    roleIndent,
+    roleDetails: fitRoleDetails({ ...placed, role, roleIndent }, details),
+    isWarning: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
+    isHighlighted: replica.role === 'follower' && hasSign(frame, 'followers'),
     records: records.map((record) => ({
-      ...cellName(record.name ?? '', grid, em),
+      ...cellName(record.name ?? '', placed),
       view: record,
       offset: record.offset,
-      highlighted: frame.focus.includes(`${partition.name}@${record.offset}`),
-      tone: record.epoch % epochTones,
+      isHighlighted: frame.focus.includes(`${partition.name}@${record.offset}`),
+      epochColor: epochColorOf(record.epoch),
       state: recordState(record),
-      doomed: isDoomed(partition, record),
+      isDoomed: isDoomed(partition, record),
     })),
-    hasEarlier: replica.logStartOffset < Math.min(grid.first, replica.logEndOffset),
-    cut: cut.map((offset) => {
-      const fullName = replica.cut?.find((one) => one.offset === offset)?.name;
-      return { offset, fullName, ...cellName(fullName ?? '', grid, em) };
-    }),
+    hasHiddenRecords: replica.logStartOffset < Math.min(grid.firstOffset, logEndOffset),
+    truncatedRecords,
     spans,
-    flag,
-    stable,
+    highWatermarkX,
+    lastStableX,
     notes: grid.hasNotes ? (sequenceNotes(placed, records) ?? notes) : [],
-    description: [...describeReplica(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(
-      ' ',
-    ),
+    description: sentences.join(' '),
   };
 }
 
-/**
- * Whether a record is lost or will be truncated. A diverging record does not count while the leader is down, because another
- * replica may be elected.
- */
+/** A diverging record is not doomed while the leader is down, because another replica may be elected. */
 const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
   mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
 
-/** Joins as many of `marks` as fit after the role. Earlier ones have priority. */
-export function fittingMarks(
-  { panel, em }: PlacedReplica,
-  role: string,
-  indent: number,
-  marks: readonly string[],
-): string {
-  const size = smallText(em);
-  const width = (panel.width - indent - 1.4 * size) / 1.05 - textWidth(role, size, { bold: true });
-  return marks.reduce((kept, mark) => (textWidth(`${kept} · ${mark}`, size) <= width ? `${kept} · ${mark}` : kept), '');
-}
-
-function roleWords(replica: ReplicaView, broker: BrokerView): string {
-  if (replica.standing === 'leads') return text.leader;
-  if (replica.standing === 'offline' && replica.named) return text.stillNamed;
-  return roleOf(replica, broker);
-}
-
-/** The facts shown after a replica's role. Some appear only while the caption is about them. */
-function factsAfterRole(frame: Frame, replica: ReplicaView): string[] {
-  return [
-    replica.adding && boardText.adding,
-    replica.removing && boardText.removing,
-    replica.inElr
-      ? text.eligible
-      : !replica.named &&
-        (replica.role === 'offline' && replica.membership === 'in'
-          ? text.stillInIsr
-          : text.membership[replica.membership]),
-    replica.standing === 'leads' && hasSign(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
-    replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
-    (frame.diskLayer || hasSign(frame, 'disks')) && boardText.flushed(replica.flushed),
-  ].filter((mark) => typeof mark === 'string');
-}
-
 /** The longest wording that fits left of `x`; otherwise the shortest, right of it. */
-function noteAt({ panel, em }: PlacedReplica, wordings: readonly string[], x: number): Note {
-  const fitting = wordings.find((words) => textWidth(words, smallText(em)) * 1.04 + 0.5 * em < x - panel.x);
-  return { words: fitting ?? wordings.at(-1) ?? '', x, ends: fitting !== undefined, warns: false };
+function noteAt({ rect, em }: PlacedReplica, wordings: readonly string[], x: number): Note {
+  const fitting = wordings.find((label) => labelWidth(label, em) * 1.04 + 0.5 * em < x - rect.x);
+  return { label: fitting ?? wordings.at(-1) ?? '', x, endsAtX: fitting !== undefined, isWarning: false };
 }
 
-/**
- * The note below a log: where it ends if that is out of view, else the label of a leader's high watermark, or the offset that the
- * leader knows for a follower.
- */
-function logNote(placed: PlacedReplica, flag: number | null): Note | null {
+/** Says where a log ends if that is out of view. Otherwise it labels a leader's flag, or what the leader knows of a follower. */
+function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | null {
   const { frame, partition, replica, grid } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
-  if (logEndOffset <= grid.first && replica.records.length > 0)
-    return noteAt(placed, [text.endsOutOfSight(logEndOffset)], grid.x(0));
+  if (logEndOffset <= grid.firstOffset && replica.records.length > 0)
+    return noteAt(placed, [text.endsOutOfSight(logEndOffset)], grid.xOf(0));
   if (replica.role === 'leader' && highWatermark !== null) {
-    // The label would hide the arrow of a lagging follower below. In that case `panelScene` puts it after the role.
     const lagging = partition.replicas.filter((one) => one.role === 'follower' && one.logEndOffset < highWatermark);
-    const isCrossed = lagging.some(({ broker }) => isRowAbove(frame.board, replica.broker, broker));
-    const note = flag === null || isCrossed || !grid.hasNotes ? null : noteAt(placed, text.flag, flag);
-    return note?.ends ? note : null;
+    const wouldHideArrow = lagging.some(({ broker }) => isRowAbove(frame.board, replica.broker, broker));
+    const note = highWatermarkX === null ? null : noteAt(placed, text.flag, highWatermarkX);
+    return note?.endsAtX && grid.hasNotes && !wouldHideArrow ? note : null;
   }
-  if (frame.live || frame.internals || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset)
-    return null;
-  return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.x(leaderKnows));
+  // A negative offset means that the follower has not fetched yet.
+  const isOutdated = leaderKnows !== null && leaderKnows >= 0 && leaderKnows !== logEndOffset;
+  if (!isOutdated || frame.isFreePlay || frame.internals) return null;
+  return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.xOf(leaderKnows));
 }
 
 /** While a caption is about sequence numbers, they replace the leader's notes. */
 function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonly RecordView[]): Note[] | null {
   if (!replica.named || !hasSign(frame, 'sequences')) return null;
   return records.flatMap(({ offset, sequence }) =>
-    sequence === undefined ? [] : { words: text.sequence(sequence), x: grid.x(offset), ends: false, warns: false },
+    sequence === undefined
+      ? []
+      : { label: text.sequence(sequence), x: grid.xOf(offset), endsAtX: false, isWarning: false },
   );
 }
 
-/** The warning at the end of a log, for records that were truncated, are lost, diverge, or exist only on this offline replica. */
-function tailNote({ frame, partition, replica, grid }: PlacedReplica, records: RecordView[], cut: number[]) {
-  const note = (words: string, offset: number): Note => {
-    const name = records.find((one) => one.offset === offset)?.name ?? offsets(offset, 1);
-    return { words: grid.hasNotes ? words : `${name} ${words}`, x: grid.x(offset), ends: false, warns: true };
+/** The note for records that were truncated, are lost, diverge, or exist only on this offline replica. */
+function tailWarning({ frame, partition, replica, grid }: PlacedReplica, records: RecordView[], truncatedAt?: number) {
+  const warningAt = (offset: number, label: string): Note => {
+    const name = records.find((one) => one.offset === offset)?.name ?? offsetRange(offset, 1);
+    return { label: grid.hasNotes ? label : `${name} ${label}`, x: grid.xOf(offset), endsAtX: false, isWarning: true };
   };
-  const isCopyOf = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
-  if (cut[0] !== undefined) return note(text.truncated, cut[0]);
+  if (truncatedAt !== undefined) return warningAt(truncatedAt, text.truncated);
   const doomed = records.find((record) => isDoomed(partition, record));
-  const divergenceText = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
-  if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : divergenceText, doomed.offset);
+  const divergenceLabel = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
+  if (doomed !== undefined) return warningAt(doomed.offset, doomed.mark === 'lost' ? text.lost : divergenceLabel);
   if (replica.role !== 'offline') return null;
+  // A record is identified by its producer and its number `n` among that producer's records.
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
-  const onlyHere = records.find((record) => !elsewhere.some(isCopyOf(record)));
-  return onlyHere === undefined ? null : note(text.onlyHere, onlyHere.offset);
+  const onlyHere = records.find(
+    ({ producer, n }) => !elsewhere.some((one) => one.producer === producer && one.n === n),
+  );
+  return onlyHere === undefined ? null : warningAt(onlyHere.offset, text.onlyHere);
 }
 
-/** The offsets that this replica has just truncated, as many as fit. */
-function truncatedOffsets({ frame: { board, happened }, partition, replica, grid, panel }: PlacedReplica): number[] {
-  const last = happened.findLast(
-    ({ event }) =>
-      (event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended') &&
-      event.partition === partition.name &&
-      event.broker === replica.broker,
-  );
-  if (last?.event.kind !== 'truncated' || board.time - last.time > CUT_SHOWN) return [];
-  const { from, to } = last.event;
-  // Leave space for the fetch label after them.
-  const available = Math.max(1, Math.floor((panel.x + panel.width - grid.labelWidth - grid.x(to)) / grid.cellWidth));
-  return Array.from({ length: Math.min(from - to, available) }, (_, index) => to + index);
+/** The records that this replica has just truncated, as many as fit before the fetch label. */
+function truncatedRecordsOf(placed: PlacedReplica): PanelScene['truncatedRecords'] {
+  const { frame, partition, replica, grid, rect } = placed;
+  const lastChange = frame.recentEvents.findLast(({ event }) => {
+    const changesLog = event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended';
+    return changesLog && event.partition === partition.name && event.broker === replica.broker;
+  });
+  if (lastChange?.event.kind !== 'truncated' || frame.board.time - lastChange.time > TRUNCATED_VISIBLE_MICROS)
+    return [];
+  const { from: oldEnd, to: newEnd } = lastChange.event;
+  const fitting = Math.max(1, Math.floor((right(rect) - grid.labelWidth - grid.xOf(newEnd)) / grid.cellWidth));
+  const offsets = Array.from({ length: Math.min(oldEnd - newEnd, fitting) }, (_, index) => newEnd + index);
+  return offsets
+    .filter((offset) => offset >= grid.firstOffset)
+    .map((offset, index) => {
+      const fullName = replica.cut?.find((one) => one.offset === offset)?.name;
+      return { offset, x: grid.xOf(newEnd) + index * grid.cellWidth, fullName, ...cellName(fullName ?? '', placed) };
+    });
 }

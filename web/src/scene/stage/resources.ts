@@ -1,21 +1,23 @@
-// Lays out what limits a cluster physically. Racks and network splits get a heading above a broker's row. Bandwidth, disk space,
-// throttles, log recovery and a follower's backlog are gauges (labelled bars) at the bottom of its row.
+// Lays out what limits a cluster physically. Racks and network splits get a divider: a heading above a broker's row. Bandwidth, disk
+// space, throttles, log recovery and a follower's backlog are gauges: labelled bars at the bottom of its row.
 
 import type { Question } from '../../engine/question';
-import type { BrokerView, RackView, SplitView } from '../../engine/view';
+import type { BacklogView, BandwidthView, BrokerView, RackView, SplitView } from '../../engine/view';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
-import { amount, resourceText as text } from '../../text/resources';
+import { formatBytes, resourceText as text } from '../../text/resources';
+import { stageText } from '../../text/stage';
 import type { Frame } from '../frame';
-import { bottom, type Rect } from '../geometry';
-import { textWidth } from '../text_width';
-import { type StageContents, smallText } from './layout';
+import { bottom, clamp, type Rect } from '../geometry';
+import { labelWidth, type StageContents } from './layout';
 import { dedupeLabels } from './messages';
-import type { StageScene } from './scene';
-import { brokersOnStage, partitionsOnStage, viewsOf } from './selection';
+import type { PanelScene } from './replica';
+import { fitRoleDetails, splitRoleDetails } from './role';
+import type { RowScene, StageScene } from './scene';
+import { brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { racksOnStage } from './subjects';
 
-/** The heading of a rack or of a split, with the story lines that its buttons run. */
+/** `controls` are its buttons, with the story lines that they run. */
 export interface Divider extends Pick<RackView, 'controls'> {
   rack?: string;
   title: string;
@@ -28,10 +30,13 @@ interface Gauge {
   wordings: string[];
   /** The filled parts of the bar, from 0 to 1. A second one is the share of replication. */
   shares: number[];
-  tone: 'accent' | 'warning' | 'error';
+  color: 'accent' | 'warning' | 'error';
   /** What a click asks. Without it, a click opens the broker's menu. */
   question?: Question;
 }
+
+/** The dividers and gauges of each row. They decide how much space the rows need, so they are found before the layout. */
+type Resources = { dividers: Divider[]; gauges: Gauge[] }[];
 
 export interface ResourceScene extends StageScene {
   /** A rack's `area` spans its heading and its rows. */
@@ -39,158 +44,155 @@ export interface ResourceScene extends StageScene {
   gauges: (Gauge & { broker: number; rect: Rect; label: string; description: string })[];
 }
 
-/** In em: the heights of a heading and of a gauge, and a gauge's minimum width. */
-const [DIVIDER, GAUGE, GAUGE_WIDTH] = [2.1, 1.8, 24];
+/** In em. `CLIENTS_WIDTH` is roughly what the clients take beside the rows of a wide stage. */
+const [DIVIDER_HEIGHT, CLIENTS_WIDTH] = [2.1, 23];
+const GAUGE = { height: 1.8, minWidth: 24, gap: 0.8 };
 const MAX_GAUGE_LINES = 2;
+const DISK_WARNING_SHARE = 0.8;
+
+export function resourcesOf(frame: Frame): Resources {
+  const brokers = brokersOnStage(frame);
+  const racks = racksOnStage(frame);
+  const { splits = [] } = frame.board;
+  // A rack's own heading already says that it is cut off.
+  const isRack = (side: string[]) =>
+    racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
+  const drawnSplits = splits.filter(({ sides }) => !sides.some(isRack));
+  return brokers.map((broker, row) => {
+    const splitsAbove = drawnSplits.filter((split) => rowsBelowSplit(split, brokers).includes(row));
+    const newRacks = racks.filter(({ name }) => name === broker.rack && name !== brokers[row - 1]?.rack);
+    return {
+      dividers: [...splitsAbove.map(splitDivider), ...newRacks.map(rackDivider)],
+      gauges: gaugesOf(frame, broker),
+    };
+  });
+}
+
+/** The rows whose broker is on the other side than the one above. If there are none, the split is drawn above the first row. */
+function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
+  // 0 or 1, or -1 for a broker on neither side.
+  const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
+  const sideAbove = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);
+  const rows = sides.flatMap((side, row) => (side >= 0 && sideAbove(row) === 1 - side ? row : []));
+  return rows.length > 0 ? rows : [0];
+}
 
 export function rackDivider({ name, state, isolated, controls }: RackView): Divider {
-  const [title, states] = [boardText.rack(name), [text.rackState[state], isolated && text.isolated].filter(Boolean)];
+  const title = boardText.rack(name);
+  const states = [text.rackState[state], isolated && text.isolated].filter(Boolean);
   return { rack: name, title, state: states.join(', '), controls, description: [title, ...states].join(', ') };
 }
 
 function splitDivider({ sides, heal }: SplitView): Divider {
   const [one = '', other = ''] = sides.map((side) => side.map(nodeName).join(', '));
   const state = sides.map((side) => side.join(' ')).join(' | ');
-  return {
-    title: text.split,
-    state,
-    controls: [{ command: 'heal', line: heal }],
-    description: text.splitSaid(one, other),
-  };
-}
-
-/** For each row, the headings above it: where the side of a split changes, and where a rack begins. */
-function dividersOf(frame: Frame, brokers: BrokerView[]): Divider[][] {
-  const [racks, { splits = [] }] = [racksOnStage(frame), frame.board];
-  // A rack's own heading already says that it is cut off.
-  const isRack = (side: string[]) =>
-    racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
-  // The rows that get a split's heading: those where the side (0 or 1) changes, or else the first row.
-  const headingRowsOf = (split: SplitView) => {
-    const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
-    const previous = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);
-    const rows = sides.flatMap((side, row) => (side >= 0 && previous(row) === 1 - side ? row : []));
-    return split.sides.some(isRack) ? [] : rows.length > 0 ? rows : [0];
-  };
-  return brokers.map(({ rack }, row) => [
-    ...splits.filter((split) => headingRowsOf(split).includes(row)).map(splitDivider),
-    ...racks.filter(({ name }) => name === rack && rack !== brokers[row - 1]?.rack).map(rackDivider),
-  ]);
+  const description = text.splitDescription(one, other);
+  return { title: text.split, state, controls: [{ command: 'heal', line: heal }], description };
 }
 
 /** A broker's gauges, the most important first. */
-function gaugesOf(
-  frame: Frame,
-  { id: broker, state, recovery, halted, disk, bandwidth, throttle }: BrokerView,
-): Gauge[] {
-  const [{ time }, gauges] = [frame.board, [] as Gauge[]];
+function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, bandwidth, throttle }: BrokerView) {
+  const { time } = frame.board;
+  const gauges = [] as Gauge[];
   if (recovery) {
     const wordings = text.recovery(recovery.bytesLeft, recovery.endsAt - time);
-    gauges.push({ wordings, shares: [1 - recovery.bytesLeft / recovery.bytes], tone: 'warning' });
+    gauges.push({ wordings, shares: [1 - recovery.bytesLeft / recovery.bytes], color: 'warning' });
   }
-  const partitions = viewsOf(frame, partitionsOnStage(frame));
+  const partitions = partitionViews(frame, partitionsOnStage(frame));
   for (const { name: partition, replicas } of partitions) {
     const { backlog, logBytes = 0 } = replicas.find((replica) => replica.broker === broker) ?? {};
     if (!backlog || state === 'down') continue;
-    const { bytes, outlook, rate, writeRate, endsAt } = backlog;
-    const isLosing = outlook === 'not-catching-up';
-    const details = isLosing
-      ? text.notCatchingUp(rate, writeRate)
-      : endsAt === null
-        ? []
-        : text.catchingUp(rate, endsAt - time);
-    const behind = (partitions.length > 1 ? `${partition}: ` : '') + text.behind(bytes);
-    const wordings = [...details.map((detail) => `${behind}, ${detail}`), behind];
+    const behind = (partitions.length > 1 ? `${partition}: ` : '') + text.behind(backlog.bytes);
+    const wordings = [...outlookWordings(backlog, time).map((outlook) => `${behind}, ${outlook}`), behind];
+    const color = backlog.outlook === 'not-catching-up' ? 'error' : 'warning';
     const question = { kind: 'backlog', partition, broker } as const;
-    gauges.push({
-      wordings,
-      shares: [logBytes / (logBytes + bytes)],
-      tone: isLosing ? 'error' : 'warning',
-      question,
-    });
+    gauges.push({ wordings, shares: [logBytes / (logBytes + backlog.bytes)], color, question });
   }
   if (disk) {
-    const [share, usage] = [Math.min(1, disk.used / disk.capacity), text.usage(disk.used, disk.capacity)];
-    const tone = halted ? 'error' : share >= 0.8 ? 'warning' : 'accent';
-    gauges.push({
-      wordings: text[halted ? 'halted' : 'disk'](usage),
-      shares: [share],
-      tone,
-      question: { kind: 'disk', broker },
-    });
+    const share = Math.min(1, disk.used / disk.capacity);
+    const wordings = (halted ? text.halted : text.disk)(text.usage(disk.used, disk.capacity));
+    const color = share >= DISK_WARNING_SHARE ? 'warning' : 'accent';
+    gauges.push({ wordings, shares: [share], color: halted ? 'error' : color, question: { kind: 'disk', broker } });
   }
   if (state === 'down') return gauges;
   const rates = [throttle?.leader, throttle?.follower].filter((rate) => typeof rate === 'number');
-  if (rates.length > 0) gauges.push({ wordings: text.throttle(Math.min(...rates)), shares: [], tone: 'accent' });
+  if (rates.length > 0) gauges.push({ wordings: text.throttle(Math.min(...rates)), shares: [], color: 'accent' });
   return bandwidth && !recovery ? [...gauges, bandwidthGauge(bandwidth)] : gauges;
 }
 
+function outlookWordings({ outlook, rate, writeRate, endsAt, throttled, bottleneck }: BacklogView, time: number) {
+  // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict the throttle's gauge.
+  const isBurst = throttled && rate > (bottleneck?.limit ?? rate);
+  if (outlook === 'not-catching-up') return text.notCatchingUp(rate, writeRate).slice(isBurst ? -1 : 0);
+  if (endsAt === null) return [];
+  return isBurst ? [stageText.copiesInBursts(endsAt - time)] : text.catchingUp(rate, endsAt - time);
+}
+
 /** Shows the busiest of a broker's limited resources. */
-function bandwidthGauge(bandwidth: NonNullable<BrokerView['bandwidth']>): Gauge {
+function bandwidthGauge(bandwidth: BandwidthView): Gauge {
   const limited = (['networkOut', 'networkIn', 'disk'] as const).flatMap((kind) => {
     const { limit = 0, produce = 0, consume = 0, replication = 0 } = bandwidth[kind] ?? {};
     return limit > 0 ? { kind, limit, clients: (produce + consume) / limit, copying: replication / limit } : [];
   });
-  const { kind, limit, clients, copying } = limited.reduce((a, b) =>
-    b.clients + b.copying > a.clients + a.copying ? b : a,
-  );
-  const wordings =
-    clients + copying > 0
-      ? text.inUse(text.resources[kind], limit, Math.round(100 * copying), Math.round(100 * clients))
-      : text.idle(text.resources[kind === 'disk' ? kind : 'both'], limit);
-  return { wordings, shares: [clients, copying], tone: 'accent' };
+  const load = ({ clients, copying }: (typeof limited)[number]) => clients + copying;
+  const { kind, limit, clients, copying } = limited.reduce((a, b) => (load(b) > load(a) ? b : a));
+  const inUse = text.inUse(text.resources[kind], limit, Math.round(100 * copying), Math.round(100 * clients));
+  const idle = text.idle(text.resources[kind === 'disk' ? kind : 'both'], limit);
+  return { wordings: clients + copying > 0 ? inUse : idle, shares: [clients, copying], color: 'accent' };
 }
 
-/** Adds the space for headings and gauges. */
-export function withResourceSpace(contents: StageContents, frame: Frame): StageContents {
-  const { brokers } = brokersOnStage(frame);
-  const above = dividersOf(frame, brokers).map(({ length }) => length * DIVIDER);
-  const counts = brokers.map((broker) => gaugesOf(frame, broker).length);
+/** Adds the space for dividers and gauges. */
+export function withResourceSpace(contents: StageContents, resources: Resources): StageContents {
   const reserve: StageContents['reserve'] = (shape, width) => {
-    const inner = contents.reserve?.(shape, width);
-    // On a wide stage, clients take about 23 em beside the rows.
-    const columns = Math.max(1, Math.floor((width - (shape === 'wide' ? 23 : 0) - (inner?.aside ?? 0)) / GAUGE_WIDTH));
-    return {
-      ...inner,
-      above,
-      gauges: counts.map((count) => Math.min(MAX_GAUGE_LINES, Math.ceil(count / columns)) * GAUGE),
-    };
+    const reserved = contents.reserve?.(shape, width);
+    const rowWidth = width - (shape === 'wide' ? CLIENTS_WIDTH : 0) - (reserved?.besideRows ?? 0);
+    const columns = Math.max(1, Math.floor(rowWidth / GAUGE.minWidth));
+    const gaugeLines = resources.map(({ gauges }) => Math.min(MAX_GAUGE_LINES, Math.ceil(gauges.length / columns)));
+    const dividerHeights = resources.map(({ dividers }) => dividers.length * DIVIDER_HEIGHT);
+    return { ...reserved, dividerHeights, gaugeHeights: gaugeLines.map((lines) => lines * GAUGE.height) };
   };
   return { ...contents, reserve };
 }
 
-export function withResources(scene: StageScene, frame: Frame): ResourceScene {
-  const [{ rows }, { em }] = [scene, scene.layout];
-  const dividers = dividersOf(frame, brokersOnStage(frame).brokers).flatMap((all, row) =>
-    all.map((divider, index) => {
-      const card = rows[row]?.card as Rect;
-      const rect = { ...card, y: card.y - (all.length - index) * DIVIDER * em, height: DIVIDER * em };
-      const last = rows.findLast(({ broker }) => broker.rack === divider.rack)?.card;
-      return { ...divider, rect, area: last ? { ...rect, height: bottom(last) - rect.y } : null };
+/** Arranges as many gauges as fit in the strip at the bottom of a row. */
+function placeGauges(gauges: Gauge[], { broker, gauges: strip }: RowScene, em: number): ResourceScene['gauges'] {
+  const [height, gap] = [GAUGE.height * em, GAUGE.gap * em];
+  const lines = Math.round(strip.height / height);
+  const columns = clamp(Math.ceil(gauges.length / lines), 1, Math.round(strip.width / (GAUGE.minWidth * em)));
+  const width = (strip.width - gap) / columns - gap;
+  return gauges.slice(0, columns * lines).map((gauge, index) => {
+    const x = strip.x + gap + (index % columns) * (width + gap);
+    const y = strip.y + Math.floor(index / columns) * height;
+    const label = gauge.wordings.find((one) => labelWidth(one, em) * 1.04 < width) ?? gauge.wordings.at(-1) ?? '';
+    const description = `${boardText.broker(broker.id)}: ${gauge.wordings[0]}`;
+    return { ...gauge, broker: broker.id, rect: { x, y, width, height }, label, description };
+  });
+}
+
+/** If all the records in a log were sent with the same size, says so after the replica's role. */
+function withRecordSize(panel: PanelScene | null): PanelScene | null {
+  const [size, ...otherSizes] = new Set(panel?.records.map(({ view }) => view.size));
+  if (panel === null || size === undefined || otherSizes.length > 0) return panel;
+  const details = [...splitRoleDetails(panel.roleDetails), stageText.sizeOfEach(formatBytes(size))];
+  return { ...panel, roleDetails: fitRoleDetails(panel, details) };
+}
+
+export function withResources(scene: StageScene, resources: Resources): ResourceScene {
+  const { em } = scene.layout;
+  const height = DIVIDER_HEIGHT * scene.layout.em;
+  const rows = scene.rows.map((row) => ({ ...row, replicas: row.replicas.map(withRecordSize) }));
+  const dividers = rows.flatMap(({ card }, row) =>
+    (resources[row]?.dividers ?? []).map((divider, index, all) => {
+      const rect = { ...card, y: card.y - (all.length - index) * height, height };
+      const lastCard = rows.findLast(({ broker }) => broker.rack === divider.rack)?.card;
+      return { ...divider, rect, area: lastCard ? { ...rect, height: bottom(lastCard) - rect.y } : null };
     }),
   );
-  const gauges = rows.flatMap(({ broker, gauges: strip }) => {
-    const [all, lines] = [gaugesOf(frame, broker), Math.round(strip.height / (GAUGE * em))];
-    const columns = Math.max(1, Math.min(Math.ceil(all.length / lines), Math.round(strip.width / (GAUGE_WIDTH * em))));
-    const width = (strip.width - 0.8 * em) / columns - 0.8 * em;
-    return all.slice(0, columns * lines).map((gauge, index) => {
-      const x = strip.x + 0.8 * em + (index % columns) * (width + 0.8 * em);
-      const rect = { x, y: strip.y + Math.floor(index / columns) * GAUGE * em, width, height: GAUGE * em };
-      const label =
-        gauge.wordings.find((words) => textWidth(words, smallText(em)) * 1.04 < width) ?? gauge.wordings.at(-1) ?? '';
-      return {
-        ...gauge,
-        broker: broker.id,
-        rect,
-        label,
-        description: `${boardText.broker(broker.id)}: ${gauge.wordings[0]}`,
-      };
-    });
-  });
+  const gauges = rows.flatMap((row, index) => placeGauges(resources[index]?.gauges ?? [], row, em));
   // A large message shows its size. If it is drawn in several columns, the one with records gets the label.
-  const messagesWithSizes = scene.messages.map((one) => {
+  const messages = scene.messages.map((one) => {
     const main = scene.messages.find(({ view, recordLabels }) => view === one.view && recordLabels.length > 0) ?? one;
-    return one.view.bytes && one === main ? { ...one, label: one.label || amount(one.view.bytes) } : one;
+    return one.view.bytes && one === main ? { ...one, label: one.label || formatBytes(one.view.bytes) } : one;
   });
-  return { ...scene, dividers, gauges, messages: dedupeLabels(messagesWithSizes) };
+  return { ...scene, rows, dividers, gauges, messages: dedupeLabels(messages) };
 }

@@ -1,178 +1,202 @@
 // Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns, and
 // offsets run to the right. A panel is the box of one replica's log. A partition without room for panels is folded into a slim
-// column of tiles.
+// column of tiles. `em` is the font size in px.
 
+import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
+import { MAX_STAGE_BROKERS } from '../../model/picture';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
-import { brokerState } from '../replica';
-import { fillLines, textWidth } from '../text_width';
+import { brokerStateLabel } from '../replica';
+import { fillLines } from '../text_width';
+import { type TileScene, tileOf } from '../tile';
 import { type ArrowScene, arrowsOf } from './arrows';
-import { type ClientsScene, clientsScene } from './clients';
-import { type FoldedScene, foldedIn } from './folded';
+import type { BaseScene } from './base_scene';
+import { type ClientsScene, clientsScene, type Surroundings } from './clients';
 import { gridOf } from './grid';
-import { type RowPlace, type StageContents, type StageLayout, smallText } from './layout';
+import { labelWidth, type RowPlace, type StageContents, type StageLayout, smallFontSize } from './layout';
 import { type MessageScene, messageScenes } from './messages';
 import { type PanelScene, panelScene } from './replica';
-import { allPartitions, brokersOnStage, foldedPartitions, partitionsOnStage, viewsOf } from './selection';
-import { hasSign, isHighlighted } from './subjects';
+import { allPartitions, brokersOnStage, partitionsOnStage, partitionViews } from './selection';
+import { hasSign, isHighlighted, namesSetting } from './subjects';
 import { type WaitScene, waitsOf } from './waits';
-
-const MIN_BUTTON_PX = 44;
 
 export interface HeadingScene {
   partition: PartitionView;
   rect: Rect;
-  facts: string;
-  warns: boolean;
+  isrLabel: string;
+  isWarning: boolean;
 }
 
 export interface RowScene extends RowPlace {
   broker: BrokerView;
   /** The broker's abnormal conditions; empty if it is healthy. */
-  state: string;
-  /** The row is too low for a line between the name and the button, so only screen readers get `state`. */
+  stateLabel: string;
+  /** The row is too low for a line between the name and the button, so only screen readers get `stateLabel`. */
   hidesState: boolean;
   /** The action on the broker's button; null if there is no button. */
   verb: keyof typeof text.verbs | null;
-  highlighted: boolean;
+  isHighlighted: boolean;
   /** One for each column; null where the broker has no replica of that partition. */
   replicas: (PanelScene | null)[];
-  tiles: FoldedScene[];
+  /** The replicas of folded partitions. The lines are the partition's name, the role's symbol and the log end offset. */
+  tiles: { tile: TileScene; rect: Rect; lines: string[] }[];
 }
 
-export interface StageScene extends ClientsScene {
-  layout: StageLayout;
+export interface StageScene extends BaseScene {
   headings: HeadingScene[];
   /** How many partitions do not fit, and the one that the "+" button shows next. */
-  more: { count: number; next: string } | null;
+  hiddenPartitions: { count: number; next: string } | null;
   rows: RowScene[];
   arrows: ArrowScene[];
   messages: MessageScene[];
   waits: WaitScene[];
+  /** Says how long after a story's previous step this one stops. */
+  elapsed: { rect: Rect; label: string } | null;
   /** The kinds of element that the caption highlights across the whole stage. */
-  highlighted: string[];
+  highlightedSigns: string[];
 }
 
+const MIN_BUTTON_PX = 44;
+const MAX_STATE_LINES = 3;
+/** Shorter times between two steps are not mentioned. */
+const MIN_ELAPSED_MICROS = 400_000;
+
 export function contentsOf(frame: Frame): StageContents {
-  const { brokers, partitions } = brokersOnStage(frame);
-  return {
-    brokers: brokers.length,
-    partitions,
-    hasConsumers: frame.board.consumers.length > 0,
-    canAct: frame.canAct,
-    live: frame.live,
-    hasBands: frame.internals,
-  };
+  const { board, canAct, isFreePlay, internals: hasBands } = frame;
+  const partitionCount = board.brokers.length > MAX_STAGE_BROKERS ? 1 : partitionsOnStage(frame).length;
+  const hasConsumers = board.consumers.length > 0;
+  return { brokerCount: brokersOnStage(frame).length, partitionCount, hasConsumers, canAct, isFreePlay, hasBands };
 }
 
 export const stageScene = (frame: Frame, layout: StageLayout): StageScene => composeStage(frame, layout, clientsScene);
 
-type PlaceClients<Clients> = (...args: Parameters<typeof clientsScene>) => Clients;
-
 /** Like `stageScene`, for callers that place the clients themselves. */
-export function composeStage<Clients extends ClientsScene>(
+export function composeStage<T extends ClientsScene>(
   frame: Frame,
   layout: StageLayout,
-  placeClients: PlaceClients<Clients>,
+  placeClients: (around: Surroundings) => T,
 ) {
-  const names = partitionsOnStage(frame, layout.headings.length);
-  const partitions = viewsOf(frame, names);
-  const folded = viewsOf(frame, foldedPartitions(frame, names, layout.rows[0]?.folded.length ?? 0));
-  const rows = brokersOnStage(frame).brokers.map((broker, row): RowScene => {
+  const partitionNames = partitionsOnStage(frame, layout.headings.length);
+  const partitions = partitionViews(frame, partitionNames);
+  const withoutLog = partitionsOnStage(frame).filter((name) => !partitionNames.includes(name));
+  const folded = partitionViews(frame, withoutLog.slice(0, layout.rows[0]?.folded.length ?? 0));
+  const rows = brokersOnStage(frame).map((broker, row): RowScene => {
     const place = layout.rows[row] as RowPlace;
+    const replicaOf = ({ replicas }: PartitionView) => replicas.find((one) => one.broker === broker.id);
     const replicas = partitions.map((partition, column) => {
-      const replica = partition.replicas.find((one) => one.broker === broker.id);
-      const panel = place.panels[column] as Rect;
+      const [replica, rect] = [replicaOf(partition), place.panels[column] as Rect];
       if (replica === undefined) return null;
-      const grid = gridOf(partition, panel, layout, frame.focus);
-      return panelScene({ frame, em: layout.em, partition, replica, broker, row, panel, grid });
+      const grid = gridOf(partition, rect, layout, frame.focus);
+      return panelScene({ frame, em: layout.em, partition, replica, broker, row, rect, grid });
     });
-    const tiles = foldedIn(broker, folded, place.folded, partitions[0]?.topic);
-    return { ...place, ...brokerWords(frame, broker, place.name, layout), broker, replicas, tiles };
+    const tiles = folded.flatMap((partition, column) => {
+      const replica = replicaOf(partition);
+      if (replica === undefined) return [];
+      const otherTopic = partition.topic === partitions[0]?.topic ? null : partition.topic;
+      const tile = tileOf(partition, replica);
+      const name = boardText.shortPartitionName(otherTopic, partition.partition);
+      const lines = [name, tile.role === 'follower' ? '' : tile.symbol, `${tile.logEndOffset}`];
+      return { tile, rect: place.folded[column] as Rect, lines };
+    });
+    return { ...place, ...brokerHeader(frame, broker, place.name, layout), broker, replicas, tiles };
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
-  const clients = placeClients(frame, layout, cards, names);
-  const scene = { frame, layout, panels, clients, cards };
-  const arrows = arrowsOf(scene);
+  const base = { ...placeClients({ frame, layout, cards, partitionNames }), frame, layout, panels, cards };
+  const arrows = arrowsOf(base);
   const all = allPartitions(frame);
-  const next = all[(all.indexOf(names.at(-1) ?? '') + 1) % all.length];
-  const hidden = all.length - names.length - folded.length;
-  const more = next === undefined || hidden === 0 ? null : { count: hidden, next };
+  const next = all[(all.indexOf(partitionNames.at(-1) ?? '') + 1) % all.length];
+  const hiddenCount = all.length - partitionNames.length - folded.length;
   return {
-    ...clients,
-    layout,
-    headings: partitions.map((partition, column) => headingOf(frame, partition, layout, column, more !== null)),
-    more,
+    ...base,
+    headings: partitions.map((partition, column) => headingOf(base, partition, column, hiddenCount)),
+    hiddenPartitions: next === undefined || hiddenCount === 0 ? null : { count: hiddenCount, next },
     rows,
     arrows,
-    messages: messageScenes(scene, arrows),
-    waits: waitsOf(scene),
-    highlighted: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
+    messages: messageScenes(base, arrows),
+    waits: waitsOf(base),
+    elapsed: elapsedOf(frame, layout),
+    highlightedSigns: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
   };
 }
 
-function headingOf(frame: Frame, partition: PartitionView, layout: StageLayout, column: number, hasMore: boolean) {
-  const [rect, { em }] = [layout.headings[column] as Rect, layout];
-  const members = partition.isr.toSorted((a, b) => a - b);
-  const { leader, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
-  const wordings = text.isr(members).map((words, index) => {
-    const warning = leader === null ? boardText.noLeader : underMinIsr && text.tooFew(needed)[index];
-    return [members.length === 0 ? text.isr([])[1] : words, warning].filter(Boolean).join(' · ');
-  });
-  const available = rect.width - (hasMore ? 5.5 : 2) * em - textWidth(partition.name, smallText(em), { mono: true });
-  const warns = leader === null || underMinIsr;
-  // If no wording fits beside the partition's name, the facts are dropped, unless they warn: then the name is shortened.
-  const facts =
-    wordings.find((words) => textWidth(words, smallText(em)) < available) ?? (warns ? wordings.at(-1) : '') ?? '';
-  // The first screen of free play stays calm: the ISR is listed once the user has acted.
-  const isFirstScreen = frame.live && !warns && !frame.timeline.acts.some(({ byHand }) => byHand);
-  return { partition, rect, facts: isFirstScreen ? '' : facts, warns };
+/** Only a wide stage has room for it, above the producers. */
+function elapsedOf({ timeline, caption, board }: Frame, { shape, body, em }: StageLayout): StageScene['elapsed'] {
+  const stops = timeline.captions.map((one) => ({ ...captionStop(one), headline: one.headline }));
+  const index = stops.findIndex(
+    ({ position, headline }) => position === board.position && headline === caption?.headline,
+  );
+  if (shape !== 'wide' || index < 1) return null;
+  const micros = (stops[index]?.time ?? 0) - (stops[index - 1]?.time ?? 0);
+  const rect = { x: 0, y: 0, width: body.x - em, height: 2 * em };
+  return micros < MIN_ELAPSED_MICROS ? null : { rect, label: text.later(micros) };
 }
 
-export const verbFor = (state: ProcessState): RowScene['verb'] =>
-  state === 'down' ? 'start' : state === 'paused' ? 'resume' : 'crash';
-
-/** The text and the button below a broker's name. */
-function brokerWords(frame: Frame, broker: BrokerView, place: Rect, layout: StageLayout) {
-  const { board, live, canAct } = frame;
-  // Fetch arrows show the state of connections between brokers. Faults on other connections are described in text.
-  const links = (['cut', 'held', 'slow'] as const).flatMap((state) => {
-    const ends = board.links
-      .filter((link) => link.state === state && !link.split)
-      .flatMap(({ from, to }) => (from === broker.node ? to : to === broker.node ? from : []));
-    const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
-    return others.length === 0 || (live && state === 'slow') ? [] : { state, others };
+function headingOf({ frame, layout }: BaseScene, partition: PartitionView, column: number, hiddenCount: number) {
+  const rect = layout.headings[column] as Rect;
+  const { em } = layout;
+  const { leader, isr, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
+  const isWarning = leader === null || underMinIsr;
+  const requirement = namesSetting(frame, 'min.insync.replicas') ? [text.needs(needed)] : [];
+  const remarks = underMinIsr ? text.tooFew(needed) : requirement;
+  // From the longest to the shortest. An empty ISR has only one wording.
+  const wordings = text.isr(isr.toSorted((a, b) => a - b)).map((members, index, all) => {
+    const remark = leader === null ? boardText.noLeader : remarks[index];
+    return [isr.length === 0 ? all[1] : members, remark].filter(Boolean).join(' · ');
   });
-  // From the longest to the shortest: faults with the other ends' names, faults alone, and only the broker's state.
-  const wordings = [
-    links.map(({ state, others }) => `${text.links[state]} ${others.map(nodeName).join(', ')}`),
-    links.map(({ state }) => text.linksBriefly[state]),
-    [],
-  ].map((words) => [brokerState(broker), ...words].filter(Boolean).join(', '));
-  const [, withBriefFaults, stateOnly] = wordings;
-  const state = wordings.find((words) => words !== '' && fitsBelowName(words, place, canAct, layout));
+  const paddingAndButton = (hiddenCount > 0 ? 5.5 : 2) * em;
+  const freeWidth = rect.width - paddingAndButton - labelWidth(partition.name, em, { mono: true });
+  // If no wording fits beside the partition's name, there is none, unless it warns: then the name is shortened.
+  const isrLabel = wordings.find((label) => labelWidth(label, em) < freeWidth) ?? (isWarning ? wordings.at(-1) : '');
+  // The first screen of free play stays calm: the ISR is listed once the user has acted.
+  const isFirstScreen = frame.isFreePlay && !isWarning && !frame.timeline.acts.some(({ byHand }) => byHand);
+  return { partition, rect, isrLabel: isFirstScreen ? '' : (isrLabel ?? ''), isWarning };
+}
+
+export function verbFor(state: ProcessState): RowScene['verb'] {
+  if (state === 'down') return 'start';
+  return state === 'paused' ? 'resume' : 'crash';
+}
+
+/** The text and the button below a broker's name, which has the rectangle `place`. */
+function brokerHeader(frame: Frame, broker: BrokerView, place: Rect, layout: StageLayout) {
+  const { board, isFreePlay, canAct } = frame;
+  // Fetch arrows show the faults between brokers. Those on connections to other processes are described here.
+  const faults = (['cut', 'held', 'slow'] as const).flatMap((state) => {
+    const links = board.links.filter((link) => link.state === state && !link.split);
+    const ends = links.flatMap(({ from, to }) => ([from, to].includes(broker.node) ? [from, to] : []));
+    const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
+    return others.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, others };
+  });
+  const withState = (labels: string[]) => [brokerStateLabel(broker), ...labels].filter(Boolean).join(', ');
+  const long = withState(faults.map(({ state, others }) => `${text.links[state]} ${others.map(nodeName).join(', ')}`));
+  const brief = withState(faults.map(({ state }) => text.linksBriefly[state]));
+  // From the longest to the shortest. The last is shown even if it does not fit.
+  const wordings =
+    broker.state === 'down'
+      ? [text.downBy[broker.ended ?? 'halted'], text.down]
+      : [long, brief, withState([]) || brief];
   return {
-    state: broker.state === 'down' ? text.down : (state ?? (stateOnly || withBriefFaults || '')),
+    stateLabel: wordings.find((label) => fitsBelowName(label, place, canAct, layout)) ?? wordings.at(-1) ?? '',
     hidesState: layout.shape === 'narrow' && canAct && place.height < MIN_BUTTON_PX + 2.5 * layout.em,
     verb: canAct ? verbFor(broker.state) : null,
-    highlighted: isHighlighted(frame, broker.node),
+    isHighlighted: isHighlighted(frame, broker.node),
   };
 }
 
 /** Whether a text fits between a broker's name and its button. The sizes match rows.css. */
-function fitsBelowName(words: string, { width, height }: Rect, hasButton: boolean, { shape, flat, em }: StageLayout) {
-  const size = smallText(em);
-  if (flat || (shape === 'narrow' && !hasButton))
-    return textWidth(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
+function fitsBelowName(label: string, { width, height }: Rect, hasButton: boolean, layout: StageLayout): boolean {
+  const { shape, hasLowRows, em } = layout;
+  const smallEm = smallFontSize(layout.em);
+  const isOneLine = hasLowRows || (shape === 'narrow' && !hasButton);
+  if (isOneLine) return labelWidth(label, em) < width - (hasLowRows && !hasButton ? 2 : 7) * em;
   const [paddingX, paddingY] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
-  const free = height - paddingY - (hasButton ? Math.max(MIN_BUTTON_PX, 2.9 * size) : 0);
-  return (
-    fillLines(words.split(/(?<=[ \u2e80-\uffef])/), width - paddingX, size).length <=
-    Math.min(3, Math.floor(free / (1.3 * size)))
-  );
+  const freeHeight = height - paddingY - (hasButton ? Math.max(MIN_BUTTON_PX, 2.9 * smallEm) : 0);
+  // A line may break after a space or a Chinese character.
+  const lines = fillLines(label.split(/(?<=[ \u2e80-\uffef])/), width - paddingX, smallEm);
+  return lines.length <= Math.min(MAX_STATE_LINES, Math.floor(freeHeight / (1.3 * smallEm)));
 }

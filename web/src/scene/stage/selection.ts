@@ -1,15 +1,17 @@
-// Chooses the partitions and brokers that the stage shows, and their order.
+// Chooses the partitions and brokers that the stage shows, and their order. Internal partitions are those of Kafka's own topics,
+// such as `__consumer_offsets`.
 
 import type { Board, BrokerView, PartitionView } from '../../engine/view';
 import { isInternal } from '../../model/partition_name';
-import { MAX_BROKERS, MAX_PARTITIONS } from '../../model/picture';
+import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/picture';
 import type { Frame } from '../frame';
+import { clamp } from '../geometry';
 import { isHighlighted } from './subjects';
 
 /** Sorted by rack and id. Brokers without a rack come last. */
 export const brokersInOrder = ({ brokers }: Board): BrokerView[] => brokers.toSorted(byRack);
 
-/** Whether one broker's row is above another's. */
+/** Whether one broker's row is above another's. True if either does not exist. */
 export function isRowAbove({ brokers }: Board, id: number | null, otherId: number): boolean {
   const [one, other] = [id, otherId].map((wanted) => brokers.find((broker) => broker.id === wanted));
   return one === undefined || other === undefined || byRack(one, other) < 0;
@@ -21,17 +23,17 @@ function byRack(a: BrokerView, b: BrokerView): number {
   return a.rack < b.rack ? -1 : 1;
 }
 
-/** The names of all partitions, internal ones last. A paginated board lacks some, so the time line supplies them. */
+/** The names of all partitions, internal ones last. The board of a large cluster lacks some, so the time line supplies them. */
 export function allPartitions({ board, timeline: { partitions } }: Frame): readonly string[] {
   const all = board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
   return all.some(isInternal) ? [...all.filter((name) => !isInternal(name)), ...all.filter(isInternal)] : all;
 }
 
 /**
- * Up to `count` partitions: those that the user picked or the caption mentions, and their neighbours. A partition of an internal
- * topic is shown only if picked or mentioned, in the last column.
+ * Up to `count` partitions: those that the user picked or the caption mentions, and their neighbours. An internal partition is
+ * shown only if picked or mentioned, in the last column.
  */
-export function partitionsOnStage(frame: Frame, count = MAX_PARTITIONS): string[] {
+export function partitionsOnStage(frame: Frame, count = MAX_STAGE_PARTITIONS): string[] {
   const all = allPartitions(frame);
   const picked = all.filter((name) => name === frame.openPartition);
   // With only one column, the user's pick wins even over an internal topic that the caption mentions.
@@ -40,34 +42,23 @@ export function partitionsOnStage(frame: Frame, count = MAX_PARTITIONS): string[
   const internal = wanted.filter((name) => !ordinary.includes(name)).slice(0, 1);
   const columns = count - internal.length;
   if (columns === 0) return internal;
-  const indexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
-  const [firstWanted = 0] = indexes;
-  const pageStart = firstWanted - (firstWanted % columns);
-  const first = Math.max(0, Math.min(pageStart, ordinary.length - columns));
-  const neighbours = Array.from({ length: columns }, (_, column) => first + column);
-  const chosen = [...new Set([...indexes, ...neighbours])].slice(0, columns).sort((a, b) => a - b);
-  return [...chosen.flatMap((one) => ordinary[one] ?? []), ...internal];
+  const wantedIndexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
+  // Neighbours fill the remaining columns. They come from the page (group of `columns`) with the first wanted partition.
+  const [firstWanted = 0] = wantedIndexes;
+  const pageStart = clamp(firstWanted - (firstWanted % columns), 0, ordinary.length - columns);
+  const neighbours = Array.from({ length: columns }, (_, column) => pageStart + column);
+  const chosen = [...new Set([...wantedIndexes, ...neighbours])].slice(0, columns).sort((a, b) => a - b);
+  return [...chosen.flatMap((index) => ordinary[index] ?? []), ...internal];
 }
 
-/** Up to `count` partitions besides `shown` that a wider stage would show. They are drawn folded, as slim columns. */
-export function foldedPartitions(frame: Frame, shown: readonly string[], count: number): string[] {
-  if (count === 0) return [];
-  return partitionsOnStage(frame)
-    .filter((name) => !shown.includes(name))
-    .slice(0, count);
-}
-
-export const viewsOf = ({ board }: Frame, names: readonly string[]): PartitionView[] =>
+export const partitionViews = ({ board }: Frame, names: readonly string[]): PartitionView[] =>
   names.flatMap((wanted) => board.partitions.find(({ name }) => name === wanted) ?? []);
 
-/**
- * The brokers to show and the number of partitions. A large cluster shows one partition, with its brokers and those that the
- * caption mentions.
- */
-export function brokersOnStage(frame: Frame): { brokers: BrokerView[]; partitions: number } {
+/** A large cluster shows only the brokers of one partition, and those that the caption mentions. */
+export function brokersOnStage(frame: Frame): BrokerView[] {
   const all = brokersInOrder(frame.board);
-  if (all.length <= MAX_BROKERS) return { brokers: all, partitions: partitionsOnStage(frame).length };
-  const [partition] = viewsOf(frame, partitionsOnStage(frame, 1));
-  const holders = partition?.replicas.map(({ broker }) => broker) ?? all.slice(0, MAX_BROKERS).map(({ id }) => id);
-  return { brokers: all.filter(({ id, node }) => holders.includes(id) || isHighlighted(frame, node)), partitions: 1 };
+  if (all.length <= MAX_STAGE_BROKERS) return all;
+  const [partition] = partitionViews(frame, partitionsOnStage(frame, 1));
+  const ids = partition?.replicas.map(({ broker }) => broker) ?? all.slice(0, MAX_STAGE_BROKERS).map(({ id }) => id);
+  return all.filter(({ id, node }) => ids.includes(id) || isHighlighted(frame, node));
 }

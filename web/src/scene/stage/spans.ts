@@ -1,105 +1,101 @@
-// Labelled brackets on a log. They mark lost, duplicated and reordered records, and the lag of consumers and followers.
+// Spans are labelled brackets along a log. They mark lost, duplicated and reordered records, a consumer's `lag`, and how far a
+// follower is `behind`. The last kind is below the records, and the others are above them. `em` is the font size in px.
 
 import type { RecordView } from '../../engine/view';
 import { stageText as text } from '../../text/stage';
 import { right } from '../geometry';
-import { consumersOf } from '../replica';
-import { textWidth } from '../text_width';
+import { consumerPositionsOn } from '../replica';
 import type { PlacedReplica } from './grid';
-import { smallText } from './layout';
+import { labelWidth, smallFontSize } from './layout';
 import { isRowAbove } from './selection';
 
 interface OffsetRange {
   kind: 'lost' | 'duplicate' | 'reordered' | 'lag' | 'behind';
-  words: string;
+  label: string;
   /** Offsets; `to` is exclusive. */
   from: number;
   to: number;
 }
 
-/** A bracket above the cells, or for `behind` below them. */
-export interface SpanScene extends Pick<OffsetRange, 'kind' | 'words'> {
+export interface SpanScene extends Pick<OffsetRange, 'kind' | 'label'> {
   x: number;
   width: number;
   /** Where its label begins; null if the label does not fit and is shown after the replica's role instead. */
   labelX: number | null;
 }
 
-/** Groups records with consecutive offsets into ranges. */
-function consecutiveRanges(
-  kind: OffsetRange['kind'] & keyof typeof text.span,
-  records: Pick<RecordView, 'name' | 'offset'>[],
-) {
-  const runs: (typeof records)[] = [];
+const EDGE_GAP_PX = 4;
+/** The width of the high watermark's flag as a share of a cell's height, as in rows.css. */
+const FLAG_WIDTH = 0.27;
+
+/** The runs of consecutive records that are lost, duplicated or reordered. */
+function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof text.span): OffsetRange[] {
+  const records = kind === 'lost' ? (partition.lost ?? []) : replica.records.filter(({ mark }) => mark === kind);
+  const runs: Pick<RecordView, 'name' | 'offset'>[][] = [];
   for (const record of records) {
     const last = runs.at(-1);
-    if (last !== undefined && record.offset <= (last.at(-1)?.offset ?? 0) + 1) last.push(record);
+    if (last?.some(({ offset }) => record.offset <= offset + 1)) last.push(record);
     else runs.push([record]);
   }
-  return runs.map((run): OffsetRange => {
-    const words = text.span[kind]([...new Set(run.map(({ name = '' }) => name))]);
-    return { kind, words, from: run[0]?.offset ?? 0, to: (run.at(-1)?.offset ?? 0) + 1 };
+  return runs.map((run) => {
+    const label = text.span[kind]([...new Set(run.map(({ name = '' }) => name))]);
+    return { kind, label, from: run[0]?.offset ?? 0, to: (run.at(-1)?.offset ?? 0) + 1 };
   });
 }
 
 /** The ranges to mark on a replica: faulty records on the leader, the most lagging consumer, and a follower's missing records. */
-function rangesOf({ frame: { board }, partition, replica }: PlacedReplica): OffsetRange[] {
-  const { highWatermark, logEndOffset, behind, records } = replica;
-  const marked = (kind: RecordView['mark']) => records.filter(({ mark }) => mark === kind);
-  const faulty = { lost: partition.lost ?? [], duplicate: marked('duplicate'), reordered: marked('reordered') };
-  const lags = consumersOf(board, partition, replica).flatMap(({ node, position }): OffsetRange[] =>
-    highWatermark === null || position >= highWatermark || replica.holder !== undefined
-      ? []
-      : [{ kind: 'lag', words: text.lag(node, highWatermark - position), from: position, to: highWatermark }],
-  );
-  return [
-    ...(['lost', 'duplicate', 'reordered'] as const).flatMap((kind) =>
-      replica.named ? consecutiveRanges(kind, faulty[kind]) : [],
-    ),
-    ...lags.sort((a, b) => a.from - b.from).slice(0, 1),
-    ...(behind > 0 && replica.divergesAt === null && replica.role !== 'offline'
-      ? [{ kind: 'behind' as const, words: text.behind(behind), from: logEndOffset, to: logEndOffset + behind }]
-      : []),
-  ];
+function rangesOf(placed: PlacedReplica): OffsetRange[] {
+  const { frame, partition, replica } = placed;
+  const { highWatermark, logEndOffset, behind } = replica;
+  const faultKinds = partition.leader === replica.broker ? (['lost', 'duplicate', 'reordered'] as const) : [];
+  const ranges = faultKinds.flatMap((kind) => faultyRanges(placed, kind));
+  const [slowest] = consumerPositionsOn(frame.board, partition, replica).sort((a, b) => a.position - b.position);
+  const lag = slowest && highWatermark !== null ? highWatermark - slowest.position : 0;
+  // The label of an open transaction (`holder`) needs the same space.
+  if (slowest && lag > 0 && replica.holder === undefined)
+    ranges.push({
+      kind: 'lag',
+      label: text.lag(slowest.node, lag),
+      from: slowest.position,
+      to: slowest.position + lag,
+    });
+  if (behind > 0 && replica.divergesAt === null && replica.role !== 'offline')
+    ranges.push({ kind: 'behind', label: text.behind(behind), from: logEndOffset, to: logEndOffset + behind });
+  return ranges;
 }
 
-/** Places the brackets of one replica and their labels. `isBelowFree` says that the line below the cells has no note. */
-export function spansOf(placed: PlacedReplica, isBelowFree: boolean): SpanScene[] {
-  const { frame, em, partition, replica, grid, panel } = placed;
-  const size = smallText(em);
+/** Places the brackets of one replica and their labels. */
+export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow: boolean }): SpanScene[] {
+  const { frame, em, partition, replica, grid, rect: panel } = placed;
+  const isAbove = (broker: number | null) => isRowAbove(frame.board, broker, replica.broker);
   // Labels must end left of the fetch arrows that come down from the rows above.
-  const above = partition.replicas.filter(
-    ({ broker, role }) => role === 'follower' && isRowAbove(frame.board, broker, replica.broker),
+  const followersAbove = partition.replicas.filter(({ broker, role }) => role === 'follower' && isAbove(broker));
+  const maxX = Math.min(
+    right(panel) - EDGE_GAP_PX,
+    ...followersAbove.map((one) => grid.xOf(one.logEndOffset) + em / 2),
   );
-  const edge = Math.min(right(panel) - 4, ...above.map(({ logEndOffset }) => grid.x(logEndOffset) + 0.5 * em));
-  const watermarkX = grid.x(replica.highWatermark ?? 0);
-  // The x ranges above the cells that are taken, at first only by the high watermark's flag.
-  const occupied: [number, number][] = [[watermarkX, watermarkX + 0.27 * grid.cellHeight]];
+  const flagX = grid.xOf(replica.highWatermark ?? 0);
+  const takenAbove = [{ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight }];
+  const [hasLineAbove, gap] = [grid.cellsTop >= 3.1 * smallFontSize(em), 0.3 * em];
   // The space below a follower's log may hold an arrow to a leader further down, or the controls of free play.
-  const isFreeRightOfLogEnd = !frame.live && isRowAbove(frame.board, partition.leader, replica.broker);
-  return rangesOf(placed).map(({ kind, words, from, to }) => {
-    const x = grid.x(from);
-    const width = Math.max(grid.x(to) - x, kind === 'lost' && to > grid.first ? grid.cellWidth : 0);
-    const labelWidth = textWidth(words, size, { bold: true });
+  const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader);
+  return rangesOf(placed).map(({ kind, label, from, to }) => {
+    const x = grid.xOf(from);
+    const width = Math.max(grid.xOf(to) - x, kind === 'lost' && to > grid.firstOffset ? grid.cellWidth : 0);
+    const textWidth = labelWidth(label, em, { bold: true });
+    const firstInPanel = (lefts: number[]) => lefts.find((left) => left >= panel.x + EDGE_GAP_PX) ?? null;
+    if (kind === 'behind') {
+      const fitsRight = isFreeRightOfLog && x + textWidth < right(panel);
+      const labelX = firstInPanel([x - textWidth - gap, ...(fitsRight ? [x + 2] : [])]);
+      return { kind, label, x, width, labelX: grid.hasNotes && !hasNoteBelow ? labelX : null };
+    }
+    const centred = x + (width - textWidth) / 2;
+    const rightAligned = Math.min(x + width, maxX) - textWidth - 1;
+    const candidates = [centred, rightAligned, ...takenAbove.map(({ end }) => end + 2), x - textWidth - 1];
     const isFree = (left: number) =>
-      left >= panel.x + 4 &&
-      (kind === 'behind'
-        ? isBelowFree && grid.hasNotes
-        : grid.top >= 3.1 * size &&
-          left + labelWidth <= edge &&
-          occupied.every(([a, b]) => left > b || left + labelWidth < a));
-    // Candidates for the label's left edge, best first.
-    const places =
-      kind === 'behind'
-        ? [x - labelWidth - 0.3 * em, ...(isFreeRightOfLogEnd && x + labelWidth < right(panel) ? [x + 2] : [])]
-        : [
-            x + (width - labelWidth) / 2,
-            Math.min(x + width, edge) - labelWidth - 1,
-            ...occupied.map(([, end]) => end + 2),
-            x - labelWidth - 1,
-          ];
-    const labelX = places.find(isFree) ?? null;
-    if (labelX !== null && kind !== 'behind') occupied.push([labelX - 0.3 * em, labelX + labelWidth + 0.3 * em]);
-    return { kind, words, x, width, labelX };
+      left + textWidth <= maxX && takenAbove.every(({ start, end }) => left > end || left + textWidth < start);
+    const labelX = hasLineAbove ? firstInPanel(candidates.filter(isFree)) : null;
+    if (labelX !== null) takenAbove.push({ start: labelX - gap, end: labelX + textWidth + gap });
+    return { kind, label, x, width, labelX };
   });
 }

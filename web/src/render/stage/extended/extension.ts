@@ -2,6 +2,7 @@
 // them.
 
 import { html } from 'lit/html.js';
+import type { Frame } from '../../../scene/frame';
 import { type ExtendedScene, extendedContents, extendedScene } from '../../../scene/stage/extended/scene';
 import type { StageVariant } from '../parts';
 import { groups, marks, transactionButtons } from './groups';
@@ -11,9 +12,10 @@ import quorumStyle from './quorum.css?inline';
 
 export const style = quorumStyle + groupsStyle;
 
-export const extend = (): StageVariant => ({
-  contents: extendedContents,
-  scene: extendedScene,
+/** Replaces the plain stage, which the extended scene builds itself. */
+export const extend = (_plain: StageVariant, frame: Frame): StageVariant => ({
+  contents: extendedContents(frame),
+  scene: (layout) => extendedScene(frame, layout),
   extras: (scene: ExtendedScene, context) =>
     html`${quorum(scene, context)}${groups(scene, context)}${transactionButtons(scene, context)}${marks(scene, context)}`,
 });

@@ -10,39 +10,39 @@ import type { MarkScene } from '../../../scene/stage/extended/marks';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { styled } from '../../styled';
-import { box, type RenderContext } from '../parts';
+import { type RenderContext, rectStyle } from '../parts';
 import { why } from './quorum';
 
 export function groups(scene: ExtendedScene, context: RenderContext): unknown {
   const { send, frame } = context;
-  const group = ({ group: { name }, card, head, title, lag, question, status, warns, add }: GroupScene) => {
+  const group = ({ group: { name }, card, head, title, lag, question, status, isWarning, addButton }: GroupScene) => {
     const entity: Entity = { kind: 'group', name };
-    return html`<div class="st-group" role="group" aria-label=${title} ${styled(box(card))}>
-      <div class="st-group-head" ${styled(box(head, card))}>
+    return html`<div class="st-group" role="group" aria-label=${title} ${styled(rectStyle(card))}>
+      <div class="st-group-head" ${styled(rectStyle(head, card))}>
         <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>${title}</b>
         <span class="st-lag">${lag} ${question === undefined ? nothing : why(question, groupText.whyLag(name), context)}</span>
-        <span class="st-group-status" ?data-warns=${warns}>${status.map((words) => html`<span>${words}</span> `)}</span>
+        <span class="st-group-status" ?data-warns=${isWarning}>${status.map((line) => html`<span>${line}</span> `)}</span>
       </div>
-      ${add === null ? nothing : html`<button type="button" class="st-add" ${styled(box(add.rect, card))} @click=${() => send({ want: 'act', line: add.lines })}>${groupText.addMember}</button>`}
+      ${addButton === null ? nothing : html`<button type="button" class="st-add" ${styled(rectStyle(addButton.rect, card))} @click=${() => send({ kind: 'act', line: addButton.lines })}>${groupText.addMember}</button>`}
     </div>`;
   };
   return repeat(scene.groups, (one) => one.group.name, group);
 }
 
 export function marks(scene: ExtendedScene, { send }: RenderContext): unknown {
-  const mark = ({ kind, words, description, rect, stem, question }: MarkScene) =>
-    html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} ${styled(box(stem))}></span>`}
-      <span class="st-mark" role="button" tabindex="-1" aria-label=${description} data-mark=${kind} ${styled(box(rect))}
-        .interaction=${{ onActivate: () => send({ want: 'ask', question }) }}>${words}</span>`;
+  const mark = ({ kind, label, description, rect, stem, question }: MarkScene) =>
+    html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} ${styled(rectStyle(stem))}></span>`}
+      <span class="st-mark" role="button" tabindex="-1" aria-label=${description} data-mark=${kind} ${styled(rectStyle(rect))}
+        .interaction=${{ onActivate: () => send({ kind: 'ask', question }) }}>${label}</span>`;
   return repeat(scene.marks, ({ key }) => key, mark);
 }
 
 export function transactionButtons({ buttons }: ExtendedScene, { send }: RenderContext): unknown {
   return buttons.map(
     ({ node, verbs, rect }) =>
-      html`<div class="st-buttons" ${styled(box(rect))}>${verbs.map((verb) => {
-        const words = transactionText.verbs[verb];
-        return html`<button type="button" class="st-verb" aria-label=${transactionText.verbOn(words, node)} @click=${() => send({ want: 'act', line: `transaction ${verb} ${node}` })}>${words}</button>`;
+      html`<div class="st-buttons" ${styled(rectStyle(rect))}>${verbs.map((verb) => {
+        const label = transactionText.buttons[verb];
+        return html`<button type="button" class="st-verb" aria-label=${transactionText.buttonLabel(label, node)} @click=${() => send({ kind: 'act', line: `transaction ${verb} ${node}` })}>${label}</button>`;
       })}</div>`,
   );
 }

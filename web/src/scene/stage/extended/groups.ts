@@ -1,16 +1,16 @@
-// Lays out consumer groups. Each is a card that contains its members: to the right of the brokers on a wide stage, and below them
-// otherwise.
+// Lays out consumer groups. Each is a card with a heading and its members: to the right of the brokers on a wide stage, and below
+// them otherwise. `em` is the font size in px.
 
 import type { Question } from '../../../engine/question';
 import type { Board, GroupView } from '../../../engine/view';
 import { lagQuestion } from '../../../model/question';
-import { addMember } from '../../../model/recipes';
+import { addMemberLines } from '../../../model/recipes';
 import { memberLines, groupText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
-import { bottom, type Rect, right } from '../../geometry';
+import { bottom, clamp, type Rect, right } from '../../geometry';
 import type { ClientScene } from '../clients';
-import { type Shape, type StageLayout, smallText } from '../layout';
-import { RECORD_LINE, readRecords, recordLines } from '../record_list';
+import { type Shape, type StageLayout, smallFontSize } from '../layout';
+import { arrangeRecords, RECORD_LINE_HEIGHT, readRecords } from '../record_list';
 import { isHighlighted, runHasSign } from '../subjects';
 
 export interface GroupScene {
@@ -19,131 +19,114 @@ export interface GroupScene {
   head: Rect;
   title: string;
   lag: string;
+  /** What the "Why?" button beside the lag asks. */
   question: Question | undefined;
   /** Lines that name its coordinator and any unusual state. */
   status: string[];
-  warns: boolean;
+  isWarning: boolean;
   members: ClientScene[];
   /** The button that adds a member, and the story lines that it runs. */
-  add: { rect: Rect; lines: string } | null;
+  addButton: { rect: Rect; lines: string } | null;
 }
+
+type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'addButton'>;
 
 /** Only the newest groups are shown. The Internals layer lists all. */
 const MAX_GROUPS = 2;
-/** Sizes in em of the small text. */
+const MAX_RECORD_LINES = 2;
+/** A card beside the brokers, in em of the small text. */
 export const GROUP_WIDTH = 13.4;
-const [HEAD_HEIGHT, MEMBER_HEIGHT, BUTTON_HEIGHT] = [6.2, 4.9, 3.7];
-/** The most lines used for the records that a member has read. */
-const READ_LINES = 2;
-/** Heights in em of a group's heading and card when it is below the brokers. */
-const [HEAD_BELOW, CARD_BELOW] = [3.2, 6.6];
+const BESIDE = { head: 6.2, member: 4.9, minMember: 3.6, button: 3.7 };
+/** A card below the brokers, in em. */
+const BELOW = { head: 3.2, card: 6.6, minMemberWidth: 8, padding: 0.3 };
+const GAP = 0.4;
 
 export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MAX_GROUPS);
 
-/** The space that so many groups need: a column on a wide stage, and otherwise cards below the brokers. */
-export function reserveForGroups(count: number, shape: Shape) {
-  if (count === 0) return {};
-  return shape === 'wide' ? { readers: GROUP_WIDTH } : { foot: count * (CARD_BELOW + 0.4) };
-}
+/** The height in em that so many groups need below the brokers. */
+export const heightOfGroups = (count: number, shape: Shape) => (shape === 'wide' ? 0 : count * (BELOW.card + GAP));
 
 /** `height` is the height available to all cards on a wide stage. */
-export function groupScenes(frame: Frame, layout: StageLayout, height: number): GroupScene[] {
-  const { body, em, aside, width, shape } = layout;
+export function groupScenes(frame: Frame, { body, em, besideRows, width, shape }: StageLayout, height: number) {
   const groups = groupsOnStage(frame.board);
-  const x = right(body) + aside + 0.8 * em;
-  let y = shape === 'wide' ? body.y : bottom(body) + 0.4 * em;
-  return groups.map((group) => {
-    const scene =
+  const x = right(body) + besideRows + 2 * GAP * em;
+  let y = shape === 'wide' ? body.y : bottom(body) + GAP * em;
+  return groups.map((group): GroupScene => {
+    const column = { x, y, width: width - x, height: height / groups.length - GAP * em };
+    const places =
       shape === 'wide'
-        ? placeBeside(
-            frame,
-            group,
-            { x, y, width: width - x, height: height / groups.length - 0.4 * em },
-            smallText(em),
-          )
-        : placeBelow(frame, group, { x: 0, y, width, height: CARD_BELOW * em }, em);
-    y = bottom(scene.card) + 0.4 * em;
-    const generation = runHasSign(frame, 'generation') ? text.generation(group) : '';
-    const hidden = group.members.length - scene.members.length;
+        ? placeBeside(frame, group, column, smallFontSize(em))
+        : placeBelow(frame, group, { x: 0, y, width, height: BELOW.card * em }, em);
+    y = bottom(places.card) + GAP * em;
+    const hiddenMembers = group.members.length - places.members.length;
+    const epoch = runHasSign(frame, 'generation') ? text.epochLabel(group) : '';
+    const detail = text.state(group) || (hiddenMembers > 0 ? text.moreMembers(hiddenMembers) : epoch);
     return {
-      ...scene,
+      ...places,
       group,
       title: text.name(group.name),
       lag: text.lag(group),
       question: frame.canAct ? lagQuestion(group) : undefined,
-      status: [text.coordinator(group), text.state(group) || (hidden > 0 ? text.more(hidden) : generation)].filter(
-        Boolean,
-      ),
-      warns: group.coordinator === null || text.state(group) !== '',
+      status: [text.coordinator(group), detail].filter(Boolean),
+      isWarning: group.coordinator === null || text.state(group) !== '',
     };
   });
 }
 
-type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'add'>;
-
 /** A tall card with its members one below the other, and a button to add one if there is space. */
-function placeBeside(frame: Frame, group: GroupView, available: Rect, em: number): Places {
-  const head = { ...available, height: HEAD_HEIGHT * em };
-  const inner = (y: number, height: number) => ({
-    x: available.x + 0.4 * em,
+function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: number): Places {
+  const [gap, buttonHeight] = [GAP * fontSize, BESIDE.button * fontSize];
+  const head = { ...column, height: BESIDE.head * fontSize };
+  const slot = (y: number, height: number) => ({
+    x: column.x + gap,
     y,
-    width: available.width - 0.8 * em,
-    height: height - 0.4 * em,
+    width: column.width - 2 * gap,
+    height: height - gap,
   });
-  const free = available.height - head.height;
-  const perMember = (free - BUTTON_HEIGHT * em) / group.members.length;
-  const readLines = Math.max(0, Math.min(READ_LINES, Math.floor((perMember / em - MEMBER_HEIGHT) / RECORD_LINE)));
-  const memberHeight = Math.max(
-    3.6 * em,
-    Math.min((MEMBER_HEIGHT + readLines * RECORD_LINE) * em, free / group.members.length),
-  );
+  const freeHeight = column.height - head.height;
+  const spareEms = (freeHeight - buttonHeight) / group.members.length / fontSize - BESIDE.member;
+  const maxLines = clamp(Math.floor(spareEms / RECORD_LINE_HEIGHT), 0, MAX_RECORD_LINES);
+  const wantedHeight = (BESIDE.member + maxLines * RECORD_LINE_HEIGHT) * fontSize;
+  const memberHeight = clamp(wantedHeight, BESIDE.minMember * fontSize, freeHeight / group.members.length);
+  const count = Math.floor(freeHeight / memberHeight + 0.01);
   const partitions = frame.board.partitions.map(({ name }) => name);
-  const members = membersOf(frame, group, Math.floor(free / memberHeight + 0.01), (index) =>
-    inner(bottom(head) + index * memberHeight, memberHeight),
-  ).map((member) => {
-    const consumer = frame.board.consumers.find(({ node }) => node === member.node);
-    const read = consumer === undefined ? [] : readRecords(consumer, partitions);
-    return { ...member, list: recordLines(read, member.rect.width - 0.6 * em, readLines, em) };
+  const members = membersOf(frame, group, count).map(({ consumer, ...member }, index) => {
+    const rect = slot(bottom(head) + index * memberHeight, memberHeight);
+    const space = { width: rect.width - 0.6 * fontSize, maxLines, fontSize };
+    return { ...member, rect, recordLines: consumer ? arrangeRecords(readRecords(consumer, partitions), space) : [] };
   });
   const end = bottom(head) + members.length * memberHeight;
-  const lines = frame.canAct && end + BUTTON_HEIGHT * em <= bottom(available) ? addMember(frame, group) : null;
-  return {
-    card: { ...available, height: end - available.y + (lines === null ? 0 : BUTTON_HEIGHT * em) },
-    head,
-    members,
-    add: lines === null ? null : { rect: inner(end, BUTTON_HEIGHT * em), lines },
-  };
+  const lines = frame.canAct && end + buttonHeight <= bottom(column) ? addMemberLines(frame, group) : null;
+  const addButton = lines === null ? null : { rect: slot(end, buttonHeight), lines };
+  return { card: { ...column, height: end - column.y + (addButton ? buttonHeight : 0) }, head, members, addButton };
 }
 
 /** A flat card with its members side by side. */
 function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Places {
-  const head = { ...card, height: HEAD_BELOW * em };
-  const count = Math.min(group.members.length, Math.floor(card.width / (8 * em)));
-  const memberWidth = (card.width - 0.3 * em) / count;
-  const members = membersOf(frame, group, count, (index) => ({
-    x: 0.3 * em + index * memberWidth,
-    y: bottom(head),
-    width: memberWidth - 0.3 * em,
-    height: card.height - head.height - 0.3 * em,
-  }));
-  return { card, head, members, add: null };
+  const [head, padding] = [{ ...card, height: BELOW.head * em }, BELOW.padding * em];
+  const fittingMembers = membersOf(frame, group, Math.floor(card.width / (BELOW.minMemberWidth * em)));
+  const step = (card.width - padding) / fittingMembers.length;
+  const slot = { y: bottom(head), width: step - padding, height: card.height - head.height - padding };
+  const members = fittingMembers.map((member, index) => ({ ...member, rect: { ...slot, x: padding + index * step } }));
+  return { card, head, members, addButton: null };
 }
 
-/** The first `count` members as clients. `placeOf` gives the rectangle of each. */
-function membersOf(frame: Frame, group: GroupView, count: number, placeOf: (index: number) => Rect): ClientScene[] {
-  return group.members.slice(0, Math.max(0, count)).map((member, index) => {
+/** The first `count` members as clients that still need a place, each with its consumer. */
+function membersOf(frame: Frame, group: GroupView, count: number) {
+  return group.members.slice(0, Math.max(0, count)).map((member) => {
     const { node } = member;
     const consumer = frame.board.consumers.find((one) => one.node === node);
     const lines = consumer === undefined ? [] : memberLines(consumer, member);
-    const showsIsolation = consumer?.isolation === 'read_committed' && lines.length === 1;
+    if (consumer?.isolation === 'read_committed' && lines.length === 1) lines.push(consumer.isolation);
+    const variant = consumer?.state === undefined ? 'member' : 'member down';
     return {
       kind: 'consumer',
       node,
       name: node,
-      lines: showsIsolation ? [...lines, consumer.isolation] : lines,
-      rect: placeOf(index),
-      highlighted: isHighlighted(frame, node),
-      variant: consumer?.state === undefined ? 'member' : 'member down',
-    };
+      lines,
+      isHighlighted: isHighlighted(frame, node),
+      variant,
+      consumer,
+    } as const;
   });
 }

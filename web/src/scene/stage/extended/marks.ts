@@ -1,148 +1,134 @@
-// Places marks (labels that point at an offset) on a leader's log. Below the log are the consumers' positions and the groups'
-// committed ("saved") offsets; above it is the producer that holds back the last stable offset.
+// Places marks (labels that point at an offset) in a panel, the box of one replica's log. Below the records are the consumers'
+// positions and the groups' committed ("saved") offsets; above them is the producer that holds back the last stable offset.
 
 import type { Question } from '../../../engine/question';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { stageText } from '../../../text/stage';
-import { bottom, type Rect, right } from '../../geometry';
-import { consumersOf } from '../../replica';
-import { textWidth } from '../../text_width';
-import { smallText } from '../layout';
-import { fittingMarks, type PanelScene } from '../replica';
+import { bottom, clamp, type Rect, right } from '../../geometry';
+import { consumerPositionsOn } from '../../replica';
+import { cellRect } from '../base_scene';
+import { labelWidth, smallFontSize } from '../layout';
+import type { PanelScene } from '../replica';
+import { fitRoleDetails, splitRoleDetails } from '../role';
 
-/** A mark that has not been placed yet. `at` is its offset. Kind `pending` is an offset commit in an open transaction. */
+/** A mark that has not been placed yet. Kind `pending` is an offset commit in an open transaction. */
 interface MarkRequest {
+  /** The name of its consumer or group. */
   key: string;
   kind: 'position' | 'saved' | 'pending' | 'stable';
-  at: number;
+  offset: number;
   /** Alternative labels, from the longest to the shortest. */
   wordings: string[];
+  /** What a click asks. */
   question: Question;
 }
 
 export interface MarkScene extends Pick<MarkRequest, 'key' | 'kind' | 'question'> {
-  words: string;
+  label: string;
   description: string;
   rect: Rect;
   /** The vertical line from the label to its offset; null if that offset is out of view. */
   stem: Rect | null;
 }
 
-/** The height of a line of marks, in em of the small text. */
-const MARK_LINE = 1.75;
+/** In em of the small text. */
+const [LINE_HEIGHT, MARK_HEIGHT, GAP_ABOVE_CELLS, GAP_BELOW_CELLS] = [1.75, 1.55, 0.6, 0.3];
+const [STEM_PX, EDGE_GAP_PX] = [2, 4];
 
-/**
- * The marks below a log. If there are too few lines, consumers outside any group are left out, because their cards show their
- * position.
- */
-function requestedMarks({ frame: { board }, partition, replica }: PanelScene, lines: number): MarkRequest[] {
-  const positions = consumersOf(board, partition, replica).map(({ node, position: at }): MarkRequest => {
+/** The marks below a log. With too few lines, consumers outside any group are left out: their own text has their position. */
+function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCount: number): MarkRequest[] {
+  const positions = consumerPositionsOn(board, partition, replica).map(({ node, position: offset }): MarkRequest => {
     const question = { kind: 'consumer', node } as const;
-    return { key: node, kind: 'position', at, question, wordings: groupText.position(node, at) };
+    return { key: node, kind: 'position', offset, question, wordings: groupText.position(node, offset) };
   });
-  const groups = replica.named ? (board.groups ?? []) : [];
+  const groups = partition.leader === replica.broker ? (board.groups ?? []) : [];
   const saved = groups.flatMap(({ name, offsets }) => {
     const committed = offsets.find((one) => one.partition === partition.name);
     const question: Question = { kind: 'lag', group: name, partition: partition.name };
     return (['saved', 'pending'] as const).flatMap((kind): MarkRequest[] => {
-      const at = committed?.[kind] ?? null;
-      return at === null ? [] : [{ key: name, kind, at, question, wordings: groupText[kind](at, name) }];
+      const offset = committed?.[kind] ?? null;
+      return offset === null ? [] : [{ key: name, kind, offset, question, wordings: groupText[kind](offset, name) }];
     });
   });
   const isMember = ({ key }: MarkRequest) => groups.some(({ members }) => members.some(({ node }) => node === key));
-  const isCrowded = saved.length > 0 && positions.length + saved.length > lines;
-  return [...(isCrowded ? positions.filter(isMember) : positions), ...saved];
+  const isCrowded = saved.length > 0 && positions.length + saved.length > lineCount;
+  return [...(isCrowded ? positions.filter(isMember) : positions), ...saved].sort((a, b) => a.offset - b.offset);
 }
 
-/**
- * The possible places for a label on one line, best first. Left of its offset is best, because the followers' arrows are on the
- * right.
- */
-function placesFor(request: MarkRequest, { grid, panel, partition, em }: PanelScene, y: number): MarkScene[] {
-  const [{ key, kind, question, at, wordings }, size] = [request, smallText(em)];
-  const x = grid.x(at);
-  const isInSight = at >= grid.first;
-  const [top, height] = [panel.y + grid.top, (MARK_LINE - 0.2) * size];
-  const stem =
-    y < top
-      ? { y, height: top + grid.cellHeight - y }
-      : { y: top + grid.cellHeight - 2, height: y + height + 2 - top - grid.cellHeight };
-  // `leftShare` is the part of the label that lies left of the offset: 1 ends it there, and 0 starts it there.
-  const place = (wording: string, leftShare: number): MarkScene => {
-    const words = isInSight ? wording : `← ${wording}`;
-    const width = textWidth(words, size) * 1.04 + size;
-    const left = Math.max(
-      panel.x + 4,
-      Math.min(x + 1 - leftShare * width - (1 - leftShare) * 2, right(panel) - width - 4),
-    );
-    return {
-      key: `${kind}|${key}|${partition.name}`,
-      kind,
-      question,
-      words,
-      description: groupText.inPartition(words, partition.name),
-      rect: { x: left, y, width, height },
-      stem: isInSight ? { ...stem, x: x - 1, width: 2 } : null,
-    };
-  };
-  const fitsLeft = ({ rect }: MarkScene) => right(rect) <= x + 2;
-  const [left, after] = [wordings.map((words) => place(words, 1)), wordings.map((words) => place(words, 0))];
-  const places = kind === 'stable' ? after : [...left.filter(fitsLeft), ...left.slice(-1), ...after];
-  return places.filter(({ rect }) => right(rect) <= right(panel));
+/** The possible places for a mark on the line at `y`, best first. Left of its offset is best, because arrows are on the right. */
+function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel: PanelScene, y: number): MarkScene[] {
+  const { grid, partition, em } = panel;
+  const cell = cellRect(panel, offset);
+  const [isInSight, height] = [offset >= grid.firstOffset, MARK_HEIGHT * smallFontSize(em)];
+  const [stemTop, stemBottom] = y < cell.y ? [y, bottom(cell)] : [bottom(cell) - STEM_PX, y + height];
+  const stem = isInSight ? { x: cell.x - STEM_PX / 2, y: stemTop, width: STEM_PX, height: stemBottom - stemTop } : null;
+  const placesOn = (side: 'left' | 'right') =>
+    wordings.map((wording): MarkScene => {
+      const label = isInSight ? wording : `← ${wording}`;
+      const width = labelWidth(label, em) * 1.04 + smallFontSize(em);
+      const wantedX = side === 'left' ? cell.x + STEM_PX / 2 - width : cell.x - STEM_PX / 2;
+      const x = clamp(wantedX, panel.rect.x + EDGE_GAP_PX, right(panel.rect) - width - EDGE_GAP_PX);
+      const rect = { x, y, width, height };
+      const description = groupText.inPartition(label, partition.name);
+      return { key: `${kind}|${key}|${partition.name}`, kind, question, label, description, rect, stem };
+    });
+  const left = kind === 'stable' ? [] : placesOn('left');
+  const places = [
+    ...left.filter(({ rect }) => right(rect) <= cell.x + STEM_PX),
+    ...left.slice(-1),
+    ...placesOn('right'),
+  ];
+  return places.filter(({ rect }) => right(rect) <= right(panel.rect));
 }
 
-const overlap = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - 2 && b.x < right(a) - 2;
+/** Two marks may share the width of a stem. */
+const collide = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - STEM_PX && b.x < right(a) - STEM_PX;
 
 /** Places the marks of one panel. A mark that does not fit is appended to the replica's role instead. */
-export function placeMarks(scene: PanelScene): { panel: PanelScene; marks: MarkScene[] } {
-  const { em, panel, grid, replica, partition } = scene;
-  const size = smallText(em);
-  const line = MARK_LINE * size;
-  const firstY = panel.y + grid.top + grid.cellHeight + 0.3 * size;
-  const lines = Array.from(
-    { length: Math.floor((bottom(panel) - firstY + 2) / line) },
-    (_, index) => firstY + index * line,
-  );
+export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkScene[] } {
+  const { grid, replica, partition } = panel;
+  const smallEm = smallFontSize(panel.em);
+  const cells = cellRect(panel, 0);
+  const [lineHeight, firstY] = [LINE_HEIGHT * smallEm, bottom(cells) + GAP_BELOW_CELLS * smallEm];
+  const lineCount = Math.floor((bottom(panel.rect) - firstY + STEM_PX) / lineHeight);
+  const lineYs = Array.from({ length: lineCount }, (_, index) => firstY + index * lineHeight);
   const marks: MarkScene[] = [];
   const unplaced: string[] = [];
-  const placeMark = (request: MarkRequest, ys: number[]) => {
-    const places = ys.flatMap((y) => placesFor(request, scene, y));
-    const isLeft = ({ rect }: MarkScene) => request.kind !== 'stable' && rect.x < grid.x(request.at) - size;
+  const place = (request: MarkRequest, ys: number[]) => {
+    const places = ys.flatMap((y) => placesFor(request, panel, y));
+    const isLeft = ({ rect }: MarkScene) => request.kind !== 'stable' && rect.x < grid.xOf(request.offset) - smallEm;
     const free = [...places.filter(isLeft), ...places].find(
-      ({ rect }) => !marks.some((other) => overlap(other.rect, rect)),
+      ({ rect }) => !marks.some((one) => collide(one.rect, rect)),
     );
     if (free === undefined) unplaced.push(...request.wordings.slice(-1));
     else marks.push(free);
   };
-  // From left to right and downwards, so that no stem crosses a label.
-  const below = requestedMarks(scene, lines.length).sort((a, b) => a.at - b.at);
-  below.forEach((request, index) => {
-    if (below.length <= lines.length) placeMark(request, lines.slice(index));
-    else placeMark({ ...request, wordings: request.wordings.slice(-1) }, lines);
-  });
-  const { holder, lastStableOffset: at, highWatermark } = replica;
-  const isStableOffsetHeld = holder !== undefined && at !== null;
-  if (isStableOffsetHeld) {
-    const question: Question = { kind: 'last-stable-offset', partition: partition.name };
-    const above = grid.top > 2 * line + 0.6 * size ? [panel.y + grid.top - line - 0.6 * size] : [];
-    placeMark({ key: '', kind: 'stable', at, wordings: transactionText.holder(holder), question }, [
-      ...above,
-      ...lines,
-    ]);
+  // Each mark gets a line of its own if possible, from left to right and downwards, so that no stem crosses a label.
+  const below = marksBelow(panel, lineYs.length);
+  for (const [index, request] of below.entries()) {
+    if (below.length <= lineYs.length) place(request, lineYs.slice(index));
+    else place({ ...request, wordings: request.wordings.slice(-1) }, lineYs);
   }
-  // Marks use the line that notes would use, so the notes move after the role.
-  const displacedNotes = marks.length > 0 ? scene.notes : [];
-  const showsWatermarkText =
-    highWatermark !== null && replica.role === 'leader' && displacedNotes.some(({ warns }) => !warns);
-  const moved = [
+  const { holder, lastStableOffset: offset, highWatermark } = replica;
+  if (holder !== undefined && offset !== null) {
+    const question: Question = { kind: 'last-stable-offset', partition: partition.name };
+    const yAbove = cells.y - lineHeight - GAP_ABOVE_CELLS * smallEm;
+    const ys = yAbove > panel.rect.y + lineHeight ? [yAbove, ...lineYs] : lineYs;
+    place({ key: '', kind: 'stable', offset, wordings: transactionText.lastStableLabels(holder), question }, ys);
+  }
+
+  // Marks take the line of the panel's notes, so warnings and the label of the high watermark move after the role.
+  const isLeader = replica.role === 'leader';
+  const displaced = marks.length > 0 ? panel.notes : [];
+  const hasLostFlagLabel = isLeader && highWatermark !== null && displaced.some(({ isWarning }) => !isWarning);
+  const roleDetails = fitRoleDetails(panel, [
     ...unplaced,
-    ...displacedNotes.flatMap(({ warns, words }) => (warns ? words : [])),
-    ...(showsWatermarkText ? [stageText.flagAt(highWatermark)] : []),
-  ];
-  const kept = scene.marks.split(' · ').filter((words) => words !== '' && words !== stageText.lastStable);
+    ...displaced.flatMap(({ isWarning, label }) => (isWarning ? label : [])),
+    ...(hasLostFlagLabel ? [stageText.flagAt(highWatermark)] : []),
+    ...splitRoleDetails(panel.roleDetails).filter((detail) => detail !== stageText.lastStable),
+  ]);
   // A follower's own last stable offset matters only to those who read from it.
-  const stable = replica.role === 'leader' || below.length > 0 ? scene.stable : null;
-  const notes = scene.notes.filter(({ words }) => replica.role === 'leader' || words !== stageText.lastStable);
-  const afterRole = fittingMarks(scene, scene.role, scene.indent, [...moved, ...kept]);
-  return { marks, panel: { ...scene, stable, notes: marks.length > 0 ? [] : notes, marks: afterRole } };
+  const lastStableX = isLeader || below.length > 0 ? panel.lastStableX : null;
+  const notes = marks.length > 0 ? [] : panel.notes.filter(({ label }) => isLeader || label !== stageText.lastStable);
+  return { marks, panel: { ...panel, lastStableX, notes, roleDetails } };
 }

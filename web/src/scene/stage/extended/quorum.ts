@@ -1,29 +1,31 @@
-// Lays out the controllers as cards, each with its copy of the metadata log. They are placed beside the brokers if they fit, and
-// above them otherwise. In a run that is not about them, they shrink to one line of names.
+// Lays out the controllers as cards, each with its copy of the metadata log: a cell for each batch. They are placed beside the
+// brokers if they fit, and above them otherwise. In a run that is not about them, they shrink to one line of names. `em` is the
+// font size in px.
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
 import { nodeName } from '../../../text/quantity';
-import { roleWords, quorumText as text } from '../../../text/quorum_stage';
-import { epochTones } from '../../../tokens/tokens';
+import { controllerRoleLabel, quorumText as text } from '../../../text/quorum_stage';
 import type { Frame } from '../../frame';
-import { bottom, type Rect, right } from '../../geometry';
+import { bottom, clamp, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
-import { type RecordState, recordState } from '../../replica';
-import { HEADING, type Shape, type StageLayout, smallText } from '../layout';
-import { type RowScene, verbFor } from '../scene';
+import { epochColorOf, type RecordState, recordState } from '../../replica';
+import { HEADING_HEIGHT, type Shape, smallFontSize } from '../layout';
+import { type RowScene, type StageScene, verbFor } from '../scene';
 import { isHighlighted, runHasSign } from '../subjects';
 
 export interface BatchScene {
   index: number;
   rect: Rect;
-  words: string[];
-  tone: number;
+  lines: string[];
+  epochColor: number;
   state: RecordState;
-  doomed: boolean;
+  /** It will be truncated. */
+  isDoomed: boolean;
   description: string;
 }
 
+/** One controller's card. */
 export interface VoterScene {
   controller: ControllerView;
   member: QuorumMemberView;
@@ -34,238 +36,193 @@ export interface VoterScene {
   role: string;
   /** It is active, and reaches a majority. */
   isWorking: boolean;
-  warns: boolean;
-  tone: number;
-  highlighted: boolean;
+  isWarning: boolean;
+  epochColor: number;
+  isHighlighted: boolean;
   verb: RowScene['verb'];
   batches: BatchScene[];
-  /** The last batch below its high watermark; the watermark's flag is drawn after it. */
-  flagAfter: Rect | null;
-  note: { words: string; warns: boolean; rect: Rect } | null;
+  /** The flag of its high watermark is drawn after this cell. */
+  lastCommittedCell: Rect | null;
+  note: { label: string; isWarning: boolean; rect: Rect } | null;
   description: string;
 }
 
 export interface QuorumScene {
   /** `quiet` is the single line of names; `within` puts each controller into the card of its combined broker. */
-  place: 'quiet' | 'above' | 'beside' | 'within';
-  heading: { rect: Rect; title: string; facts: string; warns: boolean };
+  placement: 'quiet' | 'above' | 'beside' | 'within';
+  heading: { rect: Rect; title: string; stateLabel: string; isWarning: boolean };
   voters: VoterScene[];
-  /** The x at which messages between controllers travel. */
-  lane: number;
+  /** The x at which messages between controllers travel, right of the cards. */
+  routeX: number;
 }
 
-/** Sizes in em. Messages travel in the lane right of the cards; `CARD_ABOVE` is a card's height above the brokers. */
-const [MIN_WIDTH, MAX_WIDTH] = [22, 34];
-const LANE_WIDTH = 1.9;
-const CARD_ABOVE = 3.2;
-const MIN_CARD_HEIGHT = 6.2;
-const CELL_WIDTH = 5.2;
+/** Sizes in em. */
+const COLUMN_WIDTH = { min: 22, max: 34, forRoutes: 1.9 };
+const CARD_HEIGHT = { aboveBrokers: 3.2, min: 6.2, withNote: 8.4, max: 17 };
+const HEAD_WIDTH = { narrow: 9.4, withoutButton: 16, withButton: 22 };
+const QUIET_WIDTH = { title: 7, name: 6.5 };
+const CELL = { minWidth: 5.2, maxWidth: 6, maxHeight: 3.6 };
 const MAX_CELLS = 5;
 
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
-export function isAboutQuorum(frame: Frame): boolean {
-  const { board, timeline, selected, live, idleMessages } = frame;
-  return (
-    live ||
-    idleMessages ||
-    board.partitionCount === 0 ||
-    selected?.kind === 'controller' ||
-    board.quorum?.state !== 'active' ||
-    board.controllers.some(({ state }) => state !== 'running') ||
-    runHasSign(frame, 'quorum') ||
-    runHasSign(frame, 'controller') ||
-    timeline.acts.some(({ processes }) => board.controllers.some(({ node }) => processes.includes(node)))
-  );
+function isAboutQuorum(frame: Frame): boolean {
+  const { board, timeline, selected, isFreePlay, idleMessages } = frame;
+  const isHealthy = board.quorum?.state === 'active' && board.controllers.every(({ state }) => state === 'running');
+  const isWanted = isFreePlay || idleMessages || selected?.kind === 'controller' || board.partitionCount === 0;
+  if (!isHealthy || isWanted || runHasSign(frame, 'quorum') || runHasSign(frame, 'controller')) return true;
+  return timeline.acts.some(({ processes }) => board.controllers.some(({ node }) => processes.includes(node)));
 }
 
-/** The space to reserve for the controllers. `spare` is the width in em that the brokers do not need. */
-export function reserveForQuorum(count: number, showsLogs: boolean, shape: Shape, spare: number) {
-  if (!showsLogs) return { head: HEADING + 0.3 };
-  if (shape !== 'wide' || spare < MIN_WIDTH) return { head: HEADING + count * CARD_ABOVE };
-  return { aside: Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, spare - 4.5)), body: count * MIN_CARD_HEIGHT };
+/** The space in em to reserve for the controllers. `spareWidth` is what the brokers do not need. */
+export function reserveForQuorum(frame: Frame, shape: Shape, spareWidth: number) {
+  const count = frame.board.controllers.length;
+  if (!isAboutQuorum(frame)) return { top: HEADING_HEIGHT + 0.3 };
+  if (shape !== 'wide' || spareWidth < COLUMN_WIDTH.min)
+    return { top: HEADING_HEIGHT + count * CARD_HEIGHT.aboveBrokers };
+  const leftToBrokers = 4.5;
+  const besideRows = clamp(spareWidth - leftToBrokers, COLUMN_WIDTH.min, COLUMN_WIDTH.max);
+  return { besideRows, minRowsHeight: count * CARD_HEIGHT.min };
 }
 
-/** Chooses where the controllers go, and lays out their heading and cards. `rows` are the brokers' rows. */
-export function quorumScene(
-  frame: Frame,
-  quorum: QuorumView,
-  layout: StageLayout,
-  rows: readonly RowScene[],
-): QuorumScene {
-  const { body, em, aside, shape } = layout;
-  const brokerCards = quorum.members.map(({ broker }) => rows.find((row) => row.broker.id === broker)?.card);
-  const sharesRows = brokerCards.every((card) => card !== undefined && card.height >= MIN_CARD_HEIGHT * em);
-  const place = !isAboutQuorum(frame) ? 'quiet' : aside === 0 ? 'above' : sharesRows ? 'within' : 'beside';
-  const x = aside === 0 ? body.x : right(body) + (place === 'within' ? 0 : 1.4 * em);
-  const end = right(body) + aside;
-  const area = { x, y: 0, width: end - x - (shape === 'narrow' ? 0.7 : 1) * LANE_WIDTH * em, height: HEADING * em };
-  const count = quorum.members.length;
+/** Chooses where the controllers go, and lays out their heading and cards. */
+export function quorumScene(scene: StageScene, quorum: QuorumView): QuorumScene {
+  const { body, em, besideRows, shape } = scene.layout;
+  const brokerCards = quorum.members.map(({ broker }) => scene.cards.get(`b${broker}`));
+  let placement: QuorumScene['placement'] = 'beside';
+  if (!isAboutQuorum(scene.frame)) placement = 'quiet';
+  else if (besideRows === 0) placement = 'above';
+  else if (brokerCards.every((card) => card && card.height >= CARD_HEIGHT.min * em)) placement = 'within';
+  const x = besideRows === 0 ? body.x : right(body) + (placement === 'within' ? 0 : 1.4 * em);
+  const end = right(body) + besideRows;
+  const routesWidth = (shape === 'narrow' ? 0.7 : 1) * COLUMN_WIDTH.forRoutes * em;
+  const topLine = { x, y: 0, width: end - x - routesWidth, height: HEADING_HEIGHT * em };
+  const [count, titleWidth, inset] = [quorum.members.length, QUIET_WIDTH.title * em, 0.4 * em];
   const cardOf = (row: number): Rect => {
     const host = brokerCards[row];
-    if (place === 'within' && host !== undefined)
-      return { x, y: host.y + 0.4 * em, width: area.width - 0.4 * em, height: host.height - 0.8 * em };
-    if (place === 'above') return { ...area, y: (HEADING + row * CARD_ABOVE) * em, height: (CARD_ABOVE - 0.25) * em };
-    if (place === 'quiet') {
-      const each = Math.min(6.5 * em, (body.width - 7 * em) / count);
-      return { ...area, x: x + 7 * em + row * each, width: each - 0.3 * em };
+    if (placement === 'within' && host)
+      return { x, y: host.y + inset, width: topLine.width - inset, height: host.height - 2 * inset };
+    if (placement === 'quiet') {
+      const step = Math.min(QUIET_WIDTH.name * em, (body.width - titleWidth) / count);
+      return { ...topLine, x: x + titleWidth + row * step, width: step - 0.3 * em };
     }
-    const gap = (count > 3 ? 0.3 : 0.8) * em;
-    const each = Math.min(17 * em, (body.height + gap) / count);
-    return { ...area, y: body.y + row * each, height: each - gap };
+    const gapBeside = (count > 3 ? 0.3 : 0.8) * em;
+    const stepBeside = Math.min(CARD_HEIGHT.max * em, (body.height + gapBeside) / count);
+    const [top, step, gap] =
+      placement === 'above'
+        ? [bottom(topLine), CARD_HEIGHT.aboveBrokers * em, em / 4]
+        : [body.y, stepBeside, gapBeside];
+    return { ...topLine, y: top + row * step, height: step - gap };
   };
-  return {
-    place,
-    heading:
-      place === 'quiet'
-        ? { rect: { ...area, width: 7 * em }, title: text.controllers, facts: '', warns: false }
-        : {
-            rect: { ...area, width: end - x },
-            title: text.log,
-            facts: text.state(quorum),
-            warns: quorum.state !== 'active',
-          },
-    voters: quorum.members.map((member, row) => voterScene(frame, quorum, member, cardOf(row), place, layout)),
-    lane: end - 0.3 * em,
-  };
+  const [title, stateLabel, width] =
+    placement === 'quiet' ? [text.controllers, '', titleWidth] : [text.log, text.state(quorum), end - x];
+  const heading = { rect: { ...topLine, width }, title, stateLabel, isWarning: quorum.state !== 'active' };
+  const voters = quorum.members.map((member, row) => voterScene(scene, member, cardOf(row), placement));
+  return { placement, heading, voters, routeX: end - 0.3 * em };
 }
 
 /** One controller's card: its name and role, the newest batches of its metadata log, and a note below them. */
-function voterScene(
-  frame: Frame,
-  quorum: QuorumView,
-  member: QuorumMemberView,
-  card: Rect,
-  place: QuorumScene['place'],
-  { em, shape }: StageLayout,
-): VoterScene {
+function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, placement: QuorumScene['placement']) {
+  const { frame } = scene;
+  const { em, shape } = scene.layout;
   const { node } = member;
-  const controller = frame.board.controllers.find((one) => one.node === node) as ControllerView;
-  const hasButton = frame.canAct && shape !== 'narrow' && (place === 'above' || place === 'beside');
+  const { board } = frame;
+  const quorum = frame.board.quorum as QuorumView;
+  const controller = board.controllers.find((one) => one.node === node) as ControllerView;
+  const hasButton = frame.canAct && shape !== 'narrow' && (placement === 'above' || placement === 'beside');
   const isWorking = controller.active && quorum.state === 'active';
-  const hasNote = card.height > 8.4 * em;
-  const headWidth = (shape === 'narrow' ? 9.4 : hasButton ? 22 : 16) * em;
-  const head =
-    place === 'above'
-      ? { ...card, width: headWidth }
-      : { ...card, height: Math.min(card.height, (hasNote ? 4 : 3.1) * em) };
-  const log =
-    place === 'above'
-      ? { ...card, x: right(head), width: card.width - headWidth - 0.3 * em }
-      : {
-          x: card.x + 0.7 * em,
-          y: bottom(head),
-          width: card.width - 1.6 * em,
-          height: card.height - head.height - (hasNote ? 2 * em : 0),
-        };
-  const batches = place === 'quiet' ? [] : batchesOf(frame.board, quorum, member, log, em);
-  const role = roleWords(controller, member, quorum);
-  const cut = cutOff(frame.board, node);
-  const roleDetail = cut !== '' && !hasNote ? text.isolated : boardText.epoch(member.epoch);
-  const brief = shape === 'narrow' ? [role] : [role, roleDetail];
-  const isStuck = holdsUncommitted(frame.board, member);
-  const note = [cut, isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset)]
-    .filter(Boolean)
-    .join(' · ');
+  const hasNote = card.height > CARD_HEIGHT.withNote * em;
+  // The log is right of the head in a flat card above the brokers, and otherwise below it.
+  const headWidth =
+    (shape === 'narrow' ? HEAD_WIDTH.narrow : HEAD_WIDTH[hasButton ? 'withButton' : 'withoutButton']) * em;
+  const [headHeight, noteHeight] = hasNote ? [4 * em, 2 * em] : [Math.min(card.height, 3.1 * em), 0];
+  const head = placement === 'above' ? { ...card, width: headWidth } : { ...card, height: headHeight };
+  const logBeside = { ...card, x: right(head), width: card.width - headWidth - 0.3 * em };
+  const logBelow = { x: card.x + 0.7 * em, y: bottom(head), width: card.width - 1.6 * em };
+  const log = placement === 'above' ? logBeside : { ...logBelow, height: card.height - headHeight - noteHeight };
+  const batches = placement === 'quiet' ? [] : placeCells(board, member, log, em);
+
+  const role = controllerRoleLabel(controller, member, quorum);
+  const epoch = boardText.epoch(member.epoch);
+  const [cutOff, isStuck] = [cutOffLabel(board, node), isStuckWithUncommitted(board, member)];
+  const fullRole = shape === 'narrow' ? role : `${role} · ${cutOff !== '' && !hasNote ? text.isolated : epoch}`;
+  const logLabel = isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset);
+  const label = [cutOff, logLabel].filter(Boolean).join(' · ');
+  const note = { label, isWarning: isStuck || cutOff !== '', rect: { ...log, y: bottom(log), height: 1.5 * em } };
+  const newestBatches = batches.slice(-2).map(({ description }) => description);
   return {
     controller,
     member,
     card,
     head,
-    name: place === 'quiet' ? `${node}${controller.active ? ' ★' : ''}` : nodeName(node),
-    role: place === 'quiet' ? '' : brief.join(' · '),
+    name: placement === 'quiet' ? `${node}${controller.active ? ' ★' : ''}` : nodeName(node),
+    role: placement === 'quiet' ? '' : fullRole,
     isWorking,
-    warns: !isWorking && member.follows === null,
-    tone: toneOf(member.epoch),
-    highlighted: isHighlighted(frame, node),
+    isWarning: !isWorking && member.follows === null,
+    epochColor: quorumEpochColor(member.epoch),
+    isHighlighted: isHighlighted(frame, node),
     verb: hasButton ? verbFor(controller.state) : null,
     batches,
-    flagAfter: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
-    note: hasNote
-      ? { words: note, warns: isStuck || cut !== '', rect: { ...log, y: bottom(log), height: 1.5 * em } }
-      : null,
-    description: [
-      `${nodeName(node)}: ${role}, ${boardText.epoch(member.epoch)}, ${note}`,
-      ...batches.slice(-2).map(({ description }) => description),
-    ].join('. '),
+    lastCommittedCell: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
+    note: hasNote ? note : null,
+    description: [`${nodeName(node)}: ${role}, ${epoch}, ${label}`, ...newestBatches].join('. '),
   };
 }
 
-/** The index of an epoch's colour. A quorum's first epoch is 1, and gets colour 0. */
-const toneOf = (epoch: number) => (epoch + epochTones - 1) % epochTones;
+/** A quorum's first epoch is 1, and gets the colour of a partition's epoch 0. */
+const quorumEpochColor = (epoch: number) => epochColorOf(epoch - 1);
 
 /** The controllers to which this one's connection is cut. */
-function unreachablePeers(board: Board, requester: string): string[] {
-  return board.controllers
-    .map(({ node }) => node)
-    .filter((responder) => responder !== requester && linkState(board, responder, requester) === 'cut');
-}
+const unreachablePeers = (board: Board, own: string): string[] =>
+  board.controllers.map(({ node }) => node).filter((peer) => peer !== own && linkState(board, peer, own) === 'cut');
 
 /** The controllers that reach no other. */
-export function isolated(board: Board): string[] {
+export function isolatedControllers(board: Board): string[] {
   const nodes = board.controllers.map(({ node }) => node);
   return nodes.filter((node) => nodes.length > 1 && unreachablePeers(board, node).length === nodes.length - 1);
 }
 
-/** Says from which controllers this one is cut off; empty if from none. */
-function cutOff(board: Board, node: string): string {
-  const isolatedNodes = isolated(board);
-  const lost = unreachablePeers(board, node).filter((other) => !isolatedNodes.includes(other));
-  return isolatedNodes.includes(node) ? text.isolated : lost.length === 0 ? '' : text.cutOff(lost);
+/** Says from which controllers this one is cut off; empty if from none. An isolated peer says so itself. */
+function cutOffLabel(board: Board, node: string): string {
+  const isolated = isolatedControllers(board);
+  if (isolated.includes(node)) return text.isolated;
+  const peers = unreachablePeers(board, node).filter((peer) => !isolated.includes(peer));
+  return peers.length === 0 ? '' : text.cutOff(peers);
 }
 
-/** Whether to warn of uncommitted records. A working quorum always has one or two in progress, which is normal. */
-function holdsUncommitted({ quorum, controllers }: Board, { node, follows, uncommitted }: QuorumMemberView): boolean {
-  const takesPart = controllers.some((one) => one.active && (one.node === node || one.node === follows));
-  return uncommitted > 0 && !(quorum?.state === 'active' && takesPart);
+/** A member of a working quorum always has a record or two in progress, which is no reason to warn. */
+function isStuckWithUncommitted({ quorum, controllers }: Board, { node, follows, uncommitted }: QuorumMemberView) {
+  const leadsOrFollowsActive = controllers.some((one) => one.active && (one.node === node || one.node === follows));
+  return uncommitted > 0 && !(quorum?.state === 'active' && leadsOrFollowsActive);
 }
 
-/**
- * A cell for each batch that changes metadata. No-op records get one extra cell only if they are all that a controller cannot
- * commit.
- */
+/** A cell for each batch that changes metadata. No-op records share one cell, if they are all that a controller cannot commit. */
 function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect'>[] {
-  const cells = member.batches.map(
-    (batch): Omit<BatchScene, 'rect'> => ({
-      index: batch.index,
-      words: text.cell(batch),
-      tone: toneOf(batch.epoch),
-      state: recordState(batch),
-      doomed: batch.diverges,
-      description: text.batchSaid(batch),
-    }),
-  );
+  const cells = member.batches.map((batch) => ({
+    index: batch.index,
+    lines: text.cellLines(batch),
+    epochColor: quorumEpochColor(batch.epoch),
+    state: recordState(batch),
+    isDoomed: batch.diverges,
+    description: text.batchDescription(batch),
+  }));
   const last = cells.at(-1);
-  if (last?.state !== 'below' || !holdsUncommitted(board, member)) return cells;
-  const count = member.uncommitted;
-  return [
-    ...cells,
-    {
-      ...last,
-      index: last.index + 1,
-      words: [text.idle, `× ${count}`],
-      state: 'above',
-      description: text.uncommitted(count),
-    },
-  ];
+  if (last?.state !== 'below' || !isStuckWithUncommitted(board, member)) return cells;
+  const lines = [text.emptyBatch, `× ${member.uncommitted}`];
+  const description = text.uncommitted(member.uncommitted);
+  return [...cells, { ...last, index: last.index + 1, state: 'above', lines, description }];
 }
 
-/** Places the cells. All controllers use the same columns, so the copies of a batch line up vertically. */
-function batchesOf(
-  board: Board,
-  { members }: QuorumView,
-  member: QuorumMemberView,
-  log: Rect,
-  em: number,
-): BatchScene[] {
-  const count = Math.max(1, Math.min(MAX_CELLS, Math.floor(log.width / (CELL_WIDTH * smallText(em)))));
-  const width = Math.min(log.width / count, 6 * em);
-  const height = Math.min(3.6 * em, log.height - 0.2 * em);
-  const last = Math.max(0, ...members.map((one) => cellsOf(board, one).at(-1)?.index ?? 0));
+/** All controllers use the same columns, so the copies of a batch line up vertically. */
+function placeCells(board: Board, member: QuorumMemberView, log: Rect, em: number): BatchScene[] {
+  const count = clamp(Math.floor(log.width / (CELL.minWidth * smallFontSize(em))), 1, MAX_CELLS);
+  const [step, gap] = [Math.min(log.width / count, CELL.maxWidth * em), 4];
+  const height = Math.min(CELL.maxHeight * em, log.height - 0.2 * em);
+  const lastIndex = Math.max(0, ...(board.quorum?.members ?? []).map((one) => cellsOf(board, one).at(-1)?.index ?? 0));
   // As in a partition's log, the window advances by several cells at once, so that it seldom has to move.
   const stride = Math.max(1, count - 2);
-  const first = Math.max(0, Math.ceil((last + 1 - count) / stride) * stride);
+  const first = Math.max(0, Math.ceil((lastIndex + 1 - count) / stride) * stride);
   const y = log.y + (log.height - height) / 2;
   return cellsOf(board, member)
     .filter(({ index }) => index >= first)
-    .map((cell) => ({ ...cell, rect: { x: log.x + (cell.index - first) * width, y, width: width - 4, height } }));
+    .map((cell) => ({ ...cell, rect: { x: log.x + (cell.index - first) * step, y, width: step - gap, height } }));
 }

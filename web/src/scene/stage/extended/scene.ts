@@ -1,31 +1,31 @@
-// The scene of a cluster with a controller quorum, groups or transactions. It reserves space in the plain scene and fills it.
+// The scene of a cluster with a controller quorum, groups or transactions. It reserves space in the plain scene and fills it. A
+// panel is the box of one replica's log, and a mark is a label that points at an offset, such as a consumer's position.
 
 import { isInternal } from '../../../model/partition_name';
-import { gistWord, transactionText } from '../../../text/group_stage';
+import { coordinatorRecordLabel, transactionText } from '../../../text/group_stage';
+import { stageText } from '../../../text/stage';
 import type { Frame } from '../../frame';
 import { right } from '../../geometry';
-import { textWidth } from '../../text_width';
 import type { ArrowLine } from '../arrows';
-import { type StageContents, type StageLayout, smallText } from '../layout';
+import { labelWidth, type StageContents, type StageLayout, smallFontSize } from '../layout';
 import type { PanelScene } from '../replica';
 import { composeStage, contentsOf, type StageScene } from '../scene';
 import { type ExtendedClients, extendedClients } from './clients';
-import { GROUP_WIDTH, groupsOnStage, reserveForGroups } from './groups';
+import { GROUP_WIDTH, groupsOnStage, heightOfGroups } from './groups';
 import { type MarkScene, placeMarks } from './marks';
-import { isAboutQuorum, isolated, type QuorumScene, quorumScene, reserveForQuorum } from './quorum';
-import { coordinationMessages, isCoordination, wiresOf } from './traffic';
+import { isolatedControllers, type QuorumScene, quorumScene, reserveForQuorum } from './quorum';
+import { coordinationMessages, isCoordination, quorumArrowsOf } from './traffic';
 
 export interface ExtendedScene extends StageScene, ExtendedClients {
   quorum: QuorumScene | null;
   /** The fetch arrows between controllers. */
-  wires: ArrowLine[];
-  /** Labels that point at offsets, such as a consumer's position. */
+  quorumArrows: ArrowLine[];
   marks: MarkScene[];
 }
 
 /** Widths in em: of the producers, broker names and one log together; and of a consumer that shows its isolation level. */
-const PLAIN_WIDTH = 40.5;
-const CONSUMER_WIDTH = 10;
+const [PLAIN_WIDTH, CONSUMER_WIDTH] = [40.5, 10];
+const CELL_PADDING_PX = 8;
 
 /** Adds the partitions of an internal topic to the focus if the caption names that topic. */
 function withNamedTopics(frame: Frame): Frame {
@@ -36,22 +36,17 @@ function withNamedTopics(frame: Frame): Frame {
 }
 
 export function extendedContents(frame: Frame): StageContents {
-  const { board } = frame;
-  const contents = contentsOf(withNamedTopics(frame));
-  const groups = groupsOnStage(board).length;
-  const readers = groups > 0 ? GROUP_WIDTH : contents.hasConsumers ? CONSUMER_WIDTH : 0;
-  const showsLogs = board.quorum !== undefined && isAboutQuorum(frame);
+  const { consumers, producers, quorum } = frame.board;
+  const groupCount = groupsOnStage(frame.board).length;
+  const consumersWidth = Math.max(groupCount > 0 ? GROUP_WIDTH : 0, consumers.length > 0 ? CONSUMER_WIDTH : 0);
+  const hasTransactions = producers.some(({ transaction }) => transaction);
   return {
-    ...contents,
-    markLines: Math.max(
-      2 * groups,
-      board.consumers.length,
-      Number(board.producers.some(({ transaction }) => transaction)),
-    ),
+    ...contentsOf(withNamedTopics(frame)),
+    markLines: Math.max(2 * groupCount, consumers.length, hasTransactions ? 1 : 0),
     reserve: (shape, width) => ({
-      readers,
-      ...reserveForGroups(groups, shape),
-      ...(board.quorum && reserveForQuorum(board.controllers.length, showsLogs, shape, width - PLAIN_WIDTH - readers)),
+      consumersWidth,
+      belowRows: heightOfGroups(groupCount, shape),
+      ...(quorum && reserveForQuorum(frame, shape, width - PLAIN_WIDTH - consumersWidth)),
     }),
   };
 }
@@ -61,52 +56,46 @@ function withoutCoordination(frame: Frame): Frame {
   const { board } = frame;
   const messages = board.messages.filter((message) => !isCoordination(board, message));
   // An isolated controller's card says so, which saves a note on every broker.
-  const cutOff = isolated(board);
-  const links = board.links.filter(({ from, to }) => !cutOff.includes(from) && !cutOff.includes(to));
+  const isolated = isolatedControllers(board);
+  const links = board.links.filter(({ from, to }) => !isolated.includes(from) && !isolated.includes(to));
   return { ...frame, board: { ...board, messages, links } };
 }
 
-/** Adds a word below each record's offset: the kind of a marker or coordinator record, or "open" in an open transaction. */
-function withCellWords(panel: PanelScene): PanelScene {
-  const [{ cellWidth, cellHeight }, size] = [panel.grid, smallText(panel.em)];
+/** Adds a word below each record's offset: what a coordinator's record stores (`gist`), or its part in a transaction (`nature`). */
+function withKindLabels(panel: PanelScene): PanelScene {
+  const { grid, em } = panel;
   const records = panel.records.map((record) => {
-    const [{ nature, gist }, lines] = [record.view, record.name === '' ? 2.5 : 4];
-    const words = [gist ? gistWord(gist) : [], nature ? transactionText.cell[nature] : []].flat();
-    return {
-      ...record,
-      word: words.find((word) => cellHeight > lines * size && textWidth(word, size) < cellWidth - 8),
-    };
+    const { nature, gist } = record.view;
+    const hasHeight = grid.cellHeight > (record.name === '' ? 2.5 : 4) * smallFontSize(em);
+    const wordings = [
+      gist ? coordinatorRecordLabel(gist) : [],
+      nature ? transactionText.cellLabels[nature] : [],
+    ].flat();
+    const kindLabel = wordings.find((word) => hasHeight && labelWidth(word, em) < grid.cellWidth - CELL_PADDING_PX);
+    return { ...record, kindLabel };
   });
-  return { ...panel, records };
+  // A commit marker that has room only for a tick is explained after the role, if `placeMarks` finds room there.
+  const hasTick = records.some(({ kindLabel }) => kindLabel === transactionText.cellLabels['commit-marker'].at(-1));
+  return { ...panel, records, roleDetails: panel.roleDetails + (hasTick ? ` · ${stageText.commitMarkerKey}` : '') };
 }
 
 export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene {
-  const [{ board }, { em }] = [frame, layout];
-  const base = composeStage(withoutCoordination(withNamedTopics(frame)), layout, extendedClients);
-  const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, layout, base.rows);
+  const { board } = frame;
+  const { em } = layout;
+  const base = { ...composeStage(withoutCoordination(withNamedTopics(frame)), layout, extendedClients), frame };
+  const quorum = board.quorum === undefined ? null : quorumScene(base, board.quorum);
   const marks: MarkScene[] = [];
   const rows = base.rows.map((row) => {
-    const replicas = row.replicas.map((panel) => panel && placeMarks(withCellWords(panel)));
+    const replicas = row.replicas.map((panel) => panel && placeMarks(withKindLabels(panel)));
     marks.push(...replicas.flatMap((one) => one?.marks ?? []));
     // A combined broker and controller share one card.
-    const combinedVoter =
-      quorum?.place === 'within' ? quorum.voters.find(({ member }) => member.broker === row.broker.id) : undefined;
-    const card =
-      combinedVoter === undefined
-        ? row.card
-        : { ...row.card, width: right(combinedVoter.card) + 0.4 * em - row.card.x };
+    const voter = quorum?.placement === 'within' && quorum.voters.find(({ member }) => member.broker === row.broker.id);
+    const card = voter ? { ...row.card, width: right(voter.card) + 0.4 * em - row.card.x } : row.card;
     return { ...row, card, replicas: replicas.map((one) => one?.panel ?? null) };
   });
-  return {
-    ...base,
-    rows,
-    quorum,
-    marks,
-    // The label of the last stable offset takes the place of "ack waits".
-    waits: base.waits.map((wait) =>
-      wait.kind === 'produce' && marks.some(({ kind }) => kind === 'stable') ? { ...wait, label: '' } : wait,
-    ),
-    wires: wiresOf(board, quorum, em),
-    messages: [...base.messages, ...coordinationMessages(frame, base, quorum)],
-  };
+  // The mark of the last stable offset takes the place of the label "ack waits".
+  const hasStableMark = marks.some(({ kind }) => kind === 'stable');
+  const waits = base.waits.map((wait) => (wait.kind === 'produce' && hasStableMark ? { ...wait, label: '' } : wait));
+  const messages = [...base.messages, ...coordinationMessages(base, quorum)];
+  return { ...base, rows, quorum, marks, waits, messages, quorumArrows: quorumArrowsOf(base, quorum) };
 }

@@ -1,0 +1,57 @@
+// The line above a replica's log, such as "follower · in sync · epoch 2": its role, and the details that follow it. Some details
+// appear only while the caption is about them (`hasSign`). `replica.named` means that the controller names it as the leader.
+
+import { boardText } from '../../text/board';
+import { stageText as text } from '../../text/stage';
+import { roleLabel } from '../replica';
+import type { PlacedReplica } from './grid';
+import { labelWidth, smallFontSize } from './layout';
+import { hasSign } from './subjects';
+
+/** The space around the line, in em. */
+const PADDING = 1.4;
+
+/** If the role does not fit, the part after its comma is dropped. */
+export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
+  if (replica.standing === 'leads') return text.leader;
+  if (replica.standing === 'offline' && replica.named) return text.stillNamed;
+  const hasMissedEpoch = replica.standing === 'believes-to-lead' && replica.named;
+  const role = hasMissedEpoch ? text.leaderInOldEpoch(replica.leaderEpoch) : roleLabel(replica, broker);
+  return labelWidth(role, em, { bold: true }) * 1.15 + PADDING * em < rect.width ? role : role.replace(/,.*/, '');
+}
+
+function membershipLabel({ partition, replica: { inElr, named, role, membership, broker } }: PlacedReplica): string {
+  if (inElr) return text.eligible;
+  if (named) return '';
+  if (membership === 'in' && role === 'offline') return text.stillInIsr;
+  // For the leader it is joining until the controller's answer arrives.
+  return membership === 'joining' && partition.isr.includes(broker) ? text.joinedUnheard : text.membership[membership];
+}
+
+/** The most important first. */
+export function roleDetailsOf(placed: PlacedReplica): string[] {
+  const { frame, partition, replica, broker } = placed;
+  const slowLink = frame.board.links.find(({ from, to }) => from === broker.node && to === `b${partition.leader}`);
+  return [
+    replica.adding && boardText.adding,
+    replica.removing && boardText.removing,
+    membershipLabel(placed),
+    partition.leader === null && partition.lastKnownElr.includes(broker.id) && text.ledLast,
+    ['leads', 'follows'].includes(replica.standing) && hasSign(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
+    replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
+    (frame.diskLayer || hasSign(frame, 'disks')) && boardText.flushedOffset(replica.flushed),
+    broker.slowDisk > 0 && text.writeDelay(broker.slowDisk),
+    !frame.isFreePlay && slowLink?.delay !== undefined && text.linkDelay(slowLink.delay),
+    replica.logStartOffset > 0 && text.logStart(replica.logStartOffset),
+  ].filter((detail): detail is string => Boolean(detail));
+}
+
+/** Joins as many of `details` as fit after the role. Earlier ones have priority. */
+export function fitRoleDetails(panel: PlacedReplica & { role: string; roleIndent: number }, details: string[]): string {
+  const { rect, em, role, roleIndent } = panel;
+  const width = (rect.width - roleIndent - PADDING * smallFontSize(em)) / 1.05 - labelWidth(role, em, { bold: true });
+  return details.reduce((kept, one) => (labelWidth(`${kept} · ${one}`, em) <= width ? `${kept} · ${one}` : kept), '');
+}
+
+/** The details that `fitRoleDetails` has joined. */
+export const splitRoleDetails = (joined: string): string[] => joined.split(' · ').slice(1);
