@@ -26,14 +26,7 @@ export default defineConfig({
     rolldownOptions: { output: { codeSplitting: false, minify: true } },
   },
   worker: { plugins: () => [noAddressInGlue()] },
-  plugins: [
-    moduleWithin('engine', 'module.ts'),
-    moduleWithin('planner', 'planner_module.ts'),
-    moduleWithin('loss', 'loss_module.ts'),
-    noReels(),
-    noAddressInGlue(),
-    scriptAndModule(),
-  ],
+  plugins: [modulesWithin(), noReels(), noAddressInGlue(), scriptAndModule()],
 });
 
 /** An expression that holds gzipped bytes and gives the stream of their content. */
@@ -42,15 +35,19 @@ function unpacking(gzipped) {
   return `new Blob([${bytes}]).stream().pipeThrough(new DecompressionStream('gzip'))`;
 }
 
-/** The module is a gzipped part of the script, unpacked when it is wanted. */
-function moduleWithin(name, loader) {
+/** Each WebAssembly module is a gzipped part of the script, unpacked when it is wanted. */
+function modulesWithin() {
+  const moduleByFunction = { compileEngine: 'engine', compilePlanner: 'planner', compileLossSearch: 'loss' };
   return {
-    name: `${name}-within`,
+    name: 'modules-within',
     load(id) {
-      if (!id.endsWith(`/web/src/engine/${loader}`)) return undefined;
-      const packed = gzip(readFileSync(`${top}web/engine/${name}_bg.wasm`), { level: 9 });
-      const response = `new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } })`;
-      return `export const ${name}Module = async () => WebAssembly.compileStreaming(${response});`;
+      if (!id.endsWith('/web/src/engine/wasm_modules.ts')) return undefined;
+      const exports = Object.entries(moduleByFunction).map(([functionName, module]) => {
+        const packed = gzip(readFileSync(`${top}web/engine/${module}_bg.wasm`), { level: 9 });
+        const response = `new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } })`;
+        return `export const ${functionName} = async () => WebAssembly.compileStreaming(${response});`;
+      });
+      return exports.join('\n');
     },
   };
 }

@@ -1,13 +1,14 @@
-// `highwater-playground/check`: runs the stories of a documentation with the packaged engine.
+// `highwater-playground/check`: runs the stories in a site's documentation with the packaged engine. An example is an element
+// or a code block with a story. Line numbers count from 0 in this folder, and from 1 in the result.
 
 import { relative } from 'node:path';
 import type { CheckOptions, CheckResult, Problem } from '../package/check';
 import { isStoryError } from '../src/engine/engine';
 import { openLink } from '../src/share/open';
 import { restartEngine, startEngine } from './engine';
-import { type Example, examplesIn, type WrittenStory } from './examples';
-import { filesOf, storyFileOf } from './files';
-import { firstDifference, recordingEdit, separatorOf } from './recorded_output';
+import { type Example, findExamples, type WrittenStory } from './examples';
+import { findFiles, resolveStorySrc } from './files';
+import { firstDifference, recordingEdit, separatorIndex } from './recorded_output';
 import { type Edit, SourceFile } from './source_file';
 
 export async function check(
@@ -16,12 +17,12 @@ export async function check(
 ): Promise<CheckResult> {
   const allPatterns = [patterns].flat();
   const excluded = new Set(
-    allPatterns.flatMap((pattern) => (pattern.startsWith('!') ? filesOf(pattern.slice(1), cwd) : [])),
+    allPatterns.flatMap((pattern) => (pattern.startsWith('!') ? findFiles(pattern.slice(1), cwd) : [])),
   );
   const paths = allPatterns
     .filter((pattern) => !pattern.startsWith('!'))
     .flatMap((pattern) => {
-      const found = filesOf(pattern, cwd);
+      const found = findFiles(pattern, cwd);
       if (found.length === 0) throw new Error(`No file matches ${pattern} in ${cwd}.`);
       return found.filter((path) => !excluded.has(path));
     });
@@ -46,20 +47,21 @@ class Checker {
   ) {}
 
   async checkPage(path: string): Promise<void> {
-    const file = this.#read(path);
-    for (const example of examplesIn(file)) {
+    const file = this.#readFile(path);
+    for (const example of findExamples(file)) {
       try {
         await this.#checkExample(file, example);
       } catch (error) {
-        this.#fail(file, example.line, messageOf(error));
+        this.#reportProblem(file, example.line, recoverAndDescribe(error));
       }
     }
   }
 
+  /** Returns the file's text, or null if its story fails. */
   checkStoryFile(path: string): string | null {
     if (!this.#storyFiles.has(path)) {
-      const file = this.#read(path);
-      this.#storyFiles.set(path, this.#run(file, { text: file.text, line: 0 }, this.update));
+      const file = this.#readFile(path);
+      this.#storyFiles.set(path, this.#runStory(file, { text: file.text, line: 0 }, { addsOutput: this.update }));
     }
     return this.#storyFiles.get(path) ?? null;
   }
@@ -74,17 +76,19 @@ class Checker {
     const { link, src, at, story: name } = attributes;
     // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.
     const isBound = [':link', ':src', ':story'].some((bound) => bound in attributes);
-    if (isBound || /\{|^(\w+:)?\/\//.test(src || name || '') || link?.includes('{')) {
+    const isComputed = isBound || [link, src || name].some((value) => value?.includes('{'));
+    const isRemote = /^(\w+:)?\/\//.test(src || name || '');
+    if (isComputed || isRemote) {
       this.#result.skipped.push(this.#problem(file, line, 'not checked: the story is remote or computed'));
       return;
     }
     let text: string | null = null;
     if (link) await this.#checkLink(link);
     else if (src) {
-      const path = storyFileOf(src, file.path);
+      const path = resolveStorySrc(src, file.path);
       if (path === undefined) throw new Error(`src="${src}": no such file beside the page, in static/ or in public/`);
       text = this.checkStoryFile(path);
-    } else if (story !== null) text = this.#run(file, story, false);
+    } else if (story !== null) text = this.#runStory(file, story, { addsOutput: false });
     else if (name) {
       this.#result.stories += 1;
       text = this.#engine.storyText(name);
@@ -96,7 +100,7 @@ class Checker {
     this.#result.stories += 1;
     const opened = await openLink(link, this.#engine);
     if ('trouble' in opened) throw new Error(`${opened.trouble.title} ${opened.trouble.text}`);
-    this.#engine.open(opened.text, opened.linked.byHand).free();
+    this.#engine.open(opened.text, opened.content.byHand).free();
   }
 
   #checkAtAttribute(text: string, at: string): void {
@@ -109,14 +113,14 @@ class Checker {
   }
 
   /** Returns the story's text if it runs. With `addsOutput`, a story without recorded output (below a `---` line) gets it. */
-  #run(file: SourceFile, story: WrittenStory, addsOutput: boolean): string | null {
+  #runStory(file: SourceFile, story: WrittenStory, { addsOutput = false }): string | null {
     this.#result.stories += 1;
     let errors: unknown[];
     try {
       errors = this.#engine.mistakes(story.text);
       if (errors.length === 0) {
         const output = this.#engine.checkStory(story.text);
-        if (addsOutput || separatorOf(story) >= 0) this.#compare(file, story, output);
+        if (addsOutput || separatorIndex(story) >= 0) this.#compareOutput(file, story, output);
         return story.text;
       }
     } catch (error) {
@@ -125,18 +129,20 @@ class Checker {
     for (const error of errors) {
       const { line, column } = isStoryError(error) ? error : { line: 1, column: 1 };
       const lineIndex = story.line + line - 1;
+      // The story's text has lost the indentation that it has in the file.
       const indent = file.lines[lineIndex]?.indexOf(story.text.split('\n')[line - 1] ?? '') ?? 0;
-      this.#fail(file, lineIndex, messageOf(error), column + Math.max(0, indent));
+      this.#reportProblem(file, lineIndex, recoverAndDescribe(error), column + Math.max(0, indent));
     }
     return null;
   }
 
-  #compare(file: SourceFile, story: WrittenStory, output: string): void {
+  /** Reports a difference from the recorded output, or with `--update` notes the edit that records the new one. */
+  #compareOutput(file: SourceFile, story: WrittenStory, output: string): void {
     const difference = firstDifference(story, output);
     if (difference === null) return;
     const { line, found, expected } = difference;
     if (!this.update) {
-      this.#fail(
+      this.#reportProblem(
         file,
         line,
         `the recorded output differs: found ${found}; expected ${expected} (--update rewrites it)`,
@@ -144,17 +150,18 @@ class Checker {
       return;
     }
     const edit = recordingEdit(file, story, output);
-    if (!file.isUtf8) this.#fail(file, line, 'cannot write the output; save the file as UTF-8');
-    else if (edit === null) this.#fail(file, line, 'cannot write the output into generated HTML; update its source');
+    if (!file.isUtf8) this.#reportProblem(file, line, 'cannot write the output; save the file as UTF-8');
+    else if (edit === null)
+      this.#reportProblem(file, line, 'cannot write the output into generated HTML; update its source');
     else this.#edits.set(file, [...(this.#edits.get(file) ?? []), edit]);
   }
 
-  #read(path: string): SourceFile {
+  #readFile(path: string): SourceFile {
     this.#result.files += 1;
     return new SourceFile(path);
   }
 
-  #fail(file: SourceFile, lineIndex: number, message: string, column?: number): void {
+  #reportProblem(file: SourceFile, lineIndex: number, message: string, column?: number): void {
     this.#result.problems.push(this.#problem(file, lineIndex, message, column));
   }
 
@@ -164,7 +171,7 @@ class Checker {
 }
 
 /** The error's text without line and column, which the caller reports for the file. Restarts the engine after a panic. */
-function messageOf(error: unknown): string {
+function recoverAndDescribe(error: unknown): string {
   if (isStoryError(error)) return error.reason;
   if (!(error instanceof WebAssembly.RuntimeError)) return error instanceof Error ? error.message : String(error);
   restartEngine();

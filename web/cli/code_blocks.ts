@@ -3,7 +3,7 @@
 
 import { fromMarkdown } from 'mdast-util-from-markdown';
 
-export interface Code {
+export interface CodeSpan {
   /** Offsets in the page, with the delimiters. */
   start: number;
   end: number;
@@ -18,23 +18,26 @@ export interface Code {
 }
 
 /** The code blocks and inline code of a page. HTML and component files have neither. */
-export function codeIn(path: string, text: string): Code[] {
+export function findCode(path: string, text: string): CodeSpan[] {
   if (/\.(html?|astro|vue|svelte|[jt]sx)$/i.test(path)) return [];
-  if (/\.(adoc|asciidoc)$/i.test(path)) return matches(text, ASCIIDOC);
-  if (/\.rst$/i.test(path)) return matches(text, RESTRUCTURED_TEXT);
+  if (/\.(adoc|asciidoc)$/i.test(path)) return blocksMatching(text, ASCIIDOC);
+  if (/\.rst$/i.test(path)) return blocksMatching(text, RESTRUCTURED_TEXT);
   return markdownCode(text);
 }
 
 /** Blanks of the same length, so that offsets and line numbers stay as they are. */
-export function blanked(text: string): string {
+export function blankOut(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
+// In both patterns, `head` is everything before the code (with `info`, the language and options), and `body` is the code.
+/** An optional `[source,LANGUAGE]` line and title, then code between two equal rows of dashes. */
 const ASCIIDOC = /^(?<head>(?:\[[^,\n]*, *(?<info>.*)\]\n(?:\..*\n)?)?(?<rule>-{4,})\n)(?<body>[\s\S]*?)^\k<rule>$/gm;
+/** A `.. code-block:: LANGUAGE` directive with its `:option:` lines, then the more deeply indented code. */
 const RESTRUCTURED_TEXT =
   /^(?<head>(?<indent> *)\.\. (?:code-block|code|sourcecode):: *(?<info>.*\n(?: +:.*\n)*))(?<body>(?:\n|\k<indent> .*)*)/gm;
 
-function matches(text: string, pattern: RegExp): Code[] {
+function blocksMatching(text: string, pattern: RegExp): CodeSpan[] {
   return [...text.matchAll(pattern)].map(({ 0: whole, index, groups: { head = '', info = '', body = '' } = {} }) => ({
     start: index,
     end: index + whole.length,
@@ -47,25 +50,29 @@ type MarkdownNode = ReturnType<typeof fromMarkdown>['children'][number];
 /** As in MDX, a fence counts inside HTML and at any depth of indentation, where MkDocs has its tabs and admonitions. */
 const syntax = { extensions: [{ disable: { null: ['codeIndented', 'htmlFlow', 'htmlText'] } }] };
 
-function markdownCode(text: string, offset = 0): Code[] {
-  const visit = (node: MarkdownNode): Code[] => {
+/** `offset` is where `text` begins in the page. */
+function markdownCode(text: string, offset = 0): CodeSpan[] {
+  const visit = (node: MarkdownNode): CodeSpan[] => {
     if ('children' in node) return node.children.flatMap(visit);
     const [from, to] = [node.position?.start.offset ?? 0, node.position?.end.offset ?? 0];
-    const place = { start: offset + from, end: offset + to };
-    if (node.type === 'inlineCode') return [place];
+    const span = { start: offset + from, end: offset + to };
+    if (node.type === 'inlineCode') return [span];
     if (node.type !== 'code') return [];
+    // MyST, Sphinx's Markdown, writes the language after a directive: ```{code-block} highwater
     const info = `${node.lang ?? ''} ${node.meta ?? ''}`.replace(/^\{(code-block|code|sourcecode)\} */, '');
     // Other MyST directives and Quarto's raw blocks contain Markdown: blank out their fence lines and parse the inside.
     if (/^\{(?!highwater)=?[\w-]+\}/.test(info)) {
-      return markdownCode(text.slice(from, to).replace(/^.*|\n.*$/g, blanked), place.start);
+      return markdownCode(text.slice(from, to).replace(/^.*|\n.*$/g, blankOut), span.start);
     }
+    // MyST's `:option:` lines come before the code.
     const options = /^(:[\w-]+:.*\n)*/.exec(node.value)?.[0] ?? '';
     const block = {
       info: info + options,
       text: node.value.slice(options.length),
+      // The opening fence, and one line for each option.
       headLines: options.split('\n').length,
     };
-    return [{ ...place, block }];
+    return [{ ...span, block }];
   };
   return fromMarkdown(text, syntax).children.flatMap(visit);
 }

@@ -9,8 +9,9 @@ import { packageUrl } from '../src/engine/package_url';
 const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|tgz)$/;
 
 export function copy(folder: string): void {
-  const from = fileURLToPath(packageUrl('..'));
-  const names = readdirSync(from).filter((name) => !NOT_SERVED.test(name));
+  // This script is in the package's folder `cli`.
+  const packageFolder = fileURLToPath(packageUrl('..'));
+  const names = readdirSync(packageFolder).filter((name) => !NOT_SERVED.test(name));
   const isEarlierCopy = existsSync(join(folder, 'highwater-playground.wasm'));
   const existing = names.find((name) => existsSync(join(folder, name)));
   if (existing !== undefined && !isEarlierCopy) {
@@ -18,5 +19,5 @@ export function copy(folder: string): void {
       `${join(folder, existing)} would be overwritten. Use a separate folder, such as ${join(folder, 'highwater')}.`,
     );
   }
-  for (const name of names) cpSync(join(from, name), join(folder, name), { recursive: true });
+  for (const name of names) cpSync(join(packageFolder, name), join(folder, name), { recursive: true });
 }

@@ -1,4 +1,4 @@
-// The packaged engine, in Node.
+// Starts the packaged engine in Node. `glue` is the script that wasm-bindgen generates for the WebAssembly module.
 
 import { readFileSync } from 'node:fs';
 import * as glue from '../engine/engine.js';
@@ -6,6 +6,7 @@ import type { Engine } from '../src/engine/engine';
 import { packageUrl } from '../src/engine/package_url';
 import { withStories } from '../src/engine/stories';
 import { shippedStories } from '../src/engine/story_texts';
+// Sets what Node 20 needs to run the module.
 import '../../tools/node20.mjs';
 
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;

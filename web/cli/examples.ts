@@ -2,7 +2,7 @@
 
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { inlineStory, type MarkupNode, unindented } from '../src/element/inline_story';
-import { blanked, type Code, codeIn } from './code_blocks';
+import { blankOut, type CodeSpan, findCode } from './code_blocks';
 import type { SourceFile } from './source_file';
 
 /** Line `n` of the text is line `line + n` of the file. Lines count from 0. */
@@ -22,26 +22,29 @@ export interface Example {
 
 type Element = ReturnType<typeof DomUtils.getElementsByTagName>[number];
 
-export function examplesIn({ path, text }: SourceFile): Example[] {
+export function findExamples({ path, text }: SourceFile): Example[] {
   if (!/highwater/i.test(text)) return [];
-  const code = codeIn(path, text);
-  const markup = masked(text, code);
+  const code = findCode(path, text);
+  const markup = maskCode(text, code);
   const lineAt = lineFinder(text);
 
   // By offset, the code blocks that are not commented out. `takeBlock` removes those that belong to an element.
   const blocks = new Map<number | null, { story: WrittenStory; isStory: boolean; isSkipped: boolean }>();
   for (const { start, block } of code) {
-    if (block === undefined || markup[start] !== '<') continue;
+    const isCommentedOut = markup[start] !== '<';
+    if (block === undefined || isCommentedOut) continue;
     blocks.set(start, {
       story: { text: block.text, line: lineAt(start) + block.headLines },
       isStory: /^[{. ]*highwater(?![\w-])/i.test(block.info),
       isSkipped: /\bnocheck\b/.test(block.info),
     });
   }
-  // Removes and returns the code block that an element plays. `masked` has marked each block with `<c/>`.
+  // Removes and returns the code block that an element plays. `maskCode` has marked each block with `<c/>`.
   const takeBlock = (element: Element) => {
     const starts = DomUtils.getElementsByTagName('c', element).map(({ startIndex }) => startIndex);
-    const start = starts.find((one) => blocks.get(one)?.isStory) ?? (element.attribs.story ? null : starts[0]) ?? null;
+    // Beside the attribute `story`, a block in another language is only fallback content.
+    const unmarkedStart = element.attribs.story ? undefined : starts[0];
+    const start = starts.find((start) => blocks.get(start)?.isStory) ?? unmarkedStart ?? null;
     const block = blocks.get(start);
     blocks.delete(start);
     return block;
@@ -51,10 +54,12 @@ export function examplesIn({ path, text }: SourceFile): Example[] {
   const examples = DomUtils.getElementsByTagName('highwater-playground', page).flatMap((element): Example[] => {
     const { attribs: attributes, startIndex } = element;
     const story = storyInMarkup(element, text, lineAt);
-    const block = story || attributes.src || attributes.link ? undefined : takeBlock(element);
+    const hasOtherSource = story !== null || attributes.src || attributes.link;
+    const block = hasOtherSource ? undefined : takeBlock(element);
     if (block?.isSkipped || 'data-nocheck' in attributes) return [];
     return [{ line: lineAt(startIndex), attributes, story: block?.story ?? story }];
   });
+  // The remaining blocks stand outside any element.
   for (const { story, isStory, isSkipped } of blocks.values()) {
     if (isStory && !isSkipped) examples.push({ line: story.line, attributes: {}, story });
   }
@@ -66,7 +71,7 @@ function storyInMarkup(element: Element, page: string, lineAt: (offset: number) 
   const inline = inlineStory<MarkupNode>(element);
   const { children, name, startIndex } = (inline?.node ?? element) as Element;
   const start = children[0]?.startIndex ?? startIndex ?? 0;
-  // From the page itself: backticks in a script were masked as if they were Markdown.
+  // Read from the unmasked page, because backticks in a script were masked as if they were Markdown.
   const source = page.slice(start, (children.at(-1)?.endIndex ?? start - 1) + 1);
   // What precedes the story's first line: whitespace, tags, the opening of a JSX template, or a fence.
   const leadIn = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
@@ -82,7 +87,7 @@ function storyInMarkup(element: Element, page: string, lineAt: (offset: number) 
 }
 
 /** The page for the HTML parser: code and comments are blanked out, and `<c/>` marks the start of each code block. */
-function masked(text: string, code: Code[]): string {
+function maskCode(text: string, code: CodeSpan[]): string {
   const parts = code.map(({ start, end, block }, i) => {
     const mask = (block === undefined ? '' : '<c/>').padEnd(end - start);
     return text.slice(code[i - 1]?.end ?? 0, start) + mask;
@@ -90,12 +95,16 @@ function masked(text: string, code: Code[]): string {
   const comment = /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g;
   // In prose, `a<b` or an unclosed `<title>` would make the parser swallow what follows. Slides keep Markdown in a textarea.
   const notATag = /<!--|<(?=\w[^<>]*<)|<(title|style|xmp|script)>(?![^<]*<\/)|<\/?textarea\b/gi;
-  const whole = parts.join('') + text.slice(code.at(-1)?.end ?? 0);
-  return whole.replace(comment, blanked).replace(notATag, blanked);
+  const withoutCode = parts.join('') + text.slice(code.at(-1)?.end ?? 0);
+  return withoutCode.replace(comment, blankOut).replace(notATag, blankOut);
 }
 
+/** Returns a function from an offset in the text to its line. */
 function lineFinder(text: string): (offset: number | null) => number {
-  const lines = new Uint32Array(text.length + 1);
-  for (let i = 0, line = 0; i < text.length; i++) lines[i + 1] = text[i] === '\n' ? ++line : line;
-  return (offset) => lines[offset ?? 0] ?? 0;
+  const lineByOffset = new Uint32Array(text.length + 1);
+  for (let i = 0, line = 0; i < text.length; i++) {
+    if (text[i] === '\n') line += 1;
+    lineByOffset[i + 1] = line;
+  }
+  return (offset) => lineByOffset[offset ?? 0] ?? 0;
 }

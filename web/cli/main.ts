@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// The command `highwater-playground`.
+// The npm package's command `highwater-playground`: reads the arguments, runs a subcommand and sets the exit status.
 
 import { parseArgs } from 'node:util';
 import { version } from '../../package.json';
@@ -34,14 +34,15 @@ async function main(): Promise<number> {
       version: { type: 'boolean', short: 'v' },
     },
   });
-  const [command, first, ...more] = positionals;
+  const [command, firstArgument, ...moreArguments] = positionals;
   if (values.version) console.log(version);
   else if (values.help || command === 'help') console.log(HELP);
-  else if (command === 'check' && first !== undefined) return checkAndReport([first, ...more], values.update);
-  else if (command === 'copy' && first !== undefined && more.length === 0) {
-    copy(first);
+  else if (command === 'check' && firstArgument !== undefined)
+    return checkAndReport([firstArgument, ...moreArguments], values.update);
+  else if (command === 'copy' && firstArgument !== undefined && moreArguments.length === 0) {
+    copy(firstArgument);
     console.log(
-      `Copied the playground to ${first}. Load highwater-playground.js from there with <script type="module">.`,
+      `Copied the playground to ${firstArgument}. Load highwater-playground.js from there with <script type="module">.`,
     );
   } else
     throw new Error(

@@ -1,17 +1,18 @@
 // `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the page's own export.
+// A camera plays the run and takes shots; a shot is the stage with its caption at one moment.
 
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Engine, isStoryError } from '../src/engine/engine';
-import { stopOf } from '../src/engine/timeline';
+import { captionStop } from '../src/engine/timeline';
 import type { Mark } from '../src/engine/view';
 import { firstPlace } from '../src/model/first_place';
 import { Run } from '../src/model/run';
 import { RunCamera } from '../src/share/picture/camera';
-import { film, storyboard } from '../src/share/picture/interval';
-import { type Picture, picture, sizesOf } from '../src/share/picture/picture';
-import { gif, pngScale } from '../src/share/picture/pixels';
+import { captureAnimation, captureStoryboard } from '../src/share/picture/interval';
+import { commonSizes, type Picture, renderPicture } from '../src/share/picture/picture';
+import { encodeGif, pngScale } from '../src/share/picture/pixels';
 import { loadMessages } from '../src/text/messages';
 import { storyTitle } from '../src/text/page';
 import { sentenceCase } from '../src/text/quantity';
@@ -70,7 +71,7 @@ function numberIn(name: string, found: string, min: number, max: number): number
 }
 
 /** A file wins over a shipped story of the same name. */
-function storyOf(engine: Engine, story: string): { text: string; title: string } {
+function loadStory(engine: Engine, story: string): { text: string; title: string } {
   const stats = statSync(story, { throwIfNoEntry: false });
   if (stats !== undefined && !stats.isDirectory()) {
     const title = basename(story, extname(story)).replace(/[_-]+/g, ' ');
@@ -86,18 +87,18 @@ function storyOf(engine: Engine, story: string): { text: string; title: string }
 }
 
 /** Resolves a typed PLACE. A caption's id means where playback stops for that caption, when what it says can be seen. */
-function placeOf(run: Run, typed: string): Mark {
+function resolvePlace(run: Run, typed: string): Mark {
   const { begin, end, captions } = run.timeline;
   const wanted = typed.trim().toLowerCase();
   const caption = captions.find(({ id }) => id === typed) ?? captions.find(({ id }) => id.toLowerCase() === wanted);
-  if (caption !== undefined) return stopOf(caption);
+  if (caption !== undefined) return captionStop(caption);
   if (wanted === 'begin') return firstPlace(run);
   if (wanted === 'end') return end;
   const [, number, unit = ''] = wanted.match(/^(\d*\.?\d+) ?(µs|us|ms|s)$/) ?? [];
   const micros = Math.round(Number(number) * ({ ms: 1e3, s: 1e6 }[unit] ?? 1));
   // Text that is no time gives NaN, which fails this comparison.
   if (begin.time + micros <= end.time)
-    return { position: run.positionOf(begin.time + micros), time: begin.time + micros };
+    return { position: run.positionAtTime(begin.time + micros), time: begin.time + micros };
   const places = [...new Set([...captions.map(({ id }) => id), 'begin', 'end'])].join(', ');
   throw new Error(
     `There is no place "${typed}". Expected ${places}, or a time up to ${(end.time - begin.time) / 1e6}s.`,
@@ -108,7 +109,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
   const request = parseRequest(args);
   const engine = startEngine();
   await loadMessages();
-  const { text, title } = storyOf(engine, request.story);
+  const { text, title } = loadStory(engine, request.story);
   let run: Run;
   try {
     run = new Run(engine, text);
@@ -127,33 +128,37 @@ export async function pictureCommand(args: string[]): Promise<number> {
 async function drawFile(camera: RunCamera, request: ReturnType<typeof parseRequest>): Promise<Uint8Array> {
   const { at, theme, width, format } = request;
   const { run } = camera;
-  const from = request.from === undefined ? firstPlace(run) : placeOf(run, request.from);
-  const to = request.to === undefined ? camera.endOfPlay : placeOf(run, request.to);
+  const from = request.from === undefined ? firstPlace(run) : resolvePlace(run, request.from);
+  const to = request.to === undefined ? camera.endOfPlay : resolvePlace(run, request.to);
   if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
-  const frames = format === '.gif' ? film(camera, { from, to }, request.speed) : null;
-  const still = (): Picture => {
+  const frames = format === '.gif' ? captureAnimation(camera, { from, to }, request.speed) : null;
+  const renderStill = (): Picture => {
     const shots = request.isInterval
-      ? storyboard(camera, { from, to })
-      : [camera.shot(at === undefined ? firstPlace(run, true) : placeOf(run, at))];
-    return picture(shots, theme, sizesOf(shots, width));
+      ? captureStoryboard(camera, { from, to })
+      : [camera.shot(at === undefined ? firstPlace(run, true) : resolvePlace(run, at))];
+    return renderPicture(shots, theme, commonSizes(shots, width));
   };
-  if (format === '.svg') return Buffer.from(still().svg);
+  if (format === '.svg') return Buffer.from(renderStill().svg);
 
   const rasteriser = await Rasteriser.start(request.font);
-  const letters = new Set<string>();
+  const drawnCharacters = new Set<string>();
   const render = (drawn: Picture, scale: number, as: 'png' | 'rgba') => {
-    for (const letter of drawn.svg.replace(/<title>.*<\/desc>/, '')) letters.add(letter);
+    // The title and description are not drawn.
+    for (const character of drawn.svg.replace(/<title>.*<\/desc>/, '')) drawnCharacters.add(character);
     return rasteriser.render(drawn.svg, scale, as);
   };
   const png = (drawn: Picture) => render(drawn, pngScale(drawn), 'png');
   const rasterise = async (drawn: Picture) => render(drawn, 1, 'rgba');
-  const file = frames === null ? png(still()) : await gif(frames, { theme, width, rasterise, progress });
-  const missing = rasteriser.missing(letters);
+  const file =
+    frames === null
+      ? png(renderStill())
+      : await encodeGif(frames, { theme, width, rasterise, onProgress: printProgress });
+  const missing = rasteriser.findMissingCharacters(drawnCharacters);
   if (missing.length > 0)
     console.error(`No font has ${missing.slice(0, 20).join(' ')}, so boxes stand there. Add one with --font FILE.`);
   return file;
 }
 
-function progress(done: number): void {
+function printProgress(done: number): void {
   if (process.stderr.isTTY) process.stderr.write(done < 1 ? `\r${Math.floor(100 * done)} %` : '\r    \r');
 }

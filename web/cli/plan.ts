@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { initSync, plan as runPlanner } from '../engine/planner.js';
 import { packageUrl } from '../src/engine/package_url';
 import type { PlanRequest } from '../src/engine/plan';
-import { decode } from '../src/text/file_text';
+import { decodeText } from '../src/text/file_text';
 
 export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
       Reads the output of Kafka's tools, from standard input if no file is named, and prints all answers or one.
@@ -67,7 +67,7 @@ async function readText(path: string): Promise<string> {
       if (size > MAX_MEBIBYTES * 2 ** 20) throw new Error(`too large; expected at most ${MAX_MEBIBYTES} MiB of text`);
       chunks.push(chunk);
     }
-    const { text } = decode(Buffer.concat(chunks));
+    const { text } = decodeText(Buffer.concat(chunks));
     if (text.includes('\0')) throw new Error('cannot be read as text; save it as plain text in UTF-8');
     return text;
   } catch (error) {

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { initWasm, Resvg, type ResvgRenderOptions } from '@resvg/resvg-wasm';
 import { packageUrl } from '../src/engine/package_url';
-import { escaped } from '../src/share/picture/markup';
+import { escapeMarkup } from '../src/share/picture/markup';
 
 const FONTS = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansMono', 'DejaVuSansMono-Bold'];
 /** No font has this code point, so it is drawn as the box that stands for a missing character. */
 const UNASSIGNED = '\u0378';
-/** `missing` tests at most this many characters, because each test loads the fonts anew. */
+/** `findMissingCharacters` tests at most this many characters, because each test loads the fonts anew. */
 const MAX_LOOKUPS = 500;
 
 export class Rasteriser {
@@ -24,24 +24,24 @@ export class Rasteriser {
     this.#font = { fontBuffers: files.map((file) => readFileSync(file)), defaultFontFamily: 'DejaVu Sans' };
   }
 
-  render(svg: string, scale: number, as: 'png' | 'rgba'): Uint8Array {
+  render(svg: string, scale: number, format: 'png' | 'rgba'): Uint8Array {
     const parsed = new Resvg(svg, { font: this.#font, fitTo: { mode: 'zoom', value: scale } });
     const image = parsed.render();
-    const bytes = as === 'png' ? image.asPng() : image.pixels;
+    const bytes = format === 'png' ? image.asPng() : image.pixels;
     image.free();
     parsed.free();
     return bytes;
   }
 
   /** Those of the characters that none of the fonts has. */
-  missing(letters: Iterable<string>): string[] {
-    const pixels = (letter: string) => {
-      const text = `<text y="20" font-size="20" font-family="DejaVu Sans">${escaped(letter)}</text>`;
+  findMissingCharacters(characters: Iterable<string>): string[] {
+    const pixels = (character: string) => {
+      const text = `<text y="20" font-size="20" font-family="DejaVu Sans">${escapeMarkup(character)}</text>`;
       const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="24" height="28">${text}</svg>`;
       return Buffer.from(this.render(svg, 1, 'rgba'));
     };
-    const box = pixels(UNASSIGNED);
-    const beyondLatin1 = [...letters].filter((letter) => letter > '\xff').slice(0, MAX_LOOKUPS);
-    return beyondLatin1.filter((letter) => pixels(letter).equals(box));
+    const missingCharacterBox = pixels(UNASSIGNED);
+    const beyondLatin1 = [...characters].filter((character) => character > '\xff').slice(0, MAX_LOOKUPS);
+    return beyondLatin1.filter((character) => pixels(character).equals(missingCharacterBox));
   }
 }

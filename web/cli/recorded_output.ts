@@ -1,4 +1,4 @@
-// The output below a story's `---` line: comparing it with a run, and writing it.
+// A story may end with a `---` line and the recorded output of its run. This file compares that with a new run, and rewrites it.
 
 import type { WrittenStory } from './examples';
 import type { Edit, SourceFile } from './source_file';
@@ -6,7 +6,7 @@ import type { Edit, SourceFile } from './source_file';
 const linesOf = (text: string) => (text.trim() === '' ? [] : text.trimEnd().split('\n'));
 
 /** The index of the `---` line, or -1. Like the engine, this also accepts the long dash into which editors turn `---`. */
-export function separatorOf(story: WrittenStory): number {
+export function separatorIndex(story: WrittenStory): number {
   return linesOf(story.text).findIndex((line) =>
     /^(-{3,}|-*[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*)$/.test(line.trim()),
   );
@@ -14,11 +14,12 @@ export function separatorOf(story: WrittenStory): number {
 
 /** The first line at which the recorded output is not what the run gives. */
 export function firstDifference(story: WrittenStory, output: string) {
-  const outputStart = separatorOf(story) + 1;
+  const outputStart = separatorIndex(story) + 1;
   const [recorded, actual] = [linesOf(story.text).slice(outputStart), linesOf(output)];
-  const shown = (line: string | undefined) => (line === undefined ? 'the end of the output' : `"${line.trim()}"`);
+  const describeLine = (line: string | undefined) =>
+    line === undefined ? 'the end of the output' : `"${line.trim()}"`;
   for (let i = 0; i < Math.max(recorded.length, actual.length); i++) {
-    const [expected, found] = [shown(recorded[i]), shown(actual[i])];
+    const [expected, found] = [describeLine(recorded[i]), describeLine(actual[i])];
     if (expected !== found) return { line: story.line + outputStart + i, expected, found };
   }
   return null;
@@ -34,13 +35,15 @@ export function recordingEdit(file: SourceFile, story: WrittenStory, output: str
   const lines = linesOf(story.text);
   const last = story.line + lines.length - 1;
   const lastLine = file.lines[last] ?? '';
-  const separator = separatorOf(story);
+  const separator = separatorIndex(story);
+  // Only a .story file gets output that it did not have before, so nothing needs indenting or escaping.
   if (separator < 0) return { from: last, count: 1, lines: [lastLine, '---', ...linesOf(output)] };
 
   const from = story.line + separator;
-  // The indentation of a list or the `>` of a quote is repeated, and a closing tag on the last line is kept.
+  // What precedes the dashes, a list's indentation or a quote's `>`, is repeated on every line.
   const prefix = /^[\s>]*(?=[\p{Pd}\u2212])/u.exec(file.lines[from] ?? '')?.[0];
   if (prefix === undefined) return null;
+  // The end of a JSX template, or a closing tag, on the last line is kept.
   const closing = /(`\}\s*$|(`\})?<\/(script|code|pre)>.*)/i.exec(lastLine)?.[0] ?? '';
   const escaped = story.escaping === undefined ? linesOf(output) : linesOf(output).map(escapes[story.escaping]);
   const written = ['---', ...escaped].map((line) => prefix + line).join('\n') + closing;

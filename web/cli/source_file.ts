@@ -1,7 +1,7 @@
 // A file that `check` reads, and that `--update` writes back with its byte order mark and line ends.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { decode } from '../src/text/file_text';
+import { decodeText } from '../src/text/file_text';
 
 /** Replaces `count` lines from line `from`, counted from 0. */
 export interface Edit {
@@ -20,7 +20,7 @@ export class SourceFile {
 
   constructor(readonly path: string) {
     const bytes = readFileSync(path);
-    const { text, encoding } = decode(bytes);
+    const { text, encoding } = decodeText(bytes);
     this.isUtf8 = encoding === 'utf-8';
     this.#byteOrderMark = bytes.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '';
     this.#lineEnds = text.match(/\r\n?|\n/g) ?? [];
@@ -28,6 +28,7 @@ export class SourceFile {
     this.text = this.lines.join('\n');
   }
 
+  /** Edits refer to the original line numbers. Replaced lines are emptied rather than removed, so those stay valid. */
   write(edits: Edit[]): void {
     const defaultLineEnd = this.#lineEnds[0] ?? '\n';
     const written = this.lines.map((line, i) => line + (this.#lineEnds[i] ?? ''));

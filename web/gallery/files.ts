@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { ListedStory } from '../src/engine/story_card';
-import { escaped } from '../src/share/picture/markup.ts';
+import { escapeMarkup } from '../src/share/picture/markup.ts';
 import { tokens } from '../src/tokens/tokens.ts';
 
 /** The gallery's files: their contents by file name. */
@@ -11,9 +11,10 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
   const groupOf = ({ group }: ListedStory) => group ?? 'More stories';
   const groups = [...new Set(stories.map(groupOf))].map((group) => ({
     id: group.toLowerCase().replace(/\W+/g, '-'),
-    heading: escaped(group),
+    heading: escapeMarkup(group),
     entries: stories.filter((story) => groupOf(story) === group).map(entry),
   }));
+  // Each key replaces the comment of that name in gallery.html.
   const parts: Record<string, string[]> = {
     script: [copyable('<script type="module" src="/highwater/highwater-playground.js"></script>')],
     groups: groups.map(({ id, heading }) => `<a href="#${id}">${heading}</a>`),
@@ -34,8 +35,8 @@ function entry({ name, title, question = title, minutes, picture = '' }: ListedS
   const code = `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n</highwater-playground>`;
   return `<article id="${name}">
 <div>
-<h3><a href="#${name}">${escaped(question)}</a></h3>
-<p>${escaped(title)}${minutes === undefined ? '' : ` · ${minutes}&nbsp;min`}<br><code>${name}</code></p>
+<h3><a href="#${name}">${escapeMarkup(question)}</a></h3>
+<p>${escapeMarkup(title)}${minutes === undefined ? '' : ` · ${minutes}&nbsp;min`}<br><code>${name}</code></p>
 ${picture}
 ${copyable(code)}
 </div>
@@ -43,6 +44,7 @@ ${code}
 </article>`;
 }
 
+/** A block of code with a copy button. */
 function copyable(code: string): string {
-  return `<div class="code"><pre>${code.split('\n').map(escaped).join('\n')}</pre><button type="button" aria-live="polite">Copy code</button></div>`;
+  return `<div class="code"><pre>${code.split('\n').map(escapeMarkup).join('\n')}</pre><button type="button" aria-live="polite">Copy code</button></div>`;
 }

@@ -3,158 +3,145 @@
 
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
-import type { Viewport } from '../engine/viewport';
 import { emptyViewport } from '../engine/viewport';
 import { Comparison } from '../model/comparison';
-import type { Send } from '../model/intent';
-import type { Shown, State } from '../model/state';
+import type { Send, WhatIfRequest } from '../model/intent';
+import type { ShownRun, State } from '../model/state';
 import type { Store } from '../model/store';
 import { adoptStyle, createElement } from '../render/nodes';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
 import style from './side_by_side.css?inline';
-import { chooser, sideBySide } from './templates';
+import { changeList, comparisonView } from './templates';
 
-export class SideBySide {
-  readonly #root: ShadowRoot;
-  readonly #store: Store;
-  readonly #element = createElement('section', 'what-if');
-  readonly #send: Send = (intent) => this.#store.send(intent);
-  /** What `open` saw last. A new time line or change needs a new comparison; a new time needs only a seek. */
-  #lastInputs: { timeline: Shown['timeline']; change: string | null; time: number } | null = null;
-  #result: WhatIf | null = null;
-  /** These two are indexed by side: 0 is the original run, 1 the changed one. */
-  #stages: StageView[] = [];
-  #viewports: Viewport[] = [];
-  #lastState: State | null = null;
-  #focusBeforeOpening: Element | null = null;
+export function createWhatIfPanel(root: ShadowRoot, store: Store) {
+  const panel = createElement('section', 'what-if');
+  const send: Send = (intent) => store.send(intent);
+  const requestClose = () => send({ kind: 'what-if', whatIf: null });
+  /** The original run's stage, then the changed run's. */
+  const stages: ReturnType<typeof createStage>[] = [];
+  let previousState: State | null = null;
+  let result: WhatIf | null = null;
+  let focusBeforeOpening: Element | null = null;
 
-  constructor(root: ShadowRoot, store: Store) {
-    this.#root = root;
-    this.#store = store;
-    this.#element.addEventListener('keydown', (event) => {
-      // In the list of changes the arrow keys scroll. They must not move the run behind it.
-      if (store.comparison === null) event.stopPropagation();
-      // Escape closes the panel, except in an embed with minimal controls (class `bare`).
-      if (event.key !== 'Escape' || this.#element.closest('.bare') !== null) return;
-      event.preventDefault();
-      this.#send({ want: 'what-if', whatIf: null });
-    });
-  }
+  panel.addEventListener('keydown', (event) => {
+    // In the list of changes the arrow keys scroll. They must not move the run behind it.
+    if (store.comparison === null) event.stopPropagation();
+    // Escape closes the panel, except in an embed with minimal controls (class `bare`).
+    if (event.key !== 'Escape' || panel.closest('.bare') !== null) return;
+    event.preventDefault();
+    requestClose();
+  });
 
   /** Opens or updates the panel. It is called with every new state while the panel is open. */
-  open(): void {
-    const store = this.#store;
+  function open(): void {
     const { whatIf, shown } = store.state;
-    if (whatIf === null || shown === null || store.state === this.#lastState) return;
-    this.#lastState = store.state;
-    const previous = this.#lastInputs;
-    this.#lastInputs = { timeline: shown.timeline, change: whatIf.change, time: shown.time };
-    if (previous?.timeline !== shown.timeline || previous.change !== whatIf.change) {
-      this.#recompute(whatIf.change ?? '', shown, whatIf.time === 'shown' ? shown.time : whatIf.time);
-    } else if (previous.time !== shown.time) {
-      // The element's `seek` has moved the original run.
-      store.comparison?.seek(shown.time);
-    } else this.#draw();
+    const before = previousState;
+    if (whatIf === null || shown === null || store.state === before) return;
+    previousState = store.state;
+    const isSameComparison = before?.shown?.timeline === shown.timeline && before.whatIf?.change === whatIf.change;
+    if (!isSameComparison) compare(whatIf, shown);
+    // The element's `seek` method has moved the original run.
+    else if (before.shown?.time !== shown.time) store.comparison?.seek(shown.time);
+    else draw();
   }
 
   /** Removes the panel, and returns the focus to the control that opened it, or else to another visible one. */
-  close(): void {
-    const hadFocus = this.#element.contains(this.#root.activeElement);
-    this.end();
-    const candidates = [this.#focusBeforeOpening, this.#root.querySelector('.tools-button, .control.play')];
-    if (hadFocus) candidates.find((one): one is HTMLElement => one?.getClientRects().length === 1)?.focus();
+  function close(): void {
+    const hadFocus = panel.contains(root.activeElement);
+    end();
+    const candidates = [focusBeforeOpening, root.querySelector('.tools-button, .control.play')];
+    const isVisible = (element: Element | null): element is HTMLElement => element?.getClientRects().length === 1;
+    if (hadFocus) candidates.find(isVisible)?.focus();
   }
 
   /** Removes the panel without moving the focus. Also called when the whole playground is unmounted. */
-  end(): void {
-    this.#discardComparison();
-    this.#lastInputs = null;
-    this.#element.remove();
+  function end(): void {
+    discardComparison();
+    previousState = null;
+    panel.remove();
   }
 
   /** Frees both runs and their stages. The empty panel stays in the page. */
-  #discardComparison(): void {
-    for (const stage of this.#stages.splice(0)) stage.destroy();
-    this.#store.comparison?.free();
-    this.#store.comparison = null;
-    this.#result = null;
-    render(nothing, this.#element);
+  function discardComparison(): void {
+    for (const stage of stages.splice(0)) stage.destroy();
+    store.comparison?.free();
+    store.comparison = result = null;
+    render(nothing, panel);
   }
 
-  /** Shows both runs at `time` (null: their end). If `change` is empty or invalid, shows the list of changes instead. */
-  #recompute(change: string, { live: isFreePlay }: Shown, time: number | null): void {
-    const store = this.#store;
-    const focused = this.#root.activeElement;
-    if (!this.#element.isConnected) {
-      this.#focusBeforeOpening = focused;
-      this.#root.querySelector('.main')?.append(this.#element);
-      adoptStyle(this.#element, style);
+  /** Shows both runs at the requested time, or at their end. Without a valid change, shows the list of changes instead. */
+  function compare({ change, time }: WhatIfRequest, shown: ShownRun): void {
+    const focused = root.activeElement;
+    if (!panel.isConnected) {
+      focusBeforeOpening = focused;
+      root.querySelector('.main')?.append(panel);
+      adoptStyle(panel, style);
     }
-    this.#discardComparison();
-    const result = store.read((run) => {
-      const result = store.engine.whatIf(run.session.text(), change);
-      if (result.report)
-        store.comparison = new Comparison(store.engine, result.report, isFreePlay, () => this.#onComparisonMoved());
-      return result;
+    discardComparison();
+    result = store.read((run) => {
+      const whatIf = store.engine.whatIf(run.session.text(), change ?? '');
+      if (whatIf.report) store.comparison = new Comparison(store.engine, whatIf.report, shown.isFreePlay, onMoved);
+      return whatIf;
     });
     // The engine has panicked, and the page reports that.
-    if (result === null) return void this.#send({ want: 'what-if', whatIf: null });
-    this.#result = result;
-    store.comparison?.seek(time ?? store.comparison.end);
-    this.#draw();
-    this.#element.parentElement?.scrollTo(0, 0);
+    if (result === null) return void requestClose();
+    store.comparison?.seek(time === 'shown' ? shown.time : (time ?? store.comparison.end));
+    draw();
+    panel.parentElement?.scrollTo(0, 0);
     // An embed that opens by itself must not take the focus from its page.
-    if (focused !== null) this.#element.querySelector('h2')?.focus({ preventScroll: true });
+    if (focused !== null) panel.querySelector('h2')?.focus({ preventScroll: true });
   }
 
   /** Redraws. Once playback has stopped, it stores the time in the state instead, so that a shared link includes it. */
-  #onComparisonMoved(): void {
-    const { comparison, state } = this.#store;
+  function onMoved(): void {
+    const { comparison, state } = store;
     if (comparison === null || state.whatIf === null) return;
     const time = Math.floor(comparison.time);
-    if (comparison.playing !== null || state.whatIf.time === time) this.#draw();
-    else this.#send({ want: 'what-if', whatIf: { ...state.whatIf, time } });
+    if (comparison.playing !== null || state.whatIf.time === time) draw();
+    else send({ kind: 'what-if', whatIf: { ...state.whatIf, time } });
   }
 
-  #draw(): void {
-    const { comparison, state } = this.#store;
-    if (this.#result === null) return;
-    const content = comparison === null ? chooser(this.#result, state, this.#send) : sideBySide(comparison, this.#send);
-    render(content, this.#element);
-    for (const [side, host] of this.#element.querySelectorAll<HTMLElement>('.what-if-stage').entries()) {
-      this.#stages[side] ??= this.#createStage(side, host);
-      this.#drawStage(side);
+  function draw(): void {
+    if (result === null) return;
+    const { comparison, state } = store;
+    render(comparison === null ? changeList(result, state, send) : comparisonView(comparison, send), panel);
+    for (const [side, element] of panel.querySelectorAll<HTMLElement>('.what-if-stage').entries()) {
+      stages[side] ??= createStage(store, side, element);
+      stages[side].draw();
     }
   }
 
-  #createStage(side: number, host: HTMLElement): StageView {
-    const setViewport = (viewport: Viewport) => {
-      this.#viewports[side] = viewport;
-      this.#drawStage(side);
-    };
-    const open = (partition: string) => this.#send({ want: 'open-partition', partition });
-    // These stages are read-only: selecting, menus and acts do nothing.
-    const intents = { select() {}, menu() {}, send() {}, open, setViewport, download: this.#store.download };
-    return new StageView(host, intents);
+  return { open, close, end };
+}
+
+/** A read-only stage for one run of the comparison. Side 0 is the original run, 1 the changed one. */
+function createStage(store: Store, side: number, element: HTMLElement) {
+  let viewport = emptyViewport;
+  const stage = new StageView(element, {
+    select() {},
+    openMenu() {},
+    send() {},
+    openPartition: (partition) => store.send({ kind: 'open-partition', partition }),
+    download: store.download,
+    setViewport(requested) {
+      viewport = requested;
+      draw();
+    },
+  });
+
+  function draw(): void {
+    const { comparison } = store;
+    const frame = store.read((_, state) => {
+      if (comparison === null || state.shown === null) return null;
+      const shown = comparison.shownAt(side, comparison.time, viewport, state.shown);
+      const { playing, partition: openPartition } = comparison;
+      const noExtras = { selected: null, alsoSelected: [], internals: false, skipping: null, isOpenedAtSetup: false };
+      const canAct = false;
+      return frameOf({ ...state, ...noExtras, playing, openPartition }, shown, canAct);
+    });
+    if (frame !== null) stage.update(frame);
   }
 
-  #drawStage(side: number): void {
-    const { comparison } = this.#store;
-    const frame = this.#store.read((_, state) => {
-      if (comparison === null || state.shown === null) return null;
-      const shown = comparison.shownAt(side, comparison.time, this.#viewports[side] ?? emptyViewport, state.shown);
-      const { playing, partition: openPartition } = comparison;
-      const withoutExtras = {
-        selected: null,
-        alsoSelected: [],
-        internals: false,
-        skipping: null,
-        openedAtSetUp: false,
-      };
-      const canAct = false;
-      return frameOf({ ...state, ...withoutExtras, playing, openPartition }, shown, canAct);
-    });
-    if (frame !== null) this.#stages[side]?.update(frame);
-  }
+  return { draw, destroy: () => stage.destroy() };
 }

@@ -1,71 +1,59 @@
-// The dialog for settings, rules and story text. It is loaded on demand, and its only state is input not yet applied.
+// The dialog "Change the run", with a tab each for the settings, Kafka's rules and the story text. It is loaded on demand.
 
 import { html } from 'lit/html.js';
+import type { StoryError } from '../engine/view';
 import type { Editing } from '../model/intent';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
-import { progress } from '../panel/progress';
-import { TabbedDialog } from '../panel/tabbed_dialog';
+import { TabbedDialog } from '../panel/modal';
+import { progressBar } from '../panel/notices';
 import { editWords as words } from '../text/edit';
 import style from './edit.css?inline';
-import { Rules } from './rules';
-import { Settings } from './settings';
-import { StoryText } from './story';
+import { createRulesTab } from './rules_tab';
+import { createSettingsTab } from './settings_tab';
+import { createStoryTab } from './story_tab';
 
 type Tab = Editing['tab'];
 
-export class EditDialog {
-  readonly #root: ShadowRoot;
-  readonly #dialog: TabbedDialog<Tab>;
-  readonly #panels: { settings: Settings; rules: Rules; story: StoryText };
-  #tab: Tab | null = null;
-  #runProgress: State['opening'] = null;
+export function createEditDialog(root: ShadowRoot, store: Store) {
+  /** Null while the dialog is closed. */
+  let currentTab: Tab | null = null;
+  let drawnProgress: number | null = null;
+  const draw = () => dialog.draw(currentTab);
+  const onClose = () => store.send({ kind: 'edit', editing: null });
+  const showTab = (tab: Tab | null) => {
+    currentTab = tab;
+    if (tab === 'story') tabs.story.open();
+    draw();
+  };
+  const showFailedStory = (text: string, error: StoryError) => {
+    showTab('story');
+    tabs.story.showFailed(text, error);
+  };
+  const tabs = {
+    settings: createSettingsTab(store, draw, showFailedStory),
+    rules: createRulesTab(store, draw),
+    story: createStoryTab(store, draw, onClose),
+  };
+  const dialog = new TabbedDialog<Tab>(root, {
+    ...{ name: 'edit', words, style, onClose },
+    onTabChange: showTab,
+    panel: (tab) => html`${progressBar(drawnProgress, (intent) => store.send(intent))}${tabs[tab].template()}`,
+  });
 
-  constructor(root: ShadowRoot, store: Store) {
-    const closed = () => store.send({ want: 'edit', editing: null });
-    this.#root = root;
-    this.#panels = {
-      settings: new Settings(store, this.#draw, (text, error) => {
-        this.#showTab('story');
-        this.#panels.story.turnTo(text, error);
-        this.#draw();
-      }),
-      rules: new Rules(store, this.#draw),
-      story: new StoryText(store, this.#draw, closed),
-    };
-    this.#dialog = new TabbedDialog(root, {
-      ...{ name: 'edit', tabs: ['settings', 'rules', 'story'], words, style, closed },
-      turn: (tab) => this.#showTab(tab),
-      panel: (tab) => html`${progress(this.#runProgress, (intent) => store.send(intent))}${this.#panels[tab].draw()}`,
-    });
-  }
-
-  open({ tab, of }: Editing): void {
-    if (of !== null) this.#panels.settings.turnTo(of);
-    this.#showTab(tab);
-    this.#root.querySelector<HTMLElement>('.edit [data-first]')?.focus();
-  }
-
-  /** The dialog covers the page, so it shows the progress of a long run itself. */
-  update({ opening }: State): void {
-    if (opening === this.#runProgress) return;
-    this.#runProgress = opening;
-    this.#draw();
-  }
-
-  close(): void {
-    this.#showTab(null);
-  }
-
-  end(): void {
-    this.#dialog.end();
-  }
-
-  #showTab(tab: Tab | null): void {
-    this.#tab = tab;
-    if (tab === 'story') this.#panels.story.open();
-    this.#draw();
-  }
-
-  readonly #draw = (): void => this.#dialog.draw(this.#tab);
+  return {
+    open({ tab, owner }: Editing): void {
+      if (owner !== null) tabs.settings.showOwner(owner);
+      showTab(tab);
+      root.querySelector<HTMLElement>('.edit [data-first]')?.focus();
+    },
+    /** The dialog covers the page, so it shows the progress of a long run itself. */
+    update({ progressPercent }: State): void {
+      if (progressPercent === drawnProgress) return;
+      drawnProgress = progressPercent;
+      draw();
+    },
+    close: () => showTab(null),
+    end: () => dialog.end(),
+  };
 }

@@ -3,15 +3,16 @@
 
 import { isTyping } from '../panel/keys';
 
-const ADJUSTS_A_CONTROL = /^(Arrow\w+|Page\w+|Home|End)$/;
+/** The keys that move a slider or choose a radio button. */
+const ADJUSTING_KEYS = /^(Arrow\w+|Page\w+|Home|End)$/;
 
 export function containKeys(root: ShadowRoot, signal: AbortSignal): void {
-  // Some sites act on `keypress` or `keyup`, so these follow what was decided at `keydown`.
+  // Some sites act on `keypress` or `keyup`, so those events are stopped whenever the key's `keydown` was.
   const containedKeyCodes = new Set<string>();
   const contain = (event: Event) => {
     if (!(event instanceof KeyboardEvent)) return;
     if (event.type === 'keydown') {
-      if (isUsed(event, root)) containedKeyCodes.add(event.code);
+      if (isUsedByPlayground(event, root)) containedKeyCodes.add(event.code);
       else containedKeyCodes.delete(event.code);
     }
     if (containedKeyCodes.has(event.code)) event.stopPropagation();
@@ -20,7 +21,8 @@ export function containKeys(root: ShadowRoot, signal: AbortSignal): void {
 }
 
 /** Whether one of our handlers took the key, or the browser is about to apply it to one of our controls. */
-function isUsed({ defaultPrevented, key, ctrlKey, metaKey, altKey, target }: KeyboardEvent, root: ShadowRoot): boolean {
+function isUsedByPlayground(event: KeyboardEvent, root: ShadowRoot): boolean {
+  const { defaultPrevented, key, ctrlKey, metaKey, altKey, target } = event;
   if (defaultPrevented || root.querySelector(':modal') !== null) return true;
   if (key === 'Escape') return root.querySelector(':popover-open') !== null;
   // Windows reports AltGr, which types characters, as Ctrl and Alt together.
@@ -28,5 +30,5 @@ function isUsed({ defaultPrevented, key, ctrlKey, metaKey, altKey, target }: Key
   if (key === 'Tab' || isShortcut || !(target instanceof Element)) return false;
   if (isTyping(target) || target.matches('select')) return true;
   if (key === ' ' || key === 'Enter') return target.matches('button, summary, input, a');
-  return ADJUSTS_A_CONTROL.test(key) && target.matches('[type="range"], [type="radio"]');
+  return ADJUSTING_KEYS.test(key) && target.matches('[type="range"], [type="radio"]');
 }

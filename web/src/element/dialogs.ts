@@ -1,9 +1,9 @@
-// Dialogs that are bundled separately. Each is loaded when the state first asks for it.
+// The dialogs and panels that are bundled separately. Each is loaded when the state first asks for it.
 
 import type { Editing, Intent, PastedContent } from '../model/intent';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
-import type { Part } from '../text/trouble';
+import type { LazyPart } from '../text/problem';
 
 interface Dialog<Request> {
   open(request: Request): void;
@@ -15,129 +15,120 @@ interface Dialog<Request> {
 
 interface DialogKind<Request> {
   /** Names the dialog's script in messages about its download. */
-  part: Part;
-  /** What the dialog is to show; null while it is closed. It is opened again whenever this changes. */
+  part: LazyPart;
+  /**
+   * What the dialog is to show: null while it is closed, `true` if it is open and needs no argument. `open` is called whenever
+   * this changes, so a dialog that follows every change requests the state itself.
+   */
   request(state: State): Request | null;
   load(): Promise<Dialog<Request>>;
   /** The intent that makes this request, or with null withdraws it. */
   intent(request: Request | null): Intent;
 }
 
-export type Dialogs = readonly Pick<LazyDialog<unknown>, 'update' | 'end'>[];
-
-/** `linkCopied` is called with each link that the user copies. */
-export function dialogsOf(
-  host: HTMLElement,
-  root: ShadowRoot,
-  store: Store,
-  linkCopied: (link: string) => void,
-): Dialogs {
+/** `onLinkCopied` is called with each link that the user copies. */
+export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store, onLinkCopied: (link: string) => void) {
   return [
-    new LazyDialog<Editing>(store, {
+    lazyDialog<Editing>(store, {
       part: 'editor',
       request: ({ editing }) => editing,
-      load: async () => new (await import('../edit/edit')).EditDialog(root, store),
-      intent: (editing) => ({ want: 'edit', editing }),
+      load: async () => (await import('../edit/edit')).createEditDialog(root, store),
+      intent: (editing) => ({ kind: 'edit', editing }),
     }),
-    new LazyDialog(store, {
+    lazyDialog(store, {
       part: 'share',
-      request: ({ sharing }) => sharing || null,
-      load: async () => new (await import('../share/dialog')).ShareDialog(host, root, store, linkCopied),
-      intent: (request) => ({ want: 'share', open: request !== null }),
+      request: ({ shareOpen }) => shareOpen || null,
+      load: async () => new (await import('../share/dialog')).ShareDialog(host, root, store, onLinkCopied),
+      intent: (request) => ({ kind: 'share', open: request !== null }),
     }),
-    new LazyDialog(store, {
+    lazyDialog(store, {
       part: 'finder',
       // The full list of stories may arrive while the finder is open.
       request: ({ finderOpen, stories }) => (finderOpen ? stories : null),
       load: async () => new (await import('../lesson/story_finder')).StoryFinder(root, store),
-      intent: (request) => ({ want: 'find-story', open: request !== null }),
+      intent: (request) => ({ kind: 'find-story', open: request !== null }),
     }),
-    new LazyDialog<string | true>(store, {
+    lazyDialog<string | true>(store, {
       part: 'course',
-      request: (state) => state.learn ?? (needsLesson(state) || null),
-      load: async () => new (await import('../lesson/learn')).Learn(host, root, store),
-      intent: (request) => ({ want: 'learn', page: request === true ? null : request }),
+      request: (state) => state.coursePage ?? (needsLesson(state) || null),
+      load: async () => new (await import('../lesson/learn')).Learn(root, store),
+      intent: (request) => ({ kind: 'learn', page: request === true ? null : request }),
     }),
-    new LazyDialog(store, {
+    lazyDialog(store, {
       part: 'metrics',
       request: ({ metricsOpen }) => metricsOpen || null,
       load: async () => new (await import('../lesson/metric_charts')).MetricCharts(root, store),
-      intent: (request) => ({ want: 'metrics', open: request !== null }),
+      intent: (request) => ({ kind: 'metrics', open: request !== null }),
     }),
-    new LazyDialog(store, {
+    lazyDialog(store, {
       part: 'loss',
-      request: ({ findingLoss }) => findingLoss,
+      request: ({ lossSearch }) => lossSearch,
       load: async () => new (await import('../lesson/find_loss')).FindLossDialog(root, store),
-      intent: (request) => ({ want: 'find-loss', request }),
+      intent: (request) => ({ kind: 'find-loss', request }),
     }),
-    new LazyDialog<PastedContent | true>(store, {
+    lazyDialog<PastedContent | true>(store, {
       part: 'cluster',
       request: ({ clusterOpen, pasted }) => (clusterOpen ? (pasted ?? true) : null),
       load: async () => new (await import('../cluster/page')).ClusterPage(root, store),
-      intent: (request) => ({
-        want: 'your-cluster',
-        open: request !== null,
-        ...(request !== null && request !== true && { pasted: request }),
-      }),
+      intent: (request) =>
+        request === null || request === true
+          ? { kind: 'your-cluster', open: request === true }
+          : { kind: 'your-cluster', open: true, pasted: request },
     }),
-    new LazyDialog<State>(store, {
+    lazyDialog<State>(store, {
       part: 'comparison',
       request: (state) => (state.whatIf === null ? null : state),
-      load: async () => new (await import('../compare/side_by_side')).SideBySide(root, store),
-      intent: (state) => ({ want: 'what-if', whatIf: state?.whatIf ?? null }),
+      load: async () => (await import('../compare/side_by_side')).createWhatIfPanel(root, store),
+      intent: (state) => ({ kind: 'what-if', whatIf: state?.whatIf ?? null }),
     }),
-    new LazyDialog<State>(store, {
+    lazyDialog<State>(store, {
       part: 'console',
-      // The console's prompt is no modal dialog: it follows every state.
       request: (state) => (state.console === null ? null : state),
-      load: async () => new (await import('../terminal/terminal_view')).TerminalView(root, store),
-      intent: (state) => (state?.console ? { want: 'console', of: state.console } : { want: 'close-console' }),
+      load: async () => (await import('../terminal/terminal_view')).createTerminalView(root, store),
+      intent: (state) => (state?.console ? { kind: 'console', view: state.console } : { kind: 'close-console' }),
     }),
   ];
 }
 
-/** Whether the story is a course level, or a custom story with a lesson. False while a failed download is reported, or it would be retried endlessly. */
-function needsLesson({ story, shown, trouble }: State): boolean {
-  const hasFailed = trouble?.kind === 'link' && trouble.words.way === 'try-again';
-  return story?.name === null && Boolean(story.level || shown?.lesson) && !hasFailed;
+/** Whether the story is a level of the course, or the user's own story with a question or challenge. */
+function needsLesson({ story, shown, problem }: State): boolean {
+  // While a failed download is reported, asking for the script again would retry it endlessly.
+  const hasDownloadFailed = problem?.kind === 'link' && problem.words.recovery === 'try-again';
+  const isShipped = story?.name !== null;
+  return !isShipped && Boolean(story.level || shown?.lesson) && !hasDownloadFailed;
 }
 
-class LazyDialog<Request> {
-  readonly #store: Store;
-  readonly #kind: DialogKind<Request>;
-  #loading: Promise<Dialog<Request> | null> | null = null;
-  #dialog: Dialog<Request> | null = null;
-  #request: Request | null = null;
-  #hasEnded = false;
+/** Downloads a dialog when it is first requested, then opens and closes it as the state says. */
+function lazyDialog<Request>(store: Store, kind: DialogKind<Request>) {
+  let loading: Promise<Dialog<Request> | null> | null = null;
+  let dialog: Dialog<Request> | null = null;
+  let latestRequest: Request | null = null;
+  let hasEnded = false;
 
-  constructor(store: Store, kind: DialogKind<Request>) {
-    this.#store = store;
-    this.#kind = kind;
+  async function open(request: Request): Promise<void> {
+    const retry = () => store.send(kind.intent(request));
+    loading ??= store.download(kind.part, kind.load(), retry);
+    dialog = await loading;
+    if (hasEnded) dialog?.end();
+    else if (dialog === null) {
+      // The download has failed.
+      loading = null;
+      store.send(kind.intent(null));
+    } else if (request === latestRequest) dialog.open(request);
   }
 
-  update(state: State): void {
-    this.#dialog?.update?.(state);
-    const request = this.#kind.request(state);
-    if (request === this.#request) return;
-    this.#request = request;
-    if (request === null) this.#dialog?.close?.();
-    else void this.#open(request);
-  }
-
-  end(): void {
-    this.#hasEnded = true;
-    this.#dialog?.end();
-  }
-
-  async #open(request: Request): Promise<void> {
-    const store = this.#store;
-    const { part, load, intent } = this.#kind;
-    this.#loading ??= store.download(part, load(), () => store.send(intent(request)));
-    this.#dialog = await this.#loading;
-    if (this.#hasEnded) this.#dialog?.end();
-    else if (this.#dialog === null) {
-      this.#loading = null;
-      store.send(intent(null));
-    } else if (this.#request === request) this.#dialog.open(request);
-  }
+  return {
+    update(state: State): void {
+      dialog?.update?.(state);
+      const request = kind.request(state);
+      if (request === latestRequest) return;
+      latestRequest = request;
+      if (request === null) dialog?.close?.();
+      else void open(request);
+    },
+    end(): void {
+      hasEnded = true;
+      dialog?.end();
+    },
+  };
 }

@@ -1,6 +1,7 @@
-// The custom element. Until it scrolls into view it loads nothing but this file, and shows its fallback content.
+// The custom element, which is the small entry script. Until it scrolls into view it only shows its fallback content (its
+// children). It then downloads the main script, `mounted.ts`, and passes method calls on to it as intents.
 
-import { mainScriptRuns, requestEngine, startedDownloads } from '../engine/early_download';
+import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/intent';
 import type { MountedPlayground } from './mounted';
@@ -9,8 +10,8 @@ import { translatedScripts } from './translated_scripts';
 /** Attributes that the page's address can set. */
 const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
 
-/** After this long (ms) the element says that it is loading. */
-const SLOW_MS = 2_000;
+/** After this long the element says that it is loading. */
+const LOADING_NOTICE_DELAY_MS = 2_000;
 
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
@@ -21,8 +22,8 @@ const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not(
 /** Matches most elements whose story is not a shipped one. These have no reel, so their first picture needs the engine. */
 const OWN_STORY = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
-/** Undefined for English, and for a language without a translation. */
-const scriptsFor = (lang: string | null) => translatedScripts[`${lang}`.slice(0, 2).toLowerCase()];
+/** The function that loads a language's main script. Undefined for English, and for a language without a translation. */
+const mainScriptLoaderFor = (lang: string | null) => translatedScripts[`${lang}`.slice(0, 2).toLowerCase()];
 
 export class HighwaterPlayground extends Base {
   static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang', 'learn'];
@@ -42,20 +43,19 @@ export class HighwaterPlayground extends Base {
   /** Shown below the fallback while the main script is slow or missing. */
   #notice: HTMLElement | undefined;
   /** Method calls made before the element was mounted. */
-  #queued: Intent[] = [];
+  #queuedIntents: Intent[] = [];
 
   connectedCallback(): void {
     if (this.hasAttribute('fragment')) this.#readAddress();
     this.#showFallback();
     this.#visibility.observe(this);
-    this.addEventListener('click', this.#clicked);
+    this.addEventListener('click', this.#onClick);
   }
 
   disconnectedCallback(): void {
     this.#visibility.disconnect();
-    this.removeEventListener('click', this.#clicked);
     this.#unmount();
-    this.#queued = [];
+    this.#queuedIntents = [];
   }
 
   #unmount(): void {
@@ -66,8 +66,9 @@ export class HighwaterPlayground extends Base {
 
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
     if (before === now) return;
-    if (name !== 'lang') this.#mounted?.attributeChanged(name);
-    else if (this.#isMountRequested && scriptsFor(before) !== scriptsFor(now)) {
+    if (name === 'controls') this.#mounted?.draw();
+    else if (name !== 'lang') this.#mounted?.open();
+    else if (this.#isMountRequested && mainScriptLoaderFor(before) !== mainScriptLoaderFor(now)) {
       // Each language has its own scripts, so the element starts again.
       this.#unmount();
       void this.#mount();
@@ -111,29 +112,26 @@ export class HighwaterPlayground extends Base {
   }
 
   play(direction: 'forwards' | 'backwards' = 'forwards'): void {
-    this.#send({ want: 'play', direction });
+    this.#send({ kind: 'play', direction });
   }
 
   pause(): void {
-    this.#send({ want: 'pause' });
+    this.#send({ kind: 'pause' });
   }
 
   /** Moves one position forwards or backwards. */
   step(by: 1 | -1 = 1): void {
-    this.#send({ want: 'step', by });
+    this.#send({ kind: 'step', by });
   }
 
   /** Goes to a position, or to a place written as in the attribute `at`. */
   seek(place: number | string): void {
-    this.#send(typeof place === 'number' ? { want: 'go', position: place } : { want: 'at', at: place });
+    this.#send(typeof place === 'number' ? { kind: 'go', position: place } : { kind: 'at', at: place });
   }
 
   #send(intent: Intent): void {
-    if (this.#mounted !== null) {
-      this.#mounted.send(intent);
-      return;
-    }
-    this.#queued.push(intent);
+    if (this.#mounted === null) this.#queuedIntents.push(intent);
+    else this.#mounted.send(intent);
     void this.#mount();
   }
 
@@ -156,33 +154,35 @@ export class HighwaterPlayground extends Base {
     }
   }
 
-  readonly #clicked = () => void this.#mount();
+  /** A click mounts the element, or tries again after a failure. */
+  readonly #onClick = () => void this.#mount();
 
+  /** Does nothing if the element is mounted already, or about to be. */
   async #mount(): Promise<void> {
     if (this.#isMountRequested || !this.isConnected) return;
     this.#isMountRequested = true;
     this.#visibility.disconnect();
-    // Fetch the reel while the main script is loading.
-    const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first;
+    // Fetch the reel, or else the engine, while the main script is loading.
+    const reel = `${opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first}.reel`;
     const mayHaveOwnStory = this.matches('[src], :has(pre, script)');
-    const prefetched = mayHaveOwnStory || this.link !== null ? null : { story, reel: reelFiles.fetch(`${story}.reel`) };
-    if (this.link === null && this.matches(OWN_STORY)) requestEngine();
+    const prefetched = mayHaveOwnStory || this.link !== null ? {} : { [reel]: reelFiles.fetch(reel) };
+    if (this.link === null && this.matches(OWN_STORY)) requestEngineEarly();
     this.#notice?.remove();
-    const slowNoticeTimer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), SLOW_MS);
-    const scripts = scriptsFor(this.lang);
-    const main = await (scripts?.() ?? import('./mounted')).catch(() => null);
-    clearTimeout(slowNoticeTimer);
+    const timer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), LOADING_NOTICE_DELAY_MS);
+    const loadTranslated = mainScriptLoaderFor(this.lang);
+    const main = await (loadTranslated?.() ?? import('./mounted')).catch(() => null);
+    clearTimeout(timer);
     this.#notice?.remove();
-    if (!this.#isMountRequested || !this.isConnected || this.#mounted !== null || scripts !== scriptsFor(this.lang))
-      return;
-    if (main === null) return this.#fail();
-    mainScriptRuns();
-    this.#mounted = main.mount(this, { reelFiles, startedDownloads, opensFreePlay }, prefetched);
-    for (const intent of this.#queued.splice(0)) this.#mounted.send(intent);
+    // Meanwhile the element may have been removed, mounted by a later call, or switched to another language.
+    const isStillWanted = this.#isMountRequested && this.isConnected && this.#mounted === null;
+    if (!isStillWanted || loadTranslated !== mainScriptLoaderFor(this.lang)) return;
+    if (main === null) return this.#showLoadFailure();
+    this.#mounted = new main.MountedPlayground(this, { reelFiles, prefetched, startedDownloads, opensFreePlay });
+    for (const intent of this.#queuedIntents.splice(0)) this.#mounted.send(intent);
   }
 
   /** Any click on the element tries again, so the button needs no listener. */
-  #fail(): void {
+  #showLoadFailure(): void {
     this.#isMountRequested = false;
     const message = "The playground's main script could not be loaded.";
     const button = Object.assign(document.createElement('button'), { textContent: 'Try again' });

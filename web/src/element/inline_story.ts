@@ -1,7 +1,7 @@
 // Reads the story that is written inside the element: a script, or whatever a site generator made of a Markdown fence.
 // Their markup shares little but `<pre>`, and some drop an unknown language's name, so an unmarked `<pre>` is judged by its text.
 
-/** What a DOM node has in common with a node of the HTML parser that `check` uses. */
+/** What a DOM node has in common with a node of the HTML parser that the package's `check` command uses. */
 export interface MarkupNode {
   readonly nodeType: number;
   readonly nodeValue?: string | null;
@@ -26,10 +26,14 @@ const LOOKS_LIKE_STORY =
 export function inlineStory<Node extends MarkupNode>(host: Node): { text: string; node: Node } | null {
   const all = descendants(host);
   const marked = all.find(isStoryScript) ?? all.find(isMarkedAsStory);
-  if (marked !== undefined) return firstCodeBlock([marked, ...descendants(marked)]) ?? read(marked);
+  if (marked !== undefined) {
+    // Line numbers may have a `<pre>` of their own before the code; it reads as empty.
+    const blocks = codeBlocks([marked, ...descendants(marked)]);
+    return blocks.find(({ text }) => text !== '') ?? blocks[0] ?? readCode(marked);
+  }
   const fenced = UNCONVERTED_FENCE.exec(plainText(host))?.[2];
   if (fenced !== undefined) return { text: unindented(fenced), node: host };
-  // Other code is fallback content, such as a diagram in text.
+  // Beside the attribute `story`, unmarked code is fallback content, such as a diagram in text.
   return attribute(host, 'story') ? null : (codeBlocks(all).find(({ text }) => LOOKS_LIKE_STORY.test(text)) ?? null);
 }
 
@@ -44,17 +48,11 @@ export function unindented(text: string): string {
   return lines.map((line) => line.slice(common).trimEnd()).join('\n');
 }
 
-/** Line numbers may have a `<pre>` of their own before the code; it reads as empty. */
-function firstCodeBlock<Node extends MarkupNode>(nodes: Node[]) {
-  const blocks = codeBlocks(nodes);
-  return blocks.find(({ text }) => text !== '') ?? blocks[0] ?? null;
-}
-
 function codeBlocks<Node extends MarkupNode>(nodes: Node[]) {
-  return nodes.filter((node) => tag(node) === 'pre').map(read);
+  return nodes.filter((node) => tag(node) === 'pre').map(readCode);
 }
 
-function read<Node extends MarkupNode>(node: Node) {
+function readCode<Node extends MarkupNode>(node: Node) {
   // reveal.js repeats the `<code>` for each step of its line highlighting.
   const code = children(node).find((child) => tag(child) === 'code');
   return { text: unindented(codeText(code ?? node)), node };

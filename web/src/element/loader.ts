@@ -1,144 +1,126 @@
-// Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
+// Downloads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
 //
 // The engine has no story texts. A shipped story's text comes with its reel, or with the script that has all of them.
+// A card is a story's entry in the story finder: its listing (name and title), plus a picture and search words.
 
-import { inTime } from '../engine/download';
+import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
-import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
-import { hostForReel } from '../engine/recorded';
-import { type Reel, readFirstActs, readReel } from '../engine/reel';
+import { loadEngine } from '../engine/load';
+import { parseFirstActs, parseReel, type Reel } from '../engine/reel';
+import { hostForReel } from '../engine/reel_engine';
 import type { ReelFiles } from '../engine/reel_files';
 import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
 import { FREE_PLAY_REEL } from '../model/free_play';
-import type { StoryRequest } from '../model/story_opener';
 import { language } from '../text/language';
 import { loadMessages } from '../text/messages';
+import type { Problem } from '../text/problem';
 import { translatedEngine, withTranslatedFiles } from '../text/translation';
 
-/** How long (ms) to wait for a reel or the cards (the story finder's descriptions of stories). The page can do without them. */
-const OPTIONAL_FILE_MS = 5_000;
+/** How long to wait for a reel or the cards. The page can do without them. */
+const OPTIONAL_FILE_TIMEOUT_MS = 5_000;
 
-/** A reel that the element began to fetch before this script was loaded. */
-export interface PrefetchedReel {
-  story: string;
-  reel: Promise<string | null>;
-}
+/** By file name, the contents that the entry script has already requested. */
+export type PrefetchedFiles = Record<string, Promise<string | null>>;
 
-export interface LoaderCallbacks {
-  /** An intent is waiting for the engine. */
-  engineWanted(): void;
+interface LoaderCallbacks {
+  /** The user has asked for something that needs the engine. */
+  requestEngine(): void;
+  /** The user has chosen a story that has to be downloaded. Null means the first one. */
+  requestStory(name: string | null): void;
   /** Free play's precomputed first acts have arrived, so those acts need not wait for the engine. */
-  recordedActsArrived(): void;
-  /** Another story is chosen, and has to be downloaded. Null is the first one. */
-  storyWanted(name: string | null): void;
+  onFirstActsLoaded(): void;
 }
 
 export class Loader {
   readonly #reelFiles: ReelFiles;
   readonly #callbacks: LoaderCallbacks;
-  #prefetched: PrefetchedReel | null;
-  #engine: Promise<EngineLoad> | null = null;
-  /** The cards of all shipped stories, once they have arrived. */
   #cards: StoryListing[] = [];
-  /** The stories of the reels that were loaded. */
-  readonly #fromReels = new Map<string, ShippedStory>();
-  /** For each story in `#fromReels` and for free play, the story that follows it in the list. */
-  readonly #nextStoryByName = new Map<string, StoryListing>();
   #allStories: readonly ShippedStory[] | null = null;
+  /** By name, the stories whose reels were loaded. `next` is the story that follows in the list. */
+  readonly #storiesFromReels = new Map<string, ShippedStory & Pick<Reel, 'next'>>();
 
-  constructor(reelFiles: ReelFiles, callbacks: LoaderCallbacks, prefetched: PrefetchedReel | null) {
-    this.#reelFiles = language ? withTranslatedFiles(reelFiles, language.code, prefetched) : reelFiles;
+  constructor(reelFiles: ReelFiles, prefetched: PrefetchedFiles, callbacks: LoaderCallbacks) {
+    const fetch = (file: string) => {
+      const content = prefetched[file] ?? reelFiles.fetch(file);
+      delete prefetched[file];
+      return content;
+    };
+    const files = { ...reelFiles, fetch };
+    this.#reelFiles = language ? withTranslatedFiles(files, language.code) : files;
     this.#callbacks = callbacks;
-    this.#prefetched = language ? null : prefetched;
   }
 
-  /** The reel of a shipped story, by default of the first one. Null if there is none. */
-  reel(name: string | null): Promise<EngineHost | null> {
-    return inTime('a reel', this.#reel(name ?? this.#reelFiles.first), OPTIONAL_FILE_MS).catch(() => null);
-  }
-
-  async #reel(story: string): Promise<EngineHost | null> {
-    const prefetched = this.#prefetched?.story === story ? this.#prefetched.reel : null;
-    this.#prefetched = null;
-    const text = await (prefetched ?? this.#reelFiles.fetch(`${story}.reel`));
-    if (text === null) return null;
-    const reel = readReel(text);
-    if (story === FREE_PLAY_REEL) void this.#addFirstActs(reel);
-    else this.#fromReels.set(story, { listing: reel.listing, text: reel.text });
-    if (reel.next !== null) this.#nextStoryByName.set(story, reel.next);
+  /** The reel of a shipped story, or with null of the first one. Null if there is none. */
+  async loadReel(storyName: string | null): Promise<EngineHost | null> {
+    const name = storyName ?? this.#reelFiles.first;
+    const parsed = this.#reelFiles.fetch(`${name}.reel`).then((json) => (json === null ? null : parseReel(json)));
+    const reel = await withTimeout('a reel', parsed, OPTIONAL_FILE_TIMEOUT_MS).catch(() => null);
+    if (reel === null) return null;
+    if (name === FREE_PLAY_REEL) void this.#addFirstActs(reel);
+    else this.#storiesFromReels.set(name, { listing: reel.listing, text: reel.text, next: reel.next });
     return hostForReel(reel, this.#cards, this.#callbacks);
+  }
+
+  /**
+   * The engine, or why it is missing. With `storyName`, the engine then has that story's text; null means the first story.
+   * After a failure the next call tries again.
+   */
+  async loadEngine(storyName?: string | null): Promise<EngineHost | Problem> {
+    const needsText = storyName !== undefined && this.#lacksText(storyName);
+    try {
+      const [host] = await Promise.all([this.#loadEngineAndMessages(), needsText && this.loadStoryTexts()]);
+      return host;
+    } catch (error) {
+      if (typeof WebAssembly !== 'object') return { kind: 'no-webassembly' };
+      return { kind: 'engine-did-not-load', detail: error instanceof Error ? error.message : String(error) };
+    }
+  }
+
+  /** The list of all shipped stories: their cards, or failing those the plain listings. Null if neither can be loaded. */
+  async loadStoryList(): Promise<StoryListing[] | null> {
+    const loadCards = async () => {
+      const json = await this.#reelFiles.fetch('all.stories');
+      if (json !== null) this.#cards = JSON.parse(json);
+    };
+    if (this.#cards.length === 0) await withTimeout('the cards', loadCards(), OPTIONAL_FILE_TIMEOUT_MS).catch(() => {});
+    if (this.#cards.length === 0) await this.loadStoryTexts().catch(() => {});
+    return this.#fullList();
+  }
+
+  /** Rejects if the download fails; the next call tries again. */
+  async loadStoryTexts(): Promise<void> {
+    const { shippedStories } = await withTimeout('the texts of the stories', import('../engine/story_texts'));
+    this.#allStories = shippedStories;
   }
 
   /** If the download fails, the first act waits for the engine like any other. */
   async #addFirstActs(reel: Reel): Promise<void> {
-    const text = await this.#reelFiles.fetch(`${FREE_PLAY_REEL}.acts`);
-    if (text === null) return;
-    reel.firstActs = readFirstActs(text, reel);
-    this.#callbacks.recordedActsArrived();
+    const json = await this.#reelFiles.fetch(`${FREE_PLAY_REEL}.acts`);
+    if (json === null) return;
+    reel.firstActs = parseFirstActs(json, reel);
+    this.#callbacks.onFirstActsLoaded();
   }
 
-  /** The list of all shipped stories: their cards, or without those the plain list. Empty if neither can be loaded. */
-  async stories(): Promise<StoryListing[]> {
-    const cards = async () => {
-      const text = await this.#reelFiles.fetch('all.stories');
-      if (text !== null) this.#cards = JSON.parse(text) as StoryListing[];
-    };
-    if (this.#cards.length === 0) await inTime('the cards', cards(), OPTIONAL_FILE_MS).catch(() => {});
-    if (this.#cards.length === 0) await this.storyTexts().catch(() => {});
-    return this.#cards.length > 0 || this.#allStories !== null ? this.#listings() : [];
-  }
-
-  /** Rejects if the download fails; the next call tries again. */
-  async storyTexts(): Promise<void> {
-    this.#allStories ??= (await inTime('the texts of the stories', import('../engine/story_texts'))).shippedStories;
-  }
-
-  /** The engine; after a failure the next call tries again. */
-  engine(): Promise<EngineLoad> {
-    this.#engine ??= loadEngineAndMessages().then((load) => {
-      if ('host' in load) return { host: this.#withStories(load.host) };
-      this.#engine = null;
-      return load;
-    });
-    return this.#engine;
-  }
-
-  /** The engine, with the text of this story. */
-  async engineFor(request: StoryRequest): Promise<EngineLoad> {
-    const lacksText = (request === null || 'name' in request) && this.#lacksText(request?.name ?? null);
-    const [load, failure] = await Promise.all([this.engine(), lacksText && this.storyTexts().catch(failedLoad)]);
-    return failure || load;
-  }
-
-  #withStories(host: EngineHost): EngineHost {
-    const shipped = () => this.#allStories ?? [...this.#fromReels.values()];
+  /** The engine's answers cannot be shown without the message catalog, so both load together. */
+  readonly #loadEngineAndMessages = loadOnce(async (): Promise<EngineHost> => {
+    const [host] = await Promise.all([loadEngine(), withTimeout("the engine's sentences", loadMessages())]);
+    const fromReels = () => [...this.#storiesFromReels.values()];
+    const partialList = () => fromReels().flatMap(({ listing, next }) => (next === null ? [listing] : [listing, next]));
+    const translated = language ? translatedEngine(host.engine) : host.engine;
+    const engine = withStories(translated, () => this.#allStories ?? fromReels());
     return {
       ...host,
-      engine: {
-        ...withStories(language ? translatedEngine(host.engine) : host.engine, shipped),
-        stories: () => this.#listings(),
-      },
-      library: { lacks: (name) => this.#lacksText(name), storyWanted: this.#callbacks.storyWanted },
+      engine: { ...engine, stories: () => this.#fullList() ?? partialList() },
+      storyLibrary: { needsDownload: (name) => this.#lacksText(name), requestStory: this.#callbacks.requestStory },
     };
-  }
+  });
 
   #lacksText(name: string | null): boolean {
-    return this.#allStories === null && (name === null || !this.#fromReels.has(name));
+    return this.#allStories === null && (name === null || !this.#storiesFromReels.has(name));
   }
 
-  #listings(): StoryListing[] {
-    if (this.#cards.length > 0) return this.#cards;
-    if (this.#allStories !== null) return this.#allStories.map(({ listing }) => listing);
-    return [...this.#fromReels].flatMap(([name, { listing }]) =>
-      [listing, this.#nextStoryByName.get(name) ?? []].flat(),
-    );
+  #fullList(): StoryListing[] | null {
+    return this.#cards.length > 0 ? this.#cards : (this.#allStories?.map(({ listing }) => listing) ?? null);
   }
-}
-
-/** Loads the engine together with the message catalog, which its answers need. */
-async function loadEngineAndMessages(): Promise<EngineLoad> {
-  const messages = inTime("the engine's sentences", loadMessages()).then(() => null, failedLoad);
-  const load = await loadEngine();
-  return 'failed' in load ? load : ((await messages) ?? load);
 }

@@ -1,37 +1,43 @@
-// The address of a page that is one playground (attribute `fragment`). Each story gets an entry in the browser's history, so
-// Reload, Back and Forward show what the address says. Within a story the entry's fragment is replaced.
+// Reads and writes the address of the full page, which is an element with the attribute `fragment`; for an embed it does nothing.
+// Each story gets an entry in the browser's history, so Reload, Back and Forward show what the address says. Within a story,
+// the entry's fragment is replaced by a link (`#v1.…`) to the moment shown.
 
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
 const PARAMETERS = ['story', 'at', 'learn'];
 
+const hasLink = ({ hash }: URL) => /^#v\d/i.test(hash);
+
 /** Kept in `history.state` rather than in the address, so that nobody copies it by accident. */
-export interface HistoryEntryState {
+interface EntryState {
   /** The link to a run that contains real names from the user's own cluster. */
   privateLink?: string | null;
+  /** Whether the page "Your cluster" is open. */
   clusterOpen?: boolean;
   /** Ties the entry to the work in the tab's storage. A reload keeps it; a visit to the same address does not. */
   entryId?: string | null;
 }
 
 export class PageHistory {
+  /** True while the element is opening what its address or attributes say. The address is not changed meanwhile. */
+  isOpening = false;
   readonly #host: HTMLElement;
-  readonly #navigated: () => void;
   /** The parameters that are copied to attributes. Excludes attributes that the page's author wrote, which win over the query. */
-  readonly #mirrored: readonly string[];
+  readonly #mirroredParameters: readonly string[];
   #address = new URL(location.href);
 
-  /** `navigated` is called when the user goes to an address that shows something else. */
-  constructor(host: HTMLElement, navigated: () => void, signal: AbortSignal) {
+  /** `onNavigate` is called when the user goes to an address that shows something else. */
+  constructor(host: HTMLElement, onNavigate: () => void, signal: AbortSignal) {
     this.#host = host;
-    this.#navigated = navigated;
-    this.#mirrored = PARAMETERS.filter((name) => host.getAttribute(name) === this.#address.searchParams.get(name));
+    this.#mirroredParameters = PARAMETERS.filter(
+      (name) => host.getAttribute(name) === this.#address.searchParams.get(name),
+    );
     // Browsers also fire this when only the fragment is changed.
-    addEventListener('popstate', this.#onPopState, { signal });
+    addEventListener('popstate', () => this.#followAddress(onNavigate), { signal });
   }
 
   /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */
   needsLinkFor(name: string | null): boolean {
-    return !this.#mirrored.includes('story') && name !== this.#host.getAttribute('story');
+    return !this.#mirroredParameters.includes('story') && name !== this.#host.getAttribute('story');
   }
 
   /** Starts an entry for another story. `name` is null unless it is shipped; `replaceLink` adds its link later. */
@@ -45,26 +51,29 @@ export class PageHistory {
   }
 
   replaceLink(link: string): void {
-    this.#write('replaceState', new URL(link, location.href));
+    if (!this.isOpening) this.#write('replaceState', new URL(link, location.href));
   }
 
-  get remembered(): HistoryEntryState {
+  get entryState(): EntryState {
     return (this.#host.hasAttribute('fragment') && history.state) || {};
   }
 
-  /** Gives the entry an id, unless it has one. */
-  identify(): void {
-    if (!this.remembered.entryId) this.remember({ entryId: Math.random().toString(36).slice(2) });
+  /** Chromium drops `history.state` if the address is updated while a reload waits for the server. This puts the id back. */
+  recoverEntryId(entryId: unknown): void {
+    const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    if (navigation?.type === 'reload' && history.state === null && typeof entryId === 'string')
+      this.updateEntryState({ entryId });
   }
 
-  remember(change: HistoryEntryState): void {
+  /** A private link takes the place of the link in the address. */
+  updateEntryState(change: EntryState): void {
     const address = new URL(location.href);
     if (change.privateLink) address.hash = '';
     this.#write('replaceState', address, change);
   }
 
-  #write(method: 'pushState' | 'replaceState', address: URL, change: HistoryEntryState = {}): void {
-    const { privateLink, clusterOpen } = this.remembered;
+  #write(method: 'pushState' | 'replaceState', address: URL, change: EntryState = {}): void {
+    const { privateLink, clusterOpen } = this.entryState;
     const hasStateToWrite = privateLink || clusterOpen || Object.values(change).some(Boolean);
     if (!this.#host.hasAttribute('fragment') || (address.href === location.href && !hasStateToWrite)) return;
     try {
@@ -75,23 +84,18 @@ export class PageHistory {
     }
   }
 
-  readonly #onPopState = (): void => {
+  /** Copies the new address's parameters to the attributes. */
+  #followAddress(onNavigate: () => void): void {
     const before = this.#address;
     const after = new URL(location.href);
     this.#address = after;
-    const { privateLink, clusterOpen } = this.remembered;
+    const { privateLink, clusterOpen } = this.entryState;
     // A jump to one of the host page's own anchors does not change what the playground shows.
-    const isOnlyAnAnchor = after.search === before.search && !isLink(after) && (after.hash !== '' || !isLink(before));
+    const isLinkInvolved = hasLink(after) || (hasLink(before) && after.hash === '');
+    const isOnlyAnAnchor = after.search === before.search && !isLinkInvolved;
     if (!this.#host.hasAttribute('fragment') || (isOnlyAnAnchor && !privateLink && !clusterOpen)) return;
-    for (const name of this.#mirrored) {
-      const value = after.searchParams.get(name);
-      if (value === null) this.#host.removeAttribute(name);
-      else this.#host.setAttribute(name, value);
-    }
-    this.#navigated();
-  };
-}
-
-function isLink({ hash }: URL): boolean {
-  return /^#v\d/i.test(hash);
+    // Each of these attributes has a property of the same name, for which null removes it.
+    for (const name of this.#mirroredParameters) Reflect.set(this.#host, name, after.searchParams.get(name));
+    onNavigate();
+  }
 }

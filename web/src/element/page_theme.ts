@@ -1,6 +1,9 @@
 // The element inherits light or dark from the page's `color-scheme`. Some sites go dark without declaring one (Sphinx with Furo,
 // reveal.js); there, light text around the element means a dark page.
 
+/** Text counts as light if its red, green and blue are all at least this, of 255. */
+const MIN_LIGHT_CHANNEL = 160;
+
 /** Adds a style sheet that forces the dark scheme, and enables it only on such a dark page. */
 export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
   const dark = new CSSStyleSheet({ media: 'screen', disabled: true });
@@ -9,8 +12,8 @@ export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
   const update = () => {
     const { colorScheme, color } = getComputedStyle(root.host.parentElement ?? document.body);
     const channels = /^rgba?\((\d+), (\d+), (\d+)/.exec(color)?.slice(1) ?? [0];
-    // The text counts as light if its red, green and blue are all at least 160 of 255.
-    dark.disabled = colorScheme !== 'normal' || channels.some((channel) => Number(channel) < 160);
+    const isTextDark = channels.some((channel) => Number(channel) < MIN_LIGHT_CHANNEL);
+    dark.disabled = colorScheme !== 'normal' || isTextDark;
   };
   update();
 

@@ -1,34 +1,30 @@
-// A text that is pasted, or a file that is dropped, anywhere on the playground goes to Your cluster.
+// Sends a text that is pasted, or a file that is dropped, anywhere on the playground to the page "Your cluster".
 
 import type { Send } from '../model/intent';
 
 export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSignal): void {
-  const shouldHandle = (event: Event, hasFiles: boolean) => {
+  const isForPlayground = (event: Event, hasFiles: boolean) => {
+    if (event.defaultPrevented || host.getAttribute('controls') === 'minimal') return false;
     const path = event.composedPath();
-    // Dialogs and text fields take pastes themselves.
-    const selfHandlingSelector = hasFiles ? 'dialog' : 'dialog, input, textarea, [contenteditable]';
-    const isTaken =
-      event.defaultPrevented || path.some((node) => node instanceof Element && node.matches(selfHandlingSelector));
-    return (
-      !isTaken && host.getAttribute('controls') !== 'minimal' && (host.hasAttribute('fragment') || path.includes(host))
-    );
+    // Dialogs handle text and files themselves, and text fields handle text.
+    const otherHandlers = hasFiles ? 'dialog' : 'dialog, input, textarea, [contenteditable]';
+    if (path.some((node) => node instanceof Element && node.matches(otherHandlers))) return false;
+    const isFullPage = host.hasAttribute('fragment');
+    return isFullPage || path.includes(host);
   };
   const forward = (event: Event, data: DataTransfer | null) => {
     const files = [...(data?.files ?? [])];
-    const text = data?.getData('text/plain').trim() ? data.getData('text/plain') : '';
-    // Office programs put a picture of the text on the clipboard too.
-    const content = files.some(({ type }) => !type.startsWith('image/')) ? files : text;
-    if (content === '' || !shouldHandle(event, content === files)) return;
+    const text = data?.getData('text/plain') ?? '';
+    // Images are ignored, because office programs put a picture of the copied text on the clipboard too.
+    const hasFiles = files.some(({ type }) => !type.startsWith('image/'));
+    if ((!hasFiles && text.trim() === '') || !isForPlayground(event, hasFiles)) return;
     event.preventDefault();
-    send({ want: 'your-cluster', open: true, pasted: { content } });
+    send({ kind: 'your-cluster', open: true, pasted: { content: hasFiles ? files : text } });
+  };
+  const allowDrop = (event: DragEvent) => {
+    if (isForPlayground(event, event.dataTransfer?.types.includes('Files') ?? false)) event.preventDefault();
   };
   document.addEventListener('paste', (event) => forward(event, event.clipboardData), { signal });
   document.addEventListener('drop', (event) => forward(event, event.dataTransfer), { signal });
-  document.addEventListener(
-    'dragover',
-    (event) => {
-      if (shouldHandle(event, event.dataTransfer?.types.includes('Files') ?? false)) event.preventDefault();
-    },
-    { signal },
-  );
+  document.addEventListener('dragover', allowDrop, { signal });
 }

@@ -1,52 +1,64 @@
-// Finds the story that an element should play: its `src`, its content, or its `story` attribute, in that order.
+// Finds the story that an element's attributes or content ask for.
 
-import { inTime } from '../engine/download';
+import { withTimeout } from '../engine/download';
 import type { StoryRequest } from '../model/story_opener';
-import { partMissing, troubleText } from '../text/trouble';
+import { storyFileWords as words } from '../text/embedded';
+import { decodeText } from '../text/file_text';
+import { partMissing, problemText } from '../text/problem';
 import { inlineStory } from './inline_story';
-import { fetchStory } from './story_file';
 
-export class StorySource {
-  readonly #host: HTMLElement;
-  #text: string | undefined;
+/** The story from the attribute `src`, else from the element's content, else from the attribute `story`. Null without any. */
+export async function loadOwnStory(host: HTMLElement): Promise<StoryRequest | { problem: string }> {
+  const src = host.getAttribute('src');
+  if (src) return fetchStoryFile(src);
+  const inline = inlineStory<Node>(host);
+  if (inline !== null) return { text: inline.text };
+  const name = host.getAttribute('story');
+  return name ? { name } : null;
+}
 
-  /** `changed` is called when the content is another story: frameworks reuse an element from one page to the next. */
-  constructor(host: HTMLElement, changed: () => void, signal: AbortSignal) {
-    this.#host = host;
-    reclaimContent(host);
-    this.#text = inlineStory<Node>(host)?.text;
-    const observer = new MutationObserver(() => {
-      const text = inlineStory<Node>(host)?.text;
-      // Highlighters and theme switches rebuild the code without changing it.
-      if (text === this.#text) return;
-      this.#text = text;
-      changed();
-    });
-    observer.observe(host, { childList: true, characterData: true, subtree: true });
-    signal.addEventListener('abort', () => observer.disconnect());
+/** The text of the file that `src` names, or why there is none. Never rejects. */
+async function fetchStoryFile(src: string): Promise<{ text: string } | { problem: string }> {
+  const direct = await fetchText(src);
+  const isAbsolute = /^(\/|\w+:)/.test(src);
+  const isPageAFolder = /\/(index\.html)?$/.test(location.pathname);
+  if ('text' in direct || isAbsolute || !isPageAFolder) return direct;
+  // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside it is one folder up.
+  const fromParentFolder = await fetchText(`../${src}`);
+  return 'text' in fromParentFolder ? fromParentFolder : direct;
+}
+
+async function fetchText(address: string): Promise<{ text: string } | { problem: string }> {
+  try {
+    const response = await fetch(address);
+    if (!response.ok) return { problem: words.httpError(response.url, response.status) };
+    const { text } = decodeText(new Uint8Array(await response.arrayBuffer()));
+    // Development servers answer every unknown address with the site's own page.
+    return /^\s*</.test(text) ? { problem: words.foundWebPage(response.url) } : { text };
+  } catch {
+    return { problem: words.unreachable(address) };
   }
+}
 
-  async story(): Promise<StoryRequest | { problem: string }> {
-    const src = this.#host.getAttribute('src');
-    if (src) return fetchStory(src);
-    const own = inlineStory<Node>(this.#host);
-    if (own !== null) return { text: own.text };
-    const name = this.#host.getAttribute('story');
-    return name ? { name } : null;
-  }
+/** The story of a level of the course. Null without a name, or if the course has no story of this name. */
+export async function loadLevel(name: string | null) {
+  if (!name) return null;
+  const course = await withTimeout('the course', import('../engine/course')).catch(() => null);
+  return course === null ? { problem: problemText(partMissing('course')).text } : course.storyOfLevel(name);
+}
 
-  /** Null if the course has no story of this name. */
-  async level(name: string): Promise<StoryRequest | { problem: string }> {
-    const course = await inTime('the course', import('../engine/course')).catch(() => null);
-    return course === null ? { problem: troubleText(partMissing('course')).text } : course.storyOfLevel(name);
-  }
-
-  /** The level that the attribute `learn` names, if `text` is that level's story. The element's link may hold another story. */
-  async levelWithText(text: string): Promise<string | undefined> {
-    const name = this.#host.getAttribute('learn');
-    const level = name ? await this.level(name) : null;
-    return level !== null && 'text' in level && level.text === text ? level.level : undefined;
-  }
+/** Calls `onChange` when the element's content becomes another story: frameworks reuse an element from one page to the next. */
+export function watchInlineStory(host: HTMLElement, onChange: () => void, signal: AbortSignal): void {
+  reclaimContent(host);
+  let text = inlineStory<Node>(host)?.text;
+  const observer = new MutationObserver(() => {
+    const textBefore = text;
+    text = inlineStory<Node>(host)?.text;
+    // Highlighters and theme switches rebuild the code without changing it.
+    if (text !== textBefore) onChange();
+  });
+  observer.observe(host, { childList: true, characterData: true, subtree: true });
+  signal.addEventListener('abort', () => observer.disconnect());
 }
 
 /**
@@ -55,7 +67,8 @@ export class StorySource {
  * empty paragraph after the code. This moves the code back in, with the picture that may follow it.
  */
 function reclaimContent(host: HTMLElement): void {
-  if (!host.matches('p > :last-child:not([story], [link], [src])') || host.innerHTML.trim() !== '') return;
+  const endsAParagraph = host.matches('p > :last-child:not([story], [link], [src])');
+  if (!endsAParagraph || host.innerHTML.trim() !== '') return;
   const code = host.parentElement?.nextElementSibling;
   if (!code?.matches(':is(pre, script, :has(pre)):not(highwater-playground, :has(highwater-playground))')) return;
   const next = code.nextElementSibling;

@@ -1,13 +1,14 @@
-// The course, as the build wrote it (tools/course.mjs). The page loads this file on demand.
+// The course's chapters and levels, which the build generates (tools/course.mjs). The page loads this file on demand.
 
-import written from '../../engine/course.json';
+import generated from '../../engine/course.json';
 
 export interface Level {
+  /** `search` is the level in which the learner chooses settings, and the search for a lost record judges them. */
   kind: 'story' | 'challenge' | 'search';
   /** Stable: addresses and stored progress use it. */
   name: string;
   title: string;
-  /** Null for the level that the search for a loss judges. */
+  /** The level's story. Null for the `search` level. */
   text: string | null;
   /** Whether the story asks the learner to predict something. */
   asks: boolean;
@@ -20,9 +21,9 @@ export interface Chapter {
   levels: Level[];
 }
 
-export const chapters = written as Chapter[];
+export const chapters = generated as Chapter[];
 
-/** What to open for a level. Null if there is no such level, or it is no story. */
+/** The story to open for the level of this name. Null if there is no such level, or it has no story. */
 export function storyOfLevel(level: string): { text: string; title: string; level: string } | null {
   const found = chapters.flatMap(({ levels }) => levels).find(({ name }) => name === level);
   return found?.text ? { text: found.text, title: found.title, level } : null;

@@ -1,71 +1,69 @@
-// Applies the deltas that a reel's frames are stored as. tools/reels/change.mjs writes them and describes the format.
+// A reel stores each frame as a JSON delta against the frame before. This file applies those deltas.
+// tools/reels/change.mjs writes them and describes the format.
 
-export interface Clock {
-  /** Fields that hold a model time. They are stored relative to `now`. */
-  names: readonly string[];
-  now: number;
-}
-
-type Value = null | boolean | number | string | Value[] | { [name: string]: Value };
+type Value = null | boolean | number | string | Value[] | Fields;
 type Fields = { [name: string]: Value };
 
-/** The array items seen so far. A similar item is stored as a delta against one of them. */
-export type Slots = Value[];
+const isPrimitive = (value: Value) => value === null || typeof value !== 'object';
 
-/** Applies a delta. Unchanged parts keep their identity. */
-export function applyDelta<T>(before: T, delta: unknown, clock: Clock, slots: Slots): T {
-  return applyToValue(before as Value, delta as Value, clock, slots) as T;
-}
+/**
+ * Returns a function that applies one reel's deltas, which must come in order. Unchanged parts keep their identity.
+ * `timeFields` names the fields that hold a model time. They are stored relative to the time of their frame.
+ */
+export function createDeltaReader(timeFields: readonly string[]) {
+  /** The array items decoded so far. A similar item is stored as a delta against one of them, given by its index here. */
+  const earlierItems: Value[] = [];
+  let frameTime = 0;
 
-/** A primitive delta replaces the value. An object delta lists changed fields or indexes. `[literal]` replaces an object. */
-function applyToValue(before: Value, delta: Value, clock: Clock, slots: Slots): Value {
-  if (delta === null || typeof delta !== 'object') return delta;
-  if (Array.isArray(before)) {
-    if (Array.isArray(delta)) return applyToArray(before, delta, clock, slots);
-    const items = [...before];
-    for (const [index, one] of Object.entries(delta)) {
-      items[Number(index)] = applyToValue(before[Number(index)] as Value, one, clock, slots);
+  function apply(before: Value, delta: Value): Value {
+    // Where there was no object or array before, the delta is the new value in full.
+    if (isPrimitive(delta) || isPrimitive(before)) return readLiteral(delta);
+    if (Array.isArray(delta)) {
+      // For an array this is an edit. For an object it is `[replacement]`.
+      return Array.isArray(before) ? editArray(before, delta) : readLiteral(delta[0] as Value);
     }
-    return items;
+    // An object has a delta for each changed field, or for each changed index of an array.
+    const changed = (Array.isArray(before) ? [...before] : { ...before }) as Fields;
+    for (const [key, keyDelta] of Object.entries(delta))
+      changed[key] = absoluteTime(key, keyDelta) ?? apply(changed[key] as Value, keyDelta);
+    return changed;
   }
-  if (before === null || typeof before !== 'object') return readLiteral(delta, clock);
-  if (Array.isArray(delta)) return readLiteral(delta[0] as Value, clock);
-  const fields: Fields = { ...before };
-  for (const [name, one] of Object.entries(delta)) {
-    fields[name] = absoluteTime(name, one, clock) ?? applyToValue(before[name] as Value, one, clock, slots);
+
+  /** An edit is `[indexes to remove, ...items to append]`. */
+  function editArray(before: Value[], [removed, ...added]: Value[]): Value[] {
+    const removedIndexes = new Set(removed as number[]);
+    return [...before.filter((_, index) => !removedIndexes.has(index)), ...added.map(readAddedItem)];
   }
-  return fields;
-}
 
-/** The delta is `[indexes to remove, ...items to append]`. */
-function applyToArray(before: Value[], [removed, ...added]: Value[], clock: Clock, slots: Slots): Value[] {
-  const gone = new Set(removed as number[]);
-  return [...before.filter((_, index) => !gone.has(index)), ...added.map((one) => readAddedItem(one, clock, slots))];
-}
-
-/** An item is a primitive, `[literal]`, `[slot, delta]` against an earlier item, or an object, which gets a new slot. */
-function readAddedItem(one: Value, clock: Clock, slots: Slots): Value {
-  if (one === null || typeof one !== 'object') return one;
-  if (Array.isArray(one)) {
-    if (one.length === 1) return readLiteral(one[0] as Value, clock);
-    const [slot, delta] = one as [number, Value];
-    slots[slot] = applyToValue(slots[slot] as Value, delta, clock, slots);
-    return slots[slot] as Value;
+  /** An item is a primitive, an object, `[literal]`, or `[index, delta]` against one of `earlierItems`. */
+  function readAddedItem(item: Value): Value {
+    if (!Array.isArray(item)) {
+      const value = readLiteral(item);
+      if (!isPrimitive(value)) earlierItems.push(value);
+      return value;
+    }
+    if (item.length === 1) return readLiteral(item[0] as Value);
+    const [index, delta] = item as [number, Value];
+    earlierItems[index] = apply(earlierItems[index] as Value, delta);
+    return earlierItems[index];
   }
-  const value = readLiteral(one, clock);
-  slots.push(value);
-  return value;
-}
 
-function readLiteral(value: Value, clock: Clock): Value {
-  if (value === null || typeof value !== 'object') return value;
-  if (Array.isArray(value)) return value.map((one) => readLiteral(one, clock));
-  const fields: Fields = {};
-  for (const [name, one] of Object.entries(value))
-    fields[name] = absoluteTime(name, one, clock) ?? readLiteral(one, clock);
-  return fields;
-}
+  /** Copies a value that is stored in full, and makes its times absolute. */
+  function readLiteral(value: Value): Value {
+    if (isPrimitive(value)) return value;
+    if (Array.isArray(value)) return value.map(readLiteral);
+    const fields: Fields = {};
+    for (const [name, field] of Object.entries(value)) fields[name] = absoluteTime(name, field) ?? readLiteral(field);
+    return fields;
+  }
 
-function absoluteTime(name: string, value: Value, { names, now }: Clock): number | undefined {
-  return typeof value === 'number' && names.includes(name) ? now + value : undefined;
+  /** Undefined if the field is not a time. */
+  function absoluteTime(name: string, value: Value): number | undefined {
+    return typeof value === 'number' && timeFields.includes(name) ? frameTime + value : undefined;
+  }
+
+  return (before: unknown, delta: unknown, time: number): unknown => {
+    frameTime = time;
+    return apply(before as Value, delta as Value);
+  };
 }

@@ -1,33 +1,19 @@
-// Requests the xz-compressed engine before the main script runs, for an element whose first picture needs it. Where that picture comes from
-// a reel, an early request would delay it. This is part of the entry script. `download.ts` takes the request over.
+// Requests the xz-compressed engine before the main script has loaded, for an element whose story has no reel.
+// This file is part of the small entry script. `download.ts`, in the main script, takes the request over.
 
-export interface StartedDownload {
-  response: Promise<Response>;
-  request: AbortController;
-}
+/** By address, the requests that the entry script has started. Null marks an address that the main script has requested. */
+export const startedDownloads = new Map<string, { response: Promise<Response>; request: AbortController } | null>();
 
-/** By address. */
-export const startedDownloads = new Map<string, StartedDownload>();
+export type StartedDownloads = typeof startedDownloads;
 
-let isEarlyRequestClosed = false;
-
-/** From now on the main script requests the engine itself. */
-export function mainScriptRuns(): void {
-  isEarlyRequestClosed = true;
-}
-
-export function requestEngine(): void {
+export function requestEngineEarly(): void {
   // In a variable, so that an embedder's bundler does not try to resolve it.
   const script = import.meta.url;
   // Only the package's own folder has the packed file.
-  if (
-    isEarlyRequestClosed ||
-    typeof WebAssembly !== 'object' ||
-    !/^https?:.*\/highwater-playground\.js(\?|$)/.test(script)
-  )
-    return;
-  isEarlyRequestClosed = true;
+  const isInPackageFolder = /^https?:.*\/highwater-playground\.js(\?|$)/.test(script);
+  if (!isInPackageFolder || typeof WebAssembly !== 'object') return;
   const address = new URL('highwater-playground.wasm.xz', script).href;
+  if (startedDownloads.has(address)) return;
   const request = new AbortController();
   const response = fetch(address, { signal: request.signal });
   // `download.ts` reports a failure when it takes the request over.

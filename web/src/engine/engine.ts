@@ -1,5 +1,6 @@
 // The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
-// A reel is a recording of a story's run, which implements part of this interface while the engine is still loading.
+// While the engine is loading, a reel implements part of it (reel_engine.ts). Times are in µs of model time; a `Mark` is a
+// position with its time. `free` releases an object's WebAssembly memory.
 
 import type {
   Answer,
@@ -29,7 +30,6 @@ import type {
   ConsoleReply,
   EventRule,
   Lanes,
-  Ledger,
   Mark,
   MomentKindView,
   RuleListing,
@@ -46,7 +46,7 @@ import type { Viewport } from './viewport';
 
 export interface Engine {
   engineVersion(): string;
-  /** The shipped stories that are known so far. See `EngineHost.library`. */
+  /** The shipped stories that are known so far. See `EngineHost.storyLibrary`. */
   stories(): StoryListing[];
   /** Every command of the story language, with the menus that offer it. */
   commands(): CommandListing[];
@@ -95,21 +95,21 @@ export interface Engine {
    * small cluster. The work of a story that `isShipped` does not count.
    */
   open(text: string, userActions?: string, until?: number, maxWorkUnits?: number, isShipped?: boolean): Session;
-  /** Like `open`, but the caller plays it slice by slice. A reel has nothing to compute and lacks it. */
+  /** Like `open`, but the caller computes the run slice by slice. A reel has nothing to compute, and lacks this method. */
   startOpening?(...request: Parameters<Engine['open']>): PendingRun;
-  /** A new shell for the console. A reel lacks it. */
+  /** A new shell for the console. A reel lacks this method. */
   startShell?(): Shell;
 }
 
 /** A story or an act that the engine is still computing. */
 export interface PendingRun {
-  /** Plays about `work` steps, and returns whether it has finished. Throws a `StoryError`. */
-  advance(work: number): boolean;
-  /** Like `advance`, but plays until `performance.now()` reaches the deadline. */
+  /** Computes about `workUnits` steps, and returns whether it has finished. Throws a `StoryError`. */
+  advance(workUnits: number): boolean;
+  /** Like `advance`, but computes until `performance.now()` reaches the deadline. */
   advanceUntil(deadline: number): boolean;
   /** In percent. */
   progress(): number;
-  /** Plays whatever is left, and frees this object. */
+  /** Computes whatever is left, and frees this object. */
   finish(): Session;
   free(): void;
 }
@@ -117,25 +117,25 @@ export interface PendingRun {
 /** One run. A position is the number of steps applied; several positions may share a microsecond. */
 export interface Session {
   /** Reels only: whether the reel contains this position, so that `board` can show it without the engine. */
-  holds?(position: number): boolean;
-  /** Reels only: the time (µs) at which this position ends, if the reel lacks the next position; otherwise infinity. */
-  lasts?(position: number): number;
-  /** Reels only: the position and time at which the reel has recorded the user action `line`; null if it has not. */
-  placeOfRecorded?(line: string): Mark | null;
-  /** The time line from a position on. `mergeTimeline` appends it to the earlier part. */
+  hasPosition?(position: number): boolean;
+  /** Reels only: the time of the next position if the reel lacks that one, otherwise infinity. */
+  validUntil?(position: number): number;
+  /** Reels only: the place at which the reel has the user's act `line` precomputed; null if it has not. */
+  recordedActStart?(line: string): Mark | null;
+  /** The time line from a position on; a reel returns all of it. `mergeTimeline` joins it to the part before `from`. */
   timeline(from: number): TimelinePart;
   /**
    * A lane is one partition's history along the time line; a client mark is a client's event on it.
    * @param edges The drawn columns' boundaries: time, position, time, position, … Changes within a column are merged.
    *   If empty, no changes are merged.
    * @param columnsPerMark Client marks within this many columns are merged into one.
-   * @param full Indexes of the partitions whose lanes have leader, ISR, offsets and client marks.
+   * @param detailed Indexes of the partitions whose lanes have leader, ISR, offsets and client marks.
    * @param others Indexes of the partitions whose lanes have only leader and ISR.
    */
-  lanes(edges: Float64Array, columnsPerMark: number, full: Uint32Array, others: Uint32Array): Lanes;
+  lanes(edges: Float64Array, columnsPerMark: number, detailed: Uint32Array, others: Uint32Array): Lanes;
   /** The earliest pending timer of each kind, soonest first, at the position last passed to `board`. */
   scheduled(): ScheduledEvent[];
-  /** The most notable of those timers, in words. `now` is the time on screen (µs). */
+  /** The most notable pending timer, in words. `now` is the time on screen. */
   nextTimer(now: number): NextTimer | null;
   /** An independent copy of the run. */
   fork(): Session;
@@ -145,15 +145,15 @@ export interface Session {
   positionAt(time: number): Mark;
   /** The run's `count` most recent events as of `position`, including those of that step. Oldest first. */
   happened(position: number, count: number): TimedEvent[];
-  /** The same events as lines of the log. */
+  /** The `count` most recent events as lines of the event log. */
   log(position: number, count: number): LogLine[];
   /** The lines of the text export for the steps after `from` and up to `to`. */
   exportText(from: number, to: number): Arg[];
-  /** The same interval as the statements of a sequence diagram. `routine` adds heartbeats, idle fetches and the like. */
-  exportDiagram(from: number, to: number, routine: boolean): DiagramLine[];
+  /** The statements of a sequence diagram for those steps. `includesRoutine` adds heartbeats, idle fetches and the like. */
+  exportDiagram(from: number, to: number, includesRoutine: boolean): DiagramLine[];
   /** The caption after the user's last act. Null while the story's own caption applies. */
   narration(position: number): Narration | null;
-  /** What to try next. The engine has run it on a clone. */
+  /** What the user could try next. The engine has tested the suggestion on a copy of the run. */
   suggestion(position: number): Suggestion | null;
   /** The questions in which the story asks the user to predict an outcome, if the run has reached that outcome. A reel has none. */
   asks(): Ask[];
@@ -167,13 +167,11 @@ export interface Session {
   partitionFor(topic: string, key: string): number | undefined;
   /** The chain of causes that answers a question, at the position last passed to `board`. */
   answer(question: Question): Answer | null;
-  /** What the inspector shows of an `Entity`, and the questions about it. Null on a reel. */
+  /** What the inspector shows about the selected broker, record, message and so on. Null on a reel. */
   inspect(position: number, viewport: Viewport, entity: { kind: string }): InspectorContent | null;
-  /** The fate of the `newest` records sent, and of all lost or duplicated ones. */
-  ledger(newest: number): Ledger;
-  /** The same with its totals in words, and the history of the `n`-th record of `producer`. */
+  /** The ledger of the `newest` records and of all lost or duplicated ones, and the history of the `n`-th record of `producer`. */
   explainLedger(newest: number, producer?: string, n?: number): ExplainedLedger;
-  /** What a broker or controller reports to JMX at the position last asked for by `board`; empty while it is down. */
+  /** What a broker or controller reports to JMX at the position last passed to `board`; empty while it is down. */
   explainMetrics(process: string): ExplainedMetric[];
   /**
    * The output of a story line such as `describe` at that position. An empty line gives the output of all admin commands so
@@ -182,9 +180,9 @@ export interface Session {
   print(line: string, inFull?: boolean): Printed[];
   /** Runs one story line at a position and drops everything after it. Returns the new end, or throws a `StoryError`. */
   act(position: number, line: string): Mark;
-  /** Like `act`, but on a copy that the caller plays slice by slice. */
+  /** Like `act`, but on a copy of the run, which the caller computes slice by slice. */
   startAct(position: number, line: string): PendingRun;
-  /** Adopts and frees what `startAct` returned for this position. Returns the new end. */
+  /** Continues this run with the copy that `startAct` returned for this position, and frees the copy. Returns the new end. */
   finishAct(position: number, act: PendingRun): Mark;
   /** Drops everything after a position. Returns the new end. */
   undoTo(position: number): Mark;
@@ -198,14 +196,14 @@ export interface Session {
   byHand(): string;
   /** Digest of the outcome up to the position last passed to `board`, comparable across versions. 16 hex digits. */
   outcomeDigest(): string;
-  /** The digest of the state at the position last asked for by `board`: 16 hex digits. */
+  /** The digest of the whole state at the position last passed to `board`: 16 hex digits. */
   digest(): string;
   free(): void;
 }
 
 /**
- * Where a command runs. If the clock on screen is ahead of the step at `position`, `waitUntil` is that clock's time (µs since
- * `begin`), and the run advances to it before the command acts. Otherwise it is undefined.
+ * Where in a run a console command is executed. If the clock on screen is ahead of the step at `position`, `waitUntil` is that
+ * clock's time since `begin`, and the run advances to it before the command acts.
  */
 export type ShellPlace = [session: Session, position: number, waitUntil: number | undefined];
 
@@ -216,16 +214,17 @@ export type ShellPlace = [session: Session, position: number, waitUntil: number 
 export interface Shell {
   /** Runs what was typed or pasted. While the run is `playing`, brokers first get a second to learn of the last change. */
   enter(...args: [...ShellPlace, text: string, playing: boolean]): ConsoleReply;
-  /** Goes on with the `rest` of a reply. */
+  /** Runs the commands that an earlier reply left in its field `rest`. */
   resume(...args: [...ShellPlace, rest: string]): ConsoleReply;
-  /** Stops a job; without one, the job that Ctrl+C stops. */
+  /** Stops a job (a running console producer or consumer) by its id. Without an id, acts as Ctrl+C. */
   stop(...args: [...ShellPlace, job: number | undefined]): ConsoleReply;
-  /** The clients that run at a position, oldest first. */
+  /** The jobs that run at a position, oldest first. */
   jobs(session: Session, position: number): ConsoleJob[];
   /** Tab completions for the text before the cursor. If that is undefined, suggests whole commands to start with. */
   complete(session: Session, position: number, beforeCursor: string | undefined): Completion;
   /** Whether Enter should add a line instead of running the text. */
   needsMore(text: string): boolean;
+  /** Splits a tool's output into pieces, each with its explanation if it has one. */
   annotate(output: string): OutputSpan[];
   files(): [name: string, text: string][];
   writeFile(name: string, text: string): void;
@@ -240,22 +239,27 @@ export function isStoryError(error: unknown): error is StoryError {
 export interface EngineHost {
   engine: Engine;
   /** Present while a story plays from its reel. Whatever the reel lacks has to wait for the engine. */
-  recorded?: {
-    /** Called when an intent is waiting for the engine. */
-    engineWanted(): void;
-    /** Another story is chosen; it may have a reel too. */
-    storyWanted(name: string): void;
+  reel?: {
+    /** Starts loading the engine, because the user has asked for something that needs it. */
+    requestEngine(): void;
+    /** Downloads another story, as a reel if it has one, and opens it. */
+    requestStory(name: string): void;
   };
   /** Present where the texts of shipped stories arrive apart from the engine. */
-  library?: {
+  storyLibrary?: {
     /** Whether this story, or with null the first one, has to be downloaded before it can be opened. */
-    lacks(name: string | null): boolean;
+    needsDownload(name: string | null): boolean;
     /** Downloads a story and opens it. */
-    storyWanted(name: string | null): void;
+    requestStory(name: string | null): void;
   };
   /** Starts a fresh instance. All sessions of the page are lost, and the listeners rebuild theirs. */
   restart(): void;
+  /** Adds a listener, and returns a function that removes it. */
   onRestart(rebuild: () => void): () => void;
-  /** Whether an error means that the instance is dead. */
-  isDead(error: unknown): boolean;
+  /** Whether an error is a panic, after which the instance is unusable. */
+  isPanic(error: unknown): boolean;
+}
+
+export function hostWithoutRestart(engine: Engine): EngineHost {
+  return { engine, restart() {}, onRestart: () => () => {}, isPanic: () => false };
 }

@@ -1,38 +1,23 @@
-// Loads the WebAssembly module and its glue (wasm-bindgen's script) once per page, for all elements, and restarts it after a panic.
+// Starts the engine once per page, for all elements, and restarts it after a panic. The engine is a WebAssembly module plus
+// its glue, the script that wasm-bindgen generates.
 
-import { inTime, loadingOnce } from './download';
-import type { EngineHost } from './engine';
-import { engineModule } from './module';
-import { type EngineExports, withStories } from './stories';
+import { loadOnce, withTimeout } from './download';
+import type { Engine, EngineHost } from './engine';
 import { warmUp } from './warm_up';
-
-export type EngineLoad =
-  | { host: EngineHost }
-  | { failed: { kind: 'no-webassembly' } | { kind: 'engine-did-not-load'; detail: string } };
+import { compileEngine } from './wasm_modules';
 
 /** Cached separately, so that the module is not downloaded again if only the glue fails. */
-const loadModule = loadingOnce(engineModule);
-const loadHost = loadingOnce(start);
-const restartListeners = new Set<() => void>();
+const loadModule = loadOnce(compileEngine);
 
-/** An engine that knows no shipped story. Never rejects; after a failure the next call tries again. */
-export async function loadEngine(): Promise<EngineLoad> {
-  if (typeof WebAssembly !== 'object') return { failed: { kind: 'no-webassembly' } };
-  return loadHost().then((host) => ({ host }), failedLoad);
-}
-
-export function failedLoad(error: unknown): EngineLoad {
-  return { failed: { kind: 'engine-did-not-load', detail: error instanceof Error ? error.message : String(error) } };
-}
-
-async function start(): Promise<EngineHost> {
-  const [module, glue] = await Promise.all([
-    loadModule(),
-    inTime("the engine's script", import('../../engine/engine.js')),
-  ]);
+/** The engine lacks `stories` and `storyText` until `withStories` adds them. */
+export const loadEngine = loadOnce(async () => {
+  if (typeof WebAssembly !== 'object') throw new Error('this browser has no WebAssembly');
+  const gluePromise = withTimeout("the engine's script", import('../../engine/engine.js'));
+  const [module, glue] = await Promise.all([loadModule(), gluePromise]);
   await glue.default({ module_or_path: module });
+  const restartListeners = new Set<() => void>();
   const host: EngineHost = {
-    engine: withStories(glue as unknown as EngineExports, () => []),
+    engine: glue as unknown as Engine,
     restart() {
       glue.__wbg_reset_state();
       for (const rebuild of restartListeners) rebuild();
@@ -41,8 +26,8 @@ async function start(): Promise<EngineHost> {
       restartListeners.add(rebuild);
       return () => restartListeners.delete(rebuild);
     },
-    isDead: (error) => error instanceof WebAssembly.RuntimeError,
+    isPanic: (error) => error instanceof WebAssembly.RuntimeError,
   };
   warmUp(host);
   return host;
-}
+});

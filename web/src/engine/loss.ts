@@ -1,18 +1,18 @@
 // The page's client for the search for a lost record, which runs in a worker.
 
-import { loadingOnce } from './download';
-import { lossModule } from './loss_module';
+import { loadOnce } from './download';
 import { type LossInput, serve } from './loss_service';
-import LossWorker from './loss_worker?worker&inline';
+import LossWorker from './loss_service?worker&inline';
 import type { LossReport } from './plan';
+import { compileLossSearch } from './wasm_modules';
 import { WorkerClient } from './worker_client';
 
-export const loadLossSearch = loadingOnce(lossModule);
+export const loadLossSearch = loadOnce(compileLossSearch);
 
 export class LossClient extends WorkerClient<LossInput, null> {
-  constructor() {
-    super({ load: loadLossSearch, Worker: LossWorker, serve });
-  }
+  protected loadModule = loadLossSearch;
+  protected WorkerScript = LossWorker;
+  protected serve = serve;
 
   /** Reports after each slice of the search. The next slice is computed when its report is asked for. */
   async *search(input: LossInput): AsyncGenerator<LossReport> {
@@ -21,7 +21,7 @@ export class LossClient extends WorkerClient<LossInput, null> {
       yield report;
       if (report.outcome.kind !== 'searching') return;
       // Without a worker the search runs on the page's thread, so let the page draw between slices.
-      if (this.workersFail) await new Promise((resume) => setTimeout(resume));
+      if (this.areWorkersForbidden) await new Promise((resume) => setTimeout(resume));
     }
   }
 }

@@ -1,10 +1,11 @@
-// Computes one slice of a search for a lost record. It runs in a worker, or on the page's thread where workers are forbidden.
+// The worker's script for the search for a lost record. Each call computes its next slice and returns a report of its progress.
 
 import init, { LossSearch } from '../../engine/loss.js';
 import type { LossRequest } from './plan';
-import type { WorkerReply, WorkerRequest } from './worker_client';
+import { createService } from './worker_service';
 
 export interface LossInput {
+  /** The pasted text, whose settings are searched. */
   text: string;
   request: LossRequest;
 }
@@ -12,25 +13,8 @@ export interface LossInput {
 /** Steps of the engine in one slice. Where that runs on the page's thread, it takes about 50 ms. */
 const SLICE_STEPS = 8_000;
 
-let current: { input: LossInput; search: LossSearch } | null = null;
-let wasmReady: Promise<unknown> | undefined;
-
-export async function serve({ module, input }: WorkerRequest<LossInput, null>): Promise<WorkerReply> {
-  try {
-    wasmReady ??= init({ module_or_path: module });
-    await wasmReady;
-    if (input !== null && input !== current?.input) {
-      current?.search.free();
-      // Cleared first, so that the freed search is not kept if the constructor throws.
-      current = null;
-      current = { input, search: new LossSearch(input.text, JSON.stringify(input.request)) };
-    }
-    if (current === null) throw new Error('the search has no input');
-    return { json: current.search.advance(SLICE_STEPS) };
-  } catch (error) {
-    if (typeof error === 'string') return { refused: error };
-    current = null;
-    wasmReady = undefined;
-    return { failed: String(error) };
-  }
-}
+export const serve = createService<LossInput, null, LossSearch>(
+  init,
+  ({ text, request }) => new LossSearch(text, JSON.stringify(request)),
+  (search) => search().advance(SLICE_STEPS),
+);

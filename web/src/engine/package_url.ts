@@ -11,6 +11,6 @@ export function packageUrl(file: string): string {
 export const isServedFromPackage = /^https?:.*\/highwater-playground\.(?!inline)\w+\.js(\?|$)/.test(script);
 
 /** Whether an address can be reached only from this computer, such as a local preview of a site. */
-export function isLocal(address: string): boolean {
+export function isLocalAddress(address: string): boolean {
   return /^(file:|https?:\/\/(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])([:/]|$))/i.test(address);
 }

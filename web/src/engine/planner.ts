@@ -1,42 +1,29 @@
 // The page's client for the planner, which answers questions about a pasted cluster and runs in a worker.
 
-import { loadingOnce } from './download';
-import type { AnswerView, Columns, Overview, Question } from './plan';
-import { plannerModule } from './planner_module';
+import { loadOnce } from './download';
+import type { AnswerView, Columns, Overview } from './plan';
 import { type PlannerCall, type PlannerInput, serve } from './planner_service';
-import PlannerWorker from './planner_worker?worker&inline';
+import PlannerWorker from './planner_service?worker&inline';
+import { compilePlanner } from './wasm_modules';
 import { WorkerClient } from './worker_client';
 
-let isLoaded = false;
+/** What the planner returns for each kind of call. */
+type PlannerResults = { 'is-story': boolean; overview: Overview; answer: AnswerView; columns: Columns };
 
-export const isPlannerLoaded = (): boolean => isLoaded;
+export let isPlannerLoaded = false;
 
-export const loadPlanner = loadingOnce(async () => {
-  const module = await plannerModule();
-  isLoaded = true;
+export const loadPlanner = loadOnce(async () => {
+  const module = await compilePlanner();
+  isPlannerLoaded = true;
   return module;
 });
 
 export class PlannerClient extends WorkerClient<PlannerInput, PlannerCall> {
-  constructor() {
-    super({ load: loadPlanner, Worker: PlannerWorker, serve });
-  }
+  protected loadModule = loadPlanner;
+  protected WorkerScript = PlannerWorker;
+  protected serve = serve;
 
-  /** Whether the text is a story, rather than the output of Kafka's tools. */
-  isStory(input: PlannerInput): Promise<boolean> {
-    return this.call(input, { want: 'is-story' });
-  }
-
-  overview(input: PlannerInput): Promise<Overview> {
-    return this.call(input, { want: 'overview' });
-  }
-
-  answer(input: PlannerInput, question: Question): Promise<AnswerView> {
-    return this.call(input, { want: 'answer', question });
-  }
-
-  /** The partitions to show beside an answer. */
-  columns(input: PlannerInput, question: Question, filter: string, limit: number): Promise<Columns> {
-    return this.call(input, { want: 'columns', question, filter, limit });
+  ask<Call extends PlannerCall>(input: PlannerInput, call: Call): Promise<PlannerResults[Call['kind']]> {
+    return this.call(input, call);
   }
 }

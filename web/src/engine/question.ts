@@ -4,7 +4,7 @@
 export type Question =
   /** Is the record at this offset committed? */
   | { kind: 'record'; partition: string; offset: number }
-  /** May this consumer read it? */
+  /** May this consumer read the record at this offset? */
   | { kind: 'readable'; consumer: string; partition: string; offset: number }
   /** Which result did a producer get for its n-th record? */
   | { kind: 'acknowledgement'; producer: string; n: number }
@@ -12,14 +12,15 @@ export type Question =
   | { kind: 'loss'; producer: string; n: number }
   /** The leader's high watermark, or that of one replica. */
   | { kind: 'high-watermark'; partition: string; broker?: number }
+  /** Why does this broker lead the partition, or none? */
   | { kind: 'leadership'; partition: string }
+  /** Why is this broker in the ISR, or outside it? */
   | { kind: 'membership'; partition: string; broker: number }
-  | { kind: 'parked'; key: string }
-  | { kind: 'message'; key: string }
-  /** What does this producer wait for? */
-  | { kind: 'producer'; node: string }
-  | { kind: 'consumer'; node: string }
-  /** Is this broker fenced? */
+  /** Why does this request wait, or why was this message sent? */
+  | { kind: 'parked' | 'message'; key: string }
+  /** What does this producer or consumer wait for? */
+  | { kind: 'producer' | 'consumer'; node: string }
+  /** Is this broker's session with the controller alive, or is the broker fenced? */
   | { kind: 'session'; broker: number }
   | { kind: 'last-stable-offset'; partition: string }
   | { kind: 'transaction'; producer: string }

@@ -1,7 +1,7 @@
 // A reel is a recording of a shipped story, which lets the page play it before the engine has loaded. The engine records it
 // at build time (tools/reels/record.mjs).
 
-import { applyDelta, type Clock, type Slots } from './delta';
+import { createDeltaReader } from './delta';
 import type { Answer, LogLine, Narration } from './explain';
 import type { Board, Lanes, Mark, MomentKindView, StoryListing, TimedEvent, TimelinePart } from './view';
 
@@ -11,20 +11,22 @@ export interface Reel {
   listing: StoryListing;
   /** The story after it in the list. */
   next: StoryListing | null;
+  /** The story's text. */
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;
   /** The full history of each partition, as the time line draws it. */
   lanes: Lanes;
+  /** The events of all recorded positions. */
   happened: TimedEvent[];
   frames: ReelFrame[];
-  /** As `Session.byHand` writes it; absent without an act. */
+  /** The user's act as story lines; absent without an act. */
   byHand?: string;
-  /** Free play only, once their file has arrived. */
+  /** The user's likeliest first acts. Only free play has them, once their own file has arrived. */
   firstActs?: RecordedAct[];
 }
 
-/** What follows when a line is the user's first act. */
+/** A recording of what follows if this story line is the user's first act. */
 export interface RecordedAct {
   line: string;
   /** Where the line starts to run, and where it ends. */
@@ -35,37 +37,36 @@ export interface RecordedAct {
 }
 
 /** One recorded position. Most idle positions are left out. */
-export interface ReelFrame {
-  position: number;
-  time: number;
+export interface ReelFrame extends Mark {
   /** The time (µs) of the next position if that one is not on the reel; otherwise infinity. */
-  lasts: number;
+  validUntil: number;
   /** Decodes the frame when it is first called. */
   content(): FrameContent;
 }
 
+/** Where the engine would give messages to be formatted, a frame has the finished text. */
 interface FrameContent {
   board: Board;
   /** Why each partition's high watermark is where it is, by the partition's name. */
   why: Record<string, Answer>;
-  /** The log lines that end at this position. Like `why`, they hold text instead of messages. */
+  /** The event log's lines that end at this position. */
   lines: LogLine[];
-  /** Only after a recorded act; as text too. */
+  /** Present only after a recorded act. */
   narration?: Narration | null;
 }
 
 interface EncodedReel extends Omit<Reel, 'frames'> {
-  /** The names of the fields that hold a model time; see `Clock`. */
+  /** The names of the fields that hold a model time. */
   times: string[];
-  frames: [position: number, time: number, delta: unknown, lasts?: number][];
+  frames: [position: number, time: number, delta: unknown, validUntil?: number][];
 }
 
-export function readReel(text: string): Reel {
+export function parseReel(text: string): Reel {
   return decodeReel(JSON.parse(text));
 }
 
 /** Reads free play's recorded first acts. Their file omits the frames before each act, which `story` supplies. */
-export function readFirstActs(text: string, story: Reel): RecordedAct[] {
+export function parseFirstActs(text: string, story: Reel): RecordedAct[] {
   const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: EncodedReel })[];
   return acts.map(({ reel, ...act }) => ({
     ...act,
@@ -85,28 +86,22 @@ export function readFirstActs(text: string, story: Reel): RecordedAct[] {
   }));
 }
 
-/** The first frame is a delta against `start`. */
+/** The first frame is a delta against `start`, or without that against an empty frame. */
 function decodeReel({ times, frames, ...reel }: EncodedReel, start?: ReelFrame): Reel {
+  const applyDelta = createDeltaReader(times);
   const decoded: FrameContent[] = [];
-  const clock: Clock = { names: times, now: 0 };
-  const slots: Slots = [];
-  let current: unknown = { board: null, why: null, lines: null, ...start?.content(), narration: null };
+  const startContent = { board: null, why: null, lines: null, ...start?.content(), narration: null };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
-  const decode = (nth: number) => {
-    for (const [, time, delta] of frames.slice(decoded.length, nth + 1)) {
-      clock.now = time;
-      current = applyDelta(current, delta, clock, slots);
-      decoded.push(current as FrameContent);
-    }
-    return decoded[nth] as FrameContent;
+  const decodeUpTo = (index: number) => {
+    for (const [, time, delta] of frames.slice(decoded.length, index + 1))
+      decoded.push(applyDelta(decoded.at(-1) ?? startContent, delta, time) as FrameContent);
+    return decoded[index] as FrameContent;
   };
-  return {
-    ...reel,
-    frames: frames.map(([position, time, , lasts = Number.POSITIVE_INFINITY], nth) => ({
-      position,
-      time,
-      lasts,
-      content: () => decode(nth),
-    })),
-  };
+  const lazyFrames = frames.map(([position, time, , validUntil = Number.POSITIVE_INFINITY], index) => ({
+    position,
+    time,
+    validUntil,
+    content: () => decodeUpTo(index),
+  }));
+  return { ...reel, frames: lazyFrames };
 }

@@ -3,14 +3,14 @@
 
 /** The entry script passes this to the main script. If both imported it, the bundler would split off another file. */
 export const reelFiles = {
-  /** The story that is played when none is asked for. */
+  /** The name of the story that is played when none is asked for. */
   first: 'the_life_of_a_batch',
   fetch: fetchReelFile,
 };
 
 export type ReelFiles = typeof reelFiles;
 
-/** Fetches and unzips a file beside the script. Gives null if it is missing or cannot be unzipped; never rejects. */
+/** Fetches and unzips a file beside the script. Returns null if it is missing or cannot be unzipped; never rejects. */
 async function fetchReelFile(file: string): Promise<string | null> {
   if (!/^\w+\.\w+$/.test(file)) return null;
   try {

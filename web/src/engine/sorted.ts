@@ -1,17 +1,17 @@
 // Binary search, for the lists that grow with a run.
 
 /** The index of the first item for which a predicate holds, or the length. It must hold for all later items too. */
-export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean): number {
+export function firstIndexWhere<T>(items: readonly T[], predicate: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (holds(items[middle] as T)) high = middle;
+    if (predicate(items[middle] as T)) high = middle;
     else low = middle + 1;
   }
   return low;
 }
 
 /** The last item for which a predicate holds. It must hold for all earlier items too. */
-export function lastWhere<T>(items: readonly T[], holds: (item: T) => boolean): T | undefined {
-  return items[firstWhere(items, (item) => !holds(item)) - 1];
+export function lastWhere<T>(items: readonly T[], predicate: (item: T) => boolean): T | undefined {
+  return items[firstIndexWhere(items, (item) => !predicate(item)) - 1];
 }

@@ -1,34 +1,21 @@
-// The shipped stories. Their texts are not part of the WebAssembly module, so an `Engine` is the module's exports plus these.
+// Adds the shipped stories to an engine. Their texts are not part of the WebAssembly module.
 
 import type { Engine } from './engine';
-import type { StoryError, StoryListing } from './view';
+import type { StoryListing } from './view';
 
 export interface ShippedStory {
   listing: StoryListing;
   text: string;
 }
 
-/** What the WebAssembly module implements. */
-export type EngineExports = Omit<Engine, 'stories' | 'storyText'>;
-
-/** `shipped` is asked at each call, because the page learns of stories as their files arrive. */
-export function withStories<Exports extends EngineExports>(
-  exports: Exports,
-  shipped: () => readonly ShippedStory[],
-): Exports & Engine {
-  return {
-    ...exports,
-    stories: () => shipped().map(({ listing }) => listing),
-    storyText(name) {
-      const story = shipped().find(({ listing }) => listing.name === name);
-      if (story === undefined) throw unknownStory(name, shipped());
-      return story.text;
-    },
+/** `knownStories` is called on each use, because the page learns of stories as their files arrive. */
+export function withStories<E extends Engine>(engine: E, knownStories: () => readonly ShippedStory[]): E {
+  const stories = () => knownStories().map(({ listing }) => listing);
+  const storyText = (name: string) => {
+    const story = knownStories().find(({ listing }) => listing.name === name);
+    if (story !== undefined) return story.text;
+    const names = stories().map((listing) => listing.name);
+    throw new Error(`unknown story ${name}; stories are ${names.join(', ')}`);
   };
-}
-
-function unknownStory(found: string, shipped: readonly ShippedStory[]): StoryError {
-  const expected = `stories are ${shipped.map(({ listing }) => listing.name).join(', ')}`;
-  const reason = `unknown story ${found}; ${expected}`;
-  return { code: 'unknown-story', line: 1, column: 1, found, expected, reason, message: `line 1, column 1: ${reason}` };
+  return { ...engine, stories, storyText };
 }

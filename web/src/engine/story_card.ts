@@ -5,7 +5,7 @@ import type { StoryListing } from './view';
 export interface StoryCard extends StoryListing {
   /** The question that the story answers. */
   question: string;
-  /** More words to find it by, and other ways in which people ask. */
+  /** More search words, and other phrasings of the question. */
   keywords: string;
   /** Number of captions. */
   steps: number;

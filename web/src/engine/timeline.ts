@@ -1,37 +1,27 @@
 // The page's copy of a run's time line. A long run has tens of thousands of moments, so the engine sends only the new part,
 // with moments as plain numbers.
 
-import type { ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart } from './view';
+import type { Caption, Mark, MomentKindView, TimelinePart } from './view';
 
-/** An event worth showing. */
-export interface Moment {
-  position: number;
-  time: number;
+/** The engine sends a moment as its position, its time, the index of its kind, and the index of its partition or -1. */
+const NUMBERS_PER_MOMENT = 4;
+
+/** An event worth showing. A `Mark` is a position with its time. */
+export interface Moment extends Mark {
   kind: string;
   /** Importance, from 1 to 10. */
   weight: number;
   partition: string | null;
 }
 
-export interface Timeline {
-  /** Position and time at which the story begins to be shown. */
-  begin: Mark;
-  /** Where what has been played so far ends. */
-  end: Mark;
-  /** Lanes (the partitions' histories) and client events refer to a partition by its index here. */
-  partitions: readonly string[];
-  moments: readonly Moment[];
-  captions: readonly Caption[];
-  /** The actions of the story and of the user. */
-  acts: readonly ActMark[];
-  findings: readonly FindingMark[];
-}
+/** The run's `begin` and `end`, its partitions' names, captions, acts and violated invariants (`findings`), and its moments. */
+export type Timeline = Readonly<Omit<TimelinePart, 'moments'> & { moments: readonly Moment[] }>;
 
 /** Where playback stops for a caption: at the caption itself, or later, when what it says can be seen. */
-export const stopOf = ({ stop, position, time }: Caption): Mark => stop ?? { position, time };
+export const captionStop = ({ stop, position, time }: Caption): Mark => stop ?? { position, time };
 
 /** The caption that begins at a position, or for which playback stops there. */
-export const captionMarking = ({ captions }: Timeline, position: number): Caption | undefined =>
+export const captionAtPosition = ({ captions }: Timeline, position: number): Caption | undefined =>
   captions.find((caption) => caption.position === position || caption.stop?.position === position);
 
 /** Replaces the time line from position `from` on with the new part. */
@@ -41,26 +31,24 @@ export function mergeTimeline(
   from: number,
   kinds: readonly MomentKindView[],
 ): Timeline {
-  const before = <T extends { position: number }>(all: readonly T[] | undefined) =>
-    all?.filter(({ position }) => position < from) ?? [];
-  const withoutStopInReplacedPart = ({ stop, ...caption }: Caption) =>
-    stop === undefined || stop.position > from ? caption : { ...caption, stop };
-  const { begin, end, partitions } = part;
+  const join = <T extends Mark>(old: readonly T[] | undefined, fresh: readonly T[]) =>
+    (old ?? []).filter(({ position }) => position < from).concat(fresh.filter(({ position }) => position >= from));
+  // A caption that is kept loses its stop, if that was in the replaced part.
+  const oldCaptions = known?.captions.map(({ stop, ...caption }) =>
+    stop === undefined || stop.position > from ? caption : { ...caption, stop },
+  );
   return {
-    begin,
-    end,
-    partitions,
-    moments: before(known?.moments).concat(momentsOf(part, kinds)),
-    captions: [...before(known?.captions).map(withoutStopInReplacedPart), ...part.captions],
-    acts: [...before(known?.acts), ...part.acts],
-    findings: [...before(known?.findings), ...part.findings],
+    ...part,
+    moments: join(known?.moments, unpackMoments(part, kinds)),
+    captions: join(oldCaptions, part.captions),
+    acts: join(known?.acts, part.acts),
+    findings: join(known?.findings, part.findings),
   };
 }
 
-/** The engine sends four numbers per moment: position, time, index of the kind, and index of the partition or -1. */
-function momentsOf({ moments, partitions }: TimelinePart, kinds: readonly MomentKindView[]): Moment[] {
+function unpackMoments({ moments, partitions }: TimelinePart, kinds: readonly MomentKindView[]): Moment[] {
   const all: Moment[] = [];
-  for (let i = 0; i < moments.length; i += 4) {
+  for (let i = 0; i < moments.length; i += NUMBERS_PER_MOMENT) {
     const { name, weight } = kinds[moments[i + 2] as number] as MomentKindView;
     const partition = partitions[moments[i + 3] as number] ?? null;
     all.push({ position: moments[i] as number, time: moments[i + 1] as number, kind: name, weight, partition });

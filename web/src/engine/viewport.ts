@@ -1,41 +1,28 @@
-// Which part of the cluster the page asks the engine for.
+// A viewport is the part of the board that the page asks the engine for, so that the cost depends on the screen and not on
+// the size of the cluster.
 
-/** The part of the board to read, so that the cost depends on the screen and not on the cluster. */
-export interface Viewport {
-  /** How many of the newest records to return for each replica of a partition in `open`. */
-  records: number;
-  /** Up to this many partitions, all are returned. Above it, only the topics and the visible rows. */
-  whole: number;
-  /** The first visible row and the number of rows, counted over the partitions of unfolded topics. */
-  first: number;
-  count: number;
-  /** Partitions whose logs are shown, wherever their rows are. */
-  open: readonly string[];
-  /** Topics that are expanded to show their partitions. */
-  unfolded: readonly string[];
-  /** Only partitions whose name contains this. No topic is folded during a search. */
-  find: string;
-  /** Only partitions that lack a leader or a member of the ISR. */
-  troubled: boolean;
-  /** Include heartbeats and empty fetches. */
-  idle: boolean;
-  /** How many fields of each message to return. */
-  fields: number;
-  /** The selected message or parked request. It is returned with all fields, even if idle. */
-  message: string | null;
-}
+export type Viewport = Readonly<typeof emptyViewport>;
 
 /** The cheapest request: for callers that only need to seek, or as a base to extend. */
-export const emptyViewport: Viewport = {
+export const emptyViewport = {
+  /** The partitions whose logs are shown. They are always returned. */
+  open: [] as readonly string[],
+  /** How many of the newest records to return for each replica of a partition in `open`. */
   records: 0,
+  /** A cluster with at most this many partitions is returned whole. Of a larger one, only the topics and one page of partitions are. */
   whole: 0,
+  /** That page: the index of its first partition and its length, counted over the partitions of the `unfolded` topics. */
   first: 0,
   count: 0,
-  open: [],
-  unfolded: [],
+  unfolded: [] as readonly string[],
+  /** A filter: only partitions whose name contains this text. While it is set, all topics count as unfolded. */
   find: '',
+  /** A filter: only partitions that lack a leader or a member of the ISR. */
   troubled: false,
+  /** Whether to include idle messages: heartbeats and empty fetches. */
   idle: false,
+  /** How many fields of each message to return. */
   fields: 0,
-  message: null,
+  /** The key of the selected message or waiting request. It is returned with all fields, even if it is idle. */
+  message: null as string | null,
 };

@@ -6,12 +6,11 @@ import { emptyViewport } from './viewport';
 
 const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3';
 const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
-/** µs; long enough for an election. */
+/** Long enough for an election. */
 const RUN_AFTER_ACT_MICROS = 11_000_000;
 
-/** Makes the engine calls of a typical first action. It yields between them, so that each idle period does only a part.
- * The amounts are arbitrary: what matters is which functions get called. */
-export function* rehearsal(engine: Engine): Generator<void> {
+/** Makes the engine calls of a typical first action, and yields between them. The amounts in the calls are arbitrary. */
+function* typicalCalls(engine: Engine): Generator<void> {
   const session = engine.open(STORY, '');
   let { position } = session.timeline(0).end;
   for (const line of ACTS) {
@@ -22,31 +21,28 @@ export function* rehearsal(engine: Engine): Generator<void> {
     yield;
     position = session.runOn(RUN_AFTER_ACT_MICROS).end.position;
     yield;
-    session.board(session.positionAt(acted.time + 6000).position, {
-      ...emptyViewport,
-      records: 4,
-      whole: 1,
-      idle: true,
-    });
+    const soonAfterAct = session.positionAt(acted.time + 6000).position;
+    session.board(soonAfterAct, { ...emptyViewport, records: 4, whole: 1, idle: true });
     session.happened(position, 40);
     session.log(position, 40);
     yield;
-    session.ledger(1);
+    session.explainLedger(1);
     session.fork().free();
   }
   session.free();
 }
 
+/** Makes some of the calls in each idle period. */
 export function warmUp(host: EngineHost): void {
   if (!('requestIdleCallback' in globalThis)) return;
-  const calls = rehearsal(host.engine);
-  // The session is lost with the engine's memory.
+  const calls = typicalCalls(host.engine);
+  // A restart destroys the session, so the remaining calls are dropped.
   host.onRestart(() => calls.return(undefined));
   const next = () => {
     try {
       if (!calls.next().done) requestIdleCallback(next);
     } catch (error) {
-      if (!host.isDead(error)) throw error;
+      if (!host.isPanic(error)) throw error;
       host.restart();
     }
   };

@@ -3,65 +3,48 @@
 // A worker's script is inlined and started from a blob, because a browser starts no worker from another origin, and the
 // one-file build has no second file.
 
-export interface WorkerRequest<Input, Call> {
-  module: WebAssembly.Module;
-  /** Null means the same as in the request before: a paste can have many megabytes. */
-  input: Input | null;
-  call: Call;
-}
-
-/** `refused` is a message for the user; `failed` is an internal error. */
-export type WorkerReply = { json: string } | { refused: string } | { failed: string };
+import type { Service, WorkerReply, WorkerRequest } from './worker_service';
 
 /** The module rejected the input. The message says why. */
-export class Refusal extends Error {}
-
-export interface Service<Input, Call> {
-  load(): Promise<WebAssembly.Module>;
-  Worker: new () => Worker;
-  /** What the worker does with a request. */
-  serve(request: WorkerRequest<Input, Call>): Promise<WorkerReply>;
-}
+export class InvalidInputError extends Error {}
 
 /** Calls with the same input are queued. A call with another input cancels the queued ones, whose promises never settle. */
-export class WorkerClient<Input, Call> {
-  readonly #service: Service<Input, Call>;
+export abstract class WorkerClient<Input, Call> {
+  protected abstract loadModule: () => Promise<WebAssembly.Module>;
+  protected abstract WorkerScript: new () => Worker;
+  /** The function that the worker runs. It is called directly if there can be no worker. */
+  protected abstract serve: Service<Input, Call>;
+  protected areWorkersForbidden = false;
   #worker: Worker | null = null;
-  /** The input that the worker has. */
   #inputInWorker: Input | null = null;
   #pendingCalls: { resolve: (reply: WorkerReply) => void; reject: (error: unknown) => void }[] = [];
-  protected workersFail = false;
-
-  constructor(service: Service<Input, Call>) {
-    this.#service = service;
-  }
 
   stop(): void {
     this.#worker?.terminate();
-    this.#worker = null;
-    this.#inputInWorker = null;
+    this.#worker = this.#inputInWorker = null;
     this.#pendingCalls = [];
   }
 
   protected async call<Result>(input: Input, call: Call): Promise<Result> {
-    const request = { module: await this.#service.load(), input, call };
-    const reply = await this.#inWorker(request).catch(() => {
+    const request = { module: await this.loadModule(), input, call };
+    const reply = await this.#postToWorker(request).catch(() => {
       // The host page's content security policy may forbid workers.
-      this.workersFail = true;
-      return this.#service.serve(request);
+      this.areWorkersForbidden = true;
+      return this.serve(request);
     });
     if ('json' in reply) return JSON.parse(reply.json);
-    if ('refused' in reply) throw new Refusal(reply.refused);
+    if ('invalidInput' in reply) throw new InvalidInputError(reply.invalidInput);
+    // After an internal error the worker is unusable, so the queued calls fail too.
     for (const { resolve } of this.#pendingCalls) resolve(reply);
     this.stop();
-    throw new Error(reply.failed);
+    throw new Error(reply.internalError);
   }
 
-  #inWorker(request: WorkerRequest<Input, Call>): Promise<WorkerReply> {
+  #postToWorker(request: WorkerRequest<Input, Call>): Promise<WorkerReply> {
     if (this.#pendingCalls.length > 0 && request.input !== this.#inputInWorker) this.stop();
     return new Promise((resolve, reject) => {
-      if (this.workersFail) throw new Error('no worker');
-      this.#worker ??= new this.#service.Worker();
+      if (this.areWorkersForbidden) throw new Error('no worker');
+      this.#worker ??= new this.WorkerScript();
       this.#worker.onerror = (error) => {
         for (const call of this.#pendingCalls.splice(0)) call.reject(error);
       };

@@ -1,5 +1,6 @@
-// A console session without its DOM. The engine's shell runs the commands; this keeps the transcript and the history, and
-// repeats the shell's changes to the run through the store, like any other action.
+// A console session without its DOM: the transcript, the history and the file being edited. The engine's shell executes each
+// command on a copy of the run, and replies with what it did there. This class repeats that on the real run, through the store.
+// A job is a running console producer or consumer.
 
 import type { Shell, ShellPlace } from '../engine/engine';
 import type { OutputSpan } from '../engine/explain';
@@ -10,11 +11,10 @@ import type {
   ConsoleEntry,
   ConsoleJob,
   ConsoleReply,
-  ConsoleText,
   StoryError,
 } from '../engine/view';
 import { waitBeforeAct } from '../model/actions';
-import { lastAct } from '../model/branch';
+import { lastUserAct } from '../model/branch';
 import type { Store } from '../model/store';
 import { storedLines } from '../model/tab_storage';
 import { terminalWords as words } from '../text/terminal';
@@ -22,19 +22,16 @@ import { terminalWords as words } from '../text/terminal';
 const MAX_ENTRIES = 200;
 const MAX_STORED_COMMANDS = 500;
 
-export interface Entry {
-  id: number;
-  command: string;
-  output: ConsoleText[];
-  failed: boolean;
+/** One command of the transcript. */
+export interface Entry extends Pick<ConsoleEntry, 'id' | 'command' | 'output' | 'failed'> {
   /** The command's change to the run, if it made one. */
   act: ActMark | undefined;
-  /** The command started a job (a console producer or consumer) that is still running, in this run or in another branch. */
+  /** The command started a job that is still running, in this run or in another branch. */
   hasJob: boolean;
 }
 
 /** A call to the shell that has not been made yet. */
-type Request = (shell: Shell, place: ShellPlace) => ConsoleReply;
+type ShellCall = (shell: Shell, place: ShellPlace) => ConsoleReply;
 
 export class Terminal {
   readonly history: string[];
@@ -44,9 +41,10 @@ export class Terminal {
   #shell: Shell | undefined;
   /** A copy of the shell's files, for a new shell after the engine has panicked. */
   #files: [string, string][] = [];
-  #requests: Request[] = [];
-  /** A long story line is being played, and the requests wait for it. */
-  #isBusy = false;
+  #queue: ShellCall[] = [];
+  /** A long story line is being computed, and the queue waits for it. */
+  #isComputing = false;
+  /** A command has changed the run, so playback starts when the queue is empty. */
   #hasActed = false;
 
   constructor(store: Store) {
@@ -54,10 +52,10 @@ export class Terminal {
     this.history = storedLines(store.storage, 'console');
   }
 
-  /** The clients that run at the moment shown, with their output by then. */
+  /** The jobs that run at the moment shown, with their output by then. */
   get jobs(): ConsoleJob[] {
     if (!this.entries.some(({ hasJob }) => hasJob)) return [];
-    return this.#call((shell, [session, position]) => shell.jobs(session, position)) ?? [];
+    return this.#withShell((shell, [session, position]) => shell.jobs(session, position)) ?? [];
   }
 
   /** Whether a console producer is running, so that typed lines are records and not commands. */
@@ -72,61 +70,55 @@ export class Terminal {
     return shown.timeline.acts.some((act) => act.position === position && act.line === line);
   }
 
-  needsMore(text: string): boolean {
-    return !this.isProducing && this.#call((shell) => shell.needsMore(text)) === true;
+  /** Whether Enter should add a line instead of running the text. */
+  isIncomplete(text: string): boolean {
+    return !this.isProducing && this.#withShell((shell) => shell.needsMore(text)) === true;
   }
 
   complete(beforeCursor: string | undefined): Completion {
-    const found = this.#call((shell, [session, position]) => shell.complete(session, position, beforeCursor));
+    const found = this.#withShell((shell, [session, position]) => shell.complete(session, position, beforeCursor));
     return found ?? { typed: '', candidates: [] };
   }
 
   annotate(output: string): OutputSpan[] {
-    return this.#call((shell) => shell.annotate(output)) ?? [{ text: output, meaning: null }];
+    return this.#withShell((shell) => shell.annotate(output)) ?? [{ text: output, meaning: null }];
   }
 
   /** Runs what was typed or pasted. */
   enter(text: string): void {
-    const playing = this.#isBusy || this.#store.state.playing === 'forwards';
-    this.#requests.push((shell, place) => shell.enter(...place, text, playing));
-    this.#runRequests();
+    const playing = this.#isComputing || this.#store.state.playing === 'forwards';
+    this.#runQueue((shell, place) => shell.enter(...place, text, playing));
   }
 
-  /** Stops `job`, or without one acts as Ctrl+C. While a long story line is being played, stops that instead. */
+  /** Stops `job`, or without one acts as Ctrl+C. While a long story line is being computed, stops that instead. */
   stop(job?: ConsoleJob): void {
-    if (this.#isBusy) this.#store.send({ want: 'stop-opening' });
-    else {
-      this.#requests.push((shell, place) => shell.stop(...place, job?.id));
-      this.#runRequests();
-    }
+    if (this.#isComputing) this.#store.send({ kind: 'stop-opening' });
+    else this.#runQueue((shell, place) => shell.stop(...place, job?.id));
   }
 
   saveFile(): void {
     if (this.editor === null) return;
     const { name, text, pending } = this.editor;
-    this.#call((shell) => {
+    this.#withShell((shell) => {
       shell.writeFile(name, text === '' || text.endsWith('\n') ? text : `${text}\n`);
       this.#files = shell.files();
     });
-    this.closeEditor();
+    this.editor = null;
+    // `pending` is the command that was waiting for this file.
     if (pending !== null) this.enter(pending);
   }
 
-  closeEditor(): void {
-    this.editor = null;
-  }
-
+  /** The entries of running jobs stay. */
   clear(): void {
     this.entries = this.entries.filter(({ hasJob }) => hasJob);
   }
 
   free(): void {
     if (isAlive(this.#shell)) this.#shell.free();
-    this.#shell = undefined;
   }
 
   /** Calls `work` with the shell and the place on screen. Returns null while there is no run or no engine. */
-  #call<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
+  #withShell<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
     return this.#store.read((run, { shown }) => {
       if (!isAlive(this.#shell)) this.#startShell();
       const shell = this.#shell;
@@ -142,26 +134,30 @@ export class Terminal {
     for (const entry of this.entries) Object.assign(entry, { id: 0, hasJob: false });
   }
 
-  /** Draws the page once for all that a paste does, then plays what follows from it. */
-  #runRequests(): void {
+  /** Adds calls to the queue, and works through it. Then starts playback, to show the consequences. */
+  #runQueue(...shellCalls: ShellCall[]): void {
+    this.#queue.push(...shellCalls);
+    // Inside `read` the page is drawn only once, however many commands were pasted.
     this.#store.read((_, { playing }) => {
-      while (!this.#isBusy) {
-        const request = this.#requests.shift();
-        if (request === undefined) break;
-        const reply = this.#call(request);
-        if (reply !== null) this.#apply(reply);
+      while (!this.#isComputing && this.#queue.length > 0) {
+        const reply = this.#withShell(this.#queue.shift() as ShellCall);
+        if (reply !== null) this.#applyReply(reply);
       }
-      this.#files = this.#call((shell) => shell.files()) ?? this.#files;
-      if (this.#isBusy) return;
+      this.#files = this.#withShell((shell) => shell.files()) ?? this.#files;
+      if (this.#isComputing) return;
       const wasInterrupted = playing === 'forwards' && this.#store.state.playing === null;
-      if (wasInterrupted || this.#hasActed) this.#store.send({ want: 'play', direction: 'forwards' });
+      if (wasInterrupted || this.#hasActed) this.#store.send({ kind: 'play', direction: 'forwards' });
       this.#hasActed = false;
     });
-    if (!this.#isBusy) this.#requests = [];
+    // Calls are left over if the engine is missing, or has panicked.
+    if (!this.#isComputing) this.#queue = [];
   }
 
-  /** Repeats the shell's `moves` on the real run, and records its output. `deferred` is a long line or wait; `rest` runs after it. */
-  #apply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
+  /**
+   * Carries out a reply. `moves` are the story lines and the advances in time that the shell made on its copy. `deferred` is
+   * a long story line or a wait that the shell has left to the page, and `rest` is the input to run after that.
+   */
+  #applyReply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
     const store = this.#store;
     for (const move of moves) {
       if ('lines' in move) {
@@ -169,20 +165,20 @@ export class Terminal {
         if (error !== null) throw new Error(`the run refuses what its copy did: ${error.message}`);
         this.#hasActed = true;
       } else {
-        store.send({ want: 'go-ahead', time: move.time });
-        store.send({ want: 'go', position: move.position });
+        store.send({ kind: 'go-ahead', time: move.time });
+        store.send({ kind: 'go', position: move.position });
       }
     }
-    const last = entries.map((entry) => this.#record(entry)).at(-1);
+    const lastEntry = entries.map((entry) => this.#addToTranscript(entry)).at(-1);
     this.editor = editor ?? this.editor;
-    if (deferred === null || last === undefined) return;
-    if (rest !== '') this.#requests.unshift((shell, place) => shell.resume(...place, rest));
-    if ('line' in deferred) this.#actInSlices(last, deferred.line);
-    else store.send({ want: 'go-ahead', time: (store.state.shown?.time ?? 0) + deferred.micros });
+    if (deferred === null || lastEntry === undefined) return;
+    if (rest !== '') this.#queue.unshift((shell, place) => shell.resume(...place, rest));
+    if ('line' in deferred) this.#actInSlices(lastEntry, deferred.line);
+    else store.send({ kind: 'go-ahead', time: (store.state.shown?.time ?? 0) + deferred.micros });
   }
 
-  /** Adds an entry to the transcript, or adds to the one with its id. */
-  #record({ id, kind, command, output, failed, action, hasJob }: ConsoleEntry): Entry {
+  /** Adds an entry, or extends the one with the same id. When a job ends, its entry moves to the end. */
+  #addToTranscript({ id, kind, command, output, failed, action: actPosition, hasJob }: ConsoleEntry): Entry {
     const known = this.entries.find((entry) => entry.id === id);
     const entry = known ?? { id, command, output: [], failed, act: undefined, hasJob };
     if (known === undefined || kind === 'job-end') {
@@ -192,42 +188,43 @@ export class Terminal {
     }
     entry.output = entry.output.concat(output);
     entry.failed ||= failed;
-    entry.act ??= this.#store.state.shown?.timeline.acts.findLast(({ position }) => position === action);
+    entry.act ??= this.#store.state.shown?.timeline.acts.findLast(({ position }) => position === actPosition);
     entry.hasJob = hasJob;
     if (kind === 'clear') this.clear();
     if (kind === 'history') entry.output.push({ kind: 'output', text: this.history.join('\n') });
-    if (kind !== 'input' && kind !== 'job-end' && this.history.at(-1) !== command) {
+    const isCommand = kind !== 'input' && kind !== 'job-end';
+    if (isCommand && this.history.at(-1) !== command) {
       this.history.push(command);
       this.#store.storage.write('console', this.history.slice(-MAX_STORED_COMMANDS));
     }
     return entry;
   }
 
-  /** Plays a long story line a little at a time, so that the page stays responsive, and reports to `entry`. */
+  /** Computes a long story line a little at a time, so that the page stays responsive, and reports to `entry`. */
   #actInSlices(entry: Entry, line: string): void {
     const fail = (text: string) => {
       entry.failed = true;
       entry.output.push({ kind: 'note', text });
     };
-    const done = (error: StoryError | null) => {
+    const onDone = (error: StoryError | null) => {
       const { shown } = this.#store.state;
       if (error !== null) fail(error.reason);
       else if (shown !== null) {
-        entry.act = lastAct(shown.timeline);
+        entry.act = lastUserAct(shown.timeline);
         if (entry.act?.printed) entry.output.push({ kind: 'output', text: entry.act.printed });
         this.#hasActed = true;
       }
-      // A short line is done before `actInSlices` returns, and the loop over the requests is still running.
-      if (!this.#isBusy) return;
-      this.#isBusy = false;
-      this.#runRequests();
+      // A short line is done before `actInSlices` returns, and the loop over the queue is still running.
+      if (!this.#isComputing) return;
+      this.#isComputing = false;
+      this.#runQueue();
     };
-    const stopped = () => {
-      this.#isBusy = false;
-      this.#requests = [];
+    const onStopped = () => {
+      this.#isComputing = false;
+      this.#queue = [];
       fail(words.stopped);
     };
-    this.#isBusy = this.#store.actInSlices(line, done, stopped);
+    this.#isComputing = this.#store.actInSlices(line, onDone, onStopped);
   }
 }
 

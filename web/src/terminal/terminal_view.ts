@@ -1,106 +1,81 @@
-// Draws the terminal into the place that the console panel keeps for it. Entry point of a script that is loaded on demand.
+// Draws the terminal (transcript, prompt and file editor) into the console panel's element `.terminal`. It is loaded on demand.
+// The panel can also show the output of a single tool; the transcript is shown while its `tool` is 'typed'.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ConsoleEditor } from '../engine/view';
 import { initialConsole } from '../model/console';
 import type { Store } from '../model/store';
-import { button } from '../panel/controls';
+import { button, inputValue } from '../panel/controls';
 import { terminalWords as words } from '../text/terminal';
-import { Prompt } from './prompt';
+import { createPrompt } from './prompt';
 import { Terminal } from './terminal';
 import { transcript } from './transcript';
 
-export class TerminalView {
-  readonly #root: ShadowRoot;
-  readonly #store: Store;
-  readonly #terminal: Terminal;
-  readonly #prompt: Prompt;
-  #container: HTMLElement | null = null;
-  #lastInputs: unknown[] = [];
-
-  constructor(root: ShadowRoot, store: Store) {
-    this.#root = root;
-    this.#store = store;
-    this.#terminal = new Terminal(store);
-    this.#prompt = new Prompt(this.#terminal, {
-      field: () => this.#container?.querySelector('.command-line textarea') ?? null,
-      draw: () => this.#draw(),
-      perform: (work) => this.#perform(work),
-    });
-  }
+export function createTerminalView(root: ShadowRoot, store: Store) {
+  /** The panel removes this element from the page when it closes. */
+  let container: HTMLElement | null = null;
+  /** The parts of the state on which the last drawing depended. */
+  let drawnInputs: unknown[] = [];
+  const terminal = new Terminal(store);
+  const textArea = () => container?.querySelector<HTMLTextAreaElement>('.command-line textarea') ?? null;
+  const prompt = createPrompt(terminal, { textArea, draw, perform });
+  const showTranscript = () => store.send({ kind: 'console', view: { ...initialConsole, tool: 'typed' } });
+  const focus = () => container?.querySelector('textarea')?.focus();
 
   /** Called for every state while the console is open; most frames change nothing here. */
-  open(): void {
-    const { shown, console, opening } = this.#store.state;
-    const isNew = !this.#container?.isConnected;
-    const inputs = [shown?.position, shown?.timeline, console?.tool, opening === null];
-    if (!isNew && inputs.every((part, n) => part === this.#lastInputs[n])) return;
-    this.#lastInputs = inputs;
-    if (isNew) this.#container = this.#root.querySelector('.terminal');
-    this.#draw();
-    if (!isNew) return;
-    if (console === initialConsole && this.#terminal.entries.length > 0) this.#showTranscript();
-    this.#prompt.read();
+  function open(): void {
+    const { shown, console, progressPercent } = store.state;
+    const isJustOpened = !container?.isConnected;
+    const inputs = [shown?.position, shown?.timeline, console?.tool, progressPercent === null];
+    if (!isJustOpened && inputs.every((input, index) => input === drawnInputs[index])) return;
+    drawnInputs = inputs;
+    if (isJustOpened) container = root.querySelector('.terminal');
+    draw();
+    if (!isJustOpened) return;
+    if (console === initialConsole && terminal.entries.length > 0) showTranscript();
+    prompt.refresh();
     // On a touch screen the keyboard would cover the output.
-    if (matchMedia('(pointer: fine)').matches) this.#focus();
+    if (matchMedia('(pointer: fine)').matches) focus();
   }
 
   /** Opens the terminal if its container has appeared since `open`, as when the panel's script arrives after this one. */
-  update(): void {
-    if (this.#container === null && this.#store.state.console !== null && this.#root.querySelector('.terminal'))
-      this.open();
+  function update(): void {
+    if (!container?.isConnected && store.state.console !== null && root.querySelector('.terminal')) open();
   }
 
-  close(): void {
-    this.#container = null;
-  }
-
-  end(): void {
-    this.close();
-    this.#terminal.free();
-  }
-
-  #perform(work: () => void): void {
+  /** Does something in the terminal and shows the result. */
+  function perform(work: () => void): void {
     work();
-    this.#showTranscript();
-    this.#draw();
-    this.#prompt.read();
-    this.#focus();
-    // Scrolling needs the layout, which would lengthen this task.
-    requestAnimationFrame(() => this.#container?.querySelector('.transcript')?.scrollTo(0, 0));
+    showTranscript();
+    draw();
+    prompt.refresh();
+    focus();
+    // Scrolling needs the layout, which would lengthen this task. The transcript's CSS puts its newest entry at scroll position 0.
+    requestAnimationFrame(() => container?.querySelector('.transcript')?.scrollTo(0, 0));
   }
 
-  #showTranscript(): void {
-    this.#store.send({ want: 'console', of: { ...initialConsole, tool: 'typed' } });
+  function draw(): void {
+    if (!container?.isConnected) return;
+    const showsTranscript = store.state.console?.tool === 'typed';
+    const output = showsTranscript ? transcript(terminal, (job) => perform(() => terminal.stop(job))) : nothing;
+    render(html`${output}${terminal.editor === null ? prompt.template() : fileEditor(terminal.editor)}`, container);
   }
 
-  #focus(): void {
-    this.#container?.querySelector('textarea')?.focus();
-  }
-
-  #draw(): void {
-    if (this.#container === null) return;
-    const terminal = this.#terminal;
-    const showsTranscript = this.#store.state.console?.tool === 'typed';
-    render(
-      html`${showsTranscript ? transcript(terminal, (job) => this.#perform(() => terminal.stop(job))) : nothing}
-        ${terminal.editor === null ? this.#prompt.template() : this.#editor(terminal.editor)}`,
-      this.#container,
-    );
-  }
-
-  #editor(editor: ConsoleEditor): TemplateResult {
-    const save = () => this.#perform(() => this.#terminal.saveFile());
-    const cancel = () => this.#perform(() => this.#terminal.closeEditor());
-    const type = (event: Event) => {
-      editor.text = (event.target as HTMLTextAreaElement).value;
+  /** `editor.pending` is the command that waits for this file. */
+  function fileEditor(editor: ConsoleEditor): TemplateResult {
+    const save = () => perform(() => terminal.saveFile());
+    const cancel = () => perform(() => (terminal.editor = null));
+    const onInput = (event: Event) => {
+      editor.text = inputValue(event);
     };
     return html`<div class="file-editor">
       <label>${editor.name}
-        <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)} @input=${type}></textarea>
+        <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)} @input=${onInput}></textarea>
       </label>
       ${button(editor.pending === null ? words.save : words.saveAndRun, save)}${button(words.cancel, cancel)}
     </div>`;
   }
+
+  return { open, update, end: () => terminal.free() };
 }

@@ -1,10 +1,12 @@
-// The commands that were entered with their output, and below them the consumers that still run.
+// Draws the console's transcript: the commands that were entered with their output, and below them the jobs in the background.
+// A job is a running console producer or consumer. The foreground job is the producer that takes the typed lines.
 
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ConsoleJob } from '../engine/view';
 import { explainedOutput } from '../panel/console';
+import { button } from '../panel/controls';
 import { terminalWords as words } from '../text/terminal';
 import type { Entry, Terminal } from './terminal';
 
@@ -15,21 +17,21 @@ export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void):
   const { jobs, entries } = terminal;
   const foreground = jobs.findLast(({ takesInput }) => takesInput);
   const background = jobs.filter((job) => job !== foreground);
-  const listed = entries.filter(({ id }) => !background.some(({ entry }) => entry === id));
-  const item = (entry: Entry, at: number) => {
+  const listed = entries.filter(({ id }) => !background.some((job) => job.entry === id));
+  const entryItem = (entry: Entry, index: number) => {
     const isUndone = entry.act !== undefined && !terminal.isInEffect(entry.act);
-    const isLast = at === listed.length - 1;
-    const status = isUndone ? words.notInEffect : entry.failed ? words.failed : '';
-    // Only the latest output explains its fields: each of them is a tab stop.
-    return html`<div class="typed ${isUndone ? 'undone' : entry.failed ? 'failed' : ''}">
-      <p class="typed-head"><b>${entry.command}</b> <span class="typed-status">${status}</span></p>
+    const isLast = index === listed.length - 1;
+    const [failureClass, failureLabel] = entry.failed ? ['failed', words.failed] : ['', ''];
+    // Only the latest output gets explanations of its fields, because each explained field is a tab stop.
+    return html`<div class="typed ${isUndone ? 'undone' : failureClass}">
+      <p class="typed-head"><b>${entry.command}</b> <span class="typed-status">${isUndone ? words.notInEffect : failureLabel}</span></p>
       ${guard([entry.output.length, isLast], () => output(entry, isLast ? terminal : null))}
       ${entry.id === foreground?.entry ? lastLines(foreground.output, terminal) : nothing}
     </div>`;
   };
-  const running = (job: ConsoleJob) => html`<div class="job">
+  const jobItem = (job: ConsoleJob) => html`<div class="job">
     <p class="typed-head"><b>${job.command}</b></p>
-    <button type="button" class="quiet-button" @click=${() => stop(job)}>${words.stop}</button>
+    ${button(words.stop, () => stop(job))}
     <div class="scrollback" role="group" tabindex="0" aria-label=${words.runningOutput(job.command)}>
       <div>
         ${entries.filter(({ id }) => id === job.entry).map((entry) => output(entry, null))}
@@ -38,12 +40,12 @@ export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void):
     </div>
   </div>`;
   return html`<div class="transcript scrollback" role="log" tabindex="0" aria-label=${words.transcript}>
-      <div>${repeat(listed, (entry) => entry, item)}</div>
+      <div>${repeat(listed, (entry) => entry, entryItem)}</div>
     </div>
-    ${background.map(running)}`;
+    ${background.map(jobItem)}`;
 }
 
-/** Without an `annotator`, the fields of the output are not explained. */
+/** `annotator` explains the fields of a tool's output, such as `Isr:`. With null they stay plain text. */
 function output(entry: Entry, annotator: Terminal | null): TemplateResult[] {
   return entry.output.map(({ kind, text }) =>
     kind === 'note' ? note(text) : lastLines(text, kind === 'output' ? annotator : null),

@@ -1,7 +1,7 @@
 // A download is given up when it stalls, and only then.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { download, STALL_MS } from '../../src/engine/download';
+import { download, STALL_TIMEOUT_MS } from '../../src/engine/download';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => {
@@ -30,17 +30,17 @@ async function outcome(): Promise<string> {
   const text = download('/module')
     .then((body) => new Response(body).text())
     .catch(String);
-  await vi.advanceTimersByTimeAsync(10 * STALL_MS);
+  await vi.advanceTimersByTimeAsync(10 * STALL_TIMEOUT_MS);
   return text;
 }
 
 test('a slow file may take longer than the limit while bytes keep arriving', async () => {
-  serve([STALL_MS - 1, STALL_MS - 1, STALL_MS - 1]);
+  serve([STALL_TIMEOUT_MS - 1, STALL_TIMEOUT_MS - 1, STALL_TIMEOUT_MS - 1]);
   expect(await outcome()).toBe('xxx');
 });
 
 test('a file that stalls halfway fails, and its request is ended', async () => {
-  const signals = serve([1, 2 * STALL_MS]);
+  const signals = serve([1, 2 * STALL_TIMEOUT_MS]);
   expect(await outcome()).toBe('Error: no answer for /module in 20 s');
   expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
 });

@@ -1,9 +1,10 @@
 // The settings tab: which values are in effect, and the story line that changes one.
 
 import { describe, expect, it } from 'vitest';
-import { isSet, lineNow, matches, owners, setupLineOwner, valuesOf } from '../../src/edit/changes';
+import { matchesQuery } from '../../src/edit/search';
+import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from '../../src/edit/setting_values';
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
-import { boundsOf } from '../../src/text/edit';
+import { rangeLabel } from '../../src/text/edit';
 
 const setting = (
   scope: ConfigScope,
@@ -45,24 +46,27 @@ describe('the value of a setting', () => {
   ];
 
   it('of a topic is its own, else that of the cluster, else the default', () => {
-    expect(valuesOf(views, minIsr, 'payments')).toEqual(['3']);
-    expect(valuesOf(views, minIsr, 'orders')).toEqual(['2']);
-    expect(valuesOf([view('topic', '')], minIsr, 'orders')).toEqual(['1']);
-    expect([isSet(views, minIsr, 'payments'), isSet(views, minIsr, 'orders')]).toEqual([true, false]);
+    expect(effectiveValues(views, minIsr, 'payments')).toEqual(['3']);
+    expect(effectiveValues(views, minIsr, 'orders')).toEqual(['2']);
+    expect(effectiveValues([view('topic', '')], minIsr, 'orders')).toEqual(['1']);
+    expect([isSetExplicitly(views, minIsr, 'payments'), isSetExplicitly(views, minIsr, 'orders')]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it('of every broker is one or several; racks are one list', () => {
-    expect(valuesOf(views, lag, '')).toEqual(['5000', '30000']);
-    expect(valuesOf(views, lag, 'b1')).toEqual(['5000']);
-    expect(valuesOf(views, lag, 'b2')).toEqual(['30000']);
-    expect(valuesOf(views, rack, '')).toEqual(['a,b']);
-    expect(valuesOf([view('broker', 'b1'), view('broker', 'b2')], rack, '')).toEqual(['']);
+    expect(effectiveValues(views, lag, '')).toEqual(['5000', '30000']);
+    expect(effectiveValues(views, lag, 'b1')).toEqual(['5000']);
+    expect(effectiveValues(views, lag, 'b2')).toEqual(['30000']);
+    expect(effectiveValues(views, rack, '')).toEqual(['a,b']);
+    expect(effectiveValues([view('broker', 'b1'), view('broker', 'b2')], rack, '')).toEqual(['']);
   });
 
   it('has only owners that exist', () => {
-    expect(owners(views, 'broker')).toEqual(['', 'b1', 'b2']);
-    expect(owners(views, 'topic')).toEqual(['', 'orders', 'payments']);
-    expect(owners(views, 'producer')).toEqual([]);
+    expect(ownersIn(views, 'broker')).toEqual(['', 'b1', 'b2']);
+    expect(ownersIn(views, 'topic')).toEqual(['', 'orders', 'payments']);
+    expect(ownersIn(views, 'producer')).toEqual([]);
   });
 });
 
@@ -77,7 +81,7 @@ describe('a new value', () => {
     [setting('producer', 'acks', 'all'), 'app', '1', 'config producer app acks=1'],
     [setting('consumer', 'client.rack', ''), 'r', 'a b', 'config consumer r client.rack="a b"'],
   ])('becomes a story line, if it can change while running: %#', (listing, of, value, line) => {
-    expect(lineNow(listing, of, value)).toBe(line);
+    expect(configLine(listing, of, value)).toBe(line);
   });
 
   it('of the controller goes on the cluster line', () => {
@@ -86,14 +90,14 @@ describe('a new value', () => {
   });
 
   it('has bounds where Kafka has some', () => {
-    expect(boundsOf(minIsr)).toBe('at least 1');
-    expect(boundsOf(setting('controller', 'x', '1', { least: '0', most: '1' }))).toBe('0 to 1');
-    expect(boundsOf(rack)).toBe('');
+    expect(rangeLabel(minIsr)).toBe('at least 1');
+    expect(rangeLabel(setting('controller', 'x', '1', { least: '0', most: '1' }))).toBe('0 to 1');
+    expect(rangeLabel(rack)).toBe('');
   });
 });
 
 it('the search matches each word, in any order', () => {
-  expect(matches('LAG  time', 'replica.lag.time.max.ms', 'A follower')).toBe(true);
-  expect(matches('lag producer', 'replica.lag.time.max.ms', 'A follower')).toBe(false);
-  expect(matches('', 'anything')).toBe(true);
+  expect(matchesQuery('LAG  time', 'replica.lag.time.max.ms', 'A follower')).toBe(true);
+  expect(matchesQuery('lag producer', 'replica.lag.time.max.ms', 'A follower')).toBe(false);
+  expect(matchesQuery('', 'anything')).toBe(true);
 });

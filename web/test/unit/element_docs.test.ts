@@ -5,7 +5,7 @@ import readme from '../../../docs/embedding.md?raw';
 import * as manifestFile from '../../package/custom-elements.json';
 import type { HighwaterTrouble, HighwaterPlayground as Published } from '../../package/highwater-playground';
 import type { HighwaterPlayground as Actual } from '../../src/element/highwater_playground';
-import type { Trouble } from '../../src/text/trouble';
+import type { Problem } from '../../src/text/problem';
 import { tokens } from '../../src/tokens/tokens';
 
 type Own<Element> = Omit<
@@ -15,7 +15,7 @@ type Own<Element> = Omit<
 /** `true` if both types are equal, otherwise `never`, so that the assignments below fail to compile. */
 type Same<A, B> = [A] extends [B] ? ([B] extends [A] ? true : never) : never;
 const typesAgree: Same<Own<Published>, Own<Actual>> = true;
-const troublesAgree: Same<HighwaterTrouble['kind'], Trouble['kind']> = true;
+const troublesAgree: Same<HighwaterTrouble['kind'], Problem['kind']> = true;
 
 const [manifest] = manifestFile.modules.flatMap(({ declarations }) => declarations);
 if (manifest === undefined) throw new Error('the manifest declares the element');

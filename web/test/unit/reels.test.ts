@@ -1,14 +1,14 @@
-// Every reel shows what the engine shows: both are asked at every position that the reel has, and compared.
+// Checks that every reel shows what the engine shows, by comparing the two at every position that the reel has.
 
 import { beforeAll, expect, it } from 'vitest';
 import type { Engine, Session } from '../../src/engine/engine';
-import { RecordedSession } from '../../src/engine/recorded';
-import { type Reel, readReel } from '../../src/engine/reel';
+import { parseReel, type Reel } from '../../src/engine/reel';
+import { sessionForReel } from '../../src/engine/reel_engine';
 import { reelFiles } from '../../src/engine/reel_files';
 import type { StoryCard } from '../../src/engine/story_card';
 import { mergeTimeline } from '../../src/engine/timeline';
 import type { Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
-import { groupsOf } from '../../src/model/grouping';
+import { groupMoments } from '../../src/model/grouping';
 import { eventSchedule } from '../../src/model/pacing';
 import { format } from '../../src/text/catalog';
 // @ts-expect-error: a script without types.
@@ -17,11 +17,11 @@ import { viewport } from '../fixtures/viewport';
 
 let engine: Engine;
 let files: Map<string, Uint8Array>;
-const unpacked = (file: string): Promise<string> => {
+const unzip = (file: string): Promise<string> => {
   const packed = new Blob([files.get(file) as Uint8Array<ArrayBuffer>]).stream();
   return new Response(packed.pipeThrough(new DecompressionStream('gzip'))).text();
 };
-const reelOf = async (name: string): Promise<Reel> => readReel(await unpacked(`${name}.reel`));
+const reelOf = async (name: string): Promise<Reel> => parseReel(await unzip(`${name}.reel`));
 
 beforeAll(async () => {
   ({ engine, files } = await engineAndReels());
@@ -32,7 +32,7 @@ it("there is a reel for every story, and the first one is the element's default"
   expect([...files.keys()].sort()).toEqual(
     ['all.stories', 'free_play.acts', 'free_play.reel', ...stories.map(({ name }) => `${name}.reel`)].sort(),
   );
-  const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
+  const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
   const summaries = (all: StoryListing[]) => all.map(({ name, summary }) => [name, summary]).sort();
   expect(summaries(cards)).toEqual(summaries(stories));
   expect(reelFiles.first).toBe(cards[0]?.name);
@@ -49,12 +49,12 @@ it('no reel is larger than 30 KiB', () => {
 });
 
 it('a reel shows what the engine shows, at every position that it has and at every time that event pace does not fold', async () => {
-  const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
+  const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
   const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
   for (const [i, listing] of listings.entries()) {
     const { name } = listing;
     const reel = await reelOf(name);
-    const [recorded, played] = [new RecordedSession(reel), engine.open(engine.storyText(name))];
+    const [recorded, played] = [sessionForReel(reel), engine.open(engine.storyText(name))];
     expectEqual(reel.listing, listing, name);
     expectEqual(reel.next, listings[i + 1] ?? null, name);
     const timeline = played.timeline(0);
@@ -70,10 +70,10 @@ it('a reel shows what the engine shows, at every position that it has and at eve
       expectEqual(time, board.time, where);
       for (const { name: partition } of board.partitions) {
         const question = { kind: 'high-watermark', partition } as const;
-        expectEqual(recorded.answer(question), inWords(played.answer(question)), where);
+        expectEqual(recorded.answer(question), withFormattedMessages(played.answer(question)), where);
       }
       expectEqual(recorded.happened(position, 12), played.happened(position, 12), where);
-      expectEqual(recorded.log(position, 12), inWords(played.log(position, 12)), where);
+      expectEqual(recorded.log(position, 12), withFormattedMessages(played.log(position, 12)), where);
     }
     const { position } = timeline.end;
     for (const records of [0, 3, 10_000]) {
@@ -89,22 +89,22 @@ it('a reel shows what the engine shows, at every position that it has and at eve
 
 it('a position in a wait is shown for as long as nothing else happens', async () => {
   const reel = await reelOf('a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time');
-  const [recorded, played] = [new RecordedSession(reel), engine.open(reel.text)];
-  // `lasts` is the time of the next position if the reel omits that one, and otherwise infinity.
-  const gaps = reel.frames.filter(({ lasts }) => Number.isFinite(lasts));
+  const [recorded, played] = [sessionForReel(reel), engine.open(reel.text)];
+  // `validUntil` is the time of the next position if the reel omits that one, and otherwise infinity.
+  const gaps = reel.frames.filter(({ validUntil }) => Number.isFinite(validUntil));
   expect(gaps.length).toBeGreaterThan(3);
-  for (const { position, lasts } of gaps) {
-    expect(recorded.lasts(position)).toBe(lasts);
-    expect(played.board(position + 1, viewport).time).toBe(lasts);
-    expect(recorded.holds(position)).toBe(true);
-    expect(recorded.holds(position + 1)).toBe(false);
+  for (const { position, validUntil } of gaps) {
+    expect(recorded.validUntil(position)).toBe(validUntil);
+    expect(played.board(position + 1, viewport).time).toBe(validUntil);
+    expect(recorded.hasPosition(position)).toBe(true);
+    expect(recorded.hasPosition(position + 1)).toBe(false);
     expect(() => recorded.board(position + 1, viewport)).toThrow(/needs the engine/);
   }
   played.free();
 });
 
 /** A reel has text wherever the engine gives a message, so that it needs no catalog. */
-function inWords(explanation: unknown): unknown {
+function withFormattedMessages(explanation: unknown): unknown {
   return JSON.parse(JSON.stringify(explanation, (_, value) => (typeof value?.id === 'string' ? format(value) : value)));
 }
 
@@ -120,7 +120,7 @@ function expectEqual(found: unknown, expected: unknown, where: string): void {
 /** A few times of every part of a story that is played slowly enough to be seen. */
 function sampleTimes(part: TimelinePart): number[] {
   const timeline = mergeTimeline(null, part, 0, engine.momentKinds());
-  const { segments } = eventSchedule(timeline, timeline.end, groupsOf(timeline, timeline.end));
+  const { segments } = eventSchedule(timeline, timeline.end, groupMoments(timeline, timeline.end));
   return segments
     .filter(({ mode }) => mode !== 'fold')
     .flatMap(({ from, to }) => [0, 0.5].map((share) => Math.floor(from.time + share * (to.time - from.time))));

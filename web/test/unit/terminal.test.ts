@@ -2,7 +2,7 @@
 
 import { expect, it, vi } from 'vitest';
 import { emptyViewport } from '../../src/engine/viewport';
-import { sharedStart } from '../../src/terminal/prompt';
+import { completionText } from '../../src/terminal/prompt';
 import { loadMessages, say } from '../../src/text/messages';
 import { engine, openTerminal } from '../fixtures/terminal';
 
@@ -16,7 +16,7 @@ it('applies pasted commands to the run, and replaying the recorded actions gives
   const paste = `kafka-topics --delete --topic payments\nstop b3\nsleep 5\nseq 3 | kafka-console-producer --topic orders; ${READ}`;
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
-  const replayed = engine.open(STORY, store.read((run) => run.byHand()) ?? '');
+  const replayed = engine.open(STORY, store.read((run) => run.userActsText()) ?? '');
   replayed.board(store.state.shown?.position ?? 0, emptyViewport);
   // The format is topic:partition:end offset, and `seq 3` produced three records.
   expect(replayed.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
@@ -27,7 +27,7 @@ it('reports an undone command as no longer in effect', () => {
   const { enter, store, terminal } = open();
   enter('kafka-topics --delete --topic orders');
   expect(enter('kafka-topics --list').output).toBe('payments\n');
-  store.send({ want: 'undo' });
+  store.send({ kind: 'undo' });
   expect(enter('kafka-topics --list').output).toBe('orders\npayments\n');
   // The deletion was undone (false). The two listings never changed the run, so they have no `act` (undefined).
   expect(terminal.entries.map(({ act }) => act && terminal.isInEffect(act))).toEqual([false, undefined, undefined]);
@@ -52,7 +52,7 @@ it('shows what a running consumer had read by the moment on screen, even after `
   enter('sleep 1\nclear');
   expect(terminal.jobs.map(({ output }) => output)).toEqual(['one\n']);
   expect(terminal.history).not.toContain('one');
-  store.send({ want: 'go', position: beforeProducing });
+  store.send({ kind: 'go', position: beforeProducing });
   expect(terminal.jobs.map(({ output }) => output)).toEqual(['']);
   terminal.stop(); // Ctrl+C now stops the consumer, which at this earlier moment has read nothing.
   expect(terminal.entries.map(({ output }) => output[0]?.text)).toEqual(['Processed a total of 0 messages\n']);
@@ -95,5 +95,5 @@ it.each([
   ['docker exec k bin/kafka-conso', 'kafka-console-'],
   ['kafka-configs --add-config flush.messages=1,min', 'min.insync.replicas='],
 ])('Tab completes %j with %j', (typed, inserted) => {
-  expect(sharedStart(open().terminal.complete(typed).candidates)).toBe(inserted);
+  expect(completionText(open().terminal.complete(typed).candidates)).toBe(inserted);
 });

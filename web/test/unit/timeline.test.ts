@@ -1,10 +1,10 @@
 // Joining time line parts: earlier content stays, and each part replaces everything from its start.
 
 import { describe, expect, it } from 'vitest';
-import { mergeTimeline, stopOf } from '../../src/engine/timeline';
+import { captionStop, mergeTimeline } from '../../src/engine/timeline';
 import type { TimelinePart } from '../../src/engine/view';
-import { drawn, rowsOf, VISIBLE_LANES } from '../../src/model/lanes';
-import { byHand, caption } from '../fixtures/moments';
+import { drawnLanes, laneRowsOf, VISIBLE_LANES } from '../../src/model/lanes';
+import { caption, userAct } from '../fixtures/moments';
 
 const kinds = [
   { name: 'appended', weight: 6 },
@@ -28,8 +28,8 @@ describe('a time line', () => {
   it('forgets where a step stopped if the run was cut before that', () => {
     const stop = { position: 7, time: 250 };
     const known = mergeTimeline(null, part([], { captions: [{ ...caption(2, 50), stop }] }), 0, kinds);
-    expect(mergeTimeline(known, part([]), 7, kinds).captions.map(stopOf)).toEqual([stop]);
-    expect(mergeTimeline(known, part([]), 6, kinds).captions.map(stopOf)).toEqual([{ position: 2, time: 50 }]);
+    expect(mergeTimeline(known, part([]), 7, kinds).captions.map(captionStop)).toEqual([stop]);
+    expect(mergeTimeline(known, part([]), 6, kinds).captions.map(captionStop)).toEqual([{ position: 2, time: 50 }]);
   });
 
   it('keeps what precedes a new part, and replaces the rest', () => {
@@ -37,14 +37,14 @@ describe('a time line', () => {
       null,
       part([3, 100, 0, 0, 5, 200, 0, 0, 9, 300, 0, 0], {
         captions: [caption(2, 50), caption(5, 200)],
-        acts: [byHand(4, 150)],
+        acts: [userAct(4, 150)],
       }),
       0,
       kinds,
     );
     const again = mergeTimeline(
       known,
-      part([5, 200, 1, -1], { acts: [byHand(5, 200)], partitions: ['t-0', 't-1', 'u-0'] }),
+      part([5, 200, 1, -1], { acts: [userAct(5, 200)], partitions: ['t-0', 't-1', 'u-0'] }),
       5,
       kinds,
     );
@@ -63,19 +63,19 @@ describe('the rows of the time line', () => {
   const names = ['t-10', 't-2', 'a-0', 't-0', 'with-dash-1', 't-1'];
 
   it('are the open one and the others by topic and number', () => {
-    const { open, others } = rowsOf(names, 't-2', 0);
+    const { open, others } = laneRowsOf(names, 't-2', 0);
     expect(open).toBe(1);
     expect(others.map((place) => names[place])).toEqual(['a-0', 't-0', 't-1', 't-10', 'with-dash-1']);
-    expect(rowsOf(names, null, 0)).toMatchObject({ open: null });
+    expect(laneRowsOf(names, null, 0)).toMatchObject({ open: null });
   });
 
   it('are fetched only around the visible ones', () => {
     const many = Array.from({ length: 1000 }, (_, i) => `t-${i}`);
-    const rows = rowsOf(many, 't-0', 500);
-    const shown = drawn(rows).map(({ row }) => row);
+    const rows = laneRowsOf(many, 't-0', 500);
+    const shown = drawnLanes(rows).map(({ row }) => row);
     expect(shown.length).toBeLessThan(12);
     for (let row = 500; row < 500 + VISIBLE_LANES; row++) expect(shown).toContain(row);
-    expect(rowsOf(many, 't-0', 5000).first).toBe(999 - VISIBLE_LANES);
-    expect(drawn(rowsOf(['t-0'], 't-0', 0))).toEqual([]);
+    expect(laneRowsOf(many, 't-0', 5000).first).toBe(999 - VISIBLE_LANES);
+    expect(drawnLanes(laneRowsOf(['t-0'], 't-0', 0))).toEqual([]);
   });
 });

@@ -1,0 +1,46 @@
+// The tab that lists Kafka's safety rules as switches. Toggling one runs a `rule` line at the current moment.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { RuleListing, StoryError } from '../engine/view';
+import type { Store } from '../model/store';
+import { errorNote } from '../panel/menu_form';
+import { ruleSwitchWords as words } from '../text/edit';
+import { matchesQuery, searchField } from './search';
+
+export function createRulesTab(store: Store, redraw: () => void) {
+  let query = '';
+  let lastToggle: { rule: string; error: StoryError | null } | null = null;
+
+  function ruleItem({ name, says: statement, without: effectIfOff, source, since }: RuleListing): TemplateResult {
+    const isOn = !store.state.shown?.board.rulesOff.includes(name);
+    const toggle = () => {
+      lastToggle = { rule: name, error: store.act(`rule ${name} ${isOn ? 'off' : 'on'}`) };
+      redraw();
+    };
+    return html`<li class=${isOn ? '' : 'off'}>
+      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${words.switchLabel(name)} aria-describedby="rule-${name}" @click=${toggle}>
+        <span class="knob" aria-hidden="true">${isOn ? words.on : words.off}</span></button>
+      <div id="rule-${name}">
+        <p class="edit-rule">${statement}</p>
+        <p>${effectIfOff}</p>
+        <p class="quiet hint"><code>${name}</code> · ${words.source(source, since)}</p>
+        ${errorNote(lastToggle?.rule === name ? lastToggle.error : null)}
+      </div>
+    </li>`;
+  }
+
+  function template(): TemplateResult {
+    const { switches } = store.state.rules;
+    const found = switches.filter((rule) => matchesQuery(query, rule.name, rule.says, rule.without, rule.source));
+    const search = (text: string) => {
+      query = text;
+      redraw();
+    };
+    return html`<p class="edit-about">${words.introduction}</p>
+      <div class="edit-ways">${searchField(words.search, query, search)}</div>
+      ${found.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
+      <ul class="edit-rules">${found.map(ruleItem)}</ul>`;
+  }
+
+  return { template };
+}

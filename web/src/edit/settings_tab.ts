@@ -1,0 +1,208 @@
+// The settings tab. It has a section for each scope (topic, broker, …), which shows the settings of one owner: a topic, a process,
+// or with '' the whole cluster. A dynamic setting is changed by an act; any other by rerunning the story with the new value.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { isStoryError } from '../engine/engine';
+import type { ConfigListing, ConfigScope, ConfigView, StoryError } from '../engine/view';
+import { headOfChangedStory } from '../model/branch';
+import type { ConfigOwner } from '../model/intent';
+import type { RunSource } from '../model/run';
+import type { Store } from '../model/store';
+import { button, choiceButtons, collapsible, dropDown } from '../panel/controls';
+import { errorNote } from '../panel/menu_form';
+import { valueField } from '../panel/value_field';
+import { ownerName, rangeLabel, settingWords as words } from '../text/edit';
+import { matchesQuery, searchField } from './search';
+import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
+
+const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
+
+/** The settings that are not folded away, with the values to offer. The list is empty where the setting has fixed choices. */
+const COMMON_SETTINGS: Readonly<Record<string, readonly string[]>> = {
+  'topic min.insync.replicas': ['1', '2', '3'],
+  'topic unclean.leader.election.enable': [],
+  'broker replica.lag.time.max.ms': ['5000', '10000', '30000'],
+  'controller broker.session.timeout.ms': ['3000', '9000', '18000'],
+  'controller auto.leader.rebalance.enable': [],
+  'producer acks': [],
+  'producer enable.idempotence': [],
+  'producer linger.ms': ['0', '5', '100'],
+  'consumer isolation.level': [],
+  'consumer auto.offset.reset': ['earliest', 'latest', 'none'],
+};
+
+/** One setting of one owner, with what the user has done to it. */
+interface Row {
+  setting: ConfigListing;
+  owner: string;
+  unappliedInput: string | null;
+  /** Why the value was rejected. `source` is the changed story, if running that is what failed. */
+  failure: { error: StoryError; source?: RunSource } | null;
+  /** The value last sent to the controller, and the story line that sent it. */
+  sent?: { value: string; line: string };
+}
+
+/** `openInEditor` shows a changed story that has failed in the story tab. */
+export function createSettingsTab(
+  store: Store,
+  redraw: () => void,
+  openInEditor: (text: string, error: StoryError) => void,
+) {
+  const rows: Record<string, Row> = {};
+  /** What the user has chosen to see. `owners` has the chosen owner for each scope. */
+  const view = { query: '', scope: 'all' as ConfigScope | 'all', owners: {} as Record<string, string>, status: '' };
+
+  /** Changes what is shown. The status message lasts until the next change. */
+  function update(change: Partial<typeof view> = {}): void {
+    Object.assign(view, { status: '' }, change);
+    redraw();
+  }
+
+  /** Shows the settings of one topic or process. */
+  function showOwner({ scope, of: owner }: ConfigOwner): void {
+    update({ query: '', scope, owners: { ...view.owners, [scope]: owner } });
+  }
+
+  function template(): TemplateResult {
+    const configs = store.read((run) => run.session.configs()) ?? [];
+    const inScope = store.engine.configs().filter(({ scope }) => view.scope === 'all' || view.scope === scope);
+    const found = inScope.filter(({ name, meaning }) => matchesQuery(view.query, name, meaning));
+    const scopeOptions = (['all', ...SCOPES] as const).map((scope) => [scope, words.scopes[scope]] as const);
+    return html`<div class="edit-ways">
+        ${choiceButtons(words.scopeSelector, scopeOptions, [view.scope], (scope) => update({ scope }))}
+        ${searchField(words.search, view.query, (query) => update({ query }))}
+      </div>
+      <p class="edit-said" role="status">${view.status}</p>
+      ${found.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
+      ${SCOPES.map((scope) => section(scope, found, configs))}`;
+  }
+
+  function section(scope: ConfigScope, found: readonly ConfigListing[], configs: readonly ConfigView[]): unknown {
+    const settings = found.filter((setting) => setting.scope === scope);
+    if (settings.length === 0) return nothing;
+    const owners = ownersIn(configs, scope);
+    // Until the user picks an owner, show the first topic (index 0 is the cluster's default), or else the first entry.
+    const firstTopic = scope === 'topic' ? owners[1] : undefined;
+    const owner = owners.find((owner) => owner === view.owners[scope]) ?? firstTopic ?? owners[0];
+    const title = html`<h3 id="settings-${scope}">${words.scopes[scope]}</h3>`;
+    if (owner === undefined)
+      return html`<div class="edit-group-head">${title}<p class="quiet">${words.noOwner(scope)}</p></div>`;
+    const ownerOptions = owners.map((owner) => [owner, ownerName(scope, owner)] as const);
+    const chooseOwner = (chosen: string) => update({ owners: { ...view.owners, [scope]: chosen } });
+    const folded = view.query === '' ? settings.filter(({ name }) => !(`${scope} ${name}` in COMMON_SETTINGS)) : [];
+    const formFor = (setting: ConfigListing) => {
+      const key = `${scope} ${owner} ${setting.name}`;
+      rows[key] ??= { setting, owner, unappliedInput: null, failure: null };
+      return settingForm(rows[key], configs);
+    };
+    return html`<section class="edit-group" aria-labelledby="settings-${scope}">
+      <div class="edit-group-head">
+        ${title}${dropDown(words.ownerSelector(scope), ownerOptions, owner, chooseOwner)}
+        <p class="quiet">${scope === 'topic' ? words.dynamicNote : words.staticNote}</p>
+      </div>
+      ${settings.filter((setting) => !folded.includes(setting)).map(formFor)}
+      ${folded.length === 0 ? nothing : collapsible(words.moreSettings(folded.length, scope), folded.map(formFor))}
+    </section>`;
+  }
+
+  function settingForm(row: Row, configs: readonly ConfigView[]): TemplateResult {
+    const { setting, owner } = row;
+    const pendingValue = valueInFlight(row);
+    const values = pendingValue === undefined ? effectiveValues(configs, setting, owner) : [pendingValue];
+    const doBrokersDiffer = values.length > 1;
+    const currentValue = doBrokersDiffer ? '' : (values[0] ?? '');
+    const value = row.unappliedInput ?? currentValue;
+    const isEdited = value !== currentValue;
+    const isExplicit = isSetExplicitly(configs, setting, owner);
+    const onInput = (text: string) => {
+      row.unappliedInput = text;
+      row.failure = null;
+      update();
+    };
+    const submit = (event: Event) => {
+      event.preventDefault();
+      if (isEdited) (setting.dynamic ? applyNow : applyFromStart)(row, value);
+    };
+    // Racks can only be changed for all brokers together.
+    const isReadOnly = setting.name === 'broker.rack' && owner !== '';
+    const presets = COMMON_SETTINGS[`${setting.scope} ${setting.name}`] ?? [];
+    const choices = presets.length > 0 ? [] : setting.choices;
+    const field = { label: setting.name, presets, choices, fallback: doBrokersDiffer ? '' : setting.default };
+    const defaultNote = `${words.defaultIs(setting.default)} ${setting.unit}`.trim();
+    const facts = [defaultNote, rangeLabel(setting)].filter(Boolean).join(', ');
+    const resetButton = isExplicit && setting.dynamic ? button(words.resetToDefault, () => applyNow(row, '')) : nothing;
+    return html`<form class="edit-setting" autocomplete="off" @submit=${submit}>
+      <div><code class="edit-name">${setting.name}</code> ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
+        <p>${setting.meaning} <span class="quiet">${facts}. ${doBrokersDiffer ? words.brokersDiffer(values) : nothing}
+          ${pendingValue === undefined ? nothing : words.pending}</span></p></div>
+      ${isReadOnly ? html`<code>${value}</code>` : valueField(field, value, onInput)}
+      <div class="edit-done">${errorNote(row.failure?.error)}${recoveryButton(row)}${isEdited ? applyButtons(row, value) : resetButton}</div>
+    </form>`;
+  }
+
+  /** Unlike Kafka, the model can also change some static settings while it runs. A second button offers that. */
+  function applyButtons(row: Row, value: string): TemplateResult {
+    const { setting, owner } = row;
+    const offersApplyFromHere = !setting.dynamic && configLine(setting, owner, value) !== null;
+    return html`<button type="submit" class="primary">${setting.dynamic ? words.apply : words.applyAndRerun}</button>
+      ${offersApplyFromHere ? button(words.applyFromHere, () => applyNow(row, value), words.applyFromHereHint) : nothing}`;
+  }
+
+  /** What to offer after a failed rerun. If the user has acted, those acts may be the cause, so offer to drop them. */
+  function recoveryButton(row: Row): unknown {
+    if (!row.failure?.source) return nothing;
+    const { source, error } = row.failure;
+    if (source.userActsText === '') return button(words.openInEditor, () => openInEditor(source.text, error));
+    return button(words.rerunWithoutActs, () => rerun(row, { ...source, userActsText: '' }));
+  }
+
+  /** The value that was sent to the controller at the very time shown. It cannot have arrived, as no time has passed. */
+  function valueInFlight({ sent }: Row): string | undefined {
+    const { shown } = store.state;
+    const wasJustSent = shown?.timeline.acts.some(
+      ({ line, position, time }) => line === sent?.line && position <= shown.position && time === shown.board.time,
+    );
+    return wasJustSent ? sent?.value : undefined;
+  }
+
+  function applyNow(row: Row, value: string): void {
+    const line = configLine(row.setting, row.owner, value) ?? '';
+    if (row.setting.dynamic) row.sent = { value, line };
+    const error = store.act(line);
+    showResult(row, error && { error }, words.applied(row.setting.name, value));
+  }
+
+  /** Reruns the story with the value in its setup. */
+  function applyFromStart(row: Row, value: string): void {
+    try {
+      const source = store.read((run) => ({
+        text: store.engine.withSetting(run.story, setupLineOwner(row.setting, row.owner), row.setting.name, value),
+        userActsText: run.userActsText(),
+      }));
+      if (source !== null) void rerun(row, source);
+    } catch (error) {
+      if (!isStoryError(error)) throw error;
+      showResult(row, { error });
+    }
+  }
+
+  /** If the story's `expect` lines no longer hold, it is run once more without them. */
+  async function rerun(row: Row, source: RunSource): Promise<void> {
+    const head = headOfChangedStory(store.state.story);
+    let error = await store.rerun(source, head, 'here');
+    const keepsExpectations = error?.code !== 'expectation-failed';
+    if (!keepsExpectations) {
+      const text = store.read(() => store.engine.withoutExpectations(source.text)) ?? source.text;
+      error = await store.rerun({ ...source, text }, head, 'here');
+    }
+    showResult(row, error && { error, source }, words.wasRerun(row.setting.name, keepsExpectations));
+  }
+
+  function showResult(row: Row, failure: Row['failure'], successMessage = ''): void {
+    row.failure = failure;
+    if (failure === null) row.unappliedInput = null;
+    update({ status: failure === null ? successMessage : '' });
+  }
+
+  return { template, showOwner };
+}

@@ -1,0 +1,254 @@
+// The story editor: a transparent text area over a syntax-highlighted copy of its text. Errors are marked in the text and
+// listed below it. What was typed is never discarded: it survives closing the dialog and reloading the page.
+
+import { guard } from 'lit/directives/guard.js';
+import { live } from 'lit/directives/live.js';
+import { ref } from 'lit/directives/ref.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { StoryError } from '../engine/view';
+import type { Store } from '../model/store';
+import { button, inputValue } from '../panel/controls';
+import { storyWords as words } from '../text/edit';
+import { fileText } from '../text/file_text';
+
+/** Larger files are not read. The engine has its own, lower limit for a story. */
+const MAX_FILE_BYTES = 4 * 1_048_576;
+/** How long after the last key the text is checked. */
+const CHECK_DELAY_MS = 150;
+const STORAGE_KEY = 'editor';
+
+/** A piece of a highlighted line. */
+type Token = [style: string, text: string];
+
+const isErrorToken = ([style]: Token) => style === 'error';
+const askBeforeLeaving = (event: Event) => event.preventDefault();
+
+/** `onRunStarted` is called when the text has been run without an error. */
+export function createStoryTab(store: Store, redraw: () => void, onRunStarted: () => void) {
+  let text = '';
+  /** The run's text when it was last loaded into the editor; null if `text` was typed before a reload. */
+  let loadedRunText: string | null = '';
+  let errors: readonly StoryError[] = [];
+  /** Whether `errors` comes from running the text, rather than from checking it. */
+  let hasRunFailed = false;
+  /** The outcome of opening a file, shown until the text changes. */
+  let fileMessage = '';
+  let textArea: HTMLTextAreaElement | undefined;
+  let checkTimer: ReturnType<typeof setTimeout> | undefined;
+  let isFileDraggedOver = false;
+
+  const storedText = store.storage.read(STORAGE_KEY);
+  if (typeof storedText === 'string') {
+    loadedRunText = null;
+    replaceText(storedText);
+  }
+
+  /** Loads the run's text, unless the editor holds changes that have not been run. */
+  function open(): void {
+    fileMessage = '';
+    if (text === loadedRunText) loadRunText();
+  }
+
+  /** Shows a text that has failed to run elsewhere, with its error. */
+  function showFailed(failedText: string, error: StoryError): void {
+    replaceText(failedText);
+    if (errors.length === 0) setRunError(error);
+    redraw();
+  }
+
+  function template(): TemplateResult {
+    const runText = store.storyText ?? '';
+    const caret = textArea?.selectionStart ?? 0;
+    const checkResult = errors.length > 0 ? words.errorCount(errors.length) : words.noErrors;
+    const revert = () => {
+      loadRunText();
+      redraw();
+    };
+    return html`<p class="edit-about">${words.introduction}</p>
+      <div class="editor ${isFileDraggedOver ? 'over' : ''}" @dragover=${onDrag} @dragleave=${onDrag} @drop=${onDrag}>
+        <div class="editor-page">
+          <div class="editor-lines" aria-hidden="true">${guard([text, errors], () => highlight(errors).map(highlightedLine))}</div>
+          <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
+            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} ${ref(adoptTextArea)}
+            @input=${onInput} @keydown=${onKeyDown} @keyup=${redraw} @click=${redraw}></textarea>
+        </div>
+        ${isFileDraggedOver ? html`<p class="editor-drop">${words.dropHint}</p>` : nothing}
+      </div>
+      ${guard([text, caret], () => completions(text.slice(0, caret)))}
+      <div id="story-state" class="editor-state" role="status">${fileMessage || (hasRunFailed ? words.runFailed : checkResult)}</div>
+      ${errors.length === 0 ? nothing : html`<ol class="editor-errors">${errors.map(errorItem)}</ol>`}
+      <div class="edit-foot">
+        <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys} @click=${run}>${words.run}</button>
+        <label class="quiet-button editor-file">${words.openFile}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${onFileChosen} /></label>
+        ${text === runText ? nothing : button(loadedRunText === runText ? words.revert : words.loadCurrentRun, revert)}
+      </div>`;
+  }
+
+  // ── the text ──
+
+  /** A text that has not been run is stored for a reload. If storing fails, the user is warned before leaving the page. */
+  function setText(newText: string): void {
+    text = newText;
+    fileMessage = '';
+    const isStored = store.storage.write(STORAGE_KEY, text === loadedRunText ? null : text);
+    if (isStored) removeEventListener('beforeunload', askBeforeLeaving);
+    else addEventListener('beforeunload', askBeforeLeaving);
+  }
+
+  /** Sets the text and checks it at once. */
+  function replaceText(newText: string): void {
+    setText(newText);
+    checkText();
+  }
+
+  function loadRunText(): void {
+    loadedRunText = store.storyText ?? '';
+    replaceText(loadedRunText);
+  }
+
+  /** Moves the caret to the top; setting the value leaves it at the end. */
+  function adoptTextArea(element: Element | undefined): void {
+    textArea = element as HTMLTextAreaElement | undefined;
+    textArea?.setSelectionRange(0, 0);
+  }
+
+  function onInput(event: Event): void {
+    setText(inputValue(event));
+    // An error from running the old text no longer applies, so it is not left until the delayed check.
+    if (hasRunFailed) checkText();
+    redraw();
+    clearTimeout(checkTimer);
+    checkTimer = setTimeout(() => {
+      checkText();
+      redraw();
+    }, CHECK_DELAY_MS);
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) void run();
+    else if (event.key === ' ' && event.ctrlKey)
+      textArea?.closest('.edit-panel')?.querySelector<HTMLElement>('.editor-proposals button')?.focus();
+    else return;
+    event.preventDefault();
+  }
+
+  async function run(): Promise<void> {
+    clearTimeout(checkTimer);
+    replaceText(text);
+    if (errors.length > 0) return redrawAtFirstError();
+    const summary = store.read(() => store.engine.storySummary(text)) ?? '';
+    const head = { name: null, title: words.defaultTitle, summary };
+    const error = await store.rerun({ text, userActsText: '' }, head, 'begin');
+    if (error === null) {
+      loadRunText();
+      onRunStarted();
+    } else {
+      setRunError(error);
+      redrawAtFirstError();
+    }
+  }
+
+  // ── errors ──
+
+  function checkText(): void {
+    hasRunFailed = false;
+    errors = store.read(() => store.engine.mistakes(text)) ?? [];
+  }
+
+  /** Shows an error that only running the text could find. */
+  function setRunError(error: StoryError): void {
+    errors = [error];
+    hasRunFailed = true;
+  }
+
+  /** The tokens of each line, in which the word at each of these errors has the style `error`. */
+  function highlight(marked: readonly StoryError[]): Token[][] {
+    const places = Uint32Array.from(marked.flatMap(({ line, column }) => [line, column]));
+    return store.read(() => store.engine.highlight(text, places)) ?? [[['', text]]];
+  }
+
+  function errorItem(error: StoryError): TemplateResult {
+    return html`<li>
+      <button type="button" class="plain" @click=${() => selectError(error)}>${words.errorLocation(error.line, error.column)}</button>
+      <span class="error">${error.reason}</span></li>`;
+  }
+
+  function redrawAtFirstError(): void {
+    redraw();
+    if (errors[0] !== undefined) selectError(errors[0]);
+  }
+
+  /** Selects the word at fault, and scrolls to it. */
+  function selectError(error: StoryError): void {
+    const lines = highlight([error]);
+    const lineIndex = error.line - 1;
+    const tokens = lines[lineIndex] ?? [];
+    const tokenIndex = tokens.findIndex(isErrorToken);
+    const lengthOf = (tokens: Token[]) => tokens.reduce((sum, [, text]) => sum + text.length, 0);
+    const lineStart = lines.slice(0, lineIndex).reduce((sum, line) => sum + lengthOf(line) + '\n'.length, 0);
+    const start = lineStart + lengthOf(tokens.slice(0, Math.max(0, tokenIndex)));
+    textArea?.focus({ preventScroll: true });
+    textArea?.setSelectionRange(start, start + lengthOf(tokens.slice(tokenIndex, tokenIndex + 1)));
+    const highlightedCopy = textArea?.previousElementSibling;
+    highlightedCopy?.children[lineIndex]?.scrollIntoView({ block: 'center' });
+  }
+
+  // ── completion ──
+
+  /** The usage of the command at the caret, and a button for each word that could be typed there. */
+  function completions(beforeCaret: string): TemplateResult {
+    const completion = store.read(() => store.engine.complete(beforeCaret));
+    const command = store.state.commands.find(({ name }) => name === completion?.command);
+    const usage = command
+      ? html`<code>${command.usage}</code> <span class="quiet">${command.summary}</span>`
+      : html`<span class="quiet">${words.syntaxHint}</span>`;
+    const insert = (word: string) => {
+      const wordStart = beforeCaret.length - (completion?.typed.length ?? 0);
+      textArea?.focus();
+      textArea?.setRangeText(word.endsWith('=') ? word : `${word} `, wordStart, beforeCaret.length, 'end');
+      textArea?.dispatchEvent(new Event('input'));
+    };
+    return html`<div class="editor-help">
+      <p title=${command?.help ?? ''}>${usage}</p>
+      <ul class="editor-proposals chips" aria-label=${words.suggestions} title=${words.suggestionsHint}>
+        ${completion?.proposals.map((word) => html`<li><button type="button" class="entry short" @click=${() => insert(word)}><code>${word}</code></button></li>`)}
+      </ul>
+    </div>`;
+  }
+
+  // ── files ──
+
+  function onDrag(event: DragEvent): void {
+    if (!event.dataTransfer?.types.includes('Files')) return;
+    event.preventDefault();
+    isFileDraggedOver = event.type === 'dragover';
+    redraw();
+    if (event.type === 'drop') void loadFile(event.dataTransfer.files[0]);
+  }
+
+  function onFileChosen(event: Event): void {
+    const input = event.target as HTMLInputElement;
+    void loadFile(input.files?.[0]);
+    input.value = '';
+  }
+
+  async function loadFile(file: File | undefined): Promise<void> {
+    if (file === undefined) return;
+    const isTooLarge = file.size > MAX_FILE_BYTES;
+    const bytes = isTooLarge ? null : await file.arrayBuffer().catch(() => null);
+    if (isTooLarge) fileMessage = words.tooLarge(file.name, file.size, MAX_FILE_BYTES);
+    else if (bytes === null) fileMessage = words.unreadable(file.name);
+    else {
+      replaceText(fileText(new Uint8Array(bytes)));
+      if (errors.length === 0) fileMessage = words.fileLoaded(file.name);
+    }
+    redrawAtFirstError();
+  }
+
+  return { template, open, showFailed };
+}
+
+/** A line of the highlighted copy. Whitespace in this template would show in the editor. */
+function highlightedLine(tokens: readonly Token[]): TemplateResult {
+  return html`<div class=${tokens.some(isErrorToken) ? 'wrong' : ''}>${tokens.map(([style, text]) => html`<span class="is-${style}">${text}</span>`)}</div>`;
+}

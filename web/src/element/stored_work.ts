@@ -1,0 +1,28 @@
+// Keeps the user's work (all branches of the run, and what is on screen) in the tab's storage, so that it survives a reload.
+// The work belongs to one entry of the browser's history.
+
+import { isSavedWork, type SavedWork } from '../model/saved_work';
+import type { Store } from '../model/store';
+import type { TabStorage } from '../model/tab_storage';
+import type { PageHistory } from './page_history';
+
+export const WORK_KEY = 'work';
+/** The id of the history entry that was shown last. See `PageHistory.recoverEntryId`. */
+const LAST_ENTRY_KEY = 'last entry';
+
+export function saveWork(storage: TabStorage, history: PageHistory, store: Store | null): void {
+  const { entryId } = history.entryState;
+  storage.write(LAST_ENTRY_KEY, entryId ?? null);
+  // While a story is still opening, saving would overwrite work that has not been restored yet.
+  if (!entryId || store === null || store.state.shown === null || history.isOpening) return;
+  const work = store.savedWork();
+  storage.write(WORK_KEY, work && { entryId, work });
+}
+
+/** The work that was saved for the current entry of the history. */
+export function findWork(storage: TabStorage, history: PageHistory): SavedWork | null {
+  history.recoverEntryId(storage.read(LAST_ENTRY_KEY));
+  const { entryId } = history.entryState;
+  const saved = storage.read(WORK_KEY) as { entryId?: unknown; work?: unknown } | null;
+  return entryId && saved?.entryId === entryId && isSavedWork(saved.work) ? saved.work : null;
+}

@@ -1,3 +1,0 @@
-import { serve } from './loss_service';
-
-addEventListener('message', async ({ data }) => postMessage(await serve(data)));

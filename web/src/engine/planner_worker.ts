@@ -1,3 +1,0 @@
-import { serve } from './planner_service';
-
-addEventListener('message', async ({ data }) => postMessage(await serve(data)));

@@ -1,0 +1,140 @@
+// An engine that plays one story from its reel. It implements only part of the engine's interface: the store queues whatever
+// needs the other methods until the real engine has loaded (see `EngineHost.reel`).
+
+import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type Session } from './engine';
+import type { LogLine } from './explain';
+import type { RecordedAct, Reel, ReelFrame } from './reel';
+import { lastWhere } from './sorted';
+import type { Board, StoryListing } from './view';
+import type { Viewport } from './viewport';
+
+/** `stories` is the list of shipped stories, or empty until that is loaded. */
+export function hostForReel(reel: Reel, stories: StoryListing[], requests: Required<EngineHost>['reel']): EngineHost {
+  const listedOnReel = reel.next === null ? [reel.listing] : [reel.listing, reel.next];
+  const engine: Partial<Engine> = {
+    engineVersion: () => reel.engine,
+    stories: () => (stories.length > 0 ? stories : listedOnReel),
+    commands: () => [],
+    momentKinds: () => reel.kinds,
+    purposes: () => [],
+    rules: () => [],
+    eventRules: () => [],
+    storyText: () => reel.text,
+    open: () => sessionForReel(reel) as Partial<Session> as Session,
+  };
+  return { ...hostWithoutRestart(engine as Engine), reel: requests };
+}
+
+const needsEngine = () => new Error('This is not on the reel; it needs the engine.');
+
+/** `Session` documents the methods. `finishAct` replaces `reel` by the one that contains the act. */
+export function sessionForReel(reel: Reel) {
+  /** The frame last passed to `board`. */
+  let currentFrame = reel.frames[0] as ReelFrame;
+  const frameAtOrBefore = (position: number) => lastWhere(reel.frames, (frame) => frame.position <= position);
+
+  const latestEvents = (position: number, count: number) => {
+    const events = count === 0 ? [] : reel.happened.filter((event) => event.position <= position);
+    // Like the engine, never split the events of one instant.
+    const oldestTime = events.at(-count)?.time ?? Number.NEGATIVE_INFINITY;
+    return events.filter(({ time }) => time >= oldestTime);
+  };
+
+  return {
+    hasPosition: (position) => frameAtOrBefore(position)?.position === position,
+    validUntil: (position) => frameAtOrBefore(position)?.validUntil ?? Number.POSITIVE_INFINITY,
+    recordedActStart: (line) => reel.firstActs?.find((act) => act.line === line)?.at ?? null,
+    happened: latestEvents,
+    narration: (position) => frameAtOrBefore(position)?.content().narration ?? null,
+    timeline: () => reel.timeline,
+    text: () => reel.text,
+    byHand: () => reel.byHand ?? '',
+    inspect: () => null,
+    suggestion: () => null,
+    partitionFor: () => undefined,
+    explainMetrics: () => [],
+    free() {},
+
+    /** Shipped stories are short, so nothing is merged by column. */
+    lanes(_edges, _columnsPerMark, detailed, others) {
+      const { lanes, clients } = reel.lanes;
+      const lanesOf = (indexes: Uint32Array) =>
+        [...indexes].flatMap((index) => lanes.filter(({ partition }) => partition === index));
+      return {
+        lanes: [...lanesOf(detailed), ...lanesOf(others).map((lane) => ({ ...lane, offsets: [] }))],
+        clients: clients.filter(({ partition }) => partition === null || detailed.includes(partition)),
+      };
+    },
+
+    board(position, viewport) {
+      const frame = frameAtOrBefore(position);
+      if (frame?.position !== position) throw needsEngine();
+      currentFrame = frame;
+      return clipToViewport(frame.content().board, viewport);
+    },
+
+    positionAt(time) {
+      const frame = lastWhere(reel.frames, (frame) => frame.time <= time) ?? currentFrame;
+      return { position: frame.position, time: frame.time };
+    },
+
+    log(position, count) {
+      const from = latestEvents(position, count)[0]?.position ?? Number.POSITIVE_INFINITY;
+      const frames = reel.frames.filter((frame) => frame.position >= from && frame.position <= position);
+      // A line that later events extend is recorded again at each of them. Only its newest form counts.
+      const isExtendedBy = (line: LogLine, next?: LogLine) =>
+        next !== undefined && next.position <= line.lastPosition && next.lastPosition > line.lastPosition;
+      return frames.flatMap(({ content }) => content().lines).filter((line, i, all) => !isExtendedBy(line, all[i + 1]));
+    },
+
+    answer(question) {
+      const isRecorded = question.kind === 'high-watermark' && question.broker === undefined;
+      return isRecorded ? (currentFrame.content().why[question.partition] ?? null) : null;
+    },
+
+    /** The act is the last of `lines`. A line before it only waits until the act's time. */
+    startAct(position, lines) {
+      const line = lines.split('\n').at(-1);
+      const act = reel.firstActs?.find((act) => act.line === line && act.at.position === position);
+      if (act === undefined) throw needsEngine();
+      return { act, advance: () => true, free() {} } as Partial<PendingRun> as PendingRun;
+    },
+
+    finishAct(_position, { act }: PendingRun & { act: RecordedAct }) {
+      reel = act.reel();
+      return act.end;
+    },
+  } satisfies Partial<Session>;
+}
+
+/** Trims a reel's full board to what the engine would return for this viewport. */
+export function clipToViewport(board: Board, viewport: Viewport): Board {
+  // The fields that come from the ledger are present only if records are requested, and only for partitions whose log is shown.
+  const hasRecords = viewport.records > 0;
+  const showsLog = (partition: string) => hasRecords && viewport.open.includes(partition);
+  const showsAnyLog = board.partitions.some(({ name }) => showsLog(name));
+  const omitUnless = <T>(isKept: boolean, field: keyof T, object: T): T =>
+    isKept ? object : { ...object, [field]: undefined };
+  return {
+    ...omitUnless(hasRecords, 'rawClients', board),
+    producers: board.producers.map((producer) => omitUnless(hasRecords, 'told', producer)),
+    consumers: board.consumers.map((consumer) => {
+      const read = (consumer.read ?? []).filter(({ partition }) => showsLog(partition));
+      return omitUnless(showsAnyLog, 'read', { ...consumer, read });
+    }),
+    partitions: board.partitions.map((partition) => ({
+      ...omitUnless(showsLog(partition.name), 'lost', partition),
+      replicas: partition.replicas.map((replica) => ({
+        ...omitUnless(showsLog(partition.name), 'cut', replica),
+        records: showsLog(partition.name) ? replica.records.slice(-viewport.records) : [],
+      })),
+    })),
+    messages: board.messages
+      .filter(({ idle, key }) => viewport.idle || !idle || key === viewport.message)
+      .map((message) => ({
+        ...message,
+        parts: message.parts.map((part) => omitUnless(hasRecords, 'names', part)),
+        fields: message.key === viewport.message ? message.fields : message.fields.slice(0, viewport.fields),
+      })),
+  };
+}

@@ -1,0 +1,40 @@
+// Downloads and compiles the three WebAssembly modules: the engine, the planner and the search for a lost record.
+// The one-file build replaces this file and inlines the modules (web/one_file.config.mjs).
+// Each `new URL` has a literal file name, by which an embedder's bundler finds and publishes the file.
+
+import { download, withTimeout } from './download';
+import { isServedFromPackage, packageUrl } from './package_url';
+
+/**
+ * The package's folder has the engine packed with xz, a quarter smaller than with a server's gzip. A bundler publishes only
+ * the plain file.
+ */
+export function compileEngine(): Promise<WebAssembly.Module> {
+  return isServedFromPackage ? compilePackedEngine().catch(compilePlainEngine) : compilePlainEngine();
+}
+
+export async function compilePlanner(): Promise<WebAssembly.Module> {
+  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.planner.wasm', import.meta.url)));
+}
+
+export async function compileLossSearch(): Promise<WebAssembly.Module> {
+  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.loss.wasm', import.meta.url)));
+}
+
+async function compilePlainEngine(): Promise<WebAssembly.Module> {
+  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url)));
+}
+
+async function compilePackedEngine(): Promise<WebAssembly.Module> {
+  const packed = download(packageUrl('highwater-playground.wasm.xz'));
+  const decoder = withTimeout('the xz decoder', import('xz-decompress'));
+  // If the decoder fails to load, cancel the xz download, which would compete with that of the plain file.
+  decoder.catch(async () => (await packed).cancel()).catch(() => {});
+  const [bytes, { default: xz }] = await Promise.all([packed, decoder]);
+  return compile(new xz.XzReadableStream(bytes));
+}
+
+/** Compiles a module while it arrives, whatever content type the server has given it. */
+function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
+  return WebAssembly.compileStreaming(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }));
+}
