@@ -1,126 +1,77 @@
 // The user's actions: running a story line at the current position, undo and redo, and switching between branches.
+// A branch is a run that the user can return to. The draft is the record in the produce form. A long action is computed in
+// slices, between which the page can draw.
 
 import { isStoryError } from '../engine/engine';
-import type { Board, Mark, StoryError } from '../engine/view';
-import { produceLine } from '../text/story_line';
-import type { StoryHead } from './branch';
-import { headOfChangedStory, isSameStory } from './branch';
+import type { Mark, StoryError } from '../engine/view';
+import { headOfChangedStory, isSameStory, type StoryHead } from './branch';
 import type { Arrival } from './branches';
-import { nextDraft } from './draft';
+import { type Draft, lineOfDraft, nextKey, producerFor, singleRecordDraft } from './draft';
 import { firstPlace } from './first_place';
-import { FREE_PLAY_TOPIC, isFreePlay } from './free_play';
-import type { Draft } from './intent';
-import { paused } from './player';
+import { linesToReadNewPartitions } from './free_play';
+import { PAUSED } from './player';
 import type { PlayedAct, RunSource } from './run';
 import type { SavedBranch, SavedWork } from './saved_work';
-import { type OpenResult, preparing } from './slices';
+import { type OpenResult, prepareRun } from './slices';
 import type { ShownRun } from './state';
-import { StorePart } from './store_part';
-import { listsOf } from './story_opener';
+import { engineLists, StorePart } from './store_part';
 import { freeOnFailure, runToEnd, type Work } from './work';
 
 /** A line that was run on a copy, with the place at which the user acted; or its error. */
-type ActResult = { played: PlayedAct; at: Mark } | { error: StoryError | null };
+type ActResult = { played: PlayedAct; actedAt: Mark } | { error: StoryError | null };
+type OnDone = (error: StoryError | null) => void;
 
 export class Actions extends StorePart {
-  /** An action is being computed in slices, between frames. It depends on the current branches, so the next action cancels it. */
-  #isBusy = false;
-
-  /** Sends one record to a partition, with the form's key, value and acks. `losesAnswer` drops the leader's response. */
-  sendRecord(name: string, losesAnswer = false): void {
-    const { shown, draft } = this.presenter.state;
-    const single = this.#singleRecordTo(name);
-    if (single === null || shown === null) return;
-    const leader = shown.board.partitions.find((partition) => partition.name === name)?.leader ?? null;
-    const from = chooseProducer(shown.board, draft.acks);
-    this.produce(single, losesAnswer && leader !== null && from !== null ? `lose b${leader}>${from}\n` : '');
+  /** Sends one record to a partition, with the draft's key, value and acks. `losesAnswer` drops the leader's response. */
+  sendRecord({ board }: ShownRun, name: string, losesAnswer = false): void {
+    const partition = board.partitions.find((partition) => partition.name === name);
+    if (partition === undefined) return;
+    const draft = singleRecordDraft(this.presenter.state.draft, partition);
+    const producer = producerFor(board, draft.acks);
+    const canLoseAnswer = partition.leader !== null && producer !== null;
+    this.produce(draft, losesAnswer && canLoseAnswer ? `lose b${partition.leader}>${producer}\n` : '');
   }
 
-  /** The line that `sendRecord` would run. */
-  lineToSend(name: string): string | null {
-    const single = this.#singleRecordTo(name);
-    return single && this.#produceLine({ ...this.presenter.state.draft, ...single });
-  }
-
-  #singleRecordTo(name: string): Partial<Draft> | null {
-    const found = this.presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
-    return found ? { topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' } : null;
-  }
-
-  #produceLine(draft: Draft): string | null {
-    const { shown } = this.presenter.state;
-    return shown === null || draft.topic === ''
-      ? null
-      : produceLine({ ...draft, from: chooseProducer(shown.board, draft.acks) });
-  }
-
-  /** A consumer without a group reads only what it is assigned. Returns the lines that assign new partitions to free play's consumer. */
-  #assignNewPartitions(topic: string): string {
-    const { shown } = this.presenter.state;
-    if (shown === null || topic !== FREE_PLAY_TOPIC || !isFreePlay(shown.timeline)) return '';
-    const consumer = shown.board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
-    const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
-    const unread = shown.board.partitions.filter((one) => one.topic === topic && isUnread(one.name));
-    return unread.map(({ name }) => `consume ${name}\n`).join('');
-  }
-
-  /** Sends the produce form's record. `overrides` replaces fields of the form; `before` is story text that runs first. */
-  produce(overrides: Partial<Draft> = {}, before = ''): void {
-    const { draft: typed } = this.presenter.state;
-    const draft = { ...typed, ...overrides };
-    const line = this.#produceLine(draft);
-    if (line === null) return;
-    const error = this.act(this.#assignNewPartitions(draft.topic) + before + line);
-    if (error !== null) {
-      this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
-      return;
+  /** Sends a draft and plays what follows. `linesBefore` run first. An error opens the produce form. */
+  produce(draft: Draft, linesBefore = ''): void {
+    const { shown, draft: typedDraft } = this.presenter.state;
+    if (shown === null || draft.topic === '') return;
+    const assignments = linesToReadNewPartitions(shown.timeline, shown.board, draft.topic);
+    const error = this.act(assignments + linesBefore + lineOfDraft(shown.board, draft));
+    if (error !== null) this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
+    else {
+      this.presenter.set({ draft: { ...typedDraft, key: nextKey(draft) }, draftError: null });
+      this.player.play('forwards');
     }
-    this.presenter.set({ draft: { ...typed, key: nextDraft(draft).key }, draftError: null });
-    this.player.play('forwards');
   }
 
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
-    if (this.#isBusy) this.slices.stop();
+    this.slices.cancelAction();
     return this.#adopt(runToEnd(this.#runOnCopy(line)));
   }
 
   /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
-  actInSlices(line: string, done: (error: StoryError | null) => void, stopped?: () => void): boolean {
-    return this.#inSlices(this.#runOnCopy(line), (result) => done(this.#adopt(result)), stopped);
+  actInSlices(line: string, onDone: OnDone, onStopped?: () => void): boolean {
+    return this.#inSlices(this.#runOnCopy(line), (result) => onDone(this.#adopt(result)), onStopped);
   }
 
-  #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
-    if (this.#isBusy) this.slices.stop();
-    const isStillRunning = this.slices.start(
-      this.presenter.host,
-      work,
-      (result) => {
-        this.#isBusy = false;
-        done(result);
-      },
-      () => {
-        this.#isBusy = false;
-        stopped?.();
-      },
-    );
-    if (!isStillRunning) return false;
-    this.#isBusy = true;
-    this.player.pause();
-    return true;
+  #inSlices<T>(work: Work<T>, onDone: (result: T) => void, onStopped?: () => void): boolean {
+    this.slices.cancelAction();
+    const isStillRunning = this.slices.start({ kind: 'action', work, onDone, onStopped });
+    if (isStillRunning) this.player.pause();
+    return isStillRunning;
   }
 
   *#runOnCopy(line: string): Work<ActResult> {
-    const { run } = this.presenter;
-    const { shown } = this.presenter.state;
+    const { run, shown } = this.presenter;
     if (run === null || shown === null) return { error: null };
     const until = waitBeforeAct(shown);
-    const wait = until === undefined ? '' : `run to ${until}us\n`;
     try {
-      const played = yield* run.trying(shown.position, wait + line);
-      // Pause once more at 100 %, so that adopting the result can get a slice of its own.
+      const played = yield* run.tryAct(shown.position, until === undefined ? line : `run to ${until}us\n${line}`);
+      // Yield once more at 100 %, so that adopting the result can get a slice of its own.
       yield* freeOnFailure(played.copy, [100]);
-      return { played, at: shown };
+      return { played, actedAt: shown };
     } catch (error) {
       if (!isStoryError(error)) throw error;
       return { error };
@@ -130,16 +81,15 @@ export class Actions extends StorePart {
   /** Makes a line that was run on a copy part of the run on screen, and shows its end. */
   #adopt(result: ActResult): StoryError | null {
     if ('error' in result) return result.error;
-    const { played, at } = result;
-    // The user has moved to another position meanwhile.
-    if (this.presenter.state.shown !== at) this.player.go(at);
-    const end = this.branches.forkAndChange((run) => run.adopt(played));
+    const { played, actedAt } = result;
+    // The user may have moved to another position while the line was computed.
+    if (this.presenter.shown !== actedAt) this.player.goTo(actedAt);
+    const end = this.branches.adoptAct(played);
     // Show a newly created topic on the stage.
-    const topic = this.presenter.run?.timeline.acts.find((act) => act.position > at.position && act.newTopic)?.newTopic;
-    if (topic !== undefined) this.presenter.set({ openPartition: `${topic}-0` });
+    const creation = this.presenter.run?.timeline.acts.find((act) => act.position > actedAt.position && act.newTopic);
+    if (creation !== undefined) this.presenter.set({ openPartition: `${creation.newTopic}-0` });
     this.presenter.furthestPosition = end.position;
-    this.presenter.replan();
-    this.presenter.showAt(end);
+    this.presenter.replanAndShow(end);
     return null;
   }
 
@@ -154,7 +104,7 @@ export class Actions extends StorePart {
     });
   }
 
-  /** The story's expectations were written for its old text, so they are removed. */
+  /** Reruns the story with other controllers. Its expectations were written for the old ones, so they are removed. */
   setControllers(count: number, combined: boolean): void {
     const { run, host, state } = this.presenter;
     if (run === null) return;
@@ -166,120 +116,86 @@ export class Actions extends StorePart {
     });
   }
 
-  /** Goes to another run; the one on screen is kept. */
-  returnTo(branch: number): void {
-    this.#switch(branch, () => this.branches.goTo(branch), true);
+  /** Goes to another branch; the one on screen is kept. */
+  returnTo(id: number): void {
+    this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeToKeepIn(id));
   }
 
-  /** Goes to just before the user's last action. The run with that action is kept as a branch. */
+  /** Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a branch. */
   undo(): void {
-    if (this.#isBusy) this.slices.stop();
-    else this.#switch(this.branches.undoesTo, () => this.branches.undo());
+    if (!this.slices.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
   }
 
   /** Restores the action that was undone last. */
   redo(): void {
-    this.#switch(this.presenter.state.branchToRedo, () => this.branches.redo());
+    this.#switchBranch(this.presenter.state.branchToRedo, () => this.branches.redo());
   }
 
-  /** A branch that was left long ago has to be replayed first. Until then the run on screen stays. */
-  #switch(branch: number | null, go: () => Arrival | null, keepsTime = false): void {
+  /** Branch `id` may have to be replayed, and played on to `time`, before `makeSwitch`. Until then the run on screen stays. */
+  #switchBranch(id: number | null, makeSwitch: () => Arrival | null, time = 0): void {
     const arrive = () => {
       this.player.halt();
-      this.#arrive(go());
+      const arrival = makeSwitch();
+      if (arrival !== null) this.#arrive(arrival);
     };
-    const to = this.branches.destination(branch);
-    if (to === null) arrive();
-    else this.#inSlices(preparing(to.run, keepsTime ? to.time : 0), arrive);
+    const run = this.branches.runOffScreen(id);
+    if (run === undefined) arrive();
+    else this.#inSlices(prepareRun(run, time), arrive);
   }
 
-  /**
-   * Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. On an error,
-   * returns it and changes nothing.
-   */
-  rerun(
-    { text, userActsText: byHand }: RunSource,
-    story: StoryHead,
-    at: 'here' | 'begin',
-    done: (error: StoryError | null) => void,
-  ): void {
-    this.slices.open(
-      this.presenter.host,
-      [text, byHand],
-      (opened) => {
-        if ('error' in opened) return done(opened.error);
-        const { run } = opened;
-        this.player.halt();
-        const time = this.presenter.state.shown?.time ?? 0;
-        this.presenter.set({ ...this.branches.begin(run, story, true), problem: null });
-        this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.extendToTime(time), story });
-        done(null);
-      },
-      at === 'here' ? this.presenter.state.shown?.time : 0,
-    );
+  /** Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. */
+  rerun({ text, userActsText }: RunSource, story: StoryHead, at: 'here' | 'begin', onDone: OnDone): void {
+    const timeOnScreen = () => this.presenter.shown?.time ?? 0;
+    const show = (opened: OpenResult) => {
+      if ('error' in opened) return onDone(opened.error);
+      const { run } = opened;
+      this.player.halt();
+      this.presenter.set({ ...this.branches.begin(run, story, { keepsPrevious: true }), problem: null });
+      this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.extendToTime(timeOnScreen()), story });
+      onDone(null);
+    };
+    this.slices.open(this.presenter.host, [text, userActsText], show, at === 'here' ? timeOnScreen() : 0);
   }
 
-  /** Shows what was saved before a reload. `done` is told whether the engine could play it. */
-  restore({ branches, view }: SavedWork, done: (isRestored: boolean) => void): void {
-    const { text, byHand, at } = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
+  /** Shows what was saved before a reload. `onDone` is told whether the engine could play it. */
+  restore({ branches, view }: SavedWork, onDone: (isRestored: boolean) => void): void {
+    const {
+      text: textIndex,
+      byHand: userActsText,
+      at,
+    } = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
     const { host } = this.presenter;
     const show = (opened: OpenResult) => {
-      if ('error' in opened) return done(false);
+      if ('error' in opened) return onDone(false);
       opened.run.extendToPosition(at.position);
-      if (opened.run.timeline.end.position < at.position) return done(false);
+      if (opened.run.timeline.end.position < at.position) return onDone(false);
       const arrival = this.branches.restore(branches, opened.run);
-      this.presenter.set({ ...listsOf(host.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
-      if (view.selected !== null) this.presenter.set({ tab: 'inspector' });
+      const hasSelection = view.selected !== null;
+      this.presenter.set({ ...engineLists(host.engine), ...view, story: arrival.story, sideOpen: hasSelection });
+      if (hasSelection) this.presenter.set({ tab: 'inspector' });
       this.#arrive(arrival);
-      done(true);
+      onDone(true);
     };
-    this.slices.open(host, [branches.texts[text] ?? '', byHand], show, at.time);
+    this.slices.open(host, [branches.texts[textIndex] ?? '', userActsText], show, at.time);
   }
 
   /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
-  #arrive(arrival: Arrival | null): void {
-    if (arrival === null) return;
-    const { place, story } = arrival;
-    const { tab } = this.presenter.state;
-    const isOtherStory = !isSameStory(story, this.presenter.state.story);
-    if (isOtherStory) {
+  #arrive({ place, story }: Arrival): void {
+    if (!isSameStory(story, this.presenter.state.story)) {
       this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
-      if (tab === 'inspector') this.presenter.set({ tab: 'happened' });
+      if (this.presenter.state.tab === 'inspector') this.presenter.set({ tab: 'happened' });
     }
-    this.presenter.set({ story, ...paused, menu: null, hasInteracted: true });
-    this.presenter.replan();
-    this.presenter.showAt(place);
-    this.presenter.speak();
-  }
-
-  /** Opens the produce form for one partition. */
-  produceTo(name: string): void {
-    const partition = this.presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
-    if (partition === undefined) return;
-    this.presenter.updatePanels({
-      draft: { ...this.presenter.state.draft, topic: partition.topic, partition: partition.partition },
-      openPartition: name,
-      sideOpen: true,
-      tab: 'produce',
-      menu: null,
-    });
+    this.presenter.set({ story, ...PAUSED, menu: null });
+    this.presenter.replanAndShow(place);
+    this.presenter.announce();
   }
 }
 
 /**
  * In the slow motion of free play, and after a wait in a challenge, the last step can lie well before the time on screen. An act
- * then waits until that time.
+ * then waits until that time, which this returns in µs since the story's begin. Undefined if no wait is needed.
  */
-export function waitBeforeAct({ isFreePlay: live, lesson, time, board, timeline }: ShownRun): number | undefined {
-  return (live || lesson === 'challenge') && time >= board.time + 1
-    ? Math.floor(time) - timeline.begin.time
-    : undefined;
-}
-
-/** Reuses a producer of the story, so that no new one appears: one with a transaction open, else one with these acks. */
-function chooseProducer({ producers }: Board, acks: string): string | null {
-  const running = producers.filter(({ state }) => state === undefined);
-  const open = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
-  const plain = running.filter(({ transaction }) => transaction === undefined);
-  return (open ?? plain.find((producer) => producer.acks === acks) ?? plain[0])?.node ?? null;
+export function waitBeforeAct({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
+  const actsBetweenSteps = isFreePlay || lesson === 'challenge';
+  return actsBetweenSteps && time >= board.time + 1 ? Math.floor(time) - timeline.begin.time : undefined;
 }

@@ -5,7 +5,7 @@ import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
 import { branchWords } from '../text/branch';
 
-/** Identifies a story and gives its title. */
+/** A story's name and title, without its text. */
 export interface StoryHead {
   /** The name of a shipped story; null for any other. */
   name: string | null;
@@ -23,9 +23,9 @@ export interface Branch {
   story: StoryHead | null;
   /** The name that the user gave it. */
   title: string | null;
-  /** The action that created it; null for the unchanged story. */
+  /** The act that created it; null for the unchanged story. */
   firstAct: Pick<ActMark, 'label' | 'time'> | null;
-  /** How many of the user's actions followed `act`. */
+  /** How many of the user's acts followed the first. */
   laterActCount: number;
   /** Where it forked, and from which branch; null for the first run of a story. */
   forkPoint: ForkPoint | null;
@@ -36,32 +36,32 @@ export interface ForkPoint extends Mark {
   from: number;
 }
 
+/** A shipped story is identified by its name, any other by the identity of its head. */
 export function isSameStory(one: StoryHead | null, other: StoryHead | null): boolean {
   return one === other || (one?.name != null && one.name === other?.name);
 }
 
-/** The user's actions after a position, by default all of them. */
+/** The user's acts after a position, by default all of them. `byHand` tells them from the story's acts. */
 export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActMark[] {
   return acts.filter((act) => act.byHand && act.position > position);
 }
 
-/** The user's last action. */
 export function lastUserAct({ acts }: Timeline): ActMark | undefined {
   return acts.findLast(({ byHand }) => byHand);
 }
 
-/**
- * Whether the run after a position deserves a branch: it has actions or captions, or events that the user has watched.
- * `seen` is the furthest position shown.
- */
-export function isWorthKeeping({ acts, captions, moments }: Timeline, position: number, seen: number): boolean {
+/** Whether the run after a position deserves a branch: it has acts or captions, or moments that the user has watched. */
+export function isWorthKeeping(
+  { acts, captions, moments }: Timeline,
+  position: number,
+  furthestShown: number,
+): boolean {
   const isAhead = (mark: Mark) => mark.position > position;
-  return (
-    acts.some(isAhead) || captions.some(isAhead) || (seen > position && (moments.at(-1)?.position ?? 0) > position)
-  );
+  const hasWatchedMoments = furthestShown > position && (moments.at(-1)?.position ?? 0) > position;
+  return acts.some(isAhead) || captions.some(isAhead) || hasWatchedMoments;
 }
 
-/** The title of a shipped story after its text was changed. */
+/** The head of a story after its text was changed. It is a new object, so that it counts as another story. */
 export function headOfChangedStory(story: StoryHead | null): StoryHead {
   if (story !== null && story.name === null) return { ...story };
   return { name: null, title: branchWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };

@@ -1,20 +1,20 @@
 // Keeps the branches: the run on screen and those left behind. Acting in the past forks a run, and both sides are kept.
 // Switching keeps the time, so that branches can be compared. Old branches free their memory in the engine and are replayed
-// from their story and actions when needed. A prefix (`isPrefix`) is a temporary branch that undo makes by cutting a run short.
+// from their story and acts when needed. A prefix (`isPrefix`) is a temporary branch that undo makes by cutting a run short.
 
-import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
-import type { StoryHead } from './branch';
-import { userActsAfter, type Branch, type ForkPoint, isSameStory, isWorthKeeping, lastUserAct } from './branch';
+import { type ForkPoint, isSameStory, isWorthKeeping, lastUserAct, type StoryHead, userActsAfter } from './branch';
 import type { Presenter } from './presenter';
-import { Run } from './run';
+import { type PlayedAct, Run } from './run';
 import type { BranchFields, SavedBranches } from './saved_work';
 import type { State } from './state';
 
 /** How many runs, besides the one on screen, stay in the engine's memory. */
 const MAX_RUNS_IN_MEMORY = 3;
+const MAX_TITLE_LENGTH = 80;
 
-type BranchRecord = BranchFields & { story: StoryHead | null; run: Run };
+/** `at` is where the user left the branch, `seen` the furthest position shown, and `acts` what the user did after the fork. */
+type BranchRecord = BranchFields & { story: StoryHead | null; forkPoint: ForkPoint | null; run: Run };
 
 type BranchState = Pick<State, 'branches' | 'currentBranch' | 'comparedBranch' | 'actToUndo' | 'branchToRedo'>;
 
@@ -25,147 +25,124 @@ export interface Arrival {
 }
 
 export class Branches {
-  readonly #presenter: Presenter;
   /** Includes the run on screen. The most recently shown comes last. */
   #all: BranchRecord[] = [];
   #current: BranchRecord | null = null;
   #lastId = 0;
-  /** The redo stack: ids of the runs whose last action was undone. */
-  #undone: number[] = [];
-  /** A run belongs to the engine it was started in, so each engine is watched for restarts. */
-  readonly #unsubscribeByHost = new Map<EngineHost, () => void>();
+  /** The ids of the branches whose last action was undone. */
+  #redoStack: number[] = [];
 
-  constructor(presenter: Presenter) {
-    this.#presenter = presenter;
-  }
+  constructor(private readonly presenter: Presenter) {}
 
-  /** Puts a new run on screen. The previous one is kept if the user acted in it, or if `keepsBefore` is set. */
-  begin(run: Run, story: StoryHead | null, keepsBefore = false): BranchState {
-    this.leave(keepsBefore);
-    const isTheSame = (one: BranchRecord) =>
-      isUntouched(one) && isSameStory(one.story, story) && one.run.story === run.story;
-    const before = userActsAfter(run.timeline).length === 0 ? this.#all.find(isTheSame) : undefined;
-    if (before === undefined) this.#current = this.#add(run, story, null);
-    else {
-      before.run.free();
-      before.run = run;
-      this.#current = before;
-    }
-    this.#presenter.run = run;
-    this.#presenter.furthestPosition = 0;
-    this.#presenter.visited = null;
+  /** Puts a new run on screen. If the same story is a branch already, and unchanged in both, the run takes its place. */
+  begin(run: Run, story: StoryHead | null, options?: { keepsPrevious: boolean }): BranchState {
+    this.leave(options);
+    const isDuplicate = (branch: BranchRecord) =>
+      isUntouched(branch) && isSameStory(branch.story, story) && branch.run.story === run.story;
+    const duplicate = lastUserAct(run.timeline) === undefined ? this.#all.find(isDuplicate) : undefined;
+    duplicate?.run.free();
+    this.#current = duplicate ?? this.#add(run, story, null);
+    this.presenter.run = this.#current.run = run;
+    this.presenter.furthestPosition = 0;
+    this.presenter.visited = null;
     return this.listed();
   }
 
-  /** Takes the run off the screen. */
-  leave(isKept = false): void {
-    const onScreen = this.#current;
-    this.#forgetUndone();
+  /** Takes the run off the screen. It is kept if the user has changed it, if another forked from it, or with `keepsPrevious`. */
+  leave({ keepsPrevious } = { keepsPrevious: false }): void {
+    const previous = this.#current;
+    this.#clearRedoStack();
     this.#savePlace();
-    this.#current = null;
-    this.#presenter.run = null;
-    if (onScreen === null) return;
-    const isParent = this.#all.some(({ forkPoint: parted }) => parted?.from === onScreen.id);
-    if ((onScreen.isPrefix || isUntouched(onScreen)) && !isParent && !isKept) this.#drop(onScreen);
-    onScreen.isPrefix = false;
+    this.presenter.run = this.#current = null;
+    if (previous === null) return;
+    const isParent = this.#all.some(({ forkPoint }) => forkPoint?.from === previous.id);
+    if ((previous.isPrefix || isUntouched(previous)) && !isParent && !keepsPrevious) this.#drop(previous);
+    previous.isPrefix = false;
     this.#unloadOldRuns();
   }
 
-  /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
-  forkAndChange<T>(change: (run: Run) => T): T {
-    const { run, furthestPosition, state } = this.#presenter;
-    const onScreen = this.#current;
-    if (run === null || onScreen === null || state.shown === null) throw new Error('There is no run to act in.');
-    const { position, time } = state.shown;
+  /** Adds an act to the run at the position on screen, and keeps the run's old future as a branch. Returns the new end. */
+  adoptAct(act: PlayedAct): Mark {
+    const { shown, furthestPosition } = this.presenter;
+    const branch = this.#current;
+    if (branch === null || shown === null) throw new Error('There is no run to act in.');
+    const [{ position, time }, { run }] = [shown, branch];
     const oldFuture = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
-    let result: T;
-    try {
-      result = change(run);
-    } catch (error) {
-      oldFuture?.free();
-      throw error;
-    }
-    this.#forgetUndone();
-    onScreen.isPrefix = false;
+    const end = run.adopt(act);
+    this.#clearRedoStack();
+    branch.isPrefix = false;
     if (oldFuture !== null) {
       // The old future keeps the branch's identity, and the changed run gets a new one.
-      onScreen.run = oldFuture;
+      branch.run = oldFuture;
       this.#savePlace();
-      this.#all = [...this.#all.filter((one) => one !== onScreen), onScreen];
-      this.#current = this.#add(run, onScreen.story, { position, time, from: onScreen.id });
+      this.#markAsLastShown(branch);
+      this.#current = this.#add(run, branch.story, { position, time, from: branch.id });
       this.#unloadOldRuns();
     }
-    this.#presenter.visited = null;
-    this.#presenter.set(this.listed());
-    return result;
+    this.presenter.visited = null;
+    this.presenter.set(this.listed());
+    return end;
   }
 
-  /** The run that `goTo` would show, and the time up to which it must have been played for that. */
-  destination(id: number | null): { run: Run; time: number } | null {
-    const to = this.#all.find((one) => one.id === id);
-    if (to === undefined || to === this.#current) return null;
-    const time = this.#presenter.state.shown?.time ?? 0;
-    const keepsTime = this.#current !== null && isSameStory(this.#current.story, to.story) && to.at.time !== time;
-    return { run: to.run, time: keepsTime ? time : 0 };
+  /** The run of a branch, unless it is the one on screen. */
+  runOffScreen(id: number | null): Run | undefined {
+    return id === this.#current?.id ? undefined : this.#find(id)?.run;
+  }
+
+  /** The time up to which a branch must have been played before `goTo`. Zero if it is shown where it was left. */
+  timeToKeepIn(id: number): number {
+    const [target, time] = [this.#find(id), this.presenter.shown?.time ?? 0];
+    const isSameStoryShown = target && this.#current && isSameStory(this.#current.story, target.story);
+    return isSameStoryShown && target.at.time !== time ? time : 0;
   }
 
   /** The branch that `undo` returns to, if the last action is the one that forked from it. */
-  get undoesTo(): number | null {
+  get undoTarget(): number | null {
     if (this.#current?.forkPoint == null) return null;
-    const { run, forkPoint: parted } = this.#current;
-    const [first] = userActsAfter(run.timeline, parted.position);
-    return first !== undefined && first === run.lastAction ? parted.from : null;
+    const { run, forkPoint } = this.#current;
+    const [firstAct] = userActsAfter(run.timeline, forkPoint.position);
+    return firstAct !== undefined && firstAct === run.lastAction ? forkPoint.from : null;
   }
 
   /** Switches to a branch: at the same time, or for another story where it was left. */
   goTo(id: number): Arrival | null {
-    const to = this.#all.find((one) => one.id === id);
-    const onScreen = this.#current;
-    if (to === undefined || to === onScreen) return null;
-    const { shown } = this.#presenter.state;
-    const isSame = onScreen !== null && isSameStory(onScreen.story, to.story);
+    const [target, previous, { shown }] = [this.#find(id), this.#current, this.presenter];
+    if (target === undefined || target === previous) return null;
     this.leave();
-    return this.#makeCurrent(to, isSame && shown !== null ? placeIn(to, onScreen, shown) : to.at);
+    const keepsTime = previous !== null && shown !== null && isSameStory(previous.story, target.story);
+    return this.#makeCurrent(target, keepsTime ? matchingPlace(target, previous, shown) : target.at);
   }
 
   /** Goes to just before the last action. The run with that action is kept as a branch. */
   undo(): Arrival | null {
-    const onScreen = this.#current;
-    const act = onScreen?.run.lastAction;
-    if (onScreen === null || act === undefined) return null;
-    const { forkPoint: parted } = onScreen;
+    const branch = this.#current;
+    const act = branch?.run.lastAction;
+    if (branch === null || act === undefined) return null;
     const place = { position: act.position - 1, time: act.time };
-    const { undoesTo } = this;
-    const parent = this.#all.find(({ id }) => id === undoesTo);
+    const parent = this.#find(this.undoTarget);
     this.#savePlace();
-    this.#undone.push(onScreen.id);
+    this.#redoStack.push(branch.id);
     if (parent !== undefined) return this.#makeCurrent(parent, place);
-    const before = this.#add(onScreen.run.fork(), onScreen.story, parted);
-    before.run.undoTo(place.position);
-    before.isPrefix = true;
-    return this.#makeCurrent(before, place);
+    const prefix = this.#add(branch.run.fork(), branch.story, branch.forkPoint);
+    prefix.run.undoTo(place.position);
+    prefix.isPrefix = true;
+    return this.#makeCurrent(prefix, place);
   }
 
   /** Returns to the action that was undone last. */
   redo(): Arrival | null {
-    const id = this.#undone.pop();
-    const undoneBranch = this.#all.find((one) => one.id === id);
-    const act = undoneBranch === undefined ? undefined : lastUserAct(undoneBranch.run.timeline);
-    if (undoneBranch === undefined || act === undefined) return null;
+    const target = this.#find(this.#redoStack.pop());
+    const act = target && lastUserAct(target.run.timeline);
+    if (target === undefined || act === undefined) return null;
     this.#savePlace();
-    const leftBranch = this.#current;
-    const arrival = this.#makeCurrent(undoneBranch, act);
-    if (leftBranch?.isPrefix) this.#drop(leftBranch);
-    this.#presenter.set(this.listed());
-    return arrival;
+    if (this.#current?.isPrefix) this.#drop(this.#current);
+    return this.#makeCurrent(target, act);
   }
 
   rename(id: number, title: string): void {
-    const named = this.#all.find((one) => one.id === id);
-    if (named === undefined) return;
-    const trimmed = title.trim().slice(0, 80);
-    named.title = trimmed === '' ? null : trimmed;
-    this.#presenter.set(this.listed());
+    const branch = this.#find(id);
+    if (branch !== undefined) branch.title = title.trim().slice(0, MAX_TITLE_LENGTH) || null;
+    this.presenter.set(this.listed());
   }
 
   /** Null while no run is on screen. */
@@ -174,143 +151,136 @@ export class Branches {
     this.#savePlace();
     const heads = [...new Set(this.#all.map(({ story }) => story))];
     const texts = [...new Set(this.#all.map(({ run }) => run.story))];
-    return {
-      // The head of a shipped story is its whole card, with a picture.
-      heads: heads.map((head) => (head?.name ? { name: head.name, title: head.title, summary: head.summary } : head)),
-      texts,
-      all: this.#all.map(({ run, story, ...rest }) => ({
-        ...rest,
-        ...run.saved(),
-        head: heads.indexOf(story),
-        text: texts.indexOf(run.story),
-      })),
-      current: this.#current.id,
-      undone: this.#undone,
-    };
+    const all = this.#all.map(({ run, story, forkPoint, ...fields }) => ({
+      ...fields,
+      ...run.saved(),
+      parted: forkPoint,
+      head: heads.indexOf(story),
+      text: texts.indexOf(run.story),
+    }));
+    // The head of a shipped story is its whole listing, whose picture need not be stored.
+    const withoutPicture = (head: StoryHead | null) =>
+      head?.name ? { name: head.name, title: head.title, summary: head.summary } : head;
+    return { heads: heads.map(withoutPicture), texts, all, current: this.#current.id, undone: this.#redoStack };
   }
 
-  /** Replaces all branches. `shown` is the current one, computed; the others are computed when they are visited. */
-  restore({ heads, texts, all, current, undone }: SavedBranches, shown: Run): Arrival {
+  /** Replaces all branches. `currentRun` is computed already; the others are computed when they are visited. */
+  restore({ heads, texts, all, current, undone }: SavedBranches, currentRun: Run): Arrival {
     this.free();
-    this.#watchEngineRestarts();
-    const { engine } = this.#presenter.host;
-    // The page may be in another language now.
-    for (const head of heads)
-      if (head?.name)
-        Object.assign(
-          head,
-          engine.stories().find(({ name }) => name === head.name),
-        );
-    this.#all = all.map(({ head, text, byHand, played, ...rest }) => ({
-      ...rest,
-      story: heads[head] ?? null,
-      run: rest.id === current ? shown : Run.unloaded(engine, texts[text] ?? '', { byHand, played }),
+    const { engine } = this.presenter.host;
+    // The page may be in another language now, so shipped stories get their titles anew.
+    const stories = heads.map(
+      (head) => head && { ...head, ...engine.stories().find(({ name }) => name === head.name) },
+    );
+    this.#all = all.map(({ head, text, byHand, played, parted, ...fields }) => ({
+      ...fields,
+      forkPoint: parted,
+      story: stories[head] ?? null,
+      run: fields.id === current ? currentRun : Run.unloaded(engine, texts[text] ?? '', { byHand, played }),
     }));
     this.#lastId = Math.max(...all.map(({ id }) => id));
-    this.#undone = undone;
-    const onScreen = this.#all.find(({ id }) => id === current) as BranchRecord;
-    return this.#makeCurrent(onScreen, onScreen.at);
+    this.#redoStack = undone;
+    const branch = this.#find(current) as BranchRecord;
+    return this.#makeCurrent(branch, branch.at);
   }
 
   /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
-  #dropSessions(): void {
-    for (const one of this.#all) if (one !== this.#current) one.run.dropSession();
+  dropSessions(): void {
+    for (const { run } of this.#offScreen) run.dropSession();
   }
 
   free(): void {
-    for (const stop of this.#unsubscribeByHost.values()) stop();
-    this.#unsubscribeByHost.clear();
-    for (const { run } of this.#all) run.free();
-    this.#all = [];
-    this.#current = null;
-    this.#presenter.run = null;
+    for (const { run } of this.#all.splice(0)) run.free();
+    this.presenter.run = this.#current = null;
   }
 
-  /** The branches as the page's state lists them. Prefixes made by undo are left out, unless on screen. */
+  /** The branches as the page's state lists them. Prefixes are left out, unless on screen. */
   listed(): BranchState {
-    const onScreen = this.#current;
-    if (onScreen !== null) onScreen.acts = userActsAfter(onScreen.run.timeline, onScreen.forkPoint?.position);
-    const shown = this.#all.filter((one) => one === onScreen || !one.isPrefix);
-    const branches = shown.map(({ id, story, title, forkPoint: parted, acts: [act = null, ...more] }): Branch => {
-      return { id, story, title, forkPoint: parted, firstAct: act, laterActCount: more.length };
+    const current = this.#current;
+    if (current !== null) current.acts = userActsAfter(current.run.timeline, current.forkPoint?.position);
+    const listed = this.#all.filter((branch) => branch === current || !branch.isPrefix);
+    const branches = listed.map(({ id, story, title, forkPoint, acts: [firstAct = null, ...laterActs] }) => {
+      return { id, story, title, forkPoint, firstAct, laterActCount: laterActs.length };
     });
-    branches.sort((a, b) => a.id - b.id);
-    const compared = shown.findLast((one) => one !== onScreen && isSameStory(one.story, onScreen?.story ?? null));
-    const actToUndo = onScreen?.run.lastAction ?? null;
-    const undone = this.#undone.at(-1) ?? null;
-    return { branches, currentBranch: onScreen?.id ?? null, comparedBranch: compared?.id ?? null, actToUndo, branchToRedo: undone };
+    const compared = listed.findLast((other) => other !== current && isSameStory(other.story, current?.story ?? null));
+    return {
+      branches: branches.sort((a, b) => a.id - b.id),
+      currentBranch: current?.id ?? null,
+      comparedBranch: compared?.id ?? null,
+      actToUndo: current?.run.lastAction ?? null,
+      branchToRedo: this.#redoStack.at(-1) ?? null,
+    };
   }
 
-  #watchEngineRestarts(): void {
-    const { host } = this.#presenter;
-    if (!this.#unsubscribeByHost.has(host))
-      this.#unsubscribeByHost.set(
-        host,
-        host.onRestart(() => this.#dropSessions()),
-      );
+  get #offScreen(): BranchRecord[] {
+    return this.#all.filter((branch) => branch !== this.#current);
   }
 
-  #add(run: Run, story: StoryHead | null, parted: ForkPoint | null): BranchRecord {
-    this.#watchEngineRestarts();
-    this.#lastId += 1;
-    const acts = userActsAfter(run.timeline, parted?.position);
-    const at = run.timeline.begin;
-    const kept = { id: this.#lastId, story, title: null, forkPoint: parted, run, acts, at, seen: 0, isPrefix: false };
-    this.#all.push(kept);
-    return kept;
+  #find(id: number | null | undefined): BranchRecord | undefined {
+    return this.#all.find((branch) => branch.id === id);
   }
 
-  #makeCurrent(to: BranchRecord, place: Mark): Arrival {
-    this.#current = to;
-    this.#all = [...this.#all.filter((one) => one !== to), to];
-    this.#presenter.run = to.run;
-    this.#presenter.furthestPosition = Math.max(to.seen, place.position);
-    this.#presenter.visited = place;
+  #add(run: Run, story: StoryHead | null, forkPoint: ForkPoint | null): BranchRecord {
+    const [acts, at] = [userActsAfter(run.timeline, forkPoint?.position), run.timeline.begin];
+    const branch = { id: ++this.#lastId, story, title: null, forkPoint, run, acts, at, seen: 0, isPrefix: false };
+    this.#all.push(branch);
+    return branch;
+  }
+
+  #markAsLastShown(branch: BranchRecord): void {
+    this.#all = [...this.#all.filter((other) => other !== branch), branch];
+  }
+
+  #makeCurrent(branch: BranchRecord, place: Mark): Arrival {
+    this.#current = branch;
+    this.#markAsLastShown(branch);
+    this.presenter.run = branch.run;
+    this.presenter.furthestPosition = Math.max(branch.seen, place.position);
+    this.presenter.visited = place;
     this.#unloadOldRuns();
-    this.#presenter.set(this.listed());
-    return { place, story: to.story };
+    this.presenter.set(this.listed());
+    return { place, story: branch.story };
   }
 
+  /** Notes in the current branch where the user is, and what has been done in it. */
   #savePlace(): void {
-    const onScreen = this.#current;
-    const { shown } = this.#presenter.state;
-    if (onScreen === null || shown === null) return;
-    onScreen.at = { position: shown.position, time: shown.time };
-    onScreen.seen = this.#presenter.furthestPosition;
-    onScreen.acts = userActsAfter(onScreen.run.timeline, onScreen.forkPoint?.position);
+    const [branch, { shown, furthestPosition }] = [this.#current, this.presenter];
+    if (branch === null || shown === null) return;
+    branch.at = { position: shown.position, time: shown.time };
+    branch.seen = furthestPosition;
+    branch.acts = userActsAfter(branch.run.timeline, branch.forkPoint?.position);
   }
 
-  /** Clears the redo stack. The run with all the actions stays as a branch. */
-  #forgetUndone(): void {
-    this.#undone = [];
-    for (const one of this.#all.filter(({ isPrefix }) => isPrefix)) if (one !== this.#current) this.#drop(one);
+  /** The prefixes are dropped; the run with all the actions stays as a branch. */
+  #clearRedoStack(): void {
+    this.#redoStack = [];
+    for (const branch of this.#offScreen) if (branch.isPrefix) this.#drop(branch);
   }
 
-  #drop(one: BranchRecord): void {
-    one.run.free();
-    this.#all = this.#all.filter((other) => other !== one);
+  #drop(branch: BranchRecord): void {
+    branch.run.free();
+    this.#all = this.#all.filter((other) => other !== branch);
   }
 
   #unloadOldRuns(): void {
-    const others = this.#all.filter((one) => one !== this.#current);
-    for (const { run } of others.slice(0, Math.max(0, others.length - MAX_RUNS_IN_MEMORY))) run.unload();
+    for (const { run } of this.#offScreen.slice(0, -MAX_RUNS_IN_MEMORY)) run.unload();
   }
 }
 
 /** Whether this is the unchanged story. */
-function isUntouched({ forkPoint: parted, title, acts }: BranchRecord): boolean {
-  return parted === null && title === null && acts.length === 0;
+function isUntouched({ forkPoint, title, acts }: BranchRecord): boolean {
+  return forkPoint === null && title === null && acts.length === 0;
 }
 
 /**
- * The matching place in another branch: where it was left, if that has the same time; before the fork, the same position;
- * otherwise the last position at that time.
+ * The place in `target` that matches one in `source`: where `target` was left, if that has the same time; before their fork, the
+ * same position; otherwise the last position at that time.
  */
-function placeIn(to: BranchRecord, onScreen: BranchRecord, { position, time }: Mark): Mark {
-  if (to.at.time === time) return to.at;
-  const isBefore = (one: BranchRecord, other: BranchRecord) =>
-    one.forkPoint?.from === other.id && position <= one.forkPoint.position;
-  to.run.extendToTime(time);
-  if (isBefore(to, onScreen) || isBefore(onScreen, to)) return { position, time };
-  return { position: to.run.positionAtTime(time), time };
+function matchingPlace(target: BranchRecord, source: BranchRecord, { position, time }: Mark): Mark {
+  if (target.at.time === time) return target.at;
+  const isBeforeFork = (child: BranchRecord, parent: BranchRecord) =>
+    child.forkPoint?.from === parent.id && position <= child.forkPoint.position;
+  target.run.extendToTime(time);
+  if (isBeforeFork(target, source) || isBeforeFork(source, target)) return { position, time };
+  return { position: target.run.positionAtTime(time), time };
 }

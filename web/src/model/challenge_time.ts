@@ -1,4 +1,5 @@
-// How the player of a challenge lets time pass. The run ends at the last move, so each way first computes what lies ahead.
+// The three buttons that let time pass in a challenge: *Wait*, *Let it run* and *One step*. The run ends at the user's last act,
+// so each of them first computes what lies ahead. The presenter holds the run and what is shown; the player moves through it.
 
 import type { Mark } from '../engine/view';
 import { nextStop } from './playback_plan';
@@ -6,7 +7,7 @@ import type { Player } from './player';
 import type { Presenter } from './presenter';
 
 const SECOND = 1_000_000;
-/** *Let it run* plays at least this far (µs), even if nothing happens: a goal may have to hold for a while. */
+/** *Let it run* plays at least this far, even if nothing happens: a goal may have to hold for a while. */
 const MIN_RUN_MICROS = 30 * SECOND;
 /** *One step* tries these distances in turn until it finds a moment. The longest is enough for an ISR to shrink. */
 const LOOK_AHEAD_MICROS = [SECOND, 15 * SECOND, 60 * SECOND];
@@ -15,7 +16,7 @@ const LOOK_AHEAD_MICROS = [SECOND, 15 * SECOND, 60 * SECOND];
 export function playFor(presenter: Presenter, player: Player, micros: number, jumps: boolean): void {
   const target = planAhead(presenter, micros);
   if (target === null) return;
-  if (jumps) player.go(target);
+  if (jumps) player.goTo(target);
   else player.play('forwards', target);
 }
 
@@ -24,27 +25,23 @@ export function letItRun(presenter: Presenter, player: Player): void {
   player.play('forwards');
 }
 
-/** Plays to the next moment. Returns false, and stays, if none comes soon. */
+/** Returns false, and stays, if no moment comes soon. */
 export function playToNextMoment(presenter: Presenter, player: Player): boolean {
-  const { run, state } = presenter;
-  const { shown } = state;
+  const { run, shown } = presenter;
   if (run === null || shown === null) return false;
-  for (const micros of LOOK_AHEAD_MICROS) {
+  const isFound = LOOK_AHEAD_MICROS.some((micros) => {
     run.extendToTime(shown.time + micros);
     presenter.replan();
-    if (presenter.plan === null || nextStop(presenter.plan, shown.position) === null) continue;
-    presenter.refresh();
-    player.next();
-    return true;
-  }
+    return presenter.plan !== null && nextStop(presenter.plan, shown.position) !== null;
+  });
   presenter.refresh();
-  return false;
+  if (isFound) player.next();
+  return isFound;
 }
 
-/** Extends the run and its plan to a place ahead, and returns that place. */
+/** Extends the run and its playback plan to a place ahead, and returns that place. */
 function planAhead(presenter: Presenter, micros: number): Mark | null {
-  const { run } = presenter;
-  const { shown } = presenter.state;
+  const { run, shown } = presenter;
   if (run === null || shown === null) return null;
   const wanted = Math.round(shown.time) + micros;
   // A run ends at its last step, and even an idle cluster takes a step each second, so one more second is sure to cover `wanted`.

@@ -1,4 +1,5 @@
-// Plays the two runs of the What-if panel in step. Each counts time from its own begin, so one model time locates a place in both.
+// Plays the two runs of the What-if panel in step. Each counts time from its own begin, so one model time (µs) locates a place in
+// both. The schedule maps time on screen to model time. A group is a series of similar moments, shown as one.
 
 import type { Engine } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
@@ -6,7 +7,7 @@ import type { Moment, Timeline } from '../engine/timeline';
 import type { Board, Mark } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { FREE_PLAY_PRODUCERS, freePlaySchedule } from './free_play';
-import { ALWAYS_SHOWN, groupMoments } from './grouping';
+import { ALWAYS_SHOWN_WEIGHT, groupMoments, MIN_STOP_WEIGHT } from './grouping';
 import type { Intent } from './intent';
 import { eventSchedule } from './pacing';
 import { type Direction, FrameScheduler, Playback } from './playback';
@@ -15,14 +16,10 @@ import { Run } from './run';
 import { type PlaybackSchedule, pointAt, wallMsAt } from './schedule';
 import type { ShownRun } from './state';
 
-/** *Back* and *Next* skip moments of a lower weight (importance), such as a fetch. */
-const MIN_STOP_WEIGHT = 4;
-
 /** The runs number their steps differently, so on the shared time line a position is a time. */
-const markAt = (time: number): Mark => ({ position: time, time });
+export const markAt = (time: number): Mark => ({ position: time, time });
 
 export class Comparison {
-  readonly report: WhatIfReport;
   /** The run as it was, and the changed one. */
   readonly runs: readonly [Run, Run];
   readonly schedule: PlaybackSchedule;
@@ -31,26 +28,34 @@ export class Comparison {
   time: number;
   /** The partition that both stages show. */
   partition: string | null;
+  /** Where *Back* and *Next* stop. */
   readonly #stopTimes: readonly number[];
   /** Free play has a producer for each acks. Those that the user has not used are left off the stages. */
   readonly #unusedProducers: readonly string[];
   readonly #filteredBoards = new WeakMap<Board, Board>();
-  readonly #changed: () => void;
   readonly #playback = new Playback();
   readonly #frames = new FrameScheduler((now) => this.#advance(now));
 
-  /** `changed` is called whenever the time or the direction of play has changed. */
-  constructor(engine: Engine, report: WhatIfReport, isFreePlay: boolean, changed: () => void) {
-    this.report = report;
+  /** `onChange` is called whenever the time, the direction of play or the partition has changed. */
+  constructor(
+    engine: Engine,
+    readonly report: WhatIfReport,
+    isFreePlay: boolean,
+    private readonly onChange: () => void,
+  ) {
     this.runs = report.sides.map(({ story }) => new Run(engine, story)) as [Run, Run];
     this.partition = report.partition;
-    this.#changed = changed;
     const [first, second] = [this.runs[0].timeline, this.runs[1].timeline];
-    this.end = first.end.time;
-    this.time = this.end;
-    const used = first.acts.flatMap(({ processes }) => processes);
-    this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !used.includes(name)) : [];
-    const stop = (time: number): Moment => ({ ...markAt(time), kind: 'stop', weight: ALWAYS_SHOWN, partition: null });
+    this.time = this.end = first.end.time;
+    const usedProcesses = first.acts.flatMap(({ processes }) => processes);
+    this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !usedProcesses.includes(name)) : [];
+    // Playback also stops at the first difference and at the end.
+    const stop = (time: number): Moment => ({
+      ...markAt(time),
+      kind: 'stop',
+      weight: ALWAYS_SHOWN_WEIGHT,
+      partition: null,
+    });
     const moments = [...first.moments, ...second.moments]
       .map((moment) => ({ ...moment, position: moment.time }))
       .concat(stop(report.differenceTime ?? this.end), stop(this.end))
@@ -68,7 +73,7 @@ export class Comparison {
     return this.#playback.direction;
   }
 
-  /** Milliseconds along the schedule. */
+  /** The time on screen (ms) at which the schedule reaches a model time. */
   wallAt(time: number): number {
     return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, markAt(time));
   }
@@ -83,9 +88,9 @@ export class Comparison {
     // The stage draws anew whenever the board is another object.
     const board = this.#filteredBoards.get(fullBoard) ?? { ...fullBoard, producers };
     this.#filteredBoards.set(fullBoard, board);
-    const happened = run.session.happened(position, eventsNeeded(timeline, board));
+    const recentEvents = run.session.happened(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
-    return { ...original, timeline, position, time, board, recentEvents: happened, focus, caption: null, narration: null };
+    return { ...original, timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
   }
 
   /** Carries out an intent that moves in time or picks a partition, and returns whether it was one. */
@@ -99,7 +104,7 @@ export class Comparison {
     else if (intent.kind === 'next' || intent.kind === 'back') this.#step(intent.kind === 'next' ? 1 : -1);
     else if (intent.kind === 'open-partition') {
       this.partition = intent.partition;
-      this.#changed();
+      this.onChange();
     } else return false;
     return true;
   }
@@ -107,7 +112,7 @@ export class Comparison {
   seek(time: number): void {
     this.#playback.stop();
     this.time = Math.floor(Math.min(this.end, Math.max(0, time)));
-    this.#changed();
+    this.onChange();
   }
 
   free(): void {
@@ -116,24 +121,22 @@ export class Comparison {
   }
 
   #step(by: 1 | -1): void {
-    const stops = this.#stopTimes;
-    this.seek(
-      by > 0 ? (stops.find((time) => time > this.time) ?? this.end) : (stops.findLast((time) => time < this.time) ?? 0),
-    );
+    if (by > 0) this.seek(this.#stopTimes.find((time) => time > this.time) ?? this.end);
+    else this.seek(this.#stopTimes.findLast((time) => time < this.time) ?? 0);
   }
 
   #play(direction: Direction): void {
     if (direction === 'forwards' && this.time >= this.end) this.time = 0;
     this.#playback.start(this.schedule, markAt(this.time), direction);
     this.#frames.request();
-    this.#changed();
+    this.onChange();
   }
 
   #advance(now: number): void {
     const frame = this.#playback.advance(now);
     if (frame === null) return;
-    this.time = frame.place.time;
-    if (!frame.ended) this.#frames.request();
-    this.#changed();
+    this.time = frame.point.time;
+    if (!frame.isLast) this.#frames.request();
+    this.onChange();
   }
 }

@@ -1,8 +1,13 @@
-// The console's view: a tool with its options, and the story line that prints its output.
+// The console shows the output of one of Kafka's tools. This file has the chosen tool with its options, and gets its output
+// from the engine through a story line. Two tools are not Kafka's: `typed` is the prompt, and `ran` lists the commands so far.
 
+import { isStoryError, type Session } from '../engine/engine';
+import type { Printed } from '../engine/explain';
 import type { ActMark, Board } from '../engine/view';
 import type { Tool } from '../text/console';
 import { quoted } from '../text/story_line';
+import { topicsOf } from './partition_name';
+import { nodesOf } from './target';
 
 export interface OpenConsole {
   tool: Tool;
@@ -19,31 +24,39 @@ export interface OpenConsole {
 export const initialConsole: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', status: null };
 
 export function clientsOf(board: Board, tool: Tool): readonly string[] {
-  const clients = tool === 'producer' ? board.producers : tool === 'consumer' ? board.consumers : [];
-  return clients.map(({ node }) => node);
+  if (tool === 'producer') return nodesOf(board.producers);
+  return tool === 'consumer' ? nodesOf(board.consumers) : [];
 }
 
-/** The story line that prints the tool's output. Tool `ran` gives '', which prints all commands run so far. Null prints nothing. */
-export function printingLine(
-  { tool, topic, client, option }: OpenConsole,
+/** The output at the board's position. Empty if the tool is asked about something that does not exist there. */
+export function consoleOutputOf(
+  view: OpenConsole,
+  session: Session,
   board: Board,
   acts: readonly ActMark[],
-): string | null {
-  const words = (...some: (string | null)[]) => some.filter((word) => word !== null && word !== '').join(' ');
+): Printed[] {
+  const pastActs = acts.filter(({ position }) => position <= board.position);
+  const line = printingLine(view, board, pastActs);
+  try {
+    return line === null ? [] : session.print(line);
+  } catch (error) {
+    if (isStoryError(error)) return [];
+    throw error;
+  }
+}
+
+/** The story line that prints the tool's output. The empty line prints all commands run so far. Null prints nothing. */
+function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActMark[]): string | null {
+  const words = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
   const name = client ?? clientsOf(board, tool)[0];
   switch (tool) {
     case 'describe':
     case 'get-offsets':
       return words(tool, topic === null ? null : quoted(topic), option);
-    case 'reassign list':
-    case 'groups describe':
-    case 'kafka-transactions list':
-    case 'describe-quorum':
-      return words(tool, option);
     case 'reassign verify':
       return hasReassigned(acts) ? tool : null;
     case 'reassign generate': {
-      const topics = topic === null ? [...new Set(board.partitions.map(({ topic }) => topic))] : [topic];
+      const topics = topic === null ? topicsOf(board.partitions.map(({ name }) => name)) : [topic];
       const brokers = board.brokers.map(({ id }) => id).join(',');
       return topics.length === 0 ? null : words(tool, topics.map(quoted).join(' '), `brokers=${brokers}`);
     }
@@ -54,6 +67,8 @@ export function printingLine(
       return null;
     case 'ran':
       return '';
+    default:
+      return words(tool, option);
   }
 }
 

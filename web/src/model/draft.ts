@@ -1,27 +1,59 @@
 // The draft is the record that the produce form is about to send.
 
-import type { Board } from '../engine/view';
-import type { Acks, Draft } from './intent';
-import { isInternal, topicsOf } from './partition_name';
+import type { Board, PartitionView } from '../engine/view';
+import { produceLine } from '../text/story_line';
+import { userTopicsOf } from './partition_name';
+
+export type Acks = '0' | '1' | 'all';
+
+export interface Draft {
+  size?: string;
+  topic: string;
+  key: string;
+  value: string;
+  /** A number if it was picked from the list; a string if it was typed, which the engine validates. */
+  partition: 'auto' | number | string;
+  acks: Acks;
+  headers: string;
+  /** How many records, and how many a second; as entered. */
+  count: string;
+  rate: string;
+}
 
 /** Fits the draft to a run: a missing topic becomes the first topic, and a missing partition becomes `auto`. */
-export function aimedAt(draft: Draft, partitions: readonly string[]): Draft {
-  const topics = topicsOf(partitions.filter((name) => !isInternal(name)));
+export function fitDraft(draft: Draft, partitions: readonly string[]): Draft {
+  const topics = userTopicsOf(partitions);
   if (!topics.includes(draft.topic)) return { ...draft, topic: topics[0] ?? '', partition: 'auto' };
   const isGone = typeof draft.partition === 'number' && !partitions.includes(`${draft.topic}-${draft.partition}`);
   return isGone ? { ...draft, partition: 'auto' } : draft;
 }
 
-/** The draft after it was sent. A key that ends in a number rises by the count sent, at the same width: order-009, order-010. */
-export function nextDraft(draft: Draft): Draft {
-  const sent = BigInt(Number.parseInt(draft.count, 10) || 1);
-  const key = draft.key.replace(/\d+$/, (digits) => String(BigInt(digits) + sent).padStart(digits.length, '0'));
-  return { ...draft, key };
+/** What the stage's *Send* button sends: one record with the draft's key, value and acks. */
+export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionView): Draft {
+  return { ...draft, topic, partition, count: '', rate: '', headers: '' };
+}
+
+export const lineOfDraft = (board: Board, draft: Draft): string =>
+  produceLine({ ...draft, from: producerFor(board, draft.acks) });
+
+/** Reuses a producer of the story, so that no new one appears: one with a transaction open, else one with these acks. */
+export function producerFor({ producers }: Board, acks: Acks): string | null {
+  // A producer has a `state` only while it is down or paused.
+  const running = producers.filter(({ state }) => state === undefined);
+  const inTransaction = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
+  const plain = running.filter(({ transaction }) => transaction === undefined);
+  return (inTransaction ?? plain.find((producer) => producer.acks === acks) ?? plain[0])?.node ?? null;
+}
+
+/** The key after the draft was sent. A number at its end rises by the count sent, at the same width: order-009, order-010. */
+export function nextKey({ key, count }: Draft): string {
+  const sent = BigInt(Number.parseInt(count, 10) || 1);
+  return key.replace(/\d+$/, (digits) => String(BigInt(digits) + sent).padStart(digits.length, '0'));
 }
 
 /** The acks of the producer that sent last, or else of the first. */
 export function acksInUse(board: Board | undefined): Acks | undefined {
-  const lastAct = ({ told = [] }: Board['producers'][number]) => told.at(-1)?.act ?? 0;
-  const acks = board?.producers.toSorted((a, b) => lastAct(b) - lastAct(a))[0]?.acks;
-  return (['0', '1', 'all'] as const).find((one) => one === acks);
+  const lastSend = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
+  const acks = board?.producers.toSorted((a, b) => lastSend(b) - lastSend(a))[0]?.acks;
+  return (['0', '1', 'all'] as const).find((value) => value === acks);
 }

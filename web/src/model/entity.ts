@@ -17,6 +17,5 @@ export type Entity =
 
 export function sameEntity(a: Entity | null, b: Entity | null): boolean {
   if (a === null || b === null) return a === b;
-  const fields = Object.entries(a);
-  return fields.every(([name, value]) => (b as unknown as Record<string, unknown>)[name] === value);
+  return Object.entries(a).every(([field, value]) => Reflect.get(b, field) === value);
 }

@@ -3,6 +3,7 @@
 import type { ActMark, Board } from '../engine/view';
 import { partitionNumbersOf, topicsOf } from './partition_name';
 import { freeClientName, freeName } from './recipes';
+import { nodesOf } from './target';
 
 /** What menus are built from. The board has only the visible partitions; `partitions` names all of them. */
 export interface MenuContext {
@@ -11,39 +12,39 @@ export interface MenuContext {
   acts: readonly ActMark[];
 }
 
-/** The value to begin with, then the values to offer as buttons. */
+/** The value to begin with, then the values to offer as buttons. An empty value leaves the argument out. */
 type Defaults = readonly [initial: string | number, ...presets: (string | number)[]];
 
-/** A default does not apply once one of these other fields is filled in. */
-export const replacedBy: Readonly<Record<string, readonly string[]>> = {
+/** By field name: its default does not apply once one of these other fields is filled in. */
+export const DEFAULT_REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   partitions: ['assignment'],
   'replication-factor': ['assignment'],
   to: ['shift-by', 'by-duration'],
 };
 
+const DELAYS: Defaults = ['200ms', '0ms', '20ms', '200ms', '2s'];
+const THROTTLES: Defaults = [1e6, 1e5, 1e6, 1e7];
+/** The defaults that do not depend on the cluster, by command and field. */
+const FIXED_DEFAULTS: Record<string, Record<string, Defaults>> = {
+  slow: { by: DELAYS },
+  'slow-disk': { by: DELAYS },
+  bandwidth: { rate: ['10MB/s', '1MB/s', '10MB/s', '100MB/s', 'off'] },
+  capacity: { size: ['100MB', '10MB', '100MB', '1GB', 'off'] },
+  'config broker': { 'leader.replication.throttled.rate': THROTTLES, 'follower.replication.throttled.rate': THROTTLES },
+  produce: { key: ['k{n}'], count: [1, 1, 10, 100], acks: [''], size: ['', '1KB', '100KB', '500KB'] },
+  rate: { 'per-second': [10, 0, 1, 10, 100] },
+  consume: { from: ['', 'earliest', 'latest', 'saved'] },
+  'groups reset-offsets': { to: ['earliest', 'earliest', 'latest'] },
+};
+
 /** The defaults of a command's form, by field name. `subject` is the partition, topic or process whose menu has the command. */
-export function formDefaults(
-  context: MenuContext,
-  command: string,
-  subject: string,
-): Readonly<Record<string, Defaults>> {
+export function formDefaults(context: MenuContext, command: string, subject: string): Record<string, Defaults> {
   const { board, partitions } = context;
   const partition = board.partitions.find(({ name }) => name === subject);
   const replicaCounts = [1, 2, 3, 4, 5].slice(0, board.brokers.length);
   switch (command) {
-    case 'slow':
-    case 'slow-disk':
-      return { by: ['200ms', '0ms', '20ms', '200ms', '2s'] };
-    case 'bandwidth':
-      return { rate: ['10MB/s', '1MB/s', '10MB/s', '100MB/s', 'off'] };
-    case 'capacity':
-      return { size: ['100MB', '10MB', '100MB', '1GB', 'off'] };
-    case 'config broker':
-      return Object.fromEntries(
-        ['leader', 'follower'].map((side) => [`${side}.replication.throttled.rate`, [1e6, 1e5, 1e6, 1e7]]),
-      );
     case 'split': {
-      const [first = '', ...others] = board.brokers.map(({ node }) => node);
+      const [first = '', ...others] = nodesOf(board.brokers);
       return { side: [first], other: [others.join(',')] };
     }
     case 'topic':
@@ -62,12 +63,6 @@ export function formDefaults(
       return { name: [freeClientName(context, command)], acks: [''] };
     case 'consumer':
       return { name: [freeClientName(context, command)], 'group.id': [''], 'isolation.level': [''] };
-    case 'produce':
-      return { key: ['k{n}'], count: [1, 1, 10, 100], acks: [''], size: ['', '1KB', '100KB', '500KB'] };
-    case 'rate':
-      return { 'per-second': [10, 0, 1, 10, 100] };
-    case 'consume':
-      return { from: ['', 'earliest', 'latest', 'saved'] };
     case 'commit': {
       // A member of a group commits all its partitions.
       if (board.groups?.some(({ members }) => members.some(({ node }) => node === subject))) return {};
@@ -80,9 +75,7 @@ export function formDefaults(
     case 'hold-replica':
     case 'release-replica':
       return { broker: [`b${partition?.assigned.find((id) => id !== partition.leader) ?? partition?.leader}`] };
-    case 'groups reset-offsets':
-      return { to: ['earliest', 'earliest', 'latest'], execute: ['true'] };
     default:
-      return {};
+      return FIXED_DEFAULTS[command] ?? {};
   }
 }

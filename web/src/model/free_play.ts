@@ -1,5 +1,5 @@
 // Free play is a story text like any other, so it is shared, edited and undone like any other. What differs is its pace: time
-// goes on for ever in slow motion, and only long waits are shortened.
+// goes on for ever in slow motion, and only long waits are shortened. Wall time is time on screen (ms); model time is in µs.
 
 import type { Timeline } from '../engine/timeline';
 import type { Board, Mark } from '../engine/view';
@@ -15,45 +15,45 @@ export const FREE_PLAY_REEL = 'free_play';
 /** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
 
-/** µs by which a connection between brokers is slowed. A follower counts as slow only beyond `USUAL_DELAY`. */
-export const LINK_DELAY = 180_000;
+/** Each connection between brokers is slowed by about this much. A follower counts as slow only beyond the usual delay. */
+export const CONNECTION_DELAY_MICROS = 180_000;
 export const USUAL_DELAY_MICROS = 200_000;
 
 /** Free play is recognised by its first caption id, which survives links and changed settings. */
 export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';
 
-/** ms on the screen for 1 µs of the cluster: ten times slower than real time. */
+/** Ten times slower than real time. */
 const WALL_MS_PER_MICRO = 0.01;
-/** µs. A longer wait is shortened, except for its start and for the flight of the message that ends it. */
-const LONG_WAIT_MICROS = 700_000;
-const KEPT_BEFORE_FOLD_MICROS = 120_000;
-const FLIGHT_MICROS = 100_000;
-/** ms between the answer to an acks=1 record and its first copy: time enough to crash the leader. */
+/** A longer wait is folded (shortened), except for its start and for the flight of the message that ends it. */
+const FOLD = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 100_000 };
+/** A fold takes 0.6 s, and another second for each 3 s of the wait, but at most 3.6 s. */
+const foldWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
+/** From the answer to an acks=1 record to its first copy (`pulled`): time enough to crash the leader. */
 const CRASH_WINDOW_MS = 2400;
-/** The controllers' connections are not slowed, so the last `QUICK_FLIGHT` µs before their moments take `QUICK_FLIGHT_WALL` ms. */
+/** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
-const [QUICK_FLIGHT, QUICK_FLIGHT_WALL] = [500, 1000];
+const QUORUM_FLIGHT = { micros: 500, wallMs: 1000 };
 
-/** Slow motion from one group of moments to the next. A long wait is folded, that is, skipped in at most 3.6 s. */
+/** Slow motion from one group of moments to the next. */
 export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
   const schedule = new ScheduleBuilder(begin);
-  const travel = (to: Mark, minWall = 0, maxPosition?: number) =>
-    schedule.go('travel', to, Math.max(minWall, (to.time - schedule.place.time) * WALL_MS_PER_MICRO), maxPosition);
+  const travel = (to: Mark, minWallMs = 0, maxPosition?: number) =>
+    schedule.add('travel', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
   groups.forEach(({ place, kind }, index) => {
-    const { position, time } = schedule.place;
-    const wait = place.time - time;
-    if (wait > LONG_WAIT_MICROS) {
-      travel({ position, time: time + KEPT_BEFORE_FOLD_MICROS }, 0, place.position - 1);
-      const until = place.time - (ARRIVALS.has(kind) ? FLIGHT_MICROS : 1);
-      schedule.go('fold', { position, time: until }, Math.min(3600, 600 + wait / 3000), place.position - 1);
+    // The places on the way keep this position. The engine finds the exact one, up to `maxPosition`, from the time.
+    const { position, time } = schedule.end;
+    const [waitMicros, maxPosition] = [place.time - time, place.position - 1];
+    if (waitMicros > FOLD.aboveMicros) {
+      travel({ position, time: time + FOLD.keptBeforeMicros }, 0, maxPosition);
+      const foldEnd = place.time - (ARRIVALS.has(kind) ? FOLD.flightMicros : 1);
+      schedule.add('fold', { position, time: foldEnd }, foldWallMs(waitMicros), maxPosition);
     }
     if (QUORUM_MOMENT.test(kind)) {
-      travel({ position, time: Math.max(schedule.place.time, place.time - QUICK_FLIGHT) }, 0, place.position - 1);
-      travel(place, QUICK_FLIGHT_WALL);
+      travel({ position, time: Math.max(schedule.end.time, place.time - QUORUM_FLIGHT.micros) }, 0, maxPosition);
+      travel(place, QUORUM_FLIGHT.wallMs);
     } else travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? CRASH_WINDOW_MS : 0);
   });
-  travel(end);
-  return schedule.build();
+  return travel(end);
 }
 
 /**
@@ -67,7 +67,7 @@ export function speedUpFactor({ producers, partitions }: Board): number {
 
 /** While only idle fetches travel: about 20 frames a second. */
 const DELAY_WITH_FETCHES_MS = 35;
-/** While only the rings of parked requests move: about 12 frames a second. */
+/** While only the progress rings of parked requests move: about 12 frames a second. */
 const DELAY_WITH_RINGS_MS = 68;
 
 /**
@@ -82,9 +82,19 @@ export function frameDelayMs({ messages, producers }: Board): number {
 /** After these commands a follower may fall behind, although no connection is broken. */
 const DELAYING_COMMANDS = ['slow', 'slow-disk', 'hold-replica'];
 
-/** How far (µs) free play is computed ahead: past a broker's session, and if a follower may lag, past its lag time. */
+/** How far free play is computed ahead: past a broker's 9 s session, and if a follower may lag, past the 45 s until it leaves the ISR. */
 export function lookAheadMicros({ links }: Board, { acts }: Timeline): number {
   const mayLag =
     links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYING_COMMANDS.includes(command));
   return mayLag ? 50_000_000 : 12_000_000;
+}
+
+/** A consumer without a group reads only what it is assigned. These lines assign new partitions to free play's consumer. */
+export function linesToReadNewPartitions(timeline: Timeline, board: Board, topic: string): string {
+  if (topic !== FREE_PLAY_TOPIC || !isFreePlay(timeline)) return '';
+  // A consumer has a `state` only while it is down or paused.
+  const consumer = board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
+  const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
+  const unread = board.partitions.filter((partition) => partition.topic === topic && isUnread(partition.name));
+  return unread.map(({ name }) => `consume ${name}\n`).join('');
 }

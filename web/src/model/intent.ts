@@ -1,40 +1,20 @@
-// Everything the user can ask the store to do.
+// An intent is a request of the user to the store. Times are model time in µs, unless their name says otherwise.
 
 import type { Question } from '../engine/question';
 import type { ConfigView, StoryListing } from '../engine/view';
 import type { OpenConsole } from './console';
+import type { Draft } from './draft';
 import type { Entity } from './entity';
 import type { OpenLedger } from './ledger';
 import type { Pace } from './pacing';
 import type { Direction } from './playback';
 import type { Target } from './target';
 
+/** The tabs of the side panel; `happened` is the event log. */
 export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
 
-export type Acks = '0' | '1' | 'all';
-
-/** The record that the produce form is about to send. */
-export interface Draft {
-  size?: string;
-  topic: string;
-  key: string;
-  value: string;
-  /** A number if it was picked from the list; a string if it was typed, which the engine validates. */
-  partition: 'auto' | number | string;
-  acks: Acks;
-  headers: string;
-  /** How many records, and how many a second; as entered. */
-  count: string;
-  rate: string;
-}
-
 /** A rectangle on the screen (px). */
-export interface ScreenRect {
-  left: number;
-  top: number;
-  right: number;
-  bottom: number;
-}
+export type ScreenRect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
 
 /** What was pasted or dropped. An object, so that the same text pasted twice counts twice. */
 export interface PastedContent {
@@ -47,7 +27,7 @@ export interface Editing {
   owner: ConfigOwner | null;
 }
 
-/** The owner of settings: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
+/** The owner of settings. `of` is its name: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
 export type ConfigOwner = Pick<ConfigView, 'scope' | 'of'>;
 
 export type Intent =
@@ -55,22 +35,18 @@ export type Intent =
   /** Continues past the end of what has been computed. */
   | { kind: 'play-on' }
   | { kind: 'pause' }
-  | { kind: 'step'; by: 1 | -1 }
-  | { kind: 'moment'; by: 1 | -1 }
-  | { kind: 'next' }
-  /** To the caption before, or to the moment before. */
-  | { kind: 'back' }
+  | { kind: 'step' | 'moment'; by: 1 | -1 }
+  /** To the next or previous caption, or where there is none, moment. */
+  | { kind: 'next' | 'back' }
   | { kind: 'go'; position: number; time?: number }
   /** Jumps to a time past the end of what has been computed. */
   | { kind: 'go-ahead'; time: number }
   /** A place written as in the element's attribute `at`. */
   | { kind: 'at'; at: string }
-  /** Jumps to a wall time of the playback schedule. */
+  /** Jumps to this many ms of playback from the start. */
   | { kind: 'scrub'; wallMs: number }
-  | { kind: 'start' }
-  | { kind: 'end' }
-  | { kind: 'faster' }
-  | { kind: 'slower' }
+  | { kind: 'start' | 'end' }
+  | { kind: 'faster' | 'slower' }
   | { kind: 'pace'; pace: Pace }
   /** With `add`, toggles the entity within the current selection. */
   | { kind: 'select'; entity: Entity | null; add?: boolean }
@@ -97,8 +73,7 @@ export type Intent =
   | { kind: 'ledger-row'; row: { producer: string; n: number } | null; record: Entity | null }
   | { kind: 'return-to'; branch: number }
   | { kind: 'rename'; branch: number; title: string }
-  | { kind: 'undo' }
-  | { kind: 'redo' }
+  | { kind: 'undo' | 'redo' }
   /** Null closes the row that is open below the overview of all partitions. */
   | { kind: 'open-partition'; partition: string | null }
   /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
@@ -109,29 +84,29 @@ export type Intent =
   /** Starts free play from its beginning, or a variant of it. */
   | { kind: 'free-play'; text?: string }
   | { kind: 'send-record'; partition: string; losesAnswer?: boolean }
+  /** These three change the produce form, send its record, and open it for a partition. */
   | { kind: 'draft'; change: Partial<Draft> }
   | { kind: 'produce' }
   | { kind: 'produce-to'; partition: string }
   | { kind: 'story'; listing: StoryListing }
   | { kind: 'tab'; tab: Tab }
-  | { kind: 'help'; open: boolean }
-  | { kind: 'metrics'; open: boolean }
+  | { kind: 'help' | 'metrics' | 'find-story' | 'share'; open: boolean }
   /** Opens "Can my settings lose a record?"; null closes it. */
   | { kind: 'find-loss'; request: { paste?: string } | null }
-  | { kind: 'find-story'; open: boolean }
   | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
+  /** Opens a page of the course: '' for its list of levels. Null closes it. */
   | { kind: 'learn'; page: string | null }
   | { kind: 'own-story'; text: string; title: string; level?: string }
   /** Opens the rule of this name beside `at`; null closes it. */
   | { kind: 'rule'; rule: { name: string; at: ScreenRect } | null }
-  | { kind: 'share'; open: boolean }
   /** Null closes the comparison. */
   | { kind: 'what-if'; whatIf: WhatIfRequest | null }
   /** Opens the dialog for settings, rules and story text; null closes it. */
   | { kind: 'edit'; editing: Editing | null }
-  | { kind: 'idle-messages'; shown: boolean }
-  | { kind: 'disk-layer'; shown: boolean }
+  | { kind: 'idle-messages' | 'disk-layer'; shown: boolean }
+  /** Closes the message or notice on screen. */
   | { kind: 'dismiss' }
+  /** Cancels a long computation. */
   | { kind: 'stop-opening' }
   /** The button of an error message: try again, play anyway, or open another story. */
   | { kind: 'recover' };

@@ -1,33 +1,26 @@
-// The content of a link: inputs, never state. Opening it replays the story and the user's actions up to the same moment.
+// The content of a link: inputs, never state. Opening it replays the story and the user's acts up to the same moment.
 
-import type { Timeline } from '../engine/timeline';
 import type { StoryError } from '../engine/view';
 import type { ProblemText } from '../text/problem';
 import type { StoryHead } from './branch';
 import type { Entity } from './entity';
 import type { Pace } from './pacing';
 
-/** A shipped story with its hash, or a story's text. */
-export type LinkedStory = { name: string; hash: string } | { text: string };
-
-/** A moment: µs since the story's begin, and which of the positions that share it. */
-export interface LinkedPlace {
-  time: number;
-  /** How many later positions have the same time. */
-  back: number;
-  /** The caption that begins or stops here. It locates the moment if another engine version has different timing. */
-  caption: string | null;
-}
-
 export interface LinkContent {
   /** Version of the engine that made it. */
   engine: string;
   /** Outcome digest at the moment: 16 hex digits. */
   outcome: string;
-  story: LinkedStory;
-  /** The user's actions, as `Session.byHand` writes them. */
+  /** A shipped story with its hash, or a story's text. */
+  story: { name: string; hash: string } | { text: string };
+  /** The user's acts, as `Session.byHand` writes them. */
   byHand: string;
-  at: LinkedPlace;
+  /**
+   * The moment: `time` in µs since the story's begin, and `back` positions before the last one that has this time. `caption` begins
+   * or stops there; it locates the moment if another engine version has different timing.
+   */
+  at: { time: number; back: number; caption: string | null };
+  /** From here to `diskLayer`: the view, as in the page's `State`. A null pace keeps the reader's own. */
   selected: Entity | null;
   openPartition: string | null;
   pace: Pace | null;
@@ -40,6 +33,7 @@ export interface LinkContent {
 /** A link whose story was found. */
 export interface OpenedLink {
   content: LinkContent;
+  /** The story's name and title, and its text. */
   head: StoryHead;
   text: string;
   /** The engine version and the story are the same as when the link was made, so only the outcome is left to check. */
@@ -47,15 +41,5 @@ export interface OpenedLink {
   /** The notice to show for the actual outcome, if any. */
   noticeForOutcome: (outcome: string) => ProblemText | null;
   /** The message for a story that the engine refuses, or that needs more work than a link may take. */
-  noticeForError: (mistake: StoryError) => ProblemText;
-}
-
-/** Where a link points in a run. With another engine version timing may differ, so its caption is preferred. */
-export function placeOf(
-  { at, engine }: LinkContent,
-  { begin, captions }: Timeline,
-  version: string,
-): { position: number | null; time: number } {
-  const caption = engine === version ? undefined : captions.find(({ id }) => id === at.caption);
-  return caption === undefined ? { position: null, time: begin.time + at.time } : caption;
+  noticeForError: (error: StoryError) => ProblemText;
 }

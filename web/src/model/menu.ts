@@ -1,19 +1,14 @@
-// Builds an entity's menu from the engine's list of commands, and turns a chosen entry into a story line.
-// An "offer" is a `MenuEntry`. A command's `words` are its positional arguments, and its `keys` those written `name=value`.
+// Builds the menu of a target (what was clicked) from the engine's list of commands, and turns a chosen entry into a story line.
+// A command's `words` are its positional arguments, and its `keys` those written `name=value`. An argument is required if it has
+// `must`, and takes several values if it has `many`. An argument of the kind `server` is a broker or a controller.
 
 import type { ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
 import type { Entity } from './entity';
-import { formDefaults, type MenuContext, replacedBy } from './form_defaults';
-import { isApplicable } from './menu_rules';
+import { DEFAULT_REPLACED_BY, formDefaults, type MenuContext } from './form_defaults';
+import { isApplicable, type Subject } from './menu_rules';
 import { topicsOf } from './partition_name';
-import { nodeOf, type Several, type Target } from './target';
-
-/** What a menu is about. `of` is the kind, such as 'broker' or 'topic', and `name` says which one: b1, orders.placed. */
-interface Subject {
-  kind: string;
-  name: string;
-}
+import { nodeOf, nodesOf, type Target } from './target';
 
 /** An argument or a setting that the user may fill in. */
 export interface Field {
@@ -21,6 +16,7 @@ export interface Field {
   help: string;
   /** All valid values, if they are a fixed set. */
   choices: readonly string[];
+  /** Values to offer as buttons. */
   presets: readonly string[];
   initial: string;
   /** Kafka's default, for a setting. */
@@ -38,61 +34,52 @@ export interface MenuEntry {
   choice: string;
   command: CommandListing;
   subject: Subject;
-  /** With several subjects, those that the command applies to. Empty with one subject. */
+  /** If the command applies to only some of several selected processes, these. Otherwise empty. */
   applicableNodes: readonly string[];
-  /** The arguments that follow from the subject or the choice. */
-  filled: Readonly<Record<string, string>>;
+  /** The values of the arguments that follow from the subject or the choice, by name. */
+  fixedValues: Readonly<Record<string, string>>;
   fields: readonly Field[];
 }
 
-export interface Section {
-  subject: Subject;
-  entries: readonly MenuEntry[];
-}
+type Connection = Entity & { kind: 'connection' };
 
 export interface Menu {
-  sections: readonly Section[];
+  sections: readonly { subject: Subject; entries: readonly MenuEntry[] }[];
   /** The submenus for connections. */
   connections: readonly Connection[];
 }
 
-/** The keys in `FormValues` of a connection menu's direction and kind of traffic. */
+/** The user's input in menu forms, by `formValueKey`. */
+export type FormValues = Readonly<Record<string, string>>;
+
+export const formValueKey = (entryKey: string, field: string): string => `${entryKey} | ${field}`;
+
+/** The keys in `FormValues` of a connection menu's direction (`both`, `there` or `back`) and kind of traffic. */
 export const CONNECTION_FIELDS = { way: 'way', purpose: 'purpose' } as const;
 
 export function menuOf(
   context: MenuContext,
   commands: readonly CommandListing[],
   target: Target,
-  formValues: FormValues,
+  values: FormValues,
 ): Menu {
-  const { board } = context;
-  const sections = subjectsOf(board, target, formValues)
-    .map((subject) => ({
-      subject,
-      entries:
-        target.kind === 'several' ? offersOfSeveral(context, commands, target) : offersOf(context, commands, subject),
-    }))
-    .filter(({ entries }) => entries.length > 0);
-  return { sections, connections: connectionsOf(board, target) };
+  const sections = subjectsOf(context.board, target, values).map((subject) => {
+    const entriesOf = subject.kind === 'several' ? entriesForSeveral : entriesForOne;
+    return { subject, entries: commands.flatMap((command) => entriesOf(context, command, subject)) };
+  });
+  const connections = connectionsOf(context.board, target);
+  return { sections: sections.filter(({ entries }) => entries.length > 0), connections };
 }
 
-/** The user's input in menu forms, by entry and field. */
-export type FormValues = Readonly<Record<string, string>>;
-
-export const formValueKey = (offer: string, field: string): string => `${offer} | ${field}`;
-
 export function fieldValue(formValues: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
-  const isReplaced = replacedBy[name]?.some((other) => formValues[formValueKey(key, other)]);
+  const isReplaced = DEFAULT_REPLACED_BY[name]?.some((other) => formValues[formValueKey(key, other)]);
   return isReplaced ? '' : (formValues[formValueKey(key, name)] ?? initial);
 }
 
-/** The story line for a menu entry. */
-export function storyLineOf(offer: MenuEntry, formValues: FormValues): string {
-  const { command, filled, fields } = offer;
-  const values = {
-    ...Object.fromEntries(fields.map((one) => [one.name, fieldValue(formValues, offer, one).trim()])),
-    ...filled,
-  };
+export function storyLineOf(entry: MenuEntry, formValues: FormValues): string {
+  const { command, fixedValues, fields } = entry;
+  const entered = Object.fromEntries(fields.map((field) => [field.name, fieldValue(formValues, entry, field).trim()]));
+  const values = { ...entered, ...fixedValues };
   // An argument that may be positional or named is written named.
   const positional = command.words.filter(({ name }) => !command.keys.some((key) => key.name === name));
   const words = positional.flatMap(({ name, many }) => (many ? values[name]?.split(' ') : values[name]) ?? []);
@@ -102,204 +89,148 @@ export function storyLineOf(offer: MenuEntry, formValues: FormValues): string {
   return [command.name, ...words.filter(Boolean).map(quoted), ...keys].join(' ');
 }
 
-/** Whether the entry runs at once, without a form. */
-export function runsWithoutForm({ fields }: MenuEntry): boolean {
-  return !fields.some(({ isCommon }) => isCommon);
-}
+export const runsWithoutForm = ({ fields }: MenuEntry): boolean => !fields.some(({ isCommon }) => isCommon);
 
-// ── subjects ──
-
+/** The subjects of a menu's sections. A replica, for example, has those of its broker, its partition and its topic. */
 function subjectsOf(board: Board, target: Target, formValues: FormValues): Subject[] {
-  const broker = (id: number): Subject[] =>
-    subjectIfNamed('broker', board.brokers.find((broker) => broker.id === id)?.node);
-  const partition = (name: string): Subject[] => [
-    ...subjectIfNamed('partition', name),
-    ...subjectIfNamed('topic', board.partitions.find((partition) => partition.name === name)?.topic),
-  ];
+  const subject = (kind: string, name?: string | null): Subject[] => (name == null ? [] : [{ kind, name }]);
+  const broker = (id: number) => subject('broker', nodeOf(board, { kind: 'broker', id }));
+  const topicOf = (name: string) => board.partitions.find((partition) => partition.name === name)?.topic;
+  const partition = (name: string) => [...subject('partition', name), ...subject('topic', topicOf(name))];
   switch (target.kind) {
     case 'cluster':
-      return [{ kind: 'cluster', name: '' }];
+      return subject('cluster', '');
     case 'several':
-      return [{ kind: 'several', name: target.nodes.join(' ') }];
-    case 'broker':
-      return broker(target.id);
+      return subject('several', target.nodes.join(' '));
     case 'controller':
-      return [
-        { kind: 'broker', name: target.node },
-        { kind: 'controller', name: target.node },
-      ];
+      return [...subject('broker', target.node), ...subject('controller', target.node)];
     case 'group':
     case 'rack':
-      return [{ kind: target.kind, name: target.name }];
-    case 'producer':
-    case 'consumer':
-      return [{ kind: target.kind, name: target.node }];
+      return subject(target.kind, target.name);
     case 'partition':
       return partition(target.name);
     case 'record':
     case 'replica':
       return [...broker(target.broker), ...partition(target.partition)];
     case 'connection':
-      return [{ kind: 'connection', name: connectionName(target, formValues) }];
-    case 'message':
-    case 'parked':
-      return [];
+      return subject('connection', connectionName(target, formValues));
+    default:
+      return subject(target.kind, nodeOf(board, target));
   }
 }
 
-function subjectIfNamed(of: string, name: string | undefined): Subject[] {
-  return name === undefined ? [] : [{ kind: of, name }];
-}
-
 /** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or the process alone for all its connections. */
-function connectionName({ from, to }: { from: string; to: string | null }, formValues: FormValues): string {
+function connectionName({ from, to }: Connection, formValues: FormValues): string {
   if (to === null) return from;
-  const way = formValues[CONNECTION_FIELDS.way] ?? 'both';
-  const purpose = formValues[CONNECTION_FIELDS.purpose] ?? '';
-  const ends = way === 'both' ? `${from}-${to}` : way === 'there' ? `${from}>${to}` : `${to}>${from}`;
-  return purpose === '' ? ends : `${ends}:${purpose}`;
+  const { [CONNECTION_FIELDS.way]: direction = '', [CONNECTION_FIELDS.purpose]: trafficKind } = formValues;
+  const ends = { there: `${from}>${to}`, back: `${to}>${from}` }[direction] ?? `${from}-${to}`;
+  return trafficKind ? `${ends}:${trafficKind}` : ends;
 }
-
-type Connection = Entity & { kind: 'connection' };
 
 /** One connection per possible peer, then one for all of them. */
 function connectionsOf(board: Board, target: Target): Connection[] {
   const node = nodeOf(board, target);
   if (node === null) return [];
-  const nodes = (views: readonly { node: string }[]) => views.map(({ node }) => node);
-  const clients = nodes([...board.producers, ...board.consumers]);
-  const brokers = nodes(board.brokers);
-  const others = clients.includes(node) ? brokers : [...brokers, ...nodes(board.controllers), ...clients];
-  const ends = [...others.filter((to) => to !== node), null];
-  return ends.map((to): Connection => ({ kind: 'connection', from: node, to }));
+  const clients = nodesOf(board.producers, board.consumers);
+  const peers = clients.includes(node)
+    ? nodesOf(board.brokers)
+    : [...nodesOf(board.brokers, board.controllers), ...clients];
+  return [...peers.filter((peer) => peer !== node), null].map((to) => ({ kind: 'connection', from: node, to }));
 }
 
-// ── entries ──
+const labelIn = ({ menus }: CommandListing, subjectKind: string) => menus.find(({ of }) => of === subjectKind)?.label;
 
-function offersOf(context: MenuContext, commands: readonly CommandListing[], subject: Subject): MenuEntry[] {
-  const { board } = context;
-  return commands
-    .flatMap((command) => {
-      const label = command.menus.find(({ of }) => of === subject.kind)?.label;
-      return label === undefined || !isApplicable(board, command, subject)
-        ? []
-        : offers(context, command, label, subject);
-    })
-    .filter(({ command, subject }) => accepts(board, command, subject));
-}
-
-/** The commands that take several processes, each applied to those it fits. */
-function offersOfSeveral(context: MenuContext, commands: readonly CommandListing[], { nodes }: Several): MenuEntry[] {
-  const { board } = context;
-  return commands.flatMap((command) => {
-    const label = command.menus.find(({ of }) => of === 'broker')?.label;
-    const word = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
-    if (label === undefined || word === undefined) return [];
-    const applicable = nodes.filter((name) => {
-      const subject = { kind: 'broker', name };
-      return isApplicable(board, command, subject) && accepts(board, command, subject);
-    });
-    if (applicable.length === 0) return [];
-    const subject = { kind: 'several', name: applicable.join(' ') };
-    const only = applicable.length < nodes.length ? applicable : [];
-    const open = [...command.words, ...command.keys].filter((arg) => arg !== word);
-    const filled = { [word.name]: subject.name };
-    const fields = fieldsOf(context, command, subject, open);
-    return [{ key: `${command.name} several`, label, choice: '', applicableNodes: only, command, subject, filled, fields }];
+/** The entries for one command: usually one, but one per choice if a required choice is all that is left to fill in. */
+function entriesForOne(context: MenuContext, command: CommandListing, subject: Subject): MenuEntry[] {
+  const label = labelIn(command, subject.kind);
+  if (label === undefined || !isApplicable(context.board, command, subject)) return [];
+  const fixedValues: Record<string, string> = {};
+  const openArguments: ArgListing[] = [];
+  for (const argument of [...command.words, ...command.keys]) {
+    const value = fixedValueOf(context.board, argument, subject);
+    // Only a story has use for `as=`, which names the response. An argument may be listed both as a word and as a key.
+    const isSkipped = argument.name === 'as' || openArguments.some(({ name }) => name === argument.name);
+    if (value !== undefined) fixedValues[argument.name] = value;
+    else if (!isSkipped) openArguments.push(argument);
+  }
+  const key = `${command.name} ${subject.kind} ${subject.kind === 'connection' ? '' : subject.name}`;
+  const entry = { key, label, choice: '', applicableNodes: [], command, subject, fixedValues, fields: [] };
+  const [first] = openArguments;
+  const isSingleChoice = openArguments.length === 1 && first?.must && first.choices.length > 0;
+  if (!isSingleChoice) return [{ ...entry, fields: fieldsOf(context, command, subject, openArguments) }];
+  return first.choices.map((choice) => {
+    return { ...entry, key: `${key} ${choice}`, choice, fixedValues: { ...fixedValues, [first.name]: choice } };
   });
 }
 
-/** A command that takes only brokers is not offered for a controller. */
-function accepts(board: Board, command: CommandListing, { kind: of, name }: Subject): boolean {
-  if (of !== 'broker' || board.brokers.some(({ node }) => node === name)) return true;
-  return command.words.some(({ kind }) => kind === 'server');
+/** The entry for a command that takes several processes. It names those of the selected ones that the command applies to. */
+function entriesForSeveral(context: MenuContext, command: CommandListing, selected: Subject): MenuEntry[] {
+  const label = labelIn(command, 'broker');
+  const processes = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
+  if (label === undefined || processes === undefined) return [];
+  const nodes = selected.name
+    .split(' ')
+    .filter((name) => isApplicable(context.board, command, { kind: 'broker', name }));
+  if (nodes.length === 0) return [];
+  const subject = { kind: 'several', name: nodes.join(' ') };
+  const applicableNodes = subject.name === selected.name ? [] : nodes;
+  const openArguments = [...command.words, ...command.keys].filter((argument) => argument !== processes);
+  const fields = fieldsOf(context, command, subject, openArguments);
+  const fixedValues = { [processes.name]: subject.name };
+  return [
+    { key: `${command.name} several`, label, choice: '', applicableNodes, command, subject, fixedValues, fields },
+  ];
 }
 
-/** The entries for one command: usually one, but one per choice if a required choice is all that is left to fill in. */
-function offers(context: MenuContext, command: CommandListing, label: string, subject: Subject): MenuEntry[] {
-  const filled = filledBy(context.board, command, subject);
-  // Only a story has use for `as=`, which names the response.
-  const open = [...command.words, ...command.keys].filter(
-    ({ name }, i, all) =>
-      name !== 'as' && filled[name] === undefined && all.findIndex((arg) => arg.name === name) === i,
-  );
-  const offer = { label, applicableNodes: [], command, subject, filled };
-  const key = `${command.name} ${subject.kind} ${subject.kind === 'connection' ? '' : subject.name}`;
-  const [only] = open;
-  if (open.length === 1 && only?.must && only.choices.length > 0) {
-    return only.choices.map((choice) => ({
-      ...offer,
-      key: `${key} ${choice}`,
-      choice,
-      filled: { ...filled, [only.name]: choice },
-      fields: [],
-    }));
-  }
-  return [{ ...offer, key, choice: '', fields: fieldsOf(context, command, subject, open) }];
-}
+/** For each kind of subject, the arguments that its name fills: those of these kinds, and those with these names. */
+const FILLED_ARGUMENTS: Record<string, { kinds?: ArgKind[]; names?: string[] }> = {
+  broker: { kinds: ['broker', 'server'] },
+  controller: { kinds: ['broker', 'server'] },
+  rack: { kinds: ['broker', 'server', 'connection'] },
+  producer: { kinds: ['producer', 'server'], names: ['client', 'from'] },
+  consumer: { kinds: ['consumer', 'server'], names: ['client', 'by'] },
+  group: { names: ['group'] },
+  cluster: { kinds: ['connection'] },
+};
 
-/** The arguments that the subject fills: matched by type, and for clients by the argument's name. */
-function filledBy(board: Board, command: CommandListing, { kind: of, name }: Subject): Record<string, string> {
-  const partition = of === 'partition' ? board.partitions.find((partition) => partition.name === name) : undefined;
-  const filled: Record<string, string> = {};
-  for (const arg of [...command.words, ...command.keys]) {
-    if ((of === 'broker' || of === 'controller') && (arg.kind === 'broker' || arg.kind === 'server'))
-      filled[arg.name] = name;
-    if ((of === 'producer' || of === 'consumer') && (arg.kind === 'server' || arg.kind === of || arg.name === 'client'))
-      filled[arg.name] = name;
-    // A menu always executes; only the console offers the dry run.
-    if (arg.name === 'execute') filled[arg.name] = 'true';
-    if (of === 'rack' && ['broker', 'server', 'connection'].includes(arg.kind)) filled[arg.name] = `rack:${name}`;
-    if (of === 'cluster' && arg.kind === 'connection') filled[arg.name] = '';
-    if (of === 'group' && arg.name === 'group') filled[arg.name] = name;
-    if (of === 'connection' && arg.kind === 'connection') filled[arg.name] = name;
-    if (of === 'topic' && arg.kind === 'topic') filled[arg.name] = name;
-    if (of === 'producer' && arg.name === 'from') filled[arg.name] = name;
-    if (of === 'consumer' && arg.name === 'by') filled[arg.name] = name;
-    if (partition === undefined) continue;
-    if (arg.kind === 'partition') filled[arg.name] = name;
-    else if (arg.kind === 'topic') filled[arg.name] = partition.topic;
-    else if (arg.name === 'partition') filled[arg.name] = String(partition.partition);
-  }
+/** The value of an argument if the subject determines it. A topic, a partition or a connection fills those of its own kind. */
+function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: Subject): string | undefined {
+  // A menu always executes; only the console offers the dry run.
+  if (name === 'execute') return 'true';
   // The whole cluster's describe names no topic.
-  if (of === 'cluster')
-    for (const { name, kind, must } of command.words) if (kind === 'topic' && !must) filled[name] = '';
-  return filled;
+  if (subject.kind === 'cluster' && kind === 'topic' && !must) return '';
+  if (subject.kind === 'partition') {
+    const partition = board.partitions.find((partition) => partition.name === subject.name);
+    if (kind === 'partition') return partition?.name;
+    if (kind === 'topic') return partition?.topic;
+    return name === 'partition' ? partition?.partition.toString() : undefined;
+  }
+  const { kinds, names } = FILLED_ARGUMENTS[subject.kind] ?? { kinds: [subject.kind as ArgKind] };
+  if (!kinds?.includes(kind) && !names?.includes(name)) return undefined;
+  return subject.kind === 'rack' ? `rack:${subject.name}` : subject.name;
 }
 
-function fieldsOf(
-  context: MenuContext,
-  command: CommandListing,
-  subject: Subject,
-  args: readonly ArgListing[],
-): Field[] {
+function fieldsOf(context: MenuContext, command: CommandListing, subject: Subject, args: ArgListing[]): Field[] {
   const { board, partitions } = context;
   const defaults = formDefaults(context, command.name, subject.name);
-  const nodes = (all: readonly { node: string }[]) => all.map(({ node }) => node);
   const existing: Partial<Record<ArgKind, readonly string[]>> = {
-    broker: nodes(board.brokers),
+    broker: nodesOf(board.brokers),
     topic: topicsOf(partitions),
     partition: partitions,
-    producer: nodes(board.producers),
-    consumer: nodes(board.consumers),
+    producer: nodesOf(board.producers),
+    consumer: nodesOf(board.consumers),
   };
-  const field = (name: string, help: string, choices: readonly string[], isRequired: boolean, fallback = ''): Field => {
-    const [initial = isRequired ? (choices[0] ?? '') : '', ...presets] = defaults[name]?.map(String) ?? [];
-    return {
-      name,
-      help,
-      choices,
-      presets,
-      initial,
-      fallback,
-      isOptional: !isRequired,
-      isCommon: isRequired || name in defaults,
-    };
-  };
-  return [
-    ...args.map(({ name, help, describe, kind, choices, must }) =>
-      field(name, help || describe, existing[kind] ?? choices, must),
-    ),
-    ...command.settings.map((setting) => field(setting.name, setting.meaning, setting.choices, false, setting.default)),
+  const described = [
+    ...args.map((arg) => ({
+      ...arg,
+      help: arg.help || arg.describe,
+      choices: existing[arg.kind] ?? arg.choices,
+      default: '',
+    })),
+    ...command.settings.map((setting) => ({ ...setting, help: setting.meaning, must: false })),
   ];
+  return described.map(({ name, help, choices, must, default: fallback }) => {
+    const [initial = must ? (choices[0] ?? '') : '', ...presets] = defaults[name]?.map(String) ?? [];
+    return { name, help, choices, presets, initial, fallback, isOptional: !must, isCommon: must || name in defaults };
+  });
 }

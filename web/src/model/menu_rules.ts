@@ -1,51 +1,55 @@
-// Which commands a menu offers in an entity's current state: start only for a process that is down, commit only within a transaction. The
-// engine checks the rest.
+// Which commands a menu offers in an entity's current state: start only for a process that is down, commit only within a
+// transaction. The engine checks the rest.
 
 import type { Board, CommandListing, ProcessState } from '../engine/view';
+
+/**
+ * What a section of a menu is about. `kind` is for example 'broker' or 'topic', and `name` says which one: b1, orders.placed.
+ * A controller's menu has two: one of the kind 'broker' for the commands that both share, and one of the kind 'controller'.
+ */
+export interface Subject {
+  kind: string;
+  name: string;
+}
 
 /** Whether each command is offered, by name. The caller decides about commands that are not listed. */
 type Availability = Readonly<Record<string, boolean>>;
 
-export function isApplicable(
-  board: Board,
-  { name: command }: CommandListing,
-  { kind: of, name }: { kind: string; name: string },
-): boolean {
+export function isApplicable(board: Board, { name: command, words }: CommandListing, { kind, name }: Subject): boolean {
   const isSubject = ({ node }: { node: string }) => node === name;
-  const client =
-    of === 'producer' || of === 'consumer' ? [...board.producers, ...board.consumers].find(isSubject) : undefined;
-  if (client?.state === 'down') return command === 'start' || command === 'print';
-  if (client !== undefined)
-    return { ...processCommands(client.state ?? 'running'), ...clientCommands(board, name) }[command] ?? true;
-  // The commands that a controller shares with brokers are in the menu's previous section.
-  if (of === 'controller') return voterCommands(board, name)[command] ?? false;
-  if (of === 'group')
-    return (
-      command === 'groups describe' ||
-      (board.groups ?? []).some((group) => group.name === name && group.state === 'Empty')
-    );
-  if (of === 'rack')
-    return board.brokers.some(({ rack, state }) => rack === name && (processCommands(state)[command] ?? true));
-  const server = of === 'broker' ? [...board.brokers, ...board.controllers].find(isSubject) : undefined;
-  const isLoneController = board.quorum === undefined && board.controllers.some(isSubject);
-  if (isLoneController && /-disk$|^power-loss$/.test(command)) return false;
-  return server === undefined || (processCommands(server.state)[command] ?? true);
+  const fits = (state: ProcessState | undefined) => state === undefined || fitsProcessState(command, state);
+  switch (kind) {
+    case 'producer':
+    case 'consumer': {
+      const client = [...board.producers, ...board.consumers].find(isSubject);
+      if (client?.state === 'down') return command === 'start' || command === 'print';
+      return client === undefined || (clientCommands(board, name)[command] ?? fits(client.state ?? 'running'));
+    }
+    case 'broker': {
+      const broker = board.brokers.find(isSubject);
+      if (broker !== undefined) return fits(broker.state);
+      const takesControllers = words.some((word) => word.kind === 'server');
+      // Without a quorum, the single controller has no disk in the model.
+      const lacksDisk = board.quorum === undefined && /-disk$|^power-loss$/.test(command);
+      return takesControllers && !lacksDisk && fits(board.controllers.find(isSubject)?.state);
+    }
+    case 'controller':
+      return voterCommands(board, name)[command] ?? false;
+    case 'group':
+      // The other commands change a group's offsets or delete it, which Kafka allows only while it has no members.
+      return command === 'groups describe' || board.groups?.find((group) => group.name === name)?.state === 'Empty';
+    default:
+      return kind !== 'rack' || board.brokers.some(({ rack, state }) => rack === name && fits(state));
+  }
 }
 
-function processCommands(state: ProcessState): Availability {
-  const isUp = state !== 'down';
-  return {
-    start: !isUp,
-    resume: state === 'paused',
-    pause: isUp && state !== 'paused',
-    crash: isUp,
-    stop: isUp,
-    roll: isUp,
-    'power-loss': isUp,
-    'lose-disk': isUp,
-  };
+function fitsProcessState(command: string, state: ProcessState): boolean {
+  if (command === 'resume') return state === 'paused';
+  if (state === 'down') return !['pause', 'crash', 'stop', 'roll', 'power-loss', 'lose-disk'].includes(command);
+  return command === 'pause' ? state !== 'paused' : command !== 'start';
 }
 
+/** A member is `listed` while its group's coordinator counts it. */
 function clientCommands({ producers, groups = [] }: Board, client: string): Availability {
   const state = producers.find(({ node }) => node === client)?.transaction?.state;
   const member = groups.flatMap(({ members }) => members).find(({ node }) => node === client);
@@ -61,6 +65,7 @@ function clientCommands({ producers, groups = [] }: Board, client: string): Avai
   };
 }
 
+/** Only a dynamic quorum can change its voters. */
 function voterCommands({ quorum }: Board, controller: string): Availability {
   const member = quorum?.dynamic ? quorum.members.find(({ node }) => node === controller) : undefined;
   return {

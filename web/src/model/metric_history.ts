@@ -5,6 +5,7 @@ import type { Mark } from '../engine/view';
 import { emptyViewport } from '../engine/viewport';
 import type { Run } from './run';
 
+/** One metric over time. `mbean` is its JMX name, and `meaning` its description. */
 export interface Series {
   mbean: string;
   name: string;
@@ -43,8 +44,8 @@ export class MetricHistory {
     const totals = new Map<string, number>();
     for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.session.explainMetrics(node))) {
       const key = `${mbean} ${name}`;
-      const others = totals.get(key) ?? 0;
-      totals.set(key, name === 'MaxLag' ? Math.max(others, value) : others + value);
+      const total = totals.get(key) ?? 0;
+      totals.set(key, name === 'MaxLag' ? Math.max(total, value) : total + value);
       if (!this.#series.has(key)) this.#series.set(key, { mbean, name, meaning, changes: [] });
     }
     for (const [key, { changes }] of this.#series) {

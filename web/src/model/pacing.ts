@@ -1,13 +1,14 @@
 // How long each part of a run is shown. In Kafka a fetch takes a millisecond and a session ends after nine seconds, so no
 // fixed speed shows both. Event pace gives each event time to be seen and shortens the waits. Steady pace keeps one ratio of
 // model time to wall time. Both produce a schedule, so both can run backwards.
-// Wall time is time on screen (ms); model time is in µs. A group is a set of moments shown as one. A fold is a shortened wait.
+// Wall time is time on screen (ms); model time is in µs. A group is a set of moments shown as one, and its weight (1 to 10) is
+// its importance. A schedule travels (time passes), holds (stands still) or folds (shortens a wait).
 
 import { captionStop, type Timeline } from '../engine/timeline';
 import type { Caption, Mark } from '../engine/view';
 import { language } from '../text/language';
 import { englishTextOf } from '../text/translation';
-import { ALWAYS_SHOWN, type MomentGroup } from './grouping';
+import { ALWAYS_SHOWN_WEIGHT, MIN_STOP_WEIGHT, type MomentGroup } from './grouping';
 import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export type Pace = { kind: 'event'; speed: number } | { kind: 'steady'; rate: number };
@@ -20,20 +21,22 @@ export const STEADY_RATES: readonly number[] = [0.001, 0.01, 0.1, 1, 10, 100, 10
 const MILLISECOND = 1000;
 const SECOND = 1_000_000;
 
-/** Longer waits are shortened, except for the messages in flight at either end. */
-const FOLD_ABOVE = 40 * MILLISECOND;
-const KEPT_BEFORE_FOLD = 3 * MILLISECOND;
-const KEPT_AFTER_FOLD = 4 * MILLISECOND;
-const FOLD_WALL_MS = 900;
-/** Moving to a group and holding it take at least this long (ms), so at most two are shown per second. */
-const MIN_WALL_MS = 500;
-/** Where a span of `DENSE_WINDOW` has more than `DENSE_GROUPS` groups, they are played at a steady pace. */
-const DENSE_WINDOW = 5 * SECOND;
-const DENSE_GROUPS = 100;
-/** Slow enough to see that messages flow, not to follow one. */
-const DENSE_WALL_PER_SECOND = 4_000;
+/** Longer waits are folded, except for the messages in flight at either end. */
+const FOLD = { aboveMicros: 40_000, keptBeforeMicros: 3000, keptAfterMicros: 4000, wallMs: 900 };
+/** Moving to a group and holding it take at least this long, so at most two are shown per second. */
+const MIN_GROUP_WALL_MS = 500;
+const MAX_STEP_WALL_MS = 450;
+/** A stretch with more groups in its window is dense. It is played steadily: one sees messages flow, but cannot follow one. */
+const DENSE = { windowMicros: 5 * SECOND, minGroups: 100, wallMsPerSecond: 4000 };
+const READING_MS = { base: 1200, perLetter: 20, max: 5000 };
+const HOLD_MS_PER_WEIGHT = 150;
+/** A message takes up to `FLIGHT_MICROS` on a healthy network, and that is shown for `FLIGHT_WALL_MS`. */
+const FLIGHT_MICROS = 500;
+const FLIGHT_WALL_MS = 2200;
+/** An idle round is what follows a timer when nothing happens: an answer and the next request. */
+export const IDLE_ROUND_MICROS = 2 * FLIGHT_MICROS;
 
-/** Moments at which a message that matters arrives. */
+/** The kinds of moment at which a message that matters arrives. */
 export const ARRIVALS: ReadonlySet<string> = new Set([
   'appended',
   'pulled',
@@ -49,109 +52,88 @@ export const ARRIVALS: ReadonlySet<string> = new Set([
   'metadata-truncated',
   'controller-activated',
 ]);
-/** A message takes up to `FLIGHT_MICROS` µs on a healthy network, and that is shown for `FLIGHT_WALL_MS` ms. */
-const FLIGHT_MICROS = 500;
-const FLIGHT_WALL_MS = 2200;
 
 export function eventSchedule(timeline: Timeline, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
-  const dense = denseGroups(groups);
-  const captions = new Map(timeline.captions.map((caption) => [captionStop(caption).position, caption]));
+  const isDense = findDenseGroups(groups);
+  const captionByStop = new Map(timeline.captions.map((caption) => [captionStop(caption).position, caption]));
   const schedule = new ScheduleBuilder(timeline.begin);
-  groups.forEach((group, i) => {
-    if (!dense[i]) {
-      const held = holdFor(group, captions.get(group.place.position));
-      const moves = group.place.time > schedule.place.time;
-      if (moves && ARRIVALS.has(group.kind)) flyTo(schedule, group.place);
-      else if (moves) travelTo(schedule, group.place, MIN_WALL_MS - held);
-      schedule.hold(group, moves ? held : Math.max(held, MIN_WALL_MS));
-    } else if (pausesDenseStretch(group) || !dense[i + 1]) {
-      const span = group.place.time - schedule.place.time;
-      schedule.go('travel', group.place, (span / SECOND) * DENSE_WALL_PER_SECOND);
-      if (pausesDenseStretch(group)) schedule.hold(group, holdFor(group, captions.get(group.place.position)));
-    }
+  groups.forEach((group, index) => {
+    const holdMs = holdMsFor(group, captionByStop.get(group.place.position));
+    const spanMicros = group.place.time - schedule.end.time;
+    if (isDense[index]) {
+      // Even a dense stretch pauses for a new leader or a caption.
+      const pauses = group.weight >= ALWAYS_SHOWN_WEIGHT || group.captionCount > 0;
+      if (pauses || !isDense[index + 1])
+        schedule.add('travel', group.place, (spanMicros / SECOND) * DENSE.wallMsPerSecond);
+      if (pauses) schedule.hold(group, holdMs);
+    } else if (spanMicros > 0) {
+      if (ARRIVALS.has(group.kind)) flyTo(schedule, group.place);
+      else travelTo(schedule, group.place, MIN_GROUP_WALL_MS - holdMs);
+      schedule.hold(group, holdMs);
+    } else schedule.hold(group, Math.max(holdMs, MIN_GROUP_WALL_MS));
   });
-  if (end.time > schedule.place.time) travelTo(schedule, end, 0);
-  return schedule.build();
+  if (end.time > schedule.end.time) travelTo(schedule, end, 0);
+  return schedule;
 }
 
-export function steadySchedule(timeline: Timeline, end: Mark, rate: number): PlaybackSchedule {
-  const schedule = new ScheduleBuilder(timeline.begin);
-  schedule.go('travel', end, (end.time - timeline.begin.time) / MILLISECOND / rate);
-  return schedule.build();
+export function steadySchedule({ begin }: Timeline, end: Mark, rate: number): PlaybackSchedule {
+  return new ScheduleBuilder(begin).add('travel', end, (end.time - begin.time) / MILLISECOND / rate);
 }
 
-/** From a place to a later one close by: one step, shown as it would be at event pace. */
-export function glide(from: Mark, to: Mark): PlaybackSchedule {
-  const schedule = new ScheduleBuilder(from);
-  schedule.go('travel', to, Math.min(450, travelWallMs(Math.abs(to.time - from.time))));
-  return schedule.build();
+/** A single step, shown as it would be at event pace. */
+export function stepSchedule(from: Mark, to: Mark): PlaybackSchedule {
+  const wallMs = Math.min(MAX_STEP_WALL_MS, travelWallMs(Math.abs(to.time - from.time)));
+  return new ScheduleBuilder(from).add('travel', to, wallMs);
 }
 
-/** Even a dense stretch pauses for a new leader or a caption. */
-function pausesDenseStretch({ weight, captionCount: captions }: MomentGroup): boolean {
-  return weight >= ALWAYS_SHOWN || captions > 0;
+/** The wait until `timerTime`, then one idle round. */
+export function idleRoundSchedule(from: Mark, timerTime: number, to: Mark): PlaybackSchedule {
+  const waitMs = timerTime - from.time > FOLD.aboveMicros ? FOLD.wallMs : 0;
+  return new ScheduleBuilder(from)
+    .add('travel', { position: from.position, time: timerTime }, waitMs, to.position)
+    .add('travel', to, FLIGHT_WALL_MS, to.position);
 }
 
-/** How long (ms) playback pauses at a group: longer for a more important moment, and long enough to read a caption. */
-function holdFor(group: MomentGroup, caption: Caption | undefined): number {
-  const forMoment = group.weight < 4 ? 0 : 150 * (group.weight - 2);
-  if (group.captionCount === 0) return forMoment;
-  const letters = caption === undefined ? 0 : (language ? englishTextOf(caption) : caption.headline + caption.text).length;
-  return Math.max(forMoment, Math.min(5000, 1200 + 20 * letters));
+/** How long playback pauses at a group: longer for a more important moment, and long enough to read a caption. */
+function holdMsFor({ weight, captionCount }: MomentGroup, caption: Caption | undefined): number {
+  const momentMs = weight < MIN_STOP_WEIGHT ? 0 : HOLD_MS_PER_WEIGHT * (weight - 2);
+  if (captionCount === 0) return momentMs;
+  // The English text counts, so that a story takes the same time in every language.
+  const text = caption && (language ? englishTextOf(caption) : caption.headline + caption.text);
+  return Math.max(momentMs, Math.min(READING_MS.max, READING_MS.base + READING_MS.perLetter * (text?.length ?? 0)));
 }
 
-/** Wall time grows with the logarithm of model time. */
+/** Wall time grows with the logarithm of model time, from 300 to 1,600 ms. */
 function travelWallMs(micros: number): number {
   return Math.min(1600, 300 + 350 * Math.log2(1 + micros / MILLISECOND));
 }
 
-/** The last stretch before an arrival is slow enough to follow the message. */
+/** Like `travelTo`, but the last stretch is slow enough to follow the message that arrives. */
 function flyTo(schedule: ScheduleBuilder, to: Mark): void {
-  const { position, time } = schedule.place;
-  if (to.time - time > FLIGHT_MICROS)
-    travelTo(schedule, { position, time: to.time - FLIGHT_MICROS }, 0, to.position - 1);
-  schedule.go('travel', to, Math.max(MIN_WALL_MS, ((to.time - schedule.place.time) / FLIGHT_MICROS) * FLIGHT_WALL_MS));
+  const departure = { position: schedule.end.position, time: to.time - FLIGHT_MICROS };
+  if (departure.time > schedule.end.time) travelTo(schedule, departure, 0, to.position - 1);
+  const flightMs = ((to.time - schedule.end.time) / FLIGHT_MICROS) * FLIGHT_WALL_MS;
+  schedule.add('travel', to, Math.max(MIN_GROUP_WALL_MS, flightMs));
 }
 
-/** One idle round: the wait for a timer, then an answer and the next request in flight. */
-export function idleRoundSchedule(from: Mark, timer: number, to: Mark): PlaybackSchedule {
-  const schedule = new ScheduleBuilder(from);
-  schedule.go(
-    'travel',
-    { position: from.position, time: timer },
-    timer - from.time > FOLD_ABOVE ? FOLD_WALL_MS : 0,
-    to.position,
-  );
-  schedule.go('travel', to, FLIGHT_WALL_MS, to.position);
-  return schedule.build();
+/** Appends the segments that lead to a place, with a fold if that is a long wait. */
+function travelTo(schedule: ScheduleBuilder, to: Mark, minWallMs: number, maxPosition = to.position - 1): void {
+  // The positions at the ends of a fold are unknown here, so both get the first one. The engine finds them from the time.
+  const { position, time } = schedule.end;
+  if (to.time - time > FOLD.aboveMicros)
+    schedule
+      .add('travel', { position, time: time + FOLD.keptBeforeMicros }, travelWallMs(FOLD.keptBeforeMicros), maxPosition)
+      .add('fold', { position, time: to.time - FOLD.keptAfterMicros }, FOLD.wallMs, maxPosition);
+  schedule.add('travel', to, Math.max(minWallMs, travelWallMs(to.time - schedule.end.time)), maxPosition);
 }
 
-/** How long (µs) an idle round takes after its timer. */
-export const ROUTINE = 2 * FLIGHT_MICROS;
-
-/** Adds the way to a place. A long wait is folded (shortened). `most` is the highest position shown on the way. */
-function travelTo(schedule: ScheduleBuilder, to: Mark, minWall: number, most = to.position - 1): void {
-  const from = schedule.place;
-  const span = to.time - from.time;
-  if (span <= FOLD_ABOVE) {
-    schedule.go('travel', to, Math.max(minWall, travelWallMs(span)), most);
-    return;
-  }
-  // The positions at the ends of a fold are unknown here. The engine finds them from the time.
-  const within = (time: number): Mark => ({ position: from.position, time });
-
-  schedule.go('travel', within(from.time + KEPT_BEFORE_FOLD), travelWallMs(KEPT_BEFORE_FOLD), most);
-  schedule.go('fold', within(to.time - KEPT_AFTER_FOLD), FOLD_WALL_MS, most);
-  schedule.go('travel', to, travelWallMs(KEPT_AFTER_FOLD), most);
-}
-
-/** For each group, whether the `DENSE_WINDOW` around it holds more than `DENSE_GROUPS` groups. */
-function denseGroups(groups: readonly MomentGroup[]): boolean[] {
-  let first = 0;
-  let last = 0;
+/** For each group, whether the window around it is dense. `first` and `last` slide along with the window. */
+function findDenseGroups(groups: readonly MomentGroup[]): boolean[] {
+  const timeOf = (index: number) => groups[index]?.place.time ?? Number.POSITIVE_INFINITY;
+  let [first, last] = [0, 0];
   return groups.map(({ place: { time } }) => {
-    while ((groups[first] as MomentGroup).place.time < time - DENSE_WINDOW / 2) first++;
-    while (last < groups.length && (groups[last] as MomentGroup).place.time <= time + DENSE_WINDOW / 2) last++;
-    return last - first > DENSE_GROUPS;
+    while (timeOf(first) < time - DENSE.windowMicros / 2) first++;
+    while (timeOf(last) <= time + DENSE.windowMicros / 2) last++;
+    return last - first > DENSE.minGroups;
   });
 }

@@ -1,21 +1,20 @@
 // Splits partition names: the topic comes before the last hyphen, the number after it.
 
-/** With more choices than this, a form has a text field instead of a list. */
+/** With more topics or partitions than this, a form has a text field instead of a list. */
 export const MAX_CHOICES = 12;
 
-/** Whether it is a partition of one of Kafka's own topics. */
+export const topicOf = (partition: string): string => partition.slice(0, partition.lastIndexOf('-'));
+export const numberOf = (partition: string): number => Number(partition.slice(partition.lastIndexOf('-') + 1));
+
+/** Whether it is a partition of one of Kafka's own topics. The first test spares most names the regular expression. */
 export const isInternal = (partition: string): boolean =>
   partition[0] === '_' && /^__(consumer_offsets|transaction_state)-\d+$/.test(partition);
 
-export function topicsOf(partitions: readonly string[]): string[] {
-  return [...new Set(partitions.map(topicOf))];
-}
+export const topicsOf = (partitions: readonly string[]): string[] => [...new Set(partitions.map(topicOf))];
 
-/** The numbers of a topic's partitions. */
+/** Without Kafka's own topics. */
+export const userTopicsOf = (partitions: readonly string[]) => topicsOf(partitions.filter((name) => !isInternal(name)));
+
 export function partitionNumbersOf(partitions: readonly string[], topic: string): number[] {
-  return partitions.filter((name) => topicOf(name) === topic).map((name) => Number(name.slice(topic.length + 1)));
-}
-
-function topicOf(partition: string): string {
-  return partition.slice(0, partition.lastIndexOf('-'));
+  return partitions.filter((name) => topicOf(name) === topic).map(numberOf);
 }

@@ -6,24 +6,29 @@ import type { State } from './state';
 
 export const MAX_STAGE_PARTITIONS = 3;
 export const MAX_STAGE_BROKERS = 8;
+/** Partitions of Kafka's internal topics count only towards this higher limit. */
+const MAX_WITH_INTERNAL = 15;
 
+/** `overview` is the user's choice, or null if there is none yet. */
 export function hasOverview({ overview, shown }: State): boolean {
   if (shown === null) return false;
   // The time line knows the partitions that a story creates later, so the picture does not change midway.
-  const fits = hasFewPartitions(shown.timeline.partitions) && shown.board.brokers.length <= MAX_STAGE_BROKERS;
-  return overview ?? !fits;
+  const { partitions } = shown.timeline;
+  const userPartitions = partitions.filter((name) => !isInternal(name));
+  const hasManyPartitions = userPartitions.length > MAX_STAGE_PARTITIONS || partitions.length > MAX_WITH_INTERNAL;
+  return overview ?? (hasManyPartitions || shown.board.brokers.length > MAX_STAGE_BROKERS);
 }
 
 /** Whether the overview could show more than the stage does. */
-export const offersOverview = (state: State): boolean =>
-  state.overview !== null || hasOverview(state) || (state.shown?.timeline.partitions.length ?? 0) > MAX_STAGE_PARTITIONS;
-
-/** Partitions of Kafka's internal topics count only towards a second, five times higher limit. */
-function hasFewPartitions(names: readonly string[]): boolean {
-  return names.length <= 5 * MAX_STAGE_PARTITIONS && names.filter((name) => !isInternal(name)).length <= MAX_STAGE_PARTITIONS;
+export function offersOverview(state: State): boolean {
+  const partitionCount = state.shown?.timeline.partitions.length ?? 0;
+  return state.overview !== null || hasOverview(state) || partitionCount > MAX_STAGE_PARTITIONS;
 }
 
-/** Whether the board has something that only the stage's separately loaded extension draws, such as a quorum or groups. */
+/**
+ * Whether the board has something that only the stage's separately loaded extension draws. The engine sets these fields only when
+ * they apply: a client's `state` while it is not running, and a record's `nature` if it is part of a transaction.
+ */
 export function needsExtension({ quorum, groups, producers, consumers, partitions }: Board): boolean {
   return (
     (quorum ?? groups) !== undefined ||

@@ -1,49 +1,45 @@
 // Playing past the end of the run. At event pace a copy of the run searches for the next moment; if there is none within six
 // minutes, playing stops and reports the pending timers. At steady pace time just goes on.
-// Event pace gives each event time to be seen; steady pace keeps one ratio of model time to time on screen (wall time).
+// Event pace gives each event time to be seen; steady pace keeps one ratio of model time to time on screen.
 
 import type { NextTimer } from '../engine/explain';
 import type { Mark, ScheduledEvent } from '../engine/view';
 import { groupMoments, mayShowAfter } from './grouping';
-import { LOOK_AHEAD, type Run } from './run';
+import { MAX_SEARCH_MICROS, type Run, type SearchResult } from './run';
 
 /** Playing stopped at the end of the run. */
 export interface IdleStop {
-  /** Model time at which it stopped. */
+  /** Model time at which it stopped (µs). */
   time: number;
-  /** How far the search went (µs). Null if the run is at its limit or nothing is scheduled. */
+  /** How far the search went. Null if the run is at its limit or nothing is scheduled. */
   searchedMicros: number | null;
-  /** The earliest pending timer of each kind. */
+  /** The earliest pending timer of each kind, and the most notable of them in words. */
   scheduled: readonly ScheduledEvent[];
   next: NextTimer | null;
 }
 
-/** Steady pace extends the run by this much wall time at once, and by at least this much model time. */
+/** Steady pace extends the run by this much time on screen at once, and by at least this much model time. */
 const STEADY_SLICE_MS = 50;
 const MIN_STEADY_SLICE_MICROS = 1_000_000;
 
-/** Extends the run by one slice at steady pace. False if it cannot go on. */
+/** Extends the run by one slice, or if that has no step, further. `rate` is model seconds per second. False if it cannot go on. */
 export function extendAtSteadyPace(run: Run, rate: number): boolean {
-  return run.playOn(Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000)) || run.playOn(LOOK_AHEAD);
+  const sliceMicros = Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000);
+  return run.extendBy(sliceMicros) || run.extendBy(MAX_SEARCH_MICROS);
 }
 
-/** Searches one more slice for the next moment. */
-export function searchNextMoment(run: Run, openRow: string | null): 'found' | 'not-yet' | 'nothing' {
-  const { end } = run.timeline;
-  const ahead = run.lookAhead();
-  if (ahead === null) {
-    run.forgetAhead();
-    return 'nothing';
-  }
-  // Grouping reads the whole run, so skip it for slices that have only heartbeats and idle fetches.
-  if (!mayShowAfter(ahead, end.position)) return 'not-yet';
-  const groups = groupMoments(ahead, ahead.end, openRow);
-  if ((groups.at(-1)?.place.position ?? 0) <= end.position) return 'not-yet';
-  run.keepAhead();
-  return 'found';
+/** Searches one more slice for the next moment that would be shown while the user looks at `openPartition`. */
+export function searchNextMoment(run: Run, openPartition: string | null): SearchResult {
+  const oldEnd = run.timeline.end.position;
+  return run.searchPastEnd((timeline) => {
+    // Grouping reads the whole run, so skip it for slices that have only heartbeats and idle fetches.
+    const lastGroup = mayShowAfter(timeline, oldEnd) && groupMoments(timeline, timeline.end, openPartition).at(-1);
+    return lastGroup ? lastGroup.place.position > oldEnd : false;
+  });
 }
 
-export function describeStop(run: Run, place: Mark): IdleStop {
-  const timers = run.scheduledAfter(place);
-  return { time: place.time, searchedMicros: timers.next === null || run.isOver ? null : LOOK_AHEAD, ...timers };
+export function describeStop(run: Run, { position, time }: Mark): IdleStop {
+  const session = run.sessionAt(position);
+  const [scheduled, next] = [session.scheduled(), session.nextTimer(time)];
+  return { time, searchedMicros: next === null || run.isOver ? null : MAX_SEARCH_MICROS, scheduled, next };
 }

@@ -1,95 +1,84 @@
-// Advances along a playback schedule in wall time (ms on screen), one animation frame at a time.
+// Advances along a playback schedule, one animation frame at a time. A schedule maps wall time (ms on screen) to places in the run.
 
 import type { Mark } from '../engine/view';
 import { type PlaybackSchedule, pointAt, type SchedulePoint, wallMsAt } from './schedule';
 
 export type Direction = 'forwards' | 'backwards';
 
-/** Caps the time of a frame (ms), so that playback does not jump after a hidden tab or a long task. */
+/** Caps the time of a frame, so that playback does not jump after a hidden tab or a long task. */
 const MAX_FRAME_MS = 100;
 
 export class Playback {
-  #schedule: PlaybackSchedule | null = null;
-  #direction: Direction = 'forwards';
-  #wallMs = 0;
-  #targetWallMs = 0;
-  #lastFrameTime: number | null = null;
-  speed = 1;
+  #current: { schedule: PlaybackSchedule; direction: Direction; wallMs: number; targetWallMs: number } | null = null;
+  #lastFrameMs: number | null = null;
 
+  /** Null while stopped. */
   get direction(): Direction | null {
-    return this.#schedule === null ? null : this.#direction;
+    return this.#current?.direction ?? null;
   }
 
   /** Plays from a place, skipping the schedule's pause there, if any, up to `until` or the end of the schedule. */
   start(schedule: PlaybackSchedule, from: Mark, direction: Direction, until?: Mark): void {
-    const forwards = direction === 'forwards';
-    this.#schedule = schedule;
-    this.#direction = direction;
-    this.#wallMs = wallMsAt(schedule, from, forwards);
-    this.#targetWallMs = until === undefined ? (forwards ? schedule.durationMs : 0) : wallMsAt(schedule, until);
-    this.#lastFrameTime = null;
+    const isForwards = direction === 'forwards';
+    const wallMs = wallMsAt(schedule, from, isForwards ? 'leaving' : 'arriving');
+    const endMs = isForwards ? schedule.durationMs : 0;
+    this.#current = { schedule, direction, wallMs, targetWallMs: until ? wallMsAt(schedule, until) : endMs };
+    this.#lastFrameMs = null;
   }
 
-  /** Switches to a rebuilt schedule, keeping place and direction. */
-  follow(schedule: PlaybackSchedule, at: Mark): void {
-    if (this.#schedule === null) return;
-    const before = this.#lastFrameTime;
-    this.start(schedule, at, this.#direction);
-    this.#lastFrameTime = before;
+  /** Switches to a rebuilt schedule, keeping place, direction and the clock of the frames. */
+  switchSchedule(schedule: PlaybackSchedule, at: Mark): void {
+    const lastFrameMs = this.#lastFrameMs;
+    if (this.#current !== null) this.start(schedule, at, this.#current.direction);
+    this.#lastFrameMs = lastFrameMs;
   }
 
   stop(): void {
-    this.#schedule = null;
+    this.#current = null;
   }
 
-  /** The place at this frame, and whether it is the last one. */
-  advance(now: number): { place: SchedulePoint; ended: boolean } | null {
-    if (this.#schedule === null) return null;
-    const passed = this.#lastFrameTime === null ? 0 : Math.min(MAX_FRAME_MS, now - this.#lastFrameTime);
-    this.#lastFrameTime = now;
-    const forwards = this.#direction === 'forwards';
-    const next = this.#wallMs + (forwards ? passed : -passed) * this.speed;
-    const ended = forwards ? next >= this.#targetWallMs : next <= this.#targetWallMs;
-    this.#wallMs = ended ? this.#targetWallMs : next;
-    const place = pointAt(this.#schedule, this.#wallMs);
-    if (ended || place === undefined) this.#schedule = null;
-    return place === undefined ? null : { place, ended };
+  /** The point to show in the frame at the time `now`. Null while stopped. */
+  advance(now: number, speed = 1): { point: SchedulePoint; isLast: boolean } | null {
+    const current = this.#current;
+    if (current === null) return null;
+    const passedMs = Math.min(MAX_FRAME_MS, now - (this.#lastFrameMs ?? now)) * speed;
+    this.#lastFrameMs = now;
+    if (current.direction === 'forwards') current.wallMs = Math.min(current.targetWallMs, current.wallMs + passedMs);
+    else current.wallMs = Math.max(current.targetWallMs, current.wallMs - passedMs);
+    const point = pointAt(current.schedule, current.wallMs);
+    const isLast = current.wallMs === current.targetWallMs;
+    if (isLast || point === undefined) this.stop();
+    return point === undefined ? null : { point, isLast };
   }
 }
 
 /** Merges any number of requests into one callback per animation frame. */
 export class FrameScheduler {
-  readonly #work: (now: number) => void;
   #requestId: number | null = null;
-  #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The time of the last frame, and how long after the one before it came (ms). */
+  #delayTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The time of the last frame, and how long after the one before it came. */
   #lastFrameMs = 0;
   #frameIntervalMs = 0;
 
-  constructor(work: (now: number) => void) {
-    this.#work = work;
-  }
+  constructor(private readonly onFrame: (now: number) => void) {}
 
-  /**
-   * Waits `delay` ms first, unless frames are slow anyway or their clock is frozen. A request without a delay cancels a
-   * pending delay.
-   */
-  request(delay = 0): void {
-    clearTimeout(this.#timer);
-    if (delay > 0 && this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS) {
-      this.#timer = setTimeout(() => this.request(), delay);
+  /** Waits `delayMs` first, unless frames are slow anyway or their clock is frozen. It replaces an earlier delay. */
+  request(delayMs = 0): void {
+    clearTimeout(this.#delayTimer);
+    if (delayMs > 0 && this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS) {
+      this.#delayTimer = setTimeout(() => this.request(), delayMs);
       return;
     }
     this.#requestId ??= requestAnimationFrame((now) => {
       this.#requestId = null;
       this.#frameIntervalMs = now - this.#lastFrameMs;
       this.#lastFrameMs = now;
-      this.#work(now);
+      this.onFrame(now);
     });
   }
 
   cancel(): void {
-    clearTimeout(this.#timer);
+    clearTimeout(this.#delayTimer);
     if (this.#requestId !== null) cancelAnimationFrame(this.#requestId);
     this.#requestId = null;
   }

@@ -1,81 +1,75 @@
-// Moving through the run: playing in either direction, steps, jumps, the pace, and playing on beyond the end.
+// Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been computed.
+// Playback follows a schedule, which maps wall time (ms on screen) to places in the run. Event pace gives each event time to be
+// seen; steady pace keeps one ratio of model time to wall time.
 
 import type { Mark } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
-import { EVENT_SPEEDS, glide, idleRoundSchedule, type Pace, ROUTINE, STEADY_RATES } from './pacing';
+import { EVENT_SPEEDS, IDLE_ROUND_MICROS, idleRoundSchedule, type Pace, STEADY_RATES, stepSchedule } from './pacing';
 import { describeStop, extendAtSteadyPace, searchNextMoment } from './play_past_end';
 import { type Direction, FrameScheduler, Playback } from './playback';
 import { nextStop } from './playback_plan';
 import type { Presenter } from './presenter';
-import type { Run } from './run';
+import type { Run, SearchResult } from './run';
 import { pointAt, type SchedulePoint, type Segment, wallMsAt } from './schedule';
 import type { ShownRun, State } from './state';
 
 /** Minimum time between redraws under `prefers-reduced-motion`. */
 const REDUCED_MOTION_INTERVAL_MS = 250;
-
-/** The change of state that ends playback and clears its notes about skipped waits and idle stops. */
-export const paused: Partial<State> = { playing: null, skipping: null, idleStop: null };
-
-/** One press of "next" plays for at most this long, however much lies between two captions. */
+/** One press of *Next* plays for at most this long, however much lies between two captions. */
 const MAX_NEXT_MS = 7000;
 
+/** The change of state after the user has moved: playback ends, and its notes about skipped waits and idle stops are cleared. */
+export const PAUSED: Partial<State> = { playing: null, skipping: null, idleStop: null, hasInteracted: true };
+
 export class Player {
-  readonly #presenter: Presenter;
   readonly #playback = new Playback();
-  readonly #frames: FrameScheduler;
+  readonly #frames = new FrameScheduler((now) => this.withPanicRecovery(() => this.#onFrame(now)));
   /** Playback has no target, so it continues past the end of the run. */
   #playsPastEnd = false;
   /** The run is being extended in search of the next moment. */
   #isSearchingPastEnd = false;
   /** The time of the last redraw under reduced motion. */
-  #lastRedraw = 0;
-  /** Speeds up one press of "next" so that it fits into `MAX_NEXT_MS`. */
+  #lastRedrawMs = 0;
+  /** Speeds up one press of *Next* so that it fits into `MAX_NEXT_MS`. */
   #speedFactor = 1;
-  /** Play was pressed after the last moment: if nothing more happens, idle traffic is shown instead of stopping again. */
-  #showsIdleAtEnd = false;
-  #isShowingIdle = false;
+  /** `allowed` if Play was pressed after the last moment: if nothing more happens, idle fetches are then shown. */
+  #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #paintsFirst = false;
-
   /** Whether to pause at the next suggestion that would pass too quickly. Cleared by that pause; the store may set it again. */
   waitsForReader = true;
 
-  readonly #onEndReached: () => void;
-
-  /** `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` extends the run. */
-  constructor(presenter: Presenter, withPanicRecovery: (work: () => void) => void, onEndReached: () => void) {
-    this.#presenter = presenter;
-    this.#onEndReached = onEndReached;
-    this.#frames = new FrameScheduler((now) => withPanicRecovery(() => this.#frame(now)));
-  }
+  /** `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` leads to `playPastEnd`. */
+  constructor(
+    private readonly presenter: Presenter,
+    private readonly withPanicRecovery: (work: () => void) => void,
+    private readonly onEndReached: () => void,
+  ) {}
 
   play(direction: Direction, until?: Mark): void {
-    const { shown } = this.#presenter.state;
-    if (shown === null || this.#presenter.run === null) return;
-    const from = { position: shown.position, time: shown.time };
+    const { run, shown } = this.presenter;
+    if (run === null || shown === null) return;
+    const { schedule } = shown;
+    const startMs = wallMsAt(schedule, shown, 'leaving');
     this.#isSearchingPastEnd = false;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
-    const wall = wallMsAt(shown.schedule, from, true);
-    const isAtEnd = this.#playsPastEnd && wall >= shown.schedule.durationMs;
-    this.#showsIdleAtEnd = this.#playsPastEnd && nextStop(shown, shown.position) === null;
-    this.#isShowingIdle = false;
-    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(shown.schedule, until) - wall) / MAX_NEXT_MS);
-    this.#presenter.set({ playing: direction, idleStop: null, hasInteracted: true });
-    if (isAtEnd) {
+    this.#idleTraffic = this.#playsPastEnd && nextStop(shown, shown.position) === null ? 'allowed' : 'hidden';
+    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
+    this.presenter.set({ playing: direction, idleStop: null, hasInteracted: true });
+    if (this.#playsPastEnd && startMs >= schedule.durationMs) {
       this.#playback.stop();
       this.#paintsFirst = true;
-      this.#onEndReached();
-      return;
+      this.onEndReached();
+    } else {
+      this.#playback.start(schedule, shown, direction, until);
+      this.#frames.request();
     }
-    this.#playback.start(shown.schedule, from, direction, until);
-    this.#frames.request();
   }
 
   pause(): void {
     this.halt();
-    this.#presenter.set({ playing: null, skipping: null });
-    this.#presenter.speak();
+    this.presenter.set({ playing: null, skipping: null });
+    this.presenter.announce();
   }
 
   /** Stops playback without changing the state. */
@@ -83,200 +77,188 @@ export class Player {
     this.#playback.stop();
     this.#isSearchingPastEnd = false;
     this.#speedFactor = 1;
-    this.#presenter.run?.forgetAhead();
+    this.presenter.run?.cancelSearch();
   }
 
-  go(place: Mark): void {
+  /** Like `halt`, and cancels the pending frame too. */
+  cancel(): void {
     this.halt();
-    this.#presenter.set({ ...paused, hasInteracted: true });
-    this.#presenter.showAt(place);
-    this.#presenter.speak();
+    this.#frames.cancel();
+  }
+
+  goTo(place: Mark): void {
+    this.halt();
+    this.presenter.set(PAUSED);
+    this.presenter.showAt(place);
+    this.presenter.announce();
   }
 
   /** Extends the run to a time past its end, and jumps there. */
   goAhead(time: number): void {
-    const { run } = this.#presenter;
-    if (run === null) return;
-    const place = run.extendToTime(time);
-    this.#presenter.replan(place);
-    this.go(place);
-  }
-
-  scrub(wall: number): void {
-    const { shown } = this.#presenter.state;
-    if (shown === null || this.#presenter.run === null) return;
-    const place = pointAt(shown.schedule, wall);
+    const place = this.presenter.run?.extendToTime(time);
     if (place === undefined) return;
-    this.halt();
-    this.#presenter.set({ ...paused, hasInteracted: true });
-    this.#placeAt(place.time, place);
+    this.presenter.replan(place);
+    this.goTo(place);
   }
 
+  scrub({ schedule }: ShownRun, wallMs: number): void {
+    const point = pointAt(schedule, wallMs);
+    if (point === undefined) return;
+    this.halt();
+    this.presenter.set(PAUSED);
+    this.#showPoint(point);
+  }
+
+  /** Moves by one position. While paused, a step forwards is animated. */
   step(by: 1 | -1): void {
-    const { shown } = this.#presenter.state;
-    const { run } = this.#presenter;
-    if (shown === null || run === null) return;
+    const { run, shown, state } = this.presenter;
+    if (run === null || shown === null) return;
     const position = shown.position + by;
     if (position < run.timeline.begin.position) return;
     run.extendToPosition(position);
     if (position > run.timeline.end.position) {
-      this.#presenter.set({ idleStop: describeStop(run, shown) });
+      this.presenter.set({ idleStop: describeStop(run, shown) });
       return;
     }
-    const to = { position, time: this.#presenter.timeOf(position) };
-    if (position > shown.end.position) this.#presenter.replan(to);
-    // Paused between two positions, the first step back is to the position itself.
-    const target = by < 0 && shown.time > shown.board.time ? { position: shown.position, time: shown.board.time } : to;
-    if (by < 0 || this.#presenter.state.reducedMotion || this.#presenter.state.playing !== null) {
-      this.go(target);
-      return;
+    const target = this.presenter.placeOf(position);
+    if (position > shown.end.position) this.presenter.replan(target);
+    // Between two positions, the first step back is to the earlier of them.
+    if (by < 0 && shown.time > shown.board.time) this.goTo(shown.board);
+    else if (by < 0 || state.reducedMotion || state.playing !== null) this.goTo(target);
+    else {
+      this.#playback.start(stepSchedule(shown, target), shown, 'forwards');
+      this.presenter.set(PAUSED);
+      this.#frames.request();
     }
-    this.#playback.start(glide({ position: shown.position, time: shown.time }, target), shown, 'forwards');
-    this.#presenter.set({ ...paused, hasInteracted: true });
-    this.#frames.request();
   }
 
   /** Plays to the next caption, or where there is none to the next moment; pressed again on the way, it jumps there. */
   next(): void {
-    const { shown } = this.#presenter.state;
-    if (shown === null) return;
-    const target = nextStop(shown, shown.position);
+    const { shown, playing } = this.presenter.state;
+    const target = shown && nextStop(shown, shown.position);
     if (target === null) this.play('forwards');
-    else if (this.#presenter.state.playing === null) this.play('forwards', target);
-    else this.go(target);
+    else if (playing === null) this.play('forwards', target);
+    else this.goTo(target);
   }
 
+  /** Goes to the next faster (1) or slower (-1) pace of the same kind. */
   changePace(by: 1 | -1): void {
-    const { pace } = this.#presenter.state;
-    const [all, current] = pace.kind === 'event' ? [EVENT_SPEEDS, pace.speed] : [STEADY_RATES, pace.rate];
-    const next = all[all.indexOf(current) + by];
-    if (next !== undefined)
-      this.setPace(pace.kind === 'event' ? { kind: 'event', speed: next } : { kind: 'steady', rate: next });
+    const { pace } = this.presenter.state;
+    const [choices, current] = pace.kind === 'event' ? [EVENT_SPEEDS, pace.speed] : [STEADY_RATES, pace.rate];
+    const next = choices[choices.indexOf(current) + by];
+    if (next !== undefined) this.setPace(pace.kind === 'event' ? { ...pace, speed: next } : { ...pace, rate: next });
   }
 
   setPace(pace: Pace): void {
-    this.#presenter.set({ pace });
-    this.#presenter.replan();
-    const { shown } = this.#presenter.state;
-    if (shown === null) return;
-    this.#presenter.refresh();
-    if (this.#presenter.plan !== null) this.#playback.follow(this.#presenter.plan.schedule, shown);
+    this.presenter.set({ pace });
+    this.presenter.replanAndShow();
+    const { shown } = this.presenter;
+    if (shown !== null) this.#playback.switchSchedule(shown.schedule, shown);
   }
 
-  /** One animation frame: goes on searching past the end of the run, or else advances playback. */
-  #frame(now: number): void {
+  #onFrame(now: number): void {
     const paintsFirst = this.#paintsFirst;
     this.#paintsFirst = false;
-    if (this.#isSearchingPastEnd) {
-      if (paintsFirst) this.#frames.request();
-      else this.#computeNextSlice();
-      return;
-    }
-    const { pace, shown, reducedMotion } = this.#presenter.state;
-    this.#playback.speed =
-      pace.kind === 'event' ? pace.speed * (shown?.isFreePlay ? speedUpFactor(shown.board) : this.#speedFactor) : 1;
-    const step = this.#playback.advance(now);
-    if (step === null || this.#presenter.run === null) {
-      if (this.#presenter.state.playing !== null) this.#presenter.set({ playing: null });
-      return;
-    }
-    const { place, ended } = step;
-    this.#labelSkipped(place.segment);
-    // Under reduced motion, event pace jumps from segment to segment; free play and steady pace redraw a few times a second.
-    if (!reducedMotion || ended || place.segment.mode === 'hold') this.#placeAt(place.time, place);
-    else if (pace.kind === 'event' && !shown?.isFreePlay) this.#placeAt(place.segment.from.time, place);
-    else if (now - this.#lastRedraw >= REDUCED_MOTION_INTERVAL_MS) {
-      this.#lastRedraw = now;
-      const position = this.#presenter.run.positionAt(place.time, place.minPosition, place.maxPosition);
-      this.#presenter.showAt({ position, time: shown?.isFreePlay ? place.time : this.#presenter.timeOf(position) });
-    }
-    // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
-    const { shown: after, playing } = this.#presenter.state;
-    if (playing === 'forwards' && this.waitsForReader && after?.suggestion?.pauses && !shown?.suggestion?.pauses) {
-      this.waitsForReader = false;
-      this.pause();
-    } else if (!ended) this.#frames.request(after?.isFreePlay && pace.kind === 'event' ? frameDelayMs(after.board) : 0);
-    else this.#finishSchedule();
+    if (!this.#isSearchingPastEnd) this.#advance(now);
+    else if (paintsFirst) this.#frames.request();
+    else this.#computeNextSlice();
   }
 
-  #placeAt(time: number, { minPosition: least, maxPosition: most }: SchedulePoint): void {
-    const position = this.#presenter.run?.positionAt(time, least, most);
-    if (position !== undefined) this.#presenter.showAt({ position, time });
+  /** One frame of playback. At the end of the schedule it stops, or extends the run if it has no target. */
+  #advance(now: number): void {
+    const { pace, shown: before, playing } = this.presenter.state;
+    const speedFactor = before?.isFreePlay ? speedUpFactor(before.board) : this.#speedFactor;
+    const frame = this.#playback.advance(now, pace.kind === 'event' ? pace.speed * speedFactor : 1);
+    if (frame === null || this.presenter.run === null) {
+      if (playing !== null) this.presenter.set({ playing: null });
+      return;
+    }
+    const { point, isLast } = frame;
+    this.#labelSkipped(point.segment);
+    if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
+    else this.#showWithReducedMotion(this.presenter.run, point, now);
+    const { shown } = this.presenter;
+    // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
+    const isUrgentSuggestionNew = shown?.suggestion?.pauses && !before?.suggestion?.pauses;
+    if (playing === 'forwards' && this.waitsForReader && isUrgentSuggestionNew) {
+      this.waitsForReader = false;
+      this.pause();
+    } else if (!isLast)
+      this.#frames.request(shown?.isFreePlay && pace.kind === 'event' ? frameDelayMs(shown.board) : 0);
+    else if (playing === 'forwards' && shown !== null && this.#playsPastEnd) this.onEndReached();
+    else this.pause();
+  }
+
+  #showPoint({ time, minPosition, maxPosition }: SchedulePoint): void {
+    const position = this.presenter.run?.positionAt(time, minPosition, maxPosition);
+    if (position !== undefined) this.presenter.showAt({ position, time });
+  }
+
+  /** Event pace jumps from segment to segment; free play and steady pace redraw a few times a second. */
+  #showWithReducedMotion(run: Run, point: SchedulePoint, now: number): void {
+    const { pace, shown } = this.presenter.state;
+    if (pace.kind === 'event' && !shown?.isFreePlay) this.#showPoint({ ...point, time: point.segment.from.time });
+    else if (now - this.#lastRedrawMs >= REDUCED_MOTION_INTERVAL_MS) {
+      this.#lastRedrawMs = now;
+      const position = run.positionAt(point.time, point.minPosition, point.maxPosition);
+      this.presenter.showAt(shown?.isFreePlay ? { position, time: point.time } : this.presenter.placeOf(position));
+    }
   }
 
   /** Labels what playback is skipping: a long wait, or repeated moments that are shown as one. */
-  #labelSkipped({ mode, from, to, group }: Segment): void {
-    const before = this.#presenter.state.skipping;
-    const [fold, crowd] = [mode === 'fold' ? to.time - from.time : null, group ?? null];
-    if (fold === (before?.waitMicros ?? null) && crowd === (before?.group ?? null)) return;
-    this.#presenter.set({ skipping: fold === null && crowd === null ? null : { waitMicros: fold, group: crowd } });
-  }
-
-  /** At the end of the schedule, playback without a target extends the run. Any other stops. */
-  #finishSchedule(): void {
-    const { shown, playing } = this.#presenter.state;
-    if (playing === 'forwards' && shown !== null && this.#playsPastEnd) this.#onEndReached();
-    else this.pause();
+  #labelSkipped({ mode, from, to, group = null }: Segment): void {
+    const { skipping } = this.presenter.state;
+    const waitMicros = mode === 'fold' ? to.time - from.time : null;
+    if (waitMicros === (skipping?.waitMicros ?? null) && group === (skipping?.group ?? null)) return;
+    this.presenter.set({ skipping: waitMicros === null && group === null ? null : { waitMicros, group } });
   }
 
   /** Starts to extend the run past its end. */
   playPastEnd(): void {
-    const { shown, playing } = this.#presenter.state;
-    if (shown === null || playing !== 'forwards') return;
+    if (this.presenter.state.playing !== 'forwards') return;
     this.#isSearchingPastEnd = true;
     this.#frames.request();
   }
 
   /** Computes one slice per frame, so that the page stays responsive, until there is a moment to play to. */
   #computeNextSlice(): void {
-    const { shown } = this.#presenter.state;
-    const { run } = this.#presenter;
+    const { run, shown } = this.presenter;
     if (run === null || shown === null) return;
-    const found = this.#isShowingIdle ? 'nothing' : this.#search(run, shown);
-    if (found === 'nothing' && this.#showsIdleAtEnd && this.#playIdleRound(run, shown)) return;
-    if (found === 'nothing') {
-      this.#isSearchingPastEnd = false;
-      this.#presenter.refresh({ playing: null, skipping: null, idleStop: describeStop(run, shown) });
-      this.#presenter.speak();
-      return;
-    }
-    if (found === 'found') {
-      this.#presenter.replan();
-      this.#presenter.refresh();
+    const result = this.#idleTraffic === 'showing' ? 'nothing' : this.#extendRun(run, shown);
+    if (result === 'found') {
+      this.presenter.replanAndShow();
       this.play('forwards');
     }
-    this.#frames.request();
+    if (result === 'nothing') this.#playIdleRoundOrStop(run, shown);
+    else this.#frames.request();
   }
 
   /** Extends the run by one slice, in the way that suits the pace, and says whether there is more to play. */
-  #search(run: Run, shown: ShownRun): ReturnType<typeof searchNextMoment> {
-    const { pace } = this.#presenter.state;
+  #extendRun(run: Run, { isFreePlay, board, position, time }: ShownRun): SearchResult {
+    const { pace } = this.presenter.state;
     if (pace.kind === 'steady') return extendAtSteadyPace(run, pace.rate) ? 'found' : 'nothing';
-    if (!shown.isFreePlay) return searchNextMoment(run, this.#presenter.openRow);
-    const missing = Math.ceil(shown.time + lookAheadMicros(shown.board, run.timeline) - run.timeline.end.time);
-    if (missing > 0) run.playOn(missing);
-    this.#presenter.visited = { position: shown.position, time: shown.time };
-    return run.timeline.end.time > shown.time ? 'found' : 'nothing';
+    if (!isFreePlay) return searchNextMoment(run, this.presenter.partitionInView());
+    const missingMicros = Math.ceil(time + lookAheadMicros(board, run.timeline) - run.timeline.end.time);
+    if (missingMicros > 0) run.extendBy(missingMicros);
+    this.presenter.visited = { position, time };
+    return run.timeline.end.time > time ? 'found' : 'nothing';
   }
 
-  /** Plays the next idle fetch, or else the next timer. False where nothing is scheduled. */
-  #playIdleRound(run: Run, { position, time }: Mark): boolean {
-    const stopped = describeStop(run, { position, time });
-    const timer = stopped.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? stopped.scheduled[0];
-    if (timer === undefined || stopped.searchedMicros === null) return false;
-    const to = run.extendToTime(timer.time + ROUTINE);
-    this.#presenter.replan(to);
-    this.#presenter.set({ idleStop: stopped });
+  /** No moment lies ahead. If idle traffic is allowed, plays the next idle fetch, or else the next timer. Otherwise stops. */
+  #playIdleRoundOrStop(run: Run, shown: ShownRun): void {
+    const idleStop = describeStop(run, shown);
+    const timer = idleStop.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? idleStop.scheduled[0];
     this.#isSearchingPastEnd = false;
-    this.#isShowingIdle = true;
-    this.#playback.start(idleRoundSchedule({ position, time }, timer.time, to), { position, time }, 'forwards');
+    this.presenter.set({ idleStop });
+    if (this.#idleTraffic === 'hidden' || timer === undefined || idleStop.searchedMicros === null) {
+      this.presenter.refresh();
+      this.pause();
+      return;
+    }
+    const end = run.extendToTime(timer.time + IDLE_ROUND_MICROS);
+    this.presenter.replan(end);
+    this.#idleTraffic = 'showing';
+    this.#playback.start(idleRoundSchedule(shown, timer.time, end), shown, 'forwards');
     this.#frames.request();
-    return true;
-  }
-
-  /** Stops playback and cancels the pending frame. */
-  end(): void {
-    this.halt();
-    this.#frames.cancel();
   }
 }

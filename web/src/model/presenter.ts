@@ -1,32 +1,30 @@
 // Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
+// The plan says how the run is played. A lane is one partition's history on the time line. The side panel has the event log,
+// the inspector and *Why*.
 
 import type { EngineHost } from '../engine/engine';
-import type { ExplainedLedger, ExplainedMetric, Printed } from '../engine/explain';
 import { captionAtPosition } from '../engine/timeline';
 import type { Board, Mark, StoryListing } from '../engine/view';
-import type { Viewport } from '../engine/viewport';
-import { emptyViewport } from '../engine/viewport';
-import { spokenMoment } from '../text/spoken';
-import { printingLine } from './console';
-import { acksInUse, aimedAt } from './draft';
-import { type Entity, sameEntity } from './entity';
-import { userActSinceCaption, captionAt, focusAt, hasManyRows } from './grouping';
-import { lanesOf, laneRowsOf } from './lanes';
-import { type OpenLedger, ROWS } from './ledger';
+import { emptyViewport, type Viewport } from '../engine/viewport';
+import { spokenMoment } from '../text/playback';
+import type { Problem } from '../text/problem';
+import { consoleOutputOf } from './console';
+import { acksInUse, fitDraft } from './draft';
+import { captionAt, focusAt, hasManyPartitions, userActSinceCaption } from './grouping';
+import { laneRowsOf, lanesOf } from './lanes';
+import { MAX_LEDGER_ROWS } from './ledger';
 import { captionOf, suggestionAt } from './narration';
 import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView } from './question';
 import { eventsNeeded, LOG_LINES } from './recent_events';
 import type { Run } from './run';
 import { wallMsAt } from './schedule';
-import { initialState, type ShownRun, type State } from './state';
+import { initialState, type ShownRun, type SidePanel, type State } from './state';
+import { nodeOf } from './target';
 
-/** Used until the picture has said what it needs. */
-const initialViewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
+type DrawnLanes = Pick<ShownRun, 'laneRows' | 'lanes'>;
 
 export class Presenter {
-  host: EngineHost;
-  readonly #show: (state: State) => void;
   #batchDepth = 0;
   #needsRedraw = false;
   state: State;
@@ -38,239 +36,189 @@ export class Presenter {
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visited: Mark | null = null;
   /** What a reel could not do at this position. The engine does it when it takes over, unless the user has moved on. */
-  deferred: { position: number; work(run: Run): void } | null = null;
-  #cachedLanes: (Pick<ShownRun, 'laneRows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null =
-    null;
-  /** The part of the board that the picture needs. Compared by identity. */
-  viewport: Viewport = initialViewport;
+  afterHandover: { position: number; work(run: Run): void } | null = null;
+  /** What the button of a problem's message does. */
+  readonly retries = new WeakMap<Problem, (() => void) | undefined>();
+  #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
+  #cachedSidePanel: SidePanel | null = null;
+  /** The part of the board that the picture needs, compared by identity. This value serves until the picture has set it. */
+  viewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
+  isClosed = false;
 
-  constructor(host: EngineHost, show: (state: State) => void, reducedMotion: boolean) {
-    this.host = host;
+  constructor(
+    public host: EngineHost,
+    private readonly redraw: (state: State) => void,
+    reducedMotion: boolean,
+  ) {
     this.state = { ...initialState, reducedMotion };
-    this.#show = show;
+  }
+
+  get shown(): ShownRun | null {
+    return this.state.shown;
   }
 
   set(change: Partial<State>): void {
     this.state = { ...this.state, ...change };
-    if (this.#batchDepth > 0) this.#needsRedraw = true;
-    else this.#show(this.state);
+    this.#needsRedraw = this.#batchDepth > 0;
+    if (this.#batchDepth === 0) this.redraw(this.state);
   }
 
   /** Batches all state changes within `work` into one redraw. */
-  together<T>(work: () => T): T {
+  batch<T>(work: () => T): T {
     this.#batchDepth += 1;
     try {
       return work();
     } finally {
       this.#batchDepth -= 1;
-      if (this.#batchDepth === 0 && this.#needsRedraw) {
-        this.#needsRedraw = false;
-        this.#show(this.state);
-      }
+      if (this.#batchDepth === 0 && this.#needsRedraw) this.set({});
     }
+  }
+
+  showProblem(problem: Problem, retry?: () => void): void {
+    this.retries.set(problem, retry);
+    this.set({ problem });
   }
 
   /** Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place. */
   replan(visited = this.visited): void {
     this.visited = visited;
     if (this.run === null) return;
-    this.plan = planPlayback(this.run, this.state.pace, this.openRow, this.visited);
-    this.state = { ...this.state, draft: aimedAt(this.state.draft, this.run.timeline.partitions) };
+    this.plan = planPlayback(this.run, this.state.pace, this.partitionInView(), visited);
+    this.state = { ...this.state, draft: fitDraft(this.state.draft, this.run.timeline.partitions) };
   }
 
-  /** The name of the partition that is open on the board. */
-  get openRow(): string | null {
-    const { shown, selected, openPartition } = this.state;
-    return shown === null ? null : (partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? null);
+  replanAndShow(place: Mark | null = this.shown): void {
+    this.replan();
+    if (place !== null) this.showAt(place);
+  }
+
+  /** The name of the partition that the user is looking at. */
+  partitionInView(shown: Pick<ShownRun, 'board' | 'focus'> | null = this.shown): string | null {
+    const { selected, openPartition } = this.state;
+    return shown && (partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? null);
   }
 
   /** Shows the run at a place. What depends only on the board is reused while the board is the same. */
   showAt({ position, time }: Mark): void {
-    const run = this.run;
-    const plan = this.plan;
+    const { run, plan, shown: previous } = this;
     if (run === null || plan === null) return;
+    const { timeline, schedule } = plan;
     const board = run.board(position, this.viewport);
-    this.furthestPosition = Math.max(this.furthestPosition, position);
-    const before = this.state.shown;
-    const isNewBoard = before === null || before.board !== board;
-    // In a story the acks selector follows the story's producer.
-    const acks = isNewBoard && before !== null && !plan.isFreePlay ? acksInUse(board) : undefined;
-    if (acks !== undefined && acks !== acksInUse(before?.board))
-      this.state = { ...this.state, draft: { ...this.state.draft, acks } };
-    const shownTime = Math.max(run.within(position, time), board.time);
-    const isNarrated = userActSinceCaption(plan.timeline, position) !== null;
-    const narration = !isNewBoard ? before.narration : isNarrated ? run.session.narration(position) : null;
-    const narrated = narration && (isNewBoard ? captionOf(narration) : before.caption);
-    const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
-    const { laneRows: rows, lanes } = this.#lanes(run, plan, board, focus);
-    if (position >= this.furthestPosition) this.#furthestPlace = { position, time };
-    const { topic, key } = this.state.draft;
-    const happened = isNewBoard ? run.session.happened(position, eventsNeeded(plan.timeline, board)) : before.recentEvents;
+    const reusable = previous?.board === board ? previous : null;
+    if (reusable === null) this.#cachedSidePanel = null;
+    if (reusable === null && previous !== null && !plan.isFreePlay) this.#followStoryAcks(previous.board, board);
+    if (position >= this.furthestPosition)
+      [this.furthestPosition, this.#furthestPlace] = [position, { position, time }];
+
+    const readNarration = () => userActSinceCaption(timeline, position) && run.session.narration(position);
+    const narration = reusable ? reusable.narration : readNarration();
+    const narratedCaption = narration && (reusable?.caption ?? captionOf(narration));
+    const focus = narration?.partition ? [narration.partition] : focusAt(timeline, position);
+    const partition = this.partitionInView({ board, focus });
+    const lanes = this.#lanes(run, plan, partition);
+    const recentEvents = reusable?.recentEvents ?? run.session.happened(position, eventsNeeded(timeline, board));
+    this.#cachedSidePanel ??= this.#sidePanel(run, board, partition);
+    const { draft, console, ledger } = this.state;
+    const readLedger = () => run.session.explainLedger(MAX_LEDGER_ROWS, ledger?.row?.producer, ledger?.row?.n);
     const shown: Omit<ShownRun, 'suggestion'> = {
-      ...(isNewBoard ? this.#sidePanel(run, board, focus) : before),
+      ...this.#cachedSidePanel,
       ...plan,
+      ...lanes,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
       position,
-      time: shownTime,
-      wallMs: wallMsAt(plan.schedule, { position, time }),
-      laneRows: rows,
-      lanes,
-      furthestWallMs: wallMsAt(plan.schedule, this.#furthestPlace),
+      time: Math.max(run.clampTime(position, time), board.time),
+      wallMs: wallMsAt(schedule, { position, time }),
+      furthestWallMs: wallMsAt(schedule, this.#furthestPlace),
       narration,
-      caption: narrated ?? captionAt(plan.timeline, position),
+      caption: narratedCaption ?? captionAt(timeline, position),
       focus,
-      recentEvents: happened,
-      consoleOutput: this.#consoleOutput(plan, board, position),
-      keyPartition: key === '' ? null : (run.session.partitionFor(topic, key) ?? null),
-      ledger: this.#ledger(isNewBoard ? null : before.ledger),
-      nextAction: this.#nextKind(plan, position),
+      recentEvents,
+      consoleOutput: console && consoleOutputOf(console, run.session, board, timeline.acts),
+      keyPartition: draft.key === '' ? null : (run.session.partitionFor(draft.topic, draft.key) ?? null),
+      ledger: ledger && (reusable?.ledger ?? readLedger()),
+      nextAction: this.#nextAction(plan, position),
     };
     this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
     // During playback, screen readers also get the narration of the user's act.
-    if (
-      narrated !== null &&
-      this.state.playing === 'forwards' &&
-      !this.state.announcement.startsWith(narrated.headline)
-    )
-      this.set({ announcement: `${narrated.headline} ${narrated.text}` });
+    const { playing, announcement } = this.state;
+    if (narratedCaption !== null && playing === 'forwards' && !announcement.startsWith(narratedCaption.headline))
+      this.set({ announcement: `${narratedCaption.headline} ${narratedCaption.text}` });
   }
 
-  /** The time line's lanes (each is one partition's history). Cached until the schedule or the visible rows change. */
-  #lanes(run: Run, plan: PlaybackPlan, board: Board, focus: readonly string[]): Pick<ShownRun, 'laneRows' | 'lanes'> {
-    const { selected, openPartition, firstLane } = this.state;
-    const open = partitionInView(board, selected, openPartition, focus)?.name ?? null;
-    const before = this.#cachedLanes;
-    if (before?.plan === plan && before.open === open && before.first === firstLane) return before;
-    const rows = laneRowsOf(plan.timeline.partitions, open, firstLane);
-    this.#cachedLanes = { plan, open, first: firstLane, laneRows: rows, lanes: lanesOf(run, plan.schedule, rows) };
-    return this.#cachedLanes;
+  /** When the story's producer changes its acks, the produce form does so too. */
+  #followStoryAcks(previousBoard: Board, board: Board): void {
+    const acks = acksInUse(board);
+    if (acks !== undefined && acks !== acksInUse(previousBoard)) this.set({ draft: { ...this.state.draft, acks } });
+  }
+
+  #lanes(run: Run, plan: PlaybackPlan, openPartition: string | null): DrawnLanes {
+    const key = `${openPartition} ${this.state.firstLane}`;
+    if (this.#cachedLanes?.plan !== plan || this.#cachedLanes.key !== key) {
+      const laneRows = laneRowsOf(plan.timeline.partitions, openPartition, this.state.firstLane);
+      this.#cachedLanes = { plan, key, drawn: { laneRows, lanes: lanesOf(run, plan.schedule, laneRows) } };
+    }
+    return this.#cachedLanes.drawn;
   }
 
   /** Applies a change, if any, and derives the state again at the same place. */
   refresh(change?: Partial<State>): void {
     if (change !== undefined) this.set(change);
-    const { shown } = this.state;
-    if (shown !== null) this.showAt({ position: shown.position, time: shown.time });
+    if (this.shown !== null) this.showAt(this.shown);
   }
 
-  select(selected: Entity | null): void {
-    const { tab } = this.state;
-    const nextTab = selected === null ? (tab === 'inspector' ? 'happened' : tab) : tab === 'why' ? tab : 'inspector';
-    this.updatePanels({ selected, alsoSelected: [], isAddingToSelection: false, userQuestion: null, tab: nextTab });
-  }
-
-  /** Toggles a process in the selection. Only brokers and controllers can be selected together. */
-  selectAlso(entity: Entity): void {
-    const { selected, alsoSelected } = this.state;
-    if (selected === null || !isServer(selected) || !isServer(entity)) {
-      this.select(entity);
-      return;
-    }
-    const all = [selected, ...alsoSelected];
-    const others = all.filter((one) => !sameEntity(one, entity));
-    const [first = null, ...rest] = others.length < all.length ? others : [...all, entity];
-    this.updatePanels({ selected: first, alsoSelected: rest, userQuestion: null });
-  }
-
-  /** Applies a change of the selection, the question or the open panels, and updates answers, lanes and the log for it. */
+  /** Like `refresh`, for a change of the selection, the question or the open panels. The side panel is read again. */
   updatePanels(change: Partial<State>): void {
-    this.set(change);
-    const { run, plan } = this;
-    const { shown } = this.state;
-    if (shown === null || run === null || plan === null) return;
-    const { board, focus } = shown;
-    const { laneRows: rows, lanes } = this.#lanes(run, plan, board, focus);
-    this.set({ shown: { ...shown, laneRows: rows, lanes, ...this.#sidePanel(run, board, focus) } });
-    if (plan.openPartition !== this.openRow && hasManyRows(plan.timeline)) {
-      // With many partitions, playback slows down only for the open one's moments, so the schedule depends on it.
-      this.replan();
-      this.refresh();
-    }
+    this.#cachedSidePanel = null;
+    this.refresh(change);
+    // With many partitions, playback slows down only for the moments of the one in view, so the plan depends on it.
+    const { shown } = this;
+    if (shown && hasManyPartitions(shown.timeline) && shown.openPartition !== this.partitionInView())
+      this.replanAndShow();
   }
 
   /** Describes the moment on screen for screen readers. */
-  speak(): void {
-    const { shown } = this.state;
-    if (shown === null || this.run === null) return;
-    const lines = this.run.session.log(shown.position, 1).filter(({ lastPosition }) => lastPosition === shown.position);
-    const caption = captionAtPosition(shown.timeline, shown.position) ?? null;
-    this.set({ announcement: spokenMoment(shown.time, caption, lines) });
+  announce(): void {
+    if (this.shown === null || this.run === null) return;
+    const { position, time, timeline } = this.shown;
+    const lines = this.run.session.log(position, 1).filter(({ lastPosition }) => lastPosition === position);
+    this.set({ announcement: spokenMoment(time, captionAtPosition(timeline, position) ?? null, lines) });
   }
 
-  timeOf(position: number): number {
-    return this.run?.board(position, this.viewport).time ?? 0;
+  placeOf(position: number): Mark {
+    return { position, time: this.run?.board(position, this.viewport).time ?? 0 };
   }
 
-  storyAfter(): StoryListing | undefined {
+  get nextStory(): StoryListing | undefined {
     const { stories, story } = this.state;
-    const i = stories.findIndex(({ name }) => name === story?.name);
-    return i < 0 ? undefined : stories[i + 1];
+    const index = stories.findIndex(({ name }) => name === story?.name);
+    return index < 0 ? undefined : stories[index + 1];
   }
 
-  /** The console's output at the position of the last board; null while the console is closed. */
-  #consoleOutput({ timeline }: PlaybackPlan, board: Board, position: number): Printed[] | null {
-    const { console } = this.state;
-    if (console === null || this.run === null) return null;
-    const acts = timeline.acts.filter((act) => act.position <= position);
-    const line = printingLine(console, board, acts);
-    return line === null ? [] : this.run.print(line);
-  }
-
-  /** The ledger at the position of the last board; null while it is closed. `known` is a cached result. */
-  #ledger(known: ExplainedLedger | null): ExplainedLedger | null {
-    const { ledger } = this.state;
-    return ledger === null || this.run === null
-      ? null
-      : (known ?? this.run.session.explainLedger(ROWS, ledger.row?.producer, ledger.row?.n));
-  }
-
-  /** Expands a row of the open ledger, or none. */
-  expandLedgerRow(row: OpenLedger['row']): void {
-    const { ledger, shown } = this.state;
-    if (ledger === null || shown === null) return;
-    this.state = { ...this.state, ledger: { ...ledger, row } };
-    this.set({ shown: { ...shown, ledger: this.#ledger(null) } });
-  }
-
-  #nextKind(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
+  #nextAction(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
     if (nextStop(plan, position) !== null) return 'step';
-    const byHand = plan.timeline.acts.some(({ byHand }) => byHand);
-    return !byHand && (this.state.story?.level || this.storyAfter()) ? 'story' : 'play-on';
-  }
-
-  /** Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again. */
-  #log(run: Run, position: number): ShownRun['log'] {
-    const { shown } = this.state;
-    const lastEvent = run.session.happened(position, 1).at(-1)?.position;
-    const isSame = shown?.timeline === run.timeline && shown.log.at(-1)?.lastPosition === lastEvent;
-    return isSame ? shown.log : run.session.log(position, LOG_LINES);
+    const hasUserActed = plan.timeline.acts.some(({ byHand }) => byHand);
+    return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-on';
   }
 
   /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
-  #sidePanel(run: Run, board: Board, focus: readonly string[]): SidePanel {
-    const { selected, userQuestion, openPartition, sideOpen } = this.state;
+  #sidePanel({ session, timeline }: Run, board: Board, partition: string | null): SidePanel {
+    const { selected, userQuestion, sideOpen, shown } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };
-    const log = this.#log(run, board.position);
-    const inspected = selected === null ? null : run.session.inspect(board.position, this.viewport, selected);
-    const open = partitionInView(board, selected, openPartition, focus);
-    let question = userQuestion ?? inspected?.questions[0]?.question ?? null;
-    let answer = question === null ? null : run.session.answer(question);
-    if (!answer?.chain.length && open !== null) {
-      question = { kind: 'high-watermark', partition: open.name };
-      answer = run.session.answer(question);
+    // Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again.
+    const lastEventPosition = session.happened(board.position, 1).at(-1)?.position;
+    const isLogUnchanged = shown?.timeline === timeline && shown.log.at(-1)?.lastPosition === lastEventPosition;
+    const log = isLogUnchanged ? shown.log : session.log(board.position, LOG_LINES);
+    const inspectorContent = selected && session.inspect(board.position, this.viewport, selected);
+    let question = userQuestion ?? inspectorContent?.questions[0]?.question ?? null;
+    let answer = question && session.answer(question);
+    if (!answer?.chain.length && partition !== null) {
+      question = { kind: 'high-watermark', partition };
+      answer = session.answer(question);
     }
-    return { log, question, answer, inspectorContent: inspected, metrics: metricsOf(run, selected) };
+    const server = selected && isServer(selected) ? nodeOf(board, selected) : null;
+    return { log, question, answer, inspectorContent, metrics: server === null ? [] : session.explainMetrics(server) };
   }
 }
 
-type SidePanel = Pick<ShownRun, 'log' | 'question' | 'answer' | 'inspectorContent' | 'metrics'>;
-
-function metricsOf(run: Run, selected: Entity | null): ExplainedMetric[] {
-  if (selected?.kind === 'broker') return run.session.explainMetrics(`b${selected.id}`);
-  return selected?.kind === 'controller' ? run.session.explainMetrics(selected.node) : [];
-}
-
-export function isServer({ kind }: { kind: string }): boolean {
-  return kind === 'broker' || kind === 'controller';
-}
+export const isServer = ({ kind }: { kind: string }): boolean => kind === 'broker' || kind === 'controller';

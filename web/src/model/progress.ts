@@ -2,7 +2,7 @@
 //
 // Progress only grows, and every save merges with what is stored. Two tabs or two browsers therefore never undo each other.
 
-export interface Solution {
+interface Solution {
   /** The player's lines, as `Session.byHand` writes them. */
   text: string;
   moves: number;
@@ -20,7 +20,7 @@ export interface LevelProgress {
 export type Progress = Record<string, LevelProgress>;
 
 /** Why stored progress cannot be read: it is malformed, or in a newer format. */
-export type Unreadable = 'damaged' | 'newer';
+type Unreadable = 'damaged' | 'newer';
 
 const VERSION = 1;
 const NOT_BEGUN: LevelProgress = { done: false, solutions: [], answers: {} };
@@ -41,9 +41,8 @@ export function readProgress(text: string): Progress | Unreadable {
 }
 
 function isRecordOf(value: unknown, isEntry: (entry: never) => boolean): boolean {
-  return (
-    Object.getPrototypeOf(value) === Object.prototype && Object.values(value as Record<string, never>).every(isEntry)
-  );
+  const isPlainObject = Object.getPrototypeOf(value) === Object.prototype;
+  return isPlainObject && Object.values(value as Record<string, never>).every(isEntry);
 }
 
 /** Throws on some malformed values, which `readProgress` takes as damage too. */
@@ -57,34 +56,30 @@ export function mergeProgress(one: Progress, other: Progress): Progress {
   const merged = (name: string): LevelProgress => {
     const [a, b] = [progressOf(one, name), progressOf(other, name)];
     const solutions = new Map([...a.solutions, ...b.solutions].map((solution) => [solution.text, solution]));
-    const right = Object.entries(a.answers).filter(([, isRight]) => isRight);
+    const rightAnswers = Object.entries(a.answers).filter(([, isRight]) => isRight);
     return {
       done: a.done || b.done,
       solutions: [...solutions.values()].sort((x, y) => x.moves - y.moves),
-      answers: { ...a.answers, ...b.answers, ...Object.fromEntries(right) },
+      answers: { ...a.answers, ...b.answers, ...Object.fromEntries(rightAnswers) },
     };
   };
   return Object.fromEntries(Object.keys({ ...one, ...other }).map((name) => [name, merged(name)]));
 }
 
-export type ProgressStorage = () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
+type ProgressStorage = () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
 
 /** The progress of this browser. Whatever cannot be stored is kept until the page is left, and `problem` says why. */
 export class SavedProgress {
   problem: Unreadable | 'refused' | null = null;
-  #progress: Progress = {};
-  readonly #storage: ProgressStorage | null;
-  readonly #key: string;
+  /** Only this class changes it. */
+  all: Progress = {};
 
   /** `storage` is a function because a browser may throw when it is merely looked at. It is null in an embed. */
-  constructor(storage: ProgressStorage | null, key: string) {
-    this.#storage = storage;
-    this.#key = key;
+  constructor(
+    private readonly storage: ProgressStorage | null,
+    private readonly key: string,
+  ) {
     this.add({});
-  }
-
-  get all(): Progress {
-    return this.#progress;
   }
 
   record(level: string, change: Partial<LevelProgress>): void {
@@ -93,29 +88,29 @@ export class SavedProgress {
 
   /** Merges with what is stored by now, and stores the result unless that would overwrite something unreadable. */
   add(more: Progress): void {
-    this.#progress = mergeProgress(this.#progress, more);
+    this.all = mergeProgress(this.all, more);
     this.#withStorage((storage) => {
-      const text = storage.getItem(this.#key);
+      const text = storage.getItem(this.key);
       const stored = text === null ? {} : readProgress(text);
       this.problem = typeof stored === 'string' ? stored : null;
       if (typeof stored === 'string') return;
-      this.#progress = mergeProgress(stored, this.#progress);
-      if (Object.keys(this.#progress).length > 0) storage.setItem(this.#key, writeProgress(this.#progress));
+      this.all = mergeProgress(stored, this.all);
+      if (Object.keys(this.all).length > 0) storage.setItem(this.key, writeProgress(this.all));
     });
   }
 
   /** Moves unreadable progress to a key of its own, so that saving works again. */
   setAside(): void {
     this.#withStorage((storage) => {
-      storage.setItem(`${this.#key} set aside ${new Date().toISOString()}`, storage.getItem(this.#key) ?? '');
-      storage.removeItem(this.#key);
+      storage.setItem(`${this.key} set aside ${new Date().toISOString()}`, storage.getItem(this.key) ?? '');
+      storage.removeItem(this.key);
       this.add({});
     });
   }
 
   #withStorage(work: (storage: ReturnType<ProgressStorage>) => void): void {
     try {
-      if (this.#storage !== null) work(this.#storage());
+      if (this.storage !== null) work(this.storage());
     } catch {
       this.problem = 'refused';
     }

@@ -1,4 +1,4 @@
-// Which partition the side panel is about, and helpers for the questions of Why.
+// The questions of *Why*, and the partition that the side panel is about. An entity is anything on the board that can be selected.
 
 import type { Question } from '../engine/question';
 import type { Board, GroupView, PartitionView } from '../engine/view';
@@ -15,31 +15,20 @@ export function sameQuestion(a: Question, b: Question): boolean {
   return JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());
 }
 
-/** The partition that the side panel is about: that of the selection, else the open row, else the caption's, else the first. */
+/** The partition that the side panel is about: that of the selection, else the one that the user opened, else the caption's (`focus`), else the first. */
 export function partitionInView(
   board: Board,
   selected: Entity | null,
   openPartition: string | null,
   focus: readonly string[],
 ): PartitionView | null {
-  const wanted = [partitionOfEntity(board, selected), openPartition, ...focus];
-  for (const name of wanted) {
-    const found = board.partitions.find((partition) => partition.name === name);
-    if (found !== undefined) return found;
-  }
-  return board.partitions.find(({ name }) => !isInternal(name)) ?? board.partitions[0] ?? null;
+  const candidates = [partitionOfEntity(board, selected), openPartition, ...focus];
+  const [found] = candidates.flatMap((name) => board.partitions.find((partition) => partition.name === name) ?? []);
+  return found ?? board.partitions.find(({ name }) => !isInternal(name)) ?? board.partitions[0] ?? null;
 }
 
 function partitionOfEntity(board: Board, entity: Entity | null): string | null {
-  switch (entity?.kind) {
-    case 'record':
-    case 'replica':
-      return entity.partition;
-    case 'partition':
-      return entity.name;
-    case 'parked':
-      return board.parked.find(({ key }) => key === entity.key)?.parts[0]?.partition ?? null;
-    default:
-      return null;
-  }
+  if (entity?.kind === 'parked') return board.parked.find(({ key }) => key === entity.key)?.parts[0]?.partition ?? null;
+  if (entity?.kind === 'partition') return entity.name;
+  return entity !== null && 'partition' in entity ? entity.partition : null;
 }

@@ -3,20 +3,19 @@
 
 import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
-import { firstFrom } from './grouping';
+import { countUpTo } from './grouping';
 
 /** How many lines the side panel's list of recent events shows. */
 export const LOG_LINES = 12;
-/** Records that a replica has truncated stay visible on the stage for this long (µs), or until others take their place. */
+/** Records that a replica has truncated stay visible on the stage for this long, or until others take their place. */
 export const TRUNCATED_VISIBLE_MICROS = 250_000;
 
 /**
- * How many events the stage needs at a position. Usually the last one is enough. For `CUT_SHOWN` after a truncation it needs
+ * How many events the stage needs at a position. Usually the last one is enough. Shortly after a truncation it needs
  * more, because it draws the removed records from the `truncated` event, which may no longer be the last.
  */
 export function eventsNeeded({ moments }: Timeline, { position, time }: Mark): number {
-  const latestMoment = firstFrom(moments, position + 1) - 1;
-  for (let index = latestMoment; ; index--) {
+  for (let index = countUpTo(moments, position) - 1; ; index--) {
     const moment = moments[index];
     if (moment === undefined || time - moment.time > TRUNCATED_VISIBLE_MICROS) return 1;
     if (moment.kind === 'truncated') return LOG_LINES;

@@ -1,17 +1,18 @@
-// Story lines for things that take several commands, so that one click does them.
+// Story lines for things that take several commands, so that one click does them, and unused names for what they create.
 
 import type { Timeline } from '../engine/timeline';
-import type { Board, GroupView } from '../engine/view';
+import type { ActMark, Board, GroupView } from '../engine/view';
 import { quoted } from '../text/story_line';
-import { isInternal, topicsOf } from './partition_name';
+import { topicsOf, userTopicsOf } from './partition_name';
+import { nodesOf } from './target';
 
 interface Situation {
   board: Board;
-  /** Whether the run is free play. */
   isFreePlay: boolean;
   timeline: Pick<Timeline, 'acts' | 'partitions'>;
 }
 
+/** The first of `stem-1`, `stem-2`, … that is not taken. */
 export function freeName(stem: string, taken: readonly string[]): string {
   let number = 1;
   while (taken.includes(`${stem}-${number}`)) number += 1;
@@ -19,19 +20,18 @@ export function freeName(stem: string, taken: readonly string[]): string {
 }
 
 /** The name of a client that was closed stays taken, so the acts are searched too. */
-export function freeClientName({ board, acts }: { board: Board; acts: Timeline['acts'] }, stem: string): string {
-  const clients = [...board.producers, ...board.consumers].map(({ node }) => node);
-  return freeName(stem, [...clients, ...acts.flatMap(({ processes }) => processes)]);
+export function freeClientName({ board, acts }: { board: Board; acts: readonly ActMark[] }, stem: string): string {
+  return freeName(stem, [...nodesOf(board.producers, board.consumers), ...acts.flatMap(({ processes }) => processes)]);
 }
 
 /** In free play, the line that slows a new client like the others, so that its messages can be seen. */
-const slowed = ({ isFreePlay: live }: Situation, name: string) => (live ? `slow ${name} by=80ms\n` : '');
+const slowingLine = ({ isFreePlay }: Situation, name: string) => (isFreePlay ? `slow ${name} by=80ms\n` : '');
 
 /** Lines that add a member to `group`, reading the same topics. Without a group, they start one that reads the first topic. */
 export function addMemberLines(situation: Situation, group?: GroupView): string | null {
   const { board, timeline } = situation;
-  const read = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);
-  const topics = read.length > 0 ? read : topicsOf(timeline.partitions.filter((name) => !isInternal(name))).slice(0, 1);
+  const groupTopics = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);
+  const topics = groupTopics.length > 0 ? groupTopics : userTopicsOf(timeline.partitions).slice(0, 1);
   if (topics.length === 0) return null;
   const name = freeClientName({ board, ...timeline }, 'member');
   const peer = board.consumers.find(({ node }) => node === group?.members[0]?.node);
@@ -41,10 +41,10 @@ export function addMemberLines(situation: Situation, group?: GroupView): string 
     `isolation.level=${peer?.isolation ?? 'read_committed'}`,
     'auto.offset.reset=earliest',
   ];
-  return `consumer ${name} ${settings.join(' ')}\n${slowed(situation, name)}subscribe ${topics.join(' ')} by=${name}`;
+  return `consumer ${name} ${settings.join(' ')}\n${slowingLine(situation, name)}subscribe ${topics.join(' ')} by=${name}`;
 }
 
 export function addTransactionalProducerLines(situation: Situation): string {
   const name = freeClientName({ board: situation.board, ...situation.timeline }, 'writer');
-  return `producer ${name} transactional.id=${name}\n${slowed(situation, name)}transaction begin ${name}`;
+  return `producer ${name} transactional.id=${name}\n${slowingLine(situation, name)}transaction begin ${name}`;
 }

@@ -1,235 +1,163 @@
-// An engine session, with the story and actions needed to rebuild it in a fresh engine.
+// A run: an engine session, with the story and the user's acts that are needed to rebuild it. The session is rebuilt when the
+// engine takes over from a reel, after a panic of the engine, and after it was unloaded to save memory.
+// A run is computed only up to its end, and the `extend…` methods compute more. Times are model time in µs.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
-import type { NextTimer, Printed } from '../engine/explain';
 import { mergeTimeline, type Timeline } from '../engine/timeline';
-import type { ActMark, Board, Mark, MomentKindView, RunExtension, ScheduledEvent } from '../engine/view';
-import type { Viewport } from '../engine/viewport';
-import { emptyViewport } from '../engine/viewport';
-import { userActsAfter, lastUserAct } from './branch';
-import { freeOnFailure, opening, PIECE, reaching, runToEnd, trying, type Work } from './work';
+import type { ActMark, Board, Mark, MomentKindView, RunExtension } from '../engine/view';
+import { emptyViewport, type Viewport } from '../engine/viewport';
+import { lastUserAct, userActsAfter } from './branch';
+import { computeUpTo, freeOnFailure, openSession, playOnCopy, runToEnd, UNITS_PER_YIELD, type Work } from './work';
 
-export interface Act {
-  position: number;
-  /** Null for an undo to this position. */
-  line: string | null;
-}
-
-/** What a run can be rebuilt from: its story and the user's actions. */
+/** What a run can be opened from: its story, and the user's acts as `Session.byHand` writes them. */
 export interface RunSource {
   text: string;
   userActsText: string;
 }
 
-/** The engine call in progress: a line at a position, or playing until a time (µs). */
-export type EngineCall = TriedLine | { until: number };
-type TriedLine = { position: number; line: string };
+type PlacedLine = { position: number; line: string };
+/** A call that changes the run: a story line at a position, or playing until a time. */
+export type EngineCall = PlacedLine | { until: number };
+/** An act that has been played on a copy of the run. */
+export type PlayedAct = PlacedLine & { copy: PendingRun };
 
-/** How far event pace searches for the next moment (µs of model time). */
-export const LOOK_AHEAD = 360_000_000;
+/** How far past its end a run is searched for the next moment. */
+export const MAX_SEARCH_MICROS = 360_000_000;
 /** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
 const MIN_SLICE_MICROS = 5_000_000;
 const MAX_SLICE_MICROS = 20_000_000;
-
-/** An act that has been played on a copy of the run. */
-export interface PlayedAct extends TriedLine {
-  copy: PendingRun;
-}
+export type SearchResult = 'found' | 'not-yet' | 'nothing';
 
 export class Run {
-  #engine: Engine;
-  readonly story: string;
-  /** Actions that came with the story, as from a link. */
-  readonly #byHand: string;
   /** Null while the run is unloaded. It is then replayed when it is next needed. */
   #loadedSession: Session | null;
-  /** How far it had been played when it was unloaded. */
-  #playedPosition = 0;
-  /** What `byHand` gave when it was unloaded. Null if the session was lost in a panic instead. */
-  #savedByHand: string | null = null;
-  /** A clone that is played on in search of a moment. It becomes the run if one is found. */
-  #ahead: { session: Session; played: RunExtension } | null = null;
-  #timeline: Timeline | null = null;
-  /** The cached time line is valid up to this position. */
-  #timelineValidUntil = 0;
-  #board: Board | null = null;
-  #viewport: Viewport | null = null;
-  #acts: readonly Act[] = [];
+  /** What the user has done since the run was opened. A null line is an undo to that position. */
+  #changes: readonly { position: number; line: string | null }[] = [];
+  /** A replay computes at least up to this position. */
+  #replayEnd = 0;
+  /** Lets an unloaded run be saved without a replay. Null if the session was lost in a panic instead. */
+  #savedUserActsText: string | null = null;
+  /** A fork that is played on in search of a moment, and how far it has come. */
+  #search: { session: Session; progress: RunExtension } | null = null;
+  #cachedTimeline: Timeline | null = null;
+  /** The position from which the cached time line is out of date. Infinity if it is current. */
+  #timelineStaleFrom = 0;
+  #cachedBoard: { board: Board; viewport: Viewport } | null = null;
   #momentKinds: readonly MomentKindView[] | null = null;
   /** The run has reached its limit, or nothing is scheduled. */
   isOver = false;
-  /** The call during which the engine panicked. The next call replaces it. */
-  pendingCall: EngineCall | null = null;
+  /** The call during which the engine panicked, until the run is rebuilt. */
+  failedCall: EngineCall | null = null;
 
-  constructor(engine: Engine, story: string, byHand = '', session: Session | null = engine.open(story, byHand)) {
-    this.#engine = engine;
-    this.story = story;
-    this.#byHand = byHand;
+  /** `initialActsText` has the user's acts that come with the story, as from a link. */
+  constructor(
+    private engine: Engine,
+    readonly story: string,
+    private readonly initialActsText = '',
+    session: Session | null = engine.open(story, initialActsText),
+  ) {
     this.#loadedSession = session;
   }
 
   /** A run that is computed only when it is needed, from what `saved` gave. */
   static unloaded(engine: Engine, story: string, { byHand, played }: ReturnType<Run['saved']>): Run {
     const run = new Run(engine, story, byHand, null);
-    run.#playedPosition = played;
-    run.#savedByHand = byHand;
+    [run.#savedUserActsText, run.#replayEnd] = [byHand, played];
     return run;
   }
 
-  /** What is needed besides the story to rebuild this run. An unloaded run stays unloaded. */
+  /** The user's acts and the position of the run's end, under their stored names. An unloaded run stays unloaded. */
   saved(): { byHand: string; played: number } {
-    if (this.#loadedSession === null && this.#savedByHand !== null)
-      return { byHand: this.#savedByHand, played: this.#playedPosition };
+    if (this.#loadedSession === null && this.#savedUserActsText !== null)
+      return { byHand: this.#savedUserActsText, played: this.#replayEnd };
     return { byHand: this.userActsText(), played: this.timeline.end.position };
   }
 
   /** An independent copy of the run. */
   fork(): Run {
-    const fork = new Run(this.#engine, this.story, this.#byHand, this.session.fork());
-    fork.#acts = this.#acts;
-    fork.#timeline = this.timeline;
-    fork.#timelineValidUntil = this.#timelineValidUntil;
+    const fork = new Run(this.engine, this.story, this.initialActsText, this.session.fork());
+    fork.#changes = this.#changes;
+    fork.#cachedTimeline = this.timeline;
+    fork.#timelineStaleFrom = Number.POSITIVE_INFINITY;
     return fork;
   }
 
-  get acts(): readonly Act[] {
-    return this.#acts;
+  /** Whether the user has acted or undone something since the run was opened. */
+  get isChanged(): boolean {
+    return this.#changes.length > 0;
   }
 
-  /**
-   * The first line of the user's last action. One press of a button can run several lines. A run that was opened from text
-   * does not know which belong together, and has one action for each.
-   */
-  get lastAction(): ActMark | undefined {
-    const last = lastUserAct(this.timeline);
-    const action = this.#acts.findLast(({ position, line }) => line !== null && position < (last?.position ?? 0));
-    return action === undefined ? last : userActsAfter(this.timeline, action.position)[0];
+  /** Replays the run first if it is unloaded. Callers may read the session, but change it only through this class. */
+  get session(): Session {
+    return this.#loadedSession ?? runToEnd(this.load());
+  }
+
+  /** Seeks, because many methods of a session answer for the position of its last board. */
+  sessionAt(position: number): Session {
+    this.session.board(position, emptyViewport);
+    return this.session;
   }
 
   get timeline(): Timeline {
-    if (this.#timeline === null || this.#timelineValidUntil < Number.POSITIVE_INFINITY) {
-      this.#timeline = this.#readTimeline(this.session, this.#timeline, this.#timelineValidUntil);
-      this.#timelineValidUntil = Number.POSITIVE_INFINITY;
+    if (this.#cachedTimeline === null || Number.isFinite(this.#timelineStaleFrom)) {
+      this.#cachedTimeline = this.#readTimeline(this.session, this.#timelineStaleFrom);
+      this.#timelineStaleFrom = Number.POSITIVE_INFINITY;
     }
-    return this.#timeline;
+    return this.#cachedTimeline;
   }
 
-  /** Cached until the position or the request changes. */
+  /** The cached time line up to the position `from`, followed by that of `session`. */
+  #readTimeline(session: Session, from: number): Timeline {
+    this.#momentKinds ??= this.engine.momentKinds();
+    return mergeTimeline(this.#cachedTimeline, session.timeline(from), from, this.#momentKinds);
+  }
+
+  /**
+   * The first act of the user's last action: one press of a button can run several lines. A run that was opened from text
+   * does not know which lines belong together, and has one action for each.
+   */
+  get lastAction(): ActMark | undefined {
+    const last = lastUserAct(this.timeline);
+    const change = this.#changes.findLast(({ position, line }) => line !== null && position < (last?.position ?? 0));
+    return change === undefined ? last : userActsAfter(this.timeline, change.position)[0];
+  }
+
+  /** Cached until the position, the viewport or the run changes. */
   board(position: number, viewport: Viewport): Board {
-    if (this.#board?.position !== position || this.#viewport !== viewport) {
-      this.#board = this.session.board(position, viewport);
-      this.#viewport = viewport;
-    }
-    return this.#board;
+    if (this.#cachedBoard?.board.position !== position || this.#cachedBoard.viewport !== viewport)
+      this.#cachedBoard = { board: this.session.board(position, viewport), viewport };
+    return this.#cachedBoard.board;
   }
 
-  /** The last position whose time is not after `time`, clamped to the positions `least` to `most`. */
-  positionAt(time: number, least: number, most: number): number {
-    if (least >= most) return least;
-    return Math.min(most, Math.max(least, this.session.positionAt(Math.floor(time)).position));
+  /** The last position whose time is not after `time`, clamped to a range of positions. */
+  positionAt(time: number, minPosition: number, maxPosition: number): number {
+    if (minPosition >= maxPosition) return minPosition;
+    return Math.min(maxPosition, Math.max(minPosition, this.session.positionAt(Math.floor(time)).position));
   }
 
-  /** The last position of what has been played whose time is not after `time`. The session then stands there. */
+  /** The last position whose time is not after `time`, from the story's begin to the run's end. It seeks the session there. */
   positionAtTime(time: number): number {
-    return Math.max(this.timeline.begin.position, this.session.positionAt(Math.floor(time)).position);
+    return this.positionAt(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
   }
 
-  /** Whether the position can be shown: a reel does not have every one. */
-  holds(position: number): boolean {
-    return this.session.hasPosition?.(position) ?? true;
+  /** Limits a time to the span for which the board at `position` is true. Only a reel, which may lack the next one, has a limit. */
+  clampTime(position: number, time: number): number {
+    return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
   }
 
-  /** Clamps a time to the span that a position covers. On a reel the next position may be missing. */
-  within(position: number, time: number): number {
-    const lasts = this.session.validUntil?.(position);
-    return lasts === undefined ? time : Math.min(time, lasts - 1);
-  }
-
-  /** Empty if the line names something that does not exist at this position. */
-  print(line: string): Printed[] {
-    try {
-      return this.session.print(line);
-    } catch (error) {
-      if (isStoryError(error)) return [];
-      throw error;
-    }
-  }
-
-  /** The pending timers at a place, and the most notable one in words. */
-  scheduledAfter({ position, time }: Mark): { scheduled: ScheduledEvent[]; next: NextTimer | null } {
-    this.board(position, this.#viewport ?? emptyViewport);
-    this.#board = null;
-    return { scheduled: this.session.scheduled(), next: this.session.nextTimer(time) };
-  }
-
-  digest(position: number): string {
-    // Planning moves the session, so seek back even if the board is cached.
-    this.session.board(position, emptyViewport);
-    return this.session.digest();
-  }
-
-  /** The outcome digest at a place, and how many later positions have the same time. */
+  /** The outcome digest at a place. `back` is the number of later positions that have the same time. */
   outcomeAt({ position, time }: Mark): { outcome: string; back: number } {
     const last = this.session.positionAt(Math.floor(time)).position;
-    // `positionAt` moved the session, so seek back even if the board is cached.
-    this.session.board(position, emptyViewport);
-    return { outcome: this.session.outcomeDigest(), back: Math.max(0, last - position) };
+    return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, last - position) };
   }
 
-  /** All the user's actions, including those that came with a link. */
+  /** All the user's acts, including those that came with a link. */
   userActsText(): string {
     return this.session.byHand();
   }
 
-  /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */
-  *trying(position: number, line: string): Work<PlayedAct> {
-    const session = this.session;
-    let panicked = false;
-    try {
-      return { position, line, copy: yield* trying(session, position, line) };
-    } catch (error) {
-      panicked = !isStoryError(error);
-      throw error;
-    } finally {
-      this.pendingCall = panicked ? { position, line } : null;
-    }
-  }
-
-  /** Makes an act that was played on a copy part of this run, in place of any later acts. */
-  adopt({ position, line, copy }: PlayedAct): Mark {
-    this.forgetAhead();
-    const end = this.#recordingCall({ position, line }, (session) => session.finishAct(position, copy));
-    this.#acts = [...this.#acts.filter((before) => before.position < position), { position, line }];
-    this.#changedFrom(position);
-    return end;
-  }
-
-  /** Goes back to a position, as if nothing had been done after it. */
-  undoTo(position: number): void {
-    this.forgetAhead();
-    const end = this.session.undoTo(position);
-    this.#acts = [...this.#acts.filter((before) => before.position < position), { position, line: null }];
-    this.#changedFrom(Math.min(position, end.position));
-  }
-
-  // ── panics ──
-
-  /** Runs an engine call, and leaves it in `pendingCall` if the engine panics. */
-  #recordingCall<T>(tried: EngineCall, work: (session: Session) => T): T {
-    const session = this.session;
-    this.pendingCall = tried;
-    try {
-      const done = work(session);
-      this.pendingCall = null;
-      return done;
-    } catch (error) {
-      if (isStoryError(error)) this.pendingCall = null;
-      throw error;
-    }
-  }
-
-  /** The user's actions, followed by the line that caused the panic. */
-  userActsTextWith({ position, line }: TriedLine): string {
+  /** The user's acts, followed by a line that cannot be run because the engine panics on it. */
+  userActsTextWith({ position, line }: PlacedLine): string {
     const fork = this.session.fork();
     // Run a harmless line instead, to get the `run to` line that leads to the position.
     fork.act(position, 'label tried-here');
@@ -238,111 +166,133 @@ export class Run {
     return [...lines.slice(0, -1), line].join('\n');
   }
 
-  // ── past the end ──
+  /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */
+  *tryAct(position: number, line: string): Work<PlayedAct> {
+    try {
+      return { position, line, copy: yield* playOnCopy(this.session, position, line) };
+    } catch (error) {
+      if (!isStoryError(error)) this.failedCall = { position, line };
+      throw error;
+    }
+  }
+
+  /** Makes an act that was played on a copy part of this run, in place of any later acts. Returns the new end. */
+  adopt({ position, line, copy }: PlayedAct): Mark {
+    const end = this.#callEngine({ position, line }, () => this.session.finishAct(position, copy));
+    this.#recordChange(position, line);
+    return end;
+  }
+
+  /** Goes back to a position, as if nothing had been done after it. */
+  undoTo(position: number): void {
+    this.#invalidateFrom(this.session.undoTo(position).position);
+    this.#recordChange(position, null);
+  }
+
+  #recordChange(position: number, line: string | null): void {
+    this.#changes = [...this.#changes.filter((change) => change.position < position), { position, line }];
+    this.#invalidateFrom(position);
+  }
+
+  /** Does `work`, and leaves `call` in `failedCall` if the engine panics. */
+  #callEngine<T>(call: EngineCall, work: () => T): T {
+    try {
+      return work();
+    } catch (error) {
+      if (!isStoryError(error)) this.failedCall = call;
+      throw error;
+    }
+  }
+
+  /** Drops what is cached from this position on. */
+  #invalidateFrom(position: number, isOver = false): void {
+    this.cancelSearch();
+    this.isOver = isOver;
+    this.#timelineStaleFrom = Math.min(this.#timelineStaleFrom, position);
+    this.#cachedBoard = null;
+  }
 
   /** Extends the run by this much model time. False if nothing is scheduled or the run is at its limit. */
-  playOn(micros: number): boolean {
+  extendBy(micros: number): boolean {
     const { end } = this.timeline;
     return this.#extend(end, end.time + micros).end.position > end.position;
   }
 
-  /** Plays from the run's end towards a time (µs), for a bounded number of steps. */
+  /** Plays from the run's end towards the time `until`, for a bounded number of steps. */
   #extend(end: Mark, until: number): RunExtension {
-    this.forgetAhead();
-    const played = this.#recordingCall({ until }, (session) => session.runOn(Math.max(0, until - end.time)));
-    this.#changedFrom(end.position);
-    this.isOver = played.over;
-    return played;
+    const extension = this.#callEngine({ until }, () => this.session.runOn(Math.max(0, until - end.time)));
+    this.#invalidateFrom(end.position, extension.over);
+    return extension;
   }
 
-  /** Plays on until a time (µs) has come, or until nothing is scheduled before it. Returns the nearest place in the run. */
+  /** Plays on until a time has come, or until nothing is scheduled before it. Returns the nearest place in the run. */
   extendToTime(time: number): Mark {
-    runToEnd(this.reachingTime(time));
+    runToEnd(this.extendInSlices(time));
     const { begin, end } = this.timeline;
-    const at = Math.min(Math.max(begin.time, time), end.time);
-    return { position: this.positionAtTime(at), time: at };
+    const nearestTime = Math.min(Math.max(begin.time, time), end.time);
+    return { position: this.positionAtTime(nearestTime), time: nearestTime };
   }
 
-  *reachingTime(time: number): Work {
-    const { end: from } = this.timeline;
-    let played: RunExtension = { end: from, time: from.time, over: false };
-    // The stride (µs) adapts, so that each takes about one piece of work.
-    for (let stride = 100_000; played.time < time && !played.over; ) {
-      const { end } = played;
-      played = this.#extend(end, Math.ceil(Math.min(time, played.time + stride)));
-      const steps = played.end.position - end.position;
-      stride = steps < PIECE ? 2 * stride : Math.ceil((stride * PIECE) / steps);
-      if (steps > PIECE / 2) yield Math.floor((100 * (played.time - from.time)) / (time - from.time));
+  *extendInSlices(time: number): Work {
+    const { end: start } = this.timeline;
+    let progress: RunExtension = { end: start, time: start.time, over: false };
+    // The stride adapts, so that each takes about `UNITS_PER_YIELD` steps.
+    for (let strideMicros = 100_000; progress.time < time && !progress.over; ) {
+      const { end } = progress;
+      progress = this.#extend(end, Math.ceil(Math.min(time, progress.time + strideMicros)));
+      const steps = progress.end.position - end.position;
+      strideMicros = steps < UNITS_PER_YIELD ? 2 * strideMicros : Math.ceil((strideMicros * UNITS_PER_YIELD) / steps);
+      if (steps > UNITS_PER_YIELD / 2) yield Math.floor((100 * (progress.time - start.time)) / (time - start.time));
     }
   }
 
-  /** Computes the run up to `position`, or to its end if that comes first. */
+  /** Computes the run up to `position`, or until it is over. */
   extendToPosition(position: number): void {
-    const before = this.timeline.end.position;
-    if (position <= before) return;
-    this.forgetAhead();
-    let played = this.session.reach(position);
-    while (played.end.position < position && !played.over) played = this.session.reach(position);
-    this.#changedFrom(before);
-    this.isOver = played.over;
+    const oldEnd = this.timeline.end.position;
+    if (position <= oldEnd) return;
+    let progress = this.session.reach(position);
+    while (progress.end.position < position && !progress.over) progress = this.session.reach(position);
+    this.#invalidateFrom(oldEnd, progress.over);
   }
 
-  /**
-   * Searches one more, longer slice past the end, on a copy of the run. Returns the copy's time line, or null when the
-   * search is exhausted.
-   */
-  lookAhead(): Timeline | null {
+  /** Plays one more, longer slice past the end on a fork. The fork replaces the run once its time line `hasNewMoment`. */
+  searchPastEnd(hasNewMoment: (timeline: Timeline) => boolean): SearchResult {
     const { end } = this.timeline;
-    this.#ahead ??= { session: this.session.fork(), played: { end, time: end.time, over: false } };
-    const { session, played } = this.#ahead;
-    const looked = played.time - end.time;
-    if (played.over || looked >= LOOK_AHEAD) return null;
-    const piece = Math.min(LOOK_AHEAD, looked + Math.min(MAX_SLICE_MICROS, Math.max(MIN_SLICE_MICROS, looked)));
-    const until = end.time + piece;
-    // The last step may lie before the time that was played.
-    this.#ahead.played = this.#recordingCall({ until }, () => session.runOn(until - played.end.time));
-    return this.#readTimeline(session, this.timeline, end.position);
+    this.#search ??= { session: this.session.fork(), progress: { end, time: end.time, over: false } };
+    const { session, progress } = this.#search;
+    const searchedMicros = progress.time - end.time;
+    if (progress.over || searchedMicros >= MAX_SEARCH_MICROS) {
+      this.cancelSearch();
+      return 'nothing';
+    }
+    const sliceMicros = Math.min(MAX_SLICE_MICROS, Math.max(MIN_SLICE_MICROS, searchedMicros));
+    const until = end.time + Math.min(MAX_SEARCH_MICROS, searchedMicros + sliceMicros);
+    // `runOn` counts from the last step, which may lie before the time that was played.
+    this.#search.progress = this.#callEngine({ until }, () => session.runOn(until - progress.end.time));
+    if (!hasNewMoment(this.#readTimeline(session, end.position))) return 'not-yet';
+    // After this swap, cancelling the search frees the old session.
+    [this.#loadedSession, this.#search.session] = [session, this.session];
+    this.#invalidateFrom(end.position, this.#search.progress.over);
+    return 'found';
   }
 
-  /** Adopts the copy that searched ahead as the run. */
-  keepAhead(): void {
-    if (this.#ahead === null) return;
-    const before = this.timeline.end.position;
-    free(this.session);
-    this.#loadedSession = this.#ahead.session;
-    const { over } = this.#ahead.played;
-    this.#ahead = null;
-    this.#changedFrom(before);
-    this.isOver = over;
+  cancelSearch(): void {
+    freeSession(this.#search?.session);
+    this.#search = null;
   }
 
-  forgetAhead(): void {
-    if (this.#ahead !== null) free(this.#ahead.session);
-    this.#ahead = null;
-  }
-
-  // ── from one engine to the next ──
-
-  /** From a reel to the engine. */
+  /** Moves the run from a reel to the engine. */
   moveTo(engine: Engine): void {
-    this.#engine = engine;
-    this.#playedPosition = this.timeline.end.position;
-    this.rebuild();
-  }
-
-  /** Replays the story and its actions in a fresh engine. */
-  rebuild(): void {
+    this.engine = engine;
+    this.#replayEnd = this.timeline.end.position;
     this.dropSession();
-    runToEnd(this.loading());
   }
 
-  /** Forgets the session without freeing it, as after a panic. */
+  /** Forgets the session without freeing it, as after a panic. It is replayed when next needed. */
   dropSession(): void {
-    if (this.#loadedSession !== null) this.#savedByHand = null;
-    this.#ahead = null;
-    this.#loadedSession = null;
-    this.#changedFrom(0);
-    this.#timeline = null;
+    if (this.#loadedSession !== null) this.#savedUserActsText = null;
+    this.#search = this.#loadedSession = this.#cachedTimeline = this.failedCall = null;
+    this.#invalidateFrom(0);
   }
 
   /** Frees the session. It is replayed when next needed. */
@@ -351,57 +301,38 @@ export class Run {
     const { byHand, played } = this.saved();
     this.free();
     this.dropSession();
-    this.#playedPosition = played;
-    this.#savedByHand = byHand;
-  }
-
-  /** Replays the run first if it is unloaded. Callers may read the session, but change it only through this class. */
-  get session(): Session {
-    return this.#loadedSession ?? runToEnd(this.loading());
+    [this.#savedUserActsText, this.#replayEnd] = [byHand, played];
   }
 
   /** Replays an unloaded run. If that is cancelled, it stays unloaded. */
-  *loading(): Work<Session> {
-    if (this.#loadedSession === null) {
-      const session = yield* opening(this.#engine, [this.story, this.#byHand]);
-      this.#loadedSession = yield* freeOnFailure(session, this.#replaying(session));
-    }
-    return this.#loadedSession;
+  *load(): Work<Session> {
+    if (this.#loadedSession !== null) return this.#loadedSession;
+    const session = yield* openSession(this.engine, [this.story, this.initialActsText]);
+    this.#loadedSession = yield* freeOnFailure(session, this.#replayChanges(session));
+    return session;
   }
 
-  *#replaying(session: Session): Work {
-    for (const { position, line } of this.#acts) {
-      yield* reaching(session, position);
+  *#replayChanges(session: Session): Work {
+    for (const { position, line } of this.#changes) {
+      yield* computeUpTo(session, position);
       if (line === null) session.undoTo(position);
-      else session.finishAct(position, yield* trying(session, position, line));
+      else session.finishAct(position, yield* playOnCopy(session, position, line));
     }
-    yield* reaching(session, this.#playedPosition);
+    yield* computeUpTo(session, this.#replayEnd);
   }
 
   free(): void {
-    this.forgetAhead();
-    if (this.#loadedSession !== null) free(this.#loadedSession);
-  }
-
-  /** Invalidates what is cached after this position. */
-  #changedFrom(position: number): void {
-    this.isOver = false;
-    this.#timelineValidUntil = Math.min(this.#timelineValidUntil, position);
-    this.#board = null;
-  }
-
-  #readTimeline(session: Session, known: Timeline | null, from: number): Timeline {
-    this.#momentKinds ??= this.#engine.momentKinds();
-    return mergeTimeline(known, session.timeline(from), from, this.#momentKinds);
+    this.cancelSearch();
+    freeSession(this.#loadedSession);
   }
 }
 
-function free(session: Session): void {
+function freeSession(session?: Session | null): void {
   try {
     // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's memory.
     // So this harmless call is a probe: if it throws, `free` is skipped.
-    session.partitionFor('', '');
-    session.free();
+    session?.partitionFor('', '');
+    session?.free();
   } catch {
     // The engine panicked, so the session is gone already.
   }

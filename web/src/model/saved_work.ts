@@ -1,16 +1,15 @@
 // All that the user has done on the page, as plain data that outlives a reload. A link has only the run on screen, and is
-// written with a delay.
+// written with a delay. The names of the fields are a stored format.
 // A branch is one version of the run that the user can return to.
 
 import type { ActMark, Mark } from '../engine/view';
-import type { Branch, StoryHead } from './branch';
-import { lastUserAct } from './branch';
+import { type Branch, lastUserAct, type StoryHead } from './branch';
 import type { Intent } from './intent';
 import type { Run } from './run';
 import type { State } from './state';
 
-/** What a branch has besides its story and its run. */
-export interface BranchFields extends Pick<Branch, 'id' | 'title' | 'forkPoint'> {
+/** What a branch has besides its story, its fork point and its run. */
+export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
   /** The user's actions after the fork, as of when it was left. */
   acts: readonly ActMark[];
   /** `at` is where the user left the branch, and `seen` the furthest position that was shown. */
@@ -21,6 +20,7 @@ export interface BranchFields extends Pick<Branch, 'id' | 'title' | 'forkPoint'>
 }
 
 export interface SavedBranch extends BranchFields, ReturnType<Run['saved']> {
+  parted: Branch['forkPoint'];
   /** Indexes into `heads` and `texts`, which most branches share. */
   head: number;
   text: number;
@@ -31,6 +31,7 @@ export interface SavedBranches {
   texts: string[];
   /** In the order in which they were last shown. */
   all: SavedBranch[];
+  /** Ids: the branch on screen, and the redo stack. */
   current: number;
   undone: number[];
 }
@@ -39,8 +40,8 @@ export interface SavedWork {
   format: 1;
   branches: SavedBranches;
   view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft' | 'whatIf'>;
-  /** Acts that were still waiting for the engine. */
-  waiting: Intent[];
+  /** Intents that were still waiting for the engine, with their `kind` under the name `want`. */
+  waiting: { want: Intent['kind'] }[];
 }
 
 /** Whether the page holds more than a shipped story or untouched free play. */

@@ -1,28 +1,21 @@
 // A schedule maps wall time to places in the run and back, as a chain of linear segments. Playback moves along it in either
-// direction, and the scrubber and the lanes are drawn along it.
+// direction, and the time line is drawn along it.
 // Wall time is time on screen (ms). A place, or `Mark`, is a position together with a model time (µs).
 
-import { firstIndexWhere } from '../engine/sorted';
+import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import type { Mark } from '../engine/view';
 import type { MomentGroup } from './grouping';
 
-export type SegmentMode =
-  /** Model time passes: messages travel. */
-  | 'travel'
-  /** Time stands still, so that a moment can be read. */
-  | 'hold'
-  /** A long idle wait, shortened and labelled. */
-  | 'fold';
-
 export interface Segment {
-  mode: SegmentMode;
+  /** In a `travel` model time passes. In a `hold` it stands still, so that a moment can be read. A `fold` shortens a long wait. */
+  mode: 'travel' | 'hold' | 'fold';
   from: Mark;
   to: Mark;
   /** The highest position within the segment. The engine finds the exact one from the time. */
   maxPosition: number;
-  /** Set on a 'hold' that shows several moments as one. */
-  group?: MomentGroup;
-  /** `starts` and `ends` are ms of wall time from the start of the schedule. */
+  /** Set on a hold that shows several moments as one. */
+  group: MomentGroup | null;
+  /** Wall time from the start of the schedule. */
   startMs: number;
   endMs: number;
 }
@@ -35,72 +28,70 @@ export interface PlaybackSchedule {
 /** The point of a schedule at a wall time: a model time, and the range of positions that it may belong to. */
 export interface SchedulePoint {
   time: number;
-  /** The engine finds the exact position within these bounds from the time. They are equal on a hold. */
   minPosition: number;
   maxPosition: number;
   segment: Segment;
 }
 
-export class ScheduleBuilder {
-  readonly #segments: Segment[] = [];
-  #place: Mark;
-  #wall = 0;
+/** A schedule that grows by one segment at a time. */
+export class ScheduleBuilder implements PlaybackSchedule {
+  readonly segments: Segment[] = [];
+  durationMs = 0;
 
-  constructor(begin: Mark) {
-    this.#place = begin;
+  /** `end` is the place that the schedule has reached, which is at first its beginning. */
+  constructor(public end: Mark) {}
+
+  /** Appends a segment. By default `maxPosition` excludes the step at `to`, which belongs to the next segment. */
+  add(
+    mode: Segment['mode'],
+    to: Mark,
+    wallMs: number,
+    maxPosition = Math.max(this.end.position, to.position - 1),
+  ): this {
+    const startMs = this.durationMs;
+    this.durationMs += Math.max(0, wallMs);
+    if (wallMs > 0)
+      this.segments.push({ mode, from: this.end, to, maxPosition, group: null, startMs, endMs: this.durationMs });
+    this.end = to;
+    return this;
   }
 
-  get place(): Mark {
-    return this.#place;
-  }
-
-  /** Appends a segment of `wall` ms. By default `most` excludes the step at `to`, which belongs to the next segment. */
-  go(mode: SegmentMode, to: Mark, wall: number, most = Math.max(this.#place.position, to.position - 1)): void {
-    if (wall > 0)
-      this.#segments.push({ mode, from: this.#place, to, maxPosition: most, startMs: this.#wall, endMs: this.#wall + wall });
-    this.#wall += Math.max(0, wall);
-    this.#place = to;
-  }
-
-  /** Adds a pause at a moment. */
-  hold(group: MomentGroup, wall: number): void {
-    if (wall <= 0) return;
-    this.#place = group.place;
-    this.go('hold', group.place, wall);
-    if (group.count > 1) (this.#segments.at(-1) as Segment).group = group;
-  }
-
-  build(): PlaybackSchedule {
-    return { segments: this.#segments, durationMs: this.#wall };
+  /** Appends a pause at a group of moments. */
+  hold(group: MomentGroup, wallMs: number): void {
+    if (wallMs <= 0) return;
+    this.end = group.place;
+    this.add('hold', group.place, wallMs);
+    if (group.count > 1) (this.segments.at(-1) as Segment).group = group;
   }
 }
 
-export function pointAt(schedule: PlaybackSchedule, wall: number): SchedulePoint | undefined {
-  const segment = schedule.segments[Math.max(0, firstIndexWhere(schedule.segments, ({ startMs: starts }) => starts > wall) - 1)];
+const clampFraction = (fraction: number) => Math.min(1, Math.max(0, fraction));
+
+/** Undefined for an empty schedule. */
+export function pointAt({ segments }: PlaybackSchedule, wallMs: number): SchedulePoint | undefined {
+  const segment = lastWhere(segments, ({ startMs }) => startMs <= wallMs) ?? segments[0];
   if (segment === undefined) return undefined;
-  const fraction = Math.min(1, Math.max(0, (wall - segment.startMs) / (segment.endMs - segment.startMs)));
-  const time = segment.from.time + fraction * (segment.to.time - segment.from.time);
-  if (fraction === 1 && segment.to.position > segment.maxPosition)
-    return { time, minPosition: segment.to.position, maxPosition: segment.to.position, segment };
-  return { time, minPosition: segment.from.position, maxPosition: segment.maxPosition, segment };
+  const { from, to, maxPosition, startMs, endMs } = segment;
+  const fraction = clampFraction((wallMs - startMs) / (endMs - startMs));
+  const time = from.time + fraction * (to.time - from.time);
+  const hasArrived = fraction === 1 && to.position > maxPosition;
+  if (hasArrived) return { time, minPosition: to.position, maxPosition: to.position, segment };
+  return { time, minPosition: from.position, maxPosition, segment };
 }
 
-/** The wall time at which a place is reached, or with `last` the time at which it is left. */
-export function wallMsAt({ segments, durationMs: length }: PlaybackSchedule, place: Mark, last = false): number {
-  // Segments are sorted by both start and end.
-  const i = last
-    ? firstIndexWhere(segments, ({ from }) => isAfter(from, place)) - 1
-    : firstIndexWhere(segments, ({ to }) => !isAfter(place, to));
-  const segment = segments[i];
-  if (segment === undefined) return last ? 0 : length;
-  return wallWithin(segment, place, last);
-}
-
-function wallWithin(segment: Segment, place: Mark, last: boolean): number {
-  if (segment.mode === 'hold') return last ? segment.endMs : segment.startMs;
-  const span = segment.to.time - segment.from.time;
-  const fraction = span === 0 ? Number(isAfter(place, segment.from)) : (place.time - segment.from.time) / span;
-  return segment.startMs + Math.min(1, Math.max(0, fraction)) * (segment.endMs - segment.startMs);
+/** The wall time at which playback arrives at a place, or leaves it. They differ where there is a hold. */
+export function wallMsAt(schedule: PlaybackSchedule, place: Mark, when: 'arriving' | 'leaving' = 'arriving'): number {
+  const { segments, durationMs } = schedule;
+  const isLeaving = when === 'leaving';
+  const segment = isLeaving
+    ? lastWhere(segments, ({ from }) => !isAfter(from, place))
+    : segments[firstIndexWhere(segments, ({ to }) => !isAfter(place, to))];
+  if (segment === undefined) return isLeaving ? 0 : durationMs;
+  const { mode, from, to, startMs, endMs } = segment;
+  if (mode === 'hold') return isLeaving ? endMs : startMs;
+  const fraction =
+    to.time === from.time ? Number(isAfter(place, from)) : (place.time - from.time) / (to.time - from.time);
+  return startMs + clampFraction(fraction) * (endMs - startMs);
 }
 
 /** Compares by time, then by position. */

@@ -1,10 +1,12 @@
 // Does long work of the engine in slices, so that the page stays responsive, shows the progress and can be stopped.
+// There is at most one job at a time: opening a run, or an action of the user on the current one.
 
 import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
 import { groupMoments } from './grouping';
+import type { Presenter } from './presenter';
 import { Run } from './run';
-import { freeOnFailure, opening, PIECE, type Work } from './work';
+import { freeOnFailure, openSession, UNITS_PER_YIELD, type Work } from './work';
 
 /** Units of work (about one per step) done at once. Ordinary work fits in, so it is synchronous on any machine. */
 const FIRST_SLICE_UNITS = 6_000;
@@ -14,121 +16,109 @@ const SLICE_MS = 20;
 
 export type OpenResult = { run: Run } | { error: StoryError };
 
-interface Job {
-  /** Yields the progress after each slice. */
-  slices: Generator<number, void>;
-  stopped(): void;
-  stopListening(): void;
+interface Job<T> {
+  kind: 'opening' | 'action';
+  work: Work<T>;
+  onDone(result: T): void;
+  onStopped?: (() => void) | undefined;
 }
 
 export class SliceRunner {
-  readonly #report: (percent: number | null) => void;
-  readonly #withPanicRecovery: (work: () => void, host: EngineHost) => void;
-  #job: Job | null = null;
-  #lastOpenArguments: Parameters<SliceRunner['open']> | null = null;
+  #job: (Job<unknown> & { stopWatchingRestarts(): void }) | null = null;
+  /** Repeats the last call of `open`. */
+  reopen = () => {};
 
-  /** `report` gets null when no work is under way any more. */
   constructor(
-    report: (percent: number | null) => void,
-    withPanicRecovery: (work: () => void, host: EngineHost) => void,
-  ) {
-    this.#report = report;
-    this.#withPanicRecovery = withPanicRecovery;
-  }
+    private readonly presenter: Presenter,
+    private readonly withPanicRecovery: (work: () => void, host: EngineHost) => void,
+  ) {}
 
-  /** Opens a run and plays it on to `time` (µs), in place of any work under way. */
-  open(host: EngineHost, request: Parameters<Engine['open']>, done: (opened: OpenResult) => void, time = 0): void {
+  /** Opens a run and plays it on to `time` (µs), in place of any job under way. */
+  open(host: EngineHost, request: Parameters<Engine['open']>, onDone: (result: OpenResult) => void, time = 0): void {
     this.stop();
-    this.#lastOpenArguments = [host, request, done, time];
-    this.start(host, openingRun(host.engine, request, time), done);
+    this.reopen = () => this.open(host, request, onDone, time);
+    this.start({ kind: 'opening', work: openRun(host.engine, request, time), onDone }, host);
   }
 
-  /** Finishes short work at once and returns false. Long work replaces any that is under way, and returns true. */
-  start<T>(host: EngineHost, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
-    const first = firstSlice(work);
+  /** Finishes a short job at once and returns false. A long job replaces any that is under way, and returns true. */
+  start<T>(request: Job<T>, host = this.presenter.host): boolean {
+    const first = firstSlice(request.work);
     if (first.done) {
-      done(first.value);
+      request.onDone(first.value);
       return false;
     }
     this.stop();
-    const slices = laterSlices(work, first.value, (result) => {
-      this.#end();
-      done(result);
-    });
-    // An engine that restarts takes the half-done work with it.
-    this.#job = { slices, stopped, stopListening: host.onRestart(() => this.#end()?.stopped()) };
-    this.#nextSlice(host, this.#job);
+    // If the engine restarts, the half-done work is lost with its memory.
+    const job = { ...request, stopWatchingRestarts: host.onRestart(() => this.#forgetJob()?.onStopped?.()) };
+    const continueAfter = (slice: IteratorResult<number, T>): void => {
+      if (slice.done) this.#forgetJob()?.onDone(slice.value);
+      else {
+        this.#showProgress(slice.value);
+        inNextTask(() => this.#job === job && this.withPanicRecovery(() => continueAfter(laterSlice(job.work)), host));
+      }
+    };
+    this.#job = job;
+    continueAfter(first);
     return true;
   }
 
-  /** Opens again what was stopped. */
-  retry(): void {
-    if (this.#lastOpenArguments !== null) this.open(...this.#lastOpenArguments);
-  }
-
   stop(): void {
-    this.#job?.slices.return();
-    this.#end()?.stopped();
+    this.#job?.work.return(undefined);
+    this.#forgetJob()?.onStopped?.();
   }
 
-  /** Forgets the job and clears the progress. Unlike `stop`, it neither cancels the work nor calls `stopped`. */
-  #end(): Job | null {
+  /** An action depends on the current branches, so the next action cancels it. Returns whether one was under way. */
+  cancelAction(): boolean {
+    const isActing = this.#job?.kind === 'action';
+    if (isActing) this.stop();
+    return isActing;
+  }
+
+  #forgetJob(): Job<unknown> | null {
     const job = this.#job;
-    job?.stopListening();
+    job?.stopWatchingRestarts();
     this.#job = null;
-    this.#report(null);
+    this.#showProgress(null);
     return job;
   }
 
-  #nextSlice(host: EngineHost, job: Job): void {
-    const slice = job.slices.next();
-    if (slice.done) return;
-    this.#report(slice.value);
-    inNextTask(() => {
-      if (this.#job === job) this.#withPanicRecovery(() => this.#nextSlice(host, job), host);
-    });
+  #showProgress(progressPercent: number | null): void {
+    if (progressPercent !== this.presenter.state.progressPercent) this.presenter.set({ progressPercent });
   }
 }
 
 /** Works synchronously up to `FIRST_SLICE_UNITS` units. It gives up early if the progress shows that the work will not fit. */
 function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
-  for (let units = PIECE; ; units += PIECE) {
-    const piece = work.next();
-    if (piece.done || units > FIRST_SLICE_UNITS) return piece;
-    if (units === SAMPLE_UNITS && piece.value < (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS) return piece;
+  for (let units = UNITS_PER_YIELD; ; units += UNITS_PER_YIELD) {
+    const progress = work.next();
+    if (progress.done || units > FIRST_SLICE_UNITS) return progress;
+    if (units === SAMPLE_UNITS && progress.value < (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS) return progress;
   }
 }
 
-function* laterSlices<T>(work: Work<T>, progress: number, done: (result: T) => void): Generator<number, void> {
-  let piece: IteratorResult<number, T> = { value: progress };
-  try {
-    while (!piece.done) {
-      yield piece.value;
-      const deadline = performance.now() + SLICE_MS;
-      // What follows 100 % is a few large pieces, such as drawing. Each gets a slice of its own.
-      do piece = work.next(deadline);
-      while (!piece.done && piece.value < 100 && performance.now() < deadline);
-    }
-  } finally {
-    work.return(undefined as T);
-  }
-  done(piece.value);
+/** Works for `SLICE_MS`. What follows 100 % is a few large pieces, such as drawing, so each of those ends the slice. */
+function laterSlice<T>(work: Work<T>): IteratorResult<number, T> {
+  const deadline = performance.now() + SLICE_MS;
+  let progress = work.next(deadline);
+  while (!progress.done && progress.value < 100 && performance.now() < deadline) progress = work.next(deadline);
+  return progress;
 }
 
-function* openingRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Work<OpenResult> {
+function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Work<OpenResult> {
   try {
-    const run = new Run(engine, request[0], request[1], yield* opening(engine, request));
-    return { run: yield* freeOnFailure(run, preparing(run, time)) };
+    const [story, userActsText] = request;
+    const run = new Run(engine, story, userActsText, yield* openSession(engine, request));
+    return { run: yield* freeOnFailure(run, prepareRun(run, time)) };
   } catch (error) {
     if (isStoryError(error)) return { error };
     throw error;
   }
 }
 
-/** Loads a run, plays it on to a time (µs), and fills the caches that its first picture needs. */
-export function* preparing(run: Run, time: number): Work {
-  yield* run.loading();
-  if (time > 0) yield* run.reachingTime(time);
+/** Loads a run, plays it on to a time (µs), and fills the caches that its first picture needs, each in a slice of its own. */
+export function* prepareRun(run: Run, time: number): Work {
+  yield* run.load();
+  if (time > 0) yield* run.extendInSlices(time);
   yield 100;
   const { timeline } = run;
   yield 100;

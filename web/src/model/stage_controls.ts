@@ -1,11 +1,11 @@
 // The story lines behind the controls of free play. Each does what an operator would have to do with Kafka.
 
 import type { Board, PartitionView } from '../engine/view';
-import { FREE_PLAY, FREE_PLAY_TOPIC, LINK_DELAY } from './free_play';
+import { CONNECTION_DELAY_MICROS, FREE_PLAY, FREE_PLAY_TOPIC } from './free_play';
 import type { Intent } from './intent';
 import { MAX_STAGE_BROKERS } from './picture';
 
-/** A number with − and + buttons. `less` and `more` are the intents that they send. */
+/** A number with − and + buttons. `decrease` and `increase` are the intents (requests to the store) that they send. */
 export interface Stepper {
   name: 'partitions' | 'copies' | 'minIsr';
   value: number;
@@ -16,14 +16,16 @@ export interface Stepper {
 
 const PARTITION_LIMIT = 12;
 const act = (...lines: string[]): Intent => ({ kind: 'act', line: lines.join('\n') });
+/** Gives a connection, or all those of a broker, the delay that free play has everywhere. */
+const delayLine = (connection: string) => `slow ${connection} by=${CONNECTION_DELAY_MICROS}us`;
 /** The replicas that a partition will have once its reassignment is over. */
 const targetReplicas = ({ replicas }: PartitionView) =>
   replicas.flatMap(({ broker, removing }) => (removing ? [] : broker));
 
-/** The − and + controls for a topic's partitions, copies and min.insync.replicas, with the intent that each button sends. */
+/** The steppers for a topic's partitions, copies and min.insync.replicas. */
 export function topicSteppers(board: Board, topic: string): Stepper[] {
-  const all = board.partitions.filter((one) => one.topic === topic);
-  const last = all.at(-1);
+  const partitions = board.partitions.filter((partition) => partition.topic === topic);
+  const last = partitions.at(-1);
   // Only a large board lists `topics`. It has only some of the partitions, so it gets no steppers.
   if (last === undefined || board.topics.length > 0) return [];
   const [first, ...rest] = targetReplicas(last);
@@ -31,73 +33,64 @@ export function topicSteppers(board: Board, topic: string): Stepper[] {
   // Kafka never asks for more replicas in sync than there are.
   const minIsr = Math.min(copies, last.minInsyncReplicas);
   const setMinIsr = (count: number) => act(`config topic ${topic} min.insync.replicas=${count}`);
-  const add = act(`create-partitions ${topic} ${all.length + 1} assignment=${[...rest, first]}`);
+  const count = partitions.length;
+  // The new partition's replicas are rotated by one, so that another broker leads it.
+  const addPartition = act(`create-partitions ${topic} ${count + 1} assignment=${[...rest, first]}`);
+  const removePartition = topic === FREE_PLAY_TOPIC ? restartWith(partitions.slice(0, -1)) : null;
+  const removeCopy = act(reassignLine(partitions, (partition) => withoutFollower(partition, copies - 1)));
   return [
-    {
-      name: 'partitions',
-      value: all.length,
-      decrease:
-        all.length > 1 && topic === FREE_PLAY_TOPIC ? { kind: 'free-play', text: restartWith(all.slice(0, -1)) } : null,
-      increase: all.length < PARTITION_LIMIT ? add : null,
-    },
-    {
-      name: 'copies',
-      value: copies,
-      decrease: copies > 1 ? reassign(all, (one) => withoutFollower(one, copies - 1)) : null,
-      increase: copies < MAX_STAGE_BROKERS ? addCopy(board, all, copies + 1) : null,
-    },
-    {
-      name: 'minIsr',
-      value: minIsr,
-      decrease: minIsr > 1 ? setMinIsr(minIsr - 1) : null,
-      increase: minIsr < copies ? setMinIsr(minIsr + 1) : null,
-    },
+    stepper('partitions', count, PARTITION_LIMIT, removePartition, addPartition),
+    stepper('copies', copies, MAX_STAGE_BROKERS, removeCopy, addCopy(board, partitions, copies + 1)),
+    stepper('minIsr', minIsr, copies, setMinIsr(minIsr - 1), setMinIsr(minIsr + 1)),
   ];
 }
 
-function reassign(all: PartitionView[], replicas: (one: PartitionView) => number[], before: string[] = []): Intent {
-  return act(...before, `reassign plan ${all.map((one) => `${one.name}=${replicas(one)}`).join(' ')}`);
+function stepper(name: Stepper['name'], value: number, max: number, less: Intent | null, more: Intent): Stepper {
+  return { name, value, decrease: value > 1 ? less : null, increase: value < max ? more : null };
+}
+
+function reassignLine(partitions: PartitionView[], replicasOf: (partition: PartitionView) => number[]): string {
+  return `reassign plan ${partitions.map((partition) => `${partition.name}=${replicasOf(partition)}`).join(' ')}`;
 }
 
 /** Keeps the leader, then the replicas in sync, each in its place in the assignment. */
 function withoutFollower(partition: PartitionView, copies: number): number[] {
   const keepPriority = (id: number) => Number(id === partition.leader) + Number(partition.isr.includes(id));
-  const kept = targetReplicas(partition).sort((a, b) => keepPriority(b) - keepPriority(a));
-  return targetReplicas(partition).filter((id) => kept.indexOf(id) < copies);
+  const byPriority = targetReplicas(partition).sort((a, b) => keepPriority(b) - keepPriority(a));
+  return targetReplicas(partition).filter((id) => byPriority.indexOf(id) < copies);
 }
 
 /** A broker holds at most one copy of a partition, so more copies than brokers need another broker. */
-function addCopy({ brokers }: Board, all: PartitionView[], copies: number): Intent {
+function addCopy({ brokers }: Board, partitions: PartitionView[], copies: number): Intent {
   const ids = brokers.map(({ id }) => id);
   const added = Math.max(...ids) + 1;
-  const setUp = [
-    `add-broker b${added}`,
-    ...ids.map((id) => `slow b${added}-b${id} by=${LINK_DELAY}us`),
-    `run until b${added} state=running`,
-  ];
-  const replicas = (one: PartitionView) => [...new Set([...targetReplicas(one), ...ids, added])].slice(0, copies);
-  return reassign(all, replicas, copies > ids.length ? setUp : []);
+  const delays = ids.map((id) => delayLine(`b${added}-b${id}`));
+  const setUp = copies > ids.length ? [`add-broker b${added}`, ...delays, `run until b${added} state=running`] : [];
+  const candidates = (partition: PartitionView) => [...new Set([...targetReplicas(partition), ...ids, added])];
+  const reassignment = reassignLine(partitions, (partition) => candidates(partition).slice(0, copies));
+  return act(...setUp, reassignment);
 }
 
-/** Kafka cannot remove a partition, so free play starts again with the remaining ones. */
-function restartWith(all: PartitionView[]): string {
-  const brokers = Math.max(3, ...all.flatMap(targetReplicas));
-  const topic = `assignment=${all.map(targetReplicas).join('/')} min.insync.replicas=${all[0]?.minInsyncReplicas}`;
-  const slowed = Array.from({ length: brokers - 3 }, (_, index) => `slow b${index + 4} by=${LINK_DELAY}us\n`);
-  return FREE_PLAY.replace('brokers=3', `brokers=${brokers}`)
+/** Kafka cannot remove a partition, so free play starts again with the remaining ones. Its text has three brokers; more are added. */
+function restartWith(partitions: PartitionView[]): Intent {
+  const brokers = Math.max(3, ...partitions.flatMap(targetReplicas));
+  const topic = `assignment=${partitions.map(targetReplicas).join('/')} min.insync.replicas=${partitions[0]?.minInsyncReplicas}`;
+  const delays = Array.from({ length: brokers - 3 }, (_, index) => `${delayLine(`b${index + 4}`)}\n`);
+  const text = FREE_PLAY.replace('brokers=3', `brokers=${brokers}`)
     .replace('assignment=1,2,3 min.insync.replicas=2', topic)
     .replaceAll('value=order', 'value=order partition=0')
-    .replace('slow producer ', `${slowed.join('')}$&`)
+    .replace('slow producer ', `${delays.join('')}$&`)
     .replace(WELCOME_CAPTION, RESTARTED_CAPTION);
+  return { kind: 'free-play', text };
 }
 
 const WELCOME_CAPTION = '"Kafka keeps three copies of this log." "Send a record, then crash the leader."';
 const RESTARTED_CAPTION =
   '"Kafka cannot remove a partition, so the run has started again." "In a real cluster you would create a new topic and copy the records."';
 
-/** `link` is a connection such as b3-b1. Healing also ends free play's own delay, which is then set again. */
-export const connectionLines = (link: string) => ({
-  slow: `slow ${link} by=1s`,
-  cut: `cut ${link}`,
-  heal: `heal ${link}\nslow ${link} by=${LINK_DELAY}us`,
+/** The lines for a connection such as b3-b1. Healing also ends free play's own delay, which is then set again. */
+export const connectionLines = (connection: string) => ({
+  slow: `slow ${connection} by=1s`,
+  cut: `cut ${connection}`,
+  heal: `heal ${connection}\n${delayLine(connection)}`,
 });

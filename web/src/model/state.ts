@@ -26,9 +26,10 @@ import type {
 import type { LazyPart, Problem } from '../text/problem';
 import type { Branch, StoryHead } from './branch';
 import type { OpenConsole } from './console';
+import type { Draft } from './draft';
 import type { Entity } from './entity';
 import type { MomentGroup } from './grouping';
-import type { Draft, Editing, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
+import type { Editing, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
 import type { LaneRows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { FormValues } from './menu';
@@ -38,15 +39,25 @@ import type { Direction } from './playback';
 import type { PlaybackPlan } from './playback_plan';
 import type { Target } from './target';
 
+/** The content of the panel beside the picture. It is empty while that panel is closed. */
+export interface SidePanel {
+  log: LogLine[];
+  question: Question | null;
+  answer: Answer | null;
+  /** The inspector's content for the selection; null until the engine has loaded. */
+  inspectorContent: InspectorContent | null;
+  /** The metrics of the selected broker or controller. */
+  metrics: ExplainedMetric[];
+}
+
 /** The run at the position on screen. Absent while loading and when the story is broken. */
-export interface ShownRun extends PlaybackPlan {
+export interface ShownRun extends PlaybackPlan, SidePanel {
   board: Board;
   position: number;
   /** µs, between the time of this position and that of the next. */
   time: number;
-  /** Milliseconds along the playback schedule. */
+  /** How far along the playback this place is, and the furthest one that has been shown. */
   wallMs: number;
-  /** The furthest wall time that has been shown. */
   furthestWallMs: number;
   /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
   laneRows: LaneRows;
@@ -58,21 +69,13 @@ export interface ShownRun extends PlaybackPlan {
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
   recentEvents: TimedEvent[];
-  /** This and the next four are empty while the side panel is closed. */
-  log: LogLine[];
-  question: Question | null;
-  answer: Answer | null;
-  /** The inspector's content for the selection; null until the engine has loaded. */
-  inspectorContent: InspectorContent | null;
-  /** The metrics of the selected broker or controller. */
-  metrics: ExplainedMetric[];
   /** What the console prints; null while it is closed. */
   consoleOutput: Printed[] | null;
   /** Null while the ledger is closed. */
   ledger: ExplainedLedger | null;
   /** The partition that the produce form's key hashes to; null without a key. */
   keyPartition: number | null;
-  /** What *Next* does. */
+  /** What *Next* does: play to the next stop, open the next story, or play past the end. */
   nextAction: 'step' | 'story' | 'play-on';
 }
 
@@ -80,7 +83,7 @@ export interface ShownRun extends PlaybackPlan {
 export interface OpenMenu {
   target: Target;
   at: ScreenRect | null;
-  /** The entry whose form is shown. */
+  /** The key of the entry whose form is shown. */
   formKey: string | null;
   error: StoryError | null;
 }
@@ -91,7 +94,7 @@ export class State {
   commands: CommandListing[] = [];
   /** The kinds of traffic that a network fault can be limited to. */
   trafficKinds: string[] = [];
-  /** The rules that events follow, and those of them that can be switched off. */
+  /** The statement of each Kafka rule that an event follows, and the rules that can be switched off. */
   rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
   story: StoryHead | null = null;
   shown: ShownRun | null = null;
@@ -100,7 +103,7 @@ export class State {
   panicLink: string | null = null;
   playing: Direction | null = null;
   pace: Pace = { kind: 'event', speed: 1 };
-  /** What playback is skipping: a wait of `fold` µs, or a group of moments that are shown as one. */
+  /** What playback is skipping: a long wait, or a group of moments that are shown as one. */
   skipping: { waitMicros: number | null; group: MomentGroup | null } | null = null;
   /** Playing has stopped at the end of the run, because nothing happens for a while. */
   idleStop: IdleStop | null = null;
@@ -108,7 +111,6 @@ export class State {
   hasInteracted = false;
   /** A story that is not shipped was opened at the end of its setup. */
   isOpenedAtSetup = false;
-  /** The story on screen was opened by a link. */
   isFromLink = false;
   selected: Entity | null = null;
   /** Brokers and controllers selected together with it, to act on all. */
@@ -117,8 +119,9 @@ export class State {
   isAddingToSelection = false;
   /** The user's question, which replaces the default one. */
   userQuestion: Question | null = null;
+  /** The partition that the user chose to look at. */
   openPartition: string | null = null;
-  /** The first of the other partitions that is visible in the time line. */
+  /** How far the time line's list of partitions is scrolled, in rows. */
   firstLane = 0;
   /** The details: lanes in the time bar, and the panels beside the picture. */
   lanesOpen = false;
@@ -134,22 +137,22 @@ export class State {
   /** The rule whose popover is open, and its anchor. */
   rule: { name: string; at: ScreenRect } | null = null;
   ledger: OpenLedger | null = null;
-  /** The runs that one can go to, the one on screen among them. */
+  /** The runs that the user can go to, including the one on screen. */
   branches: Branch[] = [];
-  /** The branch on screen; `compared` is the one shown before it. */
+  /** The ids of the branch on screen, and of the one of the same story that was shown before it. */
   currentBranch: number | null = null;
   comparedBranch: number | null = null;
   /** The first line of the action that undo takes back. */
   actToUndo: ActMark | null = null;
   /** The branch that redo returns to. */
   branchToRedo: number | null = null;
+  /** The record in the produce form. */
   draft: Draft = { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' };
   draftError: StoryError | null = null;
   tab: Tab = 'happened';
   helpOpen = false;
   metricsOpen = false;
   lossSearch: { paste?: string } | null = null;
-  /** The story finder is open. */
   finderOpen = false;
   /** The open page of the course: empty for its list, or the name of a level that is not a story. Null if closed. */
   coursePage: string | null = null;
@@ -158,12 +161,11 @@ export class State {
   pasted: PastedContent | null = null;
   /** The run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null = null;
-  /** The dialog with links and exports is open. */
   shareOpen = false;
   /** The dialog that changes the run as a whole is open. */
   editing: Editing | null = null;
+  /** Whether the stage draws messages that carry no news, and marks how far each log is flushed. */
   idleMessages = false;
-  /** How far each log is flushed is marked on the stage. */
   diskLayer = false;
   reducedMotion = false;
   /** An intent is waiting for a download. */
@@ -172,9 +174,9 @@ export class State {
   actsWaiting = 0;
   /** A part of the page that the user waits for. */
   loadingPart: LazyPart | null = null;
-  /** Percent computed of a long run that is being opened. */
+  /** The progress of a long computation; null if there is none. */
   progressPercent: number | null = null;
-  /** For the live region: changes on step, pause and stop only. */
+  /** The text for screen readers. It changes on a step, a pause and a stop, and with the narration. */
   announcement = '';
 }
 

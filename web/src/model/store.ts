@@ -1,6 +1,6 @@
 // The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
 // panics, it rebuilds the run.
-// An intent is a request of the user. `host.reel` is defined only while a reel stands in for the engine.
+// An intent is a request of the user. A host is the engine or a reel; `host.reel` is defined only while a reel stands in for it.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
@@ -11,82 +11,91 @@ import { Actions } from './actions';
 import type { StoryHead } from './branch';
 import { Branches } from './branches';
 import type { Comparison } from './comparison';
-import { type Download, Downloads } from './downloads';
+import { type Download, downloadWithNotices } from './downloads';
 import { sameEntity } from './entity';
 import { FREE_PLAY } from './free_play';
 import { Handover } from './handover';
 import type { Intent } from './intent';
 import type { OpenedLink } from './link_content';
 import { LinkOpener } from './link_opener';
-import { openMenu } from './open_menu';
 import { adjacentMoment, previousStop } from './playback_plan';
 import { Player } from './player';
 import { Presenter } from './presenter';
 import type { EngineCall, Run, RunSource } from './run';
 import { hasWork, type SavedWork } from './saved_work';
+import { openMenu, select, toggleSelected } from './selection';
 import { SliceRunner } from './slices';
-import type { State } from './state';
+import type { ShownRun, State } from './state';
 import { StoryOpener, type StoryRequest } from './story_opener';
-import { noStorage, type TabStorage } from './tab_storage';
+import { noStorage } from './tab_storage';
 
 export class Store {
-  /** For what has to outlive a reload. */
-  readonly storage: TabStorage;
   readonly download: Download;
   /** Set while two runs are side by side. It then takes the intents that move in time. */
   comparison: Comparison | null = null;
   /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
   intercept: ((intent: Intent) => boolean) | undefined;
-  readonly #downloads: Downloads;
+  /** The call during which the engine panicked. */
+  failedCall: EngineCall | null = null;
   readonly #presenter: Presenter;
   readonly #player: Player;
   readonly #branches: Branches;
   readonly #slices: SliceRunner;
-  readonly #opener: StoryOpener;
+  readonly #stories: StoryOpener;
   readonly #links: LinkOpener;
   readonly #actions: Actions;
   readonly #handover: Handover;
-  #stopListening: () => void;
-  /** The call during which the engine panicked. */
-  failedCall: EngineCall | null = null;
+  /** A branch belongs to the host that it was started on, so every host used so far is watched for restarts. */
+  readonly #stopWatchingByHost = new Map<EngineHost, () => void>();
 
-  constructor(host: EngineHost, show: (state: State) => void, reducedMotion = false, storage = noStorage) {
-    this.storage = storage;
-    this.#presenter = new Presenter(host, show, reducedMotion);
-    this.#downloads = new Downloads(this.#presenter);
-    this.download = this.#downloads.download;
+  /** `storage` is for what has to outlive a reload. Only the full page has one. */
+  constructor(
+    host: EngineHost,
+    redraw: (state: State) => void,
+    reducedMotion = false,
+    readonly storage = noStorage,
+  ) {
+    const withPanicRecovery = this.#withPanicRecovery.bind(this);
+    this.#presenter = new Presenter(host, redraw, reducedMotion);
+    this.download = downloadWithNotices(this.#presenter);
     this.#handover = new Handover(this.#presenter);
-    this.#player = new Player(
-      this.#presenter,
-      (work) => this.#withPanicRecovery(work),
-      () => this.send({ kind: 'play-on' }),
-    );
+    this.#player = new Player(this.#presenter, withPanicRecovery, () => this.send({ kind: 'play-on' }));
     this.#branches = new Branches(this.#presenter);
-    this.#slices = new SliceRunner(
-      (opening) => {
-        if (opening !== this.state.progressPercent) this.#presenter.set({ progressPercent: opening });
-      },
-      (work, host) => this.#withPanicRecovery(work, host),
-    );
+    this.#slices = new SliceRunner(this.#presenter, withPanicRecovery);
     const parts = [this.#presenter, this.#player, this.#branches, this.#slices] as const;
-    this.#opener = new StoryOpener(...parts);
-    // Only the full page has a storage.
-    this.#opener.isPage = storage !== noStorage;
+    this.#stories = new StoryOpener(...parts);
+    this.#stories.isFullPage = storage !== noStorage;
     this.#links = new LinkOpener(...parts);
     this.#actions = new Actions(...parts);
-    this.#stopListening = host.onRestart(() => this.#rebuild());
+    this.#useHost(host);
   }
 
   get state(): State {
     return this.#presenter.state;
   }
 
+  get engine(): Engine {
+    return this.#presenter.host.engine;
+  }
+
   get digest(): string | null {
-    return this.read((run, { shown }) => shown && run.digest(shown.position));
+    return this.read((run, { shown }) => shown && run.sessionAt(shown.position).digest());
   }
 
   get storyText(): string | null {
-    return this.#withPanicRecovery(() => this.#presenter.run?.session.text() ?? null) ?? null;
+    return this.#withPanicRecovery(() => this.#presenter.run?.session.text()) ?? null;
+  }
+
+  /** Whether the story is somebody's own cluster, whose names must not reach a link unasked. */
+  get showsPastedNames(): boolean {
+    return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
+  }
+
+  /** Queries the current run directly. Null while there is no run or no engine. */
+  read<T>(query: (run: Run, state: State) => T): T | null {
+    const { run, host, state } = this.#presenter;
+    if (run === null || host.reel !== undefined) return null;
+    return this.#withPanicRecovery(() => query(run, state)) ?? null;
   }
 
   /** The picture needs another part of the board. */
@@ -96,16 +105,9 @@ export class Store {
     this.refresh();
   }
 
-  open(request: StoryRequest, at: string | null = null): void {
-    this.#withPanicRecovery(() => this.#opener.open(request, at));
-  }
-
-  /** Opens a story on a reel or in the engine. */
-  openIn(host: EngineHost, request: StoryRequest, at: string | null = null): void {
-    this.#withPanicRecovery(() => {
-      this.#startOn(host);
-      this.#opener.open(request, at);
-    }, host);
+  /** Reads the current position from the engine again. */
+  refresh(): void {
+    this.#withPanicRecovery(() => this.#presenter.refresh());
   }
 
   /** Sets what does not come from the run or from an intent. */
@@ -113,21 +115,22 @@ export class Store {
     this.#presenter.set(change);
   }
 
-  /** Whether the story is somebody's own cluster, whose names must not reach a link unasked. */
-  get showsPastedNames(): boolean {
-    return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
+  /** Opens a story on a reel or in the engine. `at` is a time or the id of a caption. */
+  open(request: StoryRequest, at: string | null = null, host = this.#presenter.host): void {
+    this.#withPanicRecovery(() => {
+      this.#startStoryOn(host);
+      this.#stories.open(request, at);
+    }, host);
   }
 
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
   openLink(host: EngineHost, link: OpenedLink): void {
-    this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startOn(host)), host);
+    this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startStoryOn(host)), host);
   }
 
   /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
   openLinkOnReel(host: EngineHost, link: OpenedLink): boolean {
-    return (
-      this.#withPanicRecovery(() => this.#links.openOnReel(host.engine, link, () => this.#startOn(host)), host) ?? false
-    );
+    return this.#presenter.batch(() => this.#links.openOnReel(host.engine, link, () => this.#startStoryOn(host)));
   }
 
   refuseLink(words: ProblemText): void {
@@ -141,9 +144,9 @@ export class Store {
   }
 
   /** What was asked for could not be downloaded. The run on screen stays. */
-  downloadFailed(trouble: Problem, retry: () => void): void {
+  downloadFailed(problem: Problem, retry: () => void): void {
     this.#presenter.set({ isWaitingForDownload: false, loadingPart: null });
-    this.#downloads.fail(trouble, retry);
+    this.#presenter.showProblem(problem, retry);
   }
 
   /** Null if nothing would be lost by a reload. */
@@ -152,24 +155,17 @@ export class Store {
     if (!branches) return null;
     const { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
     const view = { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf };
-    return { format: 1, branches, view, waiting: this.#handover.waitingActs };
+    const waiting = this.#handover.queuedActs.map(({ kind, ...fields }) => ({ want: kind, ...fields }));
+    return { format: 1, branches, view, waiting };
   }
 
-  /** Needs the engine. `failed` is called if that cannot play the work any more. */
-  restore(work: SavedWork, failed: () => void): void {
-    this.#withPanicRecovery(() =>
-      this.#actions.restore(work, (isRestored) => {
-        if (!isRestored) return failed();
-        for (const intent of work.waiting) this.#handle(intent);
-      }),
-    );
-  }
-
-  /** Queries the current run directly. Null while there is no run or no engine. */
-  read<T>(work: (run: Run, state: State) => T): T | null {
-    const { run, host, state } = this.#presenter;
-    if (run === null || host.reel !== undefined) return null;
-    return this.#withPanicRecovery(() => work(run, state)) ?? null;
+  /** Needs the engine. `onFailed` is called if that cannot play the work any more. */
+  restore(work: SavedWork, onFailed: () => void): void {
+    const onDone = (isRestored: boolean) => {
+      if (!isRestored) return onFailed();
+      for (const { want: kind, ...fields } of work.waiting) this.#handle({ kind, ...fields } as Intent);
+    };
+    this.#withPanicRecovery(() => this.#actions.restore(work, onDone));
   }
 
   /** Runs a line at the current position. Returns its error, if any. */
@@ -183,12 +179,8 @@ export class Store {
   }
 
   /** Runs another text and keeps the current run as a branch. Resolves to its error, if any; never, if the user stops it. */
-  rerun(written: RunSource, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
-    return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(written, story, at, resolve)));
-  }
-
-  get engine(): Engine {
-    return this.#presenter.host.engine;
+  rerun(source: RunSource, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
+    return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(source, story, at, resolve)));
   }
 
   /** Lets code that is loaded on demand use the presenter and the player, with recovery from panics. */
@@ -198,22 +190,25 @@ export class Store {
 
   send(intent: Intent): void {
     if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
-    if (intent.kind === 'recover' && this.#downloads.retry()) return;
-    const recorded = this.#placeOfRecorded(intent);
-    if (recorded !== null) this.#withPanicRecovery(() => this.#actOnReel(intent, recorded));
-    else if (intent.kind === 'recover' && this.#links.awaitsConfirmation)
-      this.#withPanicRecovery(() => this.#links.playAnyway());
-    else if (this.#handover.queueIfEngineNeeded(intent)) this.#takeOver();
+    const { problem } = this.state;
+    const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);
+    const recordedActStart = this.#handover.recordedActStart(intent);
+    if (retry) {
+      this.#presenter.set({ problem: null });
+      this.#withPanicRecovery(retry);
+    } else if (recordedActStart !== null) this.#withPanicRecovery(() => this.#actOnReel(intent, recordedActStart));
+    else if (this.#handover.deferUntilDownloaded(intent)) this.#takeOverIfDue();
     else this.#withPanicRecovery(() => this.#handle(intent));
   }
 
   /** The engine has loaded. It takes over from the reel when playback pauses. */
   engineLoaded(host: EngineHost): void {
-    this.#handover.offer(host);
-    this.#takeOver();
+    // Each caller that waited for the engine reports it. A second takeover would drop the acts done after the first.
+    if (this.#presenter.host.reel !== undefined) this.#handover.loadedEngine = host;
+    this.#takeOverIfDue();
   }
 
-  /** Free play's precomputed first acts have loaded. Sends the waiting intents again, as the reel may now serve them. */
+  /** Free play's recorded first acts have loaded. Sends the waiting intents again, as the reel may now serve them. */
   recordedActsLoaded(): void {
     if (this.state.actsWaiting === 0 || !this.state.isWaitingForDownload) return;
     this.#withPanicRecovery(() => {
@@ -221,21 +216,17 @@ export class Store {
     });
   }
 
-  /** The engine could not be loaded; the reel goes on. */
-  engineFailed(trouble: Problem): void {
-    this.#handover.refuse(trouble);
-  }
-
-  /** Reads the current position from the engine again. */
-  refresh(): void {
-    this.#withPanicRecovery(() => this.#presenter.refresh());
+  /** The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and queued intents are kept. */
+  engineFailed(problem: Problem): void {
+    const { isWaitingForDownload, actToUndo } = this.state;
+    if (isWaitingForDownload || actToUndo !== null) this.#presenter.set({ problem, isWaitingForDownload: false });
   }
 
   close(): void {
-    this.#downloads.close();
+    this.#presenter.isClosed = true;
     this.#slices.stop();
-    this.#stopListening();
-    this.#player.end();
+    for (const stopWatching of this.#stopWatchingByHost.values()) stopWatching();
+    this.#player.cancel();
     this.#branches.free();
   }
 
@@ -247,26 +238,27 @@ export class Store {
 
   readonly #handlers: { [Kind in Intent['kind']]: (intent: Intent & { kind: Kind }, state: State) => unknown } = {
     play: ({ direction }) => this.#player.play(direction),
-    'play-on': () => this.#player.playPastEnd(),
+    'play-on': (_, { shown }) => shown && this.#player.playPastEnd(),
     pause: () => this.#player.pause(),
     step: ({ by }) => this.#player.step(by),
-    moment: ({ by }, { shown }) => shown && this.#player.go(adjacentMoment(shown, shown, by)),
-    next: () => this.#next(),
-    back: (_, { shown }) => shown && this.#player.go(previousStop(shown, shown)),
-    go: ({ position, time }) => this.#player.go({ position, time: time ?? this.#presenter.timeOf(position) }),
+    moment: ({ by }, { shown }) => shown && this.#player.goTo(adjacentMoment(shown, shown, by)),
+    next: (_, { shown }) => shown && this.#next(shown),
+    back: (_, { shown }) => shown && this.#player.goTo(previousStop(shown, shown)),
+    go: ({ position, time }) => this.#player.goTo({ position, time: time ?? this.#presenter.placeOf(position).time }),
     'go-ahead': ({ time }) => this.#player.goAhead(time),
-    at: ({ at }) => this.#opener.goTo(at),
-    scrub: ({ wallMs: wall }) => this.#player.scrub(wall),
-    start: () => this.#presenter.run && this.#player.go(this.#presenter.run.timeline.begin),
-    end: (_, { shown }) => shown && this.#player.go(shown.end),
+    at: ({ at }) => this.#stories.goTo(at),
+    scrub: ({ wallMs }, { shown }) => shown && this.#player.scrub(shown, wallMs),
+    start: () => this.#presenter.run && this.#player.goTo(this.#presenter.run.timeline.begin),
+    end: (_, { shown }) => shown && this.#player.goTo(shown.end),
     faster: () => this.#player.changePace(1),
     slower: () => this.#player.changePace(-1),
     pace: ({ pace }) => this.#player.setPace(pace),
 
     select: ({ entity, add }, { selected, alsoSelected }) => {
-      if (entity !== null && add) return this.#presenter.selectAlso(entity);
+      if (entity !== null && add) return toggleSelected(this.#presenter, entity);
       if (entity !== null) this.#presenter.set({ sideOpen: true });
-      this.#presenter.select(sameEntity(entity, selected) && alsoSelected.length === 0 ? null : entity);
+      const isSelectedAlone = sameEntity(entity, selected) && alsoSelected.length === 0;
+      select(this.#presenter, isSelectedAlone ? null : entity);
     },
     'select-more': () => this.#presenter.set({ isAddingToSelection: true, menu: null }),
     menu: ({ target, at = null }) =>
@@ -277,23 +269,29 @@ export class Store {
 
     act: ({ line }) => this.#actions.actAndPlay(line),
     controllers: ({ count, combined }) => this.#actions.setControllers(count, combined),
-    'send-record': ({ partition, losesAnswer }) => this.#actions.sendRecord(partition, losesAnswer),
+    'send-record': ({ partition, losesAnswer }, { shown }) =>
+      shown && this.#actions.sendRecord(shown, partition, losesAnswer),
     draft: ({ change }, { draft }) => this.#presenter.refresh({ draft: { ...draft, ...change }, draftError: null }),
-    produce: () => this.#actions.produce(),
-    'produce-to': ({ partition }) => this.#actions.produceTo(partition),
+    produce: (_, { draft }) => this.#actions.produce(draft),
+    'produce-to': ({ partition: name }, state) => {
+      const found = state.shown?.board.partitions.find((partition) => partition.name === name);
+      if (found === undefined) return;
+      const draft = { ...state.draft, topic: found.topic, partition: found.partition };
+      this.#presenter.updatePanels({ draft, openPartition: name, sideOpen: true, tab: 'produce', menu: null });
+    },
     'return-to': ({ branch }) => this.#actions.returnTo(branch),
     rename: ({ branch, title }) => this.#branches.rename(branch, title),
     undo: () => this.#actions.undo(),
     redo: () => this.#actions.redo(),
 
-    story: ({ listing }) => this.#opener.open({ name: listing.name }),
-    'own-story': (story) => this.#opener.open(story),
+    story: ({ listing }) => this.#stories.open({ name: listing.name }),
+    'own-story': (story) => this.#stories.open(story),
     'free-play': ({ text = FREE_PLAY }) => {
       this.#player.waitsForReader = true;
-      this.#opener.open({ text, isFreePlay: true });
+      this.#stories.open({ text, isFreePlay: true });
     },
-    'stop-opening': () => this.#opener.stop(),
-    recover: () => this.#opener.recover(),
+    'stop-opening': () => this.#stories.stop(),
+    recover: () => this.#stories.startOver(),
     dismiss: () => this.#presenter.set({ problem: null, idleStop: null }),
 
     ask: ({ question }) => this.#presenter.updatePanels({ userQuestion: question, tab: 'why', sideOpen: true }),
@@ -305,33 +303,42 @@ export class Store {
     internals: ({ shown }) => this.#presenter.set({ internals: shown }),
     'idle-messages': ({ shown }) => this.#presenter.set({ idleMessages: shown }),
     'disk-layer': ({ shown }) => this.#presenter.set({ diskLayer: shown }),
-    console: ({ view: of }) => this.#presenter.refresh({ console: of, menu: null }),
+    console: ({ view }) => this.#presenter.refresh({ console: view, menu: null }),
     'console-status': ({ words }, { console }) =>
       console && this.#presenter.set({ console: { ...console, status: words } }),
     'close-console': () => this.#presenter.refresh({ console: null }),
     ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
     'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
-    'ledger-row': ({ row, record }, { selected }) => {
-      this.#presenter.expandLedgerRow(row);
-      if (row !== null && !sameEntity(record, selected)) this.#presenter.select(record);
+    'ledger-row': ({ row, record }, { ledger, shown, selected }) => {
+      // Without its cached content, the ledger is read again, now with this row's history.
+      if (ledger && shown) this.#presenter.refresh({ ledger: { ...ledger, row }, shown: { ...shown, ledger: null } });
+      if (row !== null && !sameEntity(record, selected)) select(this.#presenter, record);
     },
 
     rule: ({ rule }) => this.#presenter.set({ rule }),
     help: ({ open }) => this.#presenter.set({ helpOpen: open }),
     'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
     learn: ({ page }) => this.#presenter.set({ coursePage: page }),
-    metrics: ({ open }) => this.#setDialog(open, { metricsOpen: open }),
-    'find-loss': ({ request }) => this.#setDialog(request !== null, { lossSearch: request }),
-    'your-cluster': ({ open, pasted = null }) => this.#setDialog(open, { clusterOpen: open, pasted, whatIf: null }),
-    edit: ({ editing }) => this.#setDialog(editing !== null, { editing, menu: null }),
-    share: ({ open }, { playing }) => this.#setDialog(open && playing !== null, { shareOpen: open, menu: null }),
+    metrics: ({ open }) => this.#setAndPauseIf(open, { metricsOpen: open }),
+    'find-loss': ({ request }) => this.#setAndPauseIf(request !== null, { lossSearch: request }),
+    'your-cluster': ({ open, pasted = null }) => this.#setAndPauseIf(open, { clusterOpen: open, pasted, whatIf: null }),
+    edit: ({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null }),
+    share: ({ open }, { playing }) => this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),
     'what-if': ({ whatIf }, { playing }) =>
-      this.#setDialog(playing !== null, { whatIf, menu: null, hasInteracted: true }),
+      this.#setAndPauseIf(playing !== null, { whatIf, menu: null, hasInteracted: true }),
   };
 
-  #setDialog(pauses: boolean, change: Partial<State>): void {
+  #setAndPauseIf(pauses: boolean, change: Partial<State>): void {
     if (pauses) this.#player.pause();
     this.#presenter.set(change);
+  }
+
+  /** *Next*: follows the suggestion if there is one, else plays to the story's next stop, else opens the next story. */
+  #next({ suggestion, nextAction }: ShownRun): void {
+    const { nextStory } = this.#presenter;
+    if (suggestion !== null) this.#followSuggestion(suggestion);
+    else if (nextAction !== 'story') this.#player.next();
+    else if (nextStory !== undefined) this.send({ kind: 'story', listing: nextStory });
   }
 
   #followSuggestion({ action }: Suggestion): void {
@@ -345,57 +352,40 @@ export class Store {
     }
   }
 
-  /** *Next*: follows the suggestion if there is one, else plays to the story's next stop, else opens the next story. */
-  #next(): void {
-    const suggestion = this.state.shown?.suggestion ?? null;
-    if (suggestion !== null) {
-      this.#followSuggestion(suggestion);
-      return;
-    }
-    if (this.state.shown?.nextAction !== 'story') {
-      this.#player.next();
-      return;
-    }
-    const following = this.#presenter.storyAfter();
-    if (following !== undefined) this.send({ kind: 'story', listing: following });
-  }
-
-  #placeOfRecorded(intent: Intent): Mark | null {
-    if (this.#presenter.host.reel === undefined) return null;
-    if (intent.kind === 'act') return this.#handover.placeOfRecorded(intent.line);
-    const line =
-      intent.kind === 'send-record' && !intent.losesAnswer ? this.#actions.lineToSend(intent.partition) : null;
-    return line === null ? null : this.#handover.placeOfRecorded(line);
-  }
+  // ── reel and engine ──
 
   /** The act runs where it was recorded, so that the engine later computes the very run that the user has seen. */
   #actOnReel(intent: Intent, place: Mark): void {
     // The reel may have been waiting at its end, from which the act leads away.
-    const waiting = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-on');
-    this.#player.go(place);
+    const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-on');
+    this.#player.goTo(place);
     // Forget the idle seconds that were watched beyond this place, so that they are not kept as a branch.
     this.#presenter.furthestPosition = place.position;
     this.#handle(intent);
-    for (const other of waiting) this.send(other);
+    for (const other of queued) this.send(other);
     this.#presenter.host.reel?.requestEngine();
   }
 
-  #switchHost(host: EngineHost): void {
-    this.#stopListening();
-    this.#stopListening = host.onRestart(() => this.#rebuild());
+  #useHost(host: EngineHost): void {
     this.#presenter.host = host;
+    const onRestart = () => {
+      this.#branches.dropSessions();
+      if (host === this.#presenter.host) this.#rebuild();
+    };
+    if (!this.#stopWatchingByHost.has(host)) this.#stopWatchingByHost.set(host, host.onRestart(onRestart));
   }
 
   /** Another story is about to be shown, so the intents that wait for the old one are dropped. */
-  #startOn(host: EngineHost): void {
-    this.#switchHost(host);
-    this.#handover.forget();
+  #startStoryOn(host: EngineHost): void {
+    this.#useHost(host);
+    this.#handover.loadedEngine = null;
+    this.#handover.takeQueue();
   }
 
-  #takeOver(): void {
-    const host = this.#handover.due;
-    if (host === null) return;
-    this.#switchHost(host);
+  #takeOverIfDue(): void {
+    const host = this.#handover.loadedEngine;
+    if (host === null || !this.#handover.isDue) return;
+    this.#useHost(host);
     this.#withPanicRecovery(() => {
       for (const intent of this.#handover.takeOver(host)) this.#handle(intent);
     });
@@ -406,42 +396,38 @@ export class Store {
   /** Runs `work` with one redraw at its end. If the engine panics, restarts it, reports that and returns undefined. */
   #withPanicRecovery<T>(work: () => T, host = this.#presenter.host): T | undefined {
     try {
-      const result = this.#presenter.together(work);
-      this.#takeOver();
+      const result = this.#presenter.batch(work);
+      this.#takeOverIfDue();
       return result;
     } catch (error) {
       if (!host.isPanic(error)) throw error;
       const position = this.state.shown?.position ?? 0;
-      this.failedCall = this.#presenter.run?.pendingCall ?? null;
+      this.failedCall = this.#presenter.run?.failedCall ?? null;
       host.restart();
-      if (this.state.shown !== null) {
-        const { position: rebuilt } = this.state.shown;
+      const rebuilt = this.state.shown?.position;
+      if (rebuilt !== undefined)
         this.#presenter.set({ problem: { kind: 'engine-stopped', position, rebuilt }, panicLink: null });
-      }
       return undefined;
     }
   }
 
   /** Builds the run again in a fresh engine, at the place that was shown. */
   #rebuild(): void {
-    const presenter = this.#presenter;
-    const { run } = presenter;
-    const { shown } = presenter.state;
-    this.#player.end();
-    if (run === null || shown === null) {
-      this.#opener.broken({ kind: 'engine-stopped-for-good' });
-      return;
-    }
+    const { run, shown, host } = this.#presenter;
+    this.#player.cancel();
     try {
-      run.rebuild();
-      run.extendToPosition(shown.position);
-      presenter.set({ playing: null, skipping: null });
-      presenter.replan();
-      presenter.showAt({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
+      if (run !== null && shown !== null) {
+        run.dropSession();
+        run.extendToPosition(shown.position);
+        this.#presenter.set({ playing: null, skipping: null });
+        const position = Math.min(shown.position, run.timeline.end.position);
+        this.#presenter.replanAndShow({ position, time: shown.time });
+        return;
+      }
     } catch (error) {
-      if (!presenter.host.isPanic(error)) throw error;
-      presenter.run = null;
-      this.#opener.broken({ kind: 'engine-stopped-for-good' });
+      if (!host.isPanic(error)) throw error;
+      this.#presenter.run = null;
     }
+    this.#stories.replaceRunWith({ kind: 'engine-stopped-for-good' });
   }
 }

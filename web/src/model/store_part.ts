@@ -1,5 +1,6 @@
-// What the parts of the store that open or change a run have in common.
+// The base class of the parts of the store that open or change a run.
 
+import type { Engine } from '../engine/engine';
 import type { Problem } from '../text/problem';
 import type { Branches } from './branches';
 import { acksInUse } from './draft';
@@ -7,6 +8,12 @@ import type { Player } from './player';
 import type { Presenter } from './presenter';
 import type { SliceRunner } from './slices';
 import { initialState, type State } from './state';
+
+/** The fields of the state that come from the engine and do not depend on the story. */
+export function engineLists(engine: Engine): Partial<State> {
+  const rules = { statement: engine.eventRules(), switches: engine.rules() };
+  return { stories: engine.stories(), commands: engine.commands(), trafficKinds: engine.purposes(), rules };
+}
 
 export class StorePart {
   constructor(
@@ -16,16 +23,19 @@ export class StorePart {
     protected readonly slices: SliceRunner,
   ) {}
 
-  /** Shows an error in place of the run. */
-  broken(trouble: Problem): void {
+  /** Shows an error in place of the run. `retry` is what its button does. */
+  replaceRunWith(problem: Problem, retry?: () => void): void {
     this.player.halt();
-    this.presenter.set({ problem: trouble, shown: null, playing: null });
+    this.presenter.set({ shown: null, playing: null });
+    this.presenter.showProblem(problem, retry);
   }
 
-  /** Resets the state for another story, without a redraw. The pace and the open views stay. */
+  /** Resets the state for another story, without a redraw. The engine's lists, the pace and the user's view settings stay. */
   protected resetState(change: Partial<State>): void {
-    const { lanesOpen, sideOpen, internals, pace, reducedMotion } = this.presenter.state;
-    this.presenter.state = { ...initialState, lanesOpen, sideOpen, internals, pace, reducedMotion, ...change };
+    const { stories, commands, trafficKinds, rules } = this.presenter.state;
+    const { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
+    const view = { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion };
+    this.presenter.state = { ...initialState, stories, commands, trafficKinds, rules, ...view, ...change };
   }
 
   /** Sets the initial values of the produce form. */

@@ -1,6 +1,6 @@
-// Opens a story by name or text, at a given moment, and recovers when that fails.
+// Opens a story by name or text, at a given moment. A moment is written as in the element's attribute `at`: a time since the
+// story's begin (`3.2s`, `450ms`) or the id of a caption.
 
-import type { Engine } from '../engine/engine';
 import type { Mark } from '../engine/view';
 import { pageWords } from '../text/page';
 import type { StoryHead } from './branch';
@@ -8,125 +8,109 @@ import { firstPlace } from './first_place';
 import { FREE_PLAY, isFreePlay } from './free_play';
 import type { Run } from './run';
 import type { OpenResult } from './slices';
-import type { State } from './state';
-import { StorePart } from './store_part';
+import { engineLists, StorePart } from './store_part';
 
+/** A shipped story or a story's text. Null means the first shipped story. */
 export type StoryRequest =
   | { name: string }
   | { text: string; title?: string; level?: string; isFreePlay?: true }
   | null;
 
-/** The engine's lists that do not depend on the story. */
-export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'trafficKinds' | 'rules'> {
-  return {
-    stories: engine.stories(),
-    commands: engine.commands(),
-    trafficKinds: engine.purposes(),
-    rules: { statement: engine.eventRules(), switches: engine.rules() },
-  };
-}
-
 export class StoryOpener extends StorePart {
   /** The full page opens a story where playback pauses for its first caption. An embed opens at `begin`, which host pages rely on. */
-  isPage = false;
+  isFullPage = false;
 
-  /** Opens a story by name or text; with null, the first one of the list. */
   open(request: StoryRequest, at: string | null = null): void {
-    const { host } = this.presenter;
-    const begin = (text: string, head: StoryHead) =>
-      this.slices.open(host, [text], (opened) => this.#show(opened, head, at));
     if (request === null || 'name' in request) {
-      const name = request?.name ?? null;
-      if (host.storyLibrary?.needsDownload(name)) {
-        this.presenter.set({ isWaitingForDownload: true, loadingPart: 'story' });
-        host.storyLibrary.requestStory(name);
-        return;
-      }
-      this.presenter.set(listsOf(host.engine));
-      const { stories } = this.presenter.state;
-      const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
-      if (listing !== undefined) begin(host.engine.storyText(listing.name), listing);
-      else this.broken({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
+      this.#openShipped(request?.name ?? null, at);
       return;
     }
     const { text, title = '', level } = request;
-    this.presenter.set(listsOf(host.engine));
+    this.presenter.set(engineLists(this.presenter.host.engine));
     if (text === FREE_PLAY || request.isFreePlay) {
-      begin(text, { name: null, title: pageWords.freePlay, summary: '' });
+      this.#openText(text, { name: null, title: pageWords.freePlay, summary: '' }, at);
       this.player.play('forwards');
       this.presenter.set({ hasInteracted: false });
-    } else begin(text, { name: null, title, summary: '', ...(level !== undefined && { level }) });
+    } else this.#openText(text, { name: null, title, summary: '', ...(level !== undefined && { level }) }, at);
+  }
+
+  #openShipped(name: string | null, at: string | null): void {
+    const { engine, storyLibrary } = this.presenter.host;
+    if (storyLibrary?.needsDownload(name)) {
+      this.presenter.set({ isWaitingForDownload: true, loadingPart: 'story' });
+      storyLibrary.requestStory(name);
+      return;
+    }
+    this.presenter.set(engineLists(engine));
+    const { stories } = this.presenter.state;
+    const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
+    if (listing !== undefined) this.#openText(engine.storyText(listing.name), listing, at);
+    else this.replaceRunWith({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
+  }
+
+  #openText(text: string, story: StoryHead, at: string | null): void {
+    this.slices.open(this.presenter.host, [text], (opened) => this.#show(opened, story, at));
   }
 
   #show(opened: OpenResult, story: StoryHead, at: string | null): void {
     this.player.halt();
-    const { stories, commands, trafficKinds: purposes, rules, idleMessages, diskLayer, ledger } = this.presenter.state;
-    const kept = {
-      stories,
-      commands,
-      purposes,
-      rules,
-      idleMessages,
-      diskLayer,
-      ledger: ledger && { ...ledger, row: null },
-    };
+    const ledger = this.presenter.state.ledger && { ...this.presenter.state.ledger, row: null };
     if ('error' in opened) {
       this.branches.leave();
-      this.resetState({ ...kept, ...this.branches.listed(), story });
-      this.broken({ kind: 'story-broken', message: opened.error.message });
+      this.resetState({ ...this.branches.listed(), story, ledger });
+      this.replaceRunWith({ kind: 'story-broken', message: opened.error.message });
       return;
     }
     const { run } = opened;
-    this.resetState({ ...kept, ...this.branches.begin(run, story), story });
+    this.resetState({ ...this.branches.begin(run, story), story, ledger });
     this.presenter.replan();
-    const requested = at === null ? null : markOf(run, at);
+    const requested = at === null ? null : parsePlace(run, at);
     this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !isFreePlay(run.timeline) });
-    this.#showAt(run, requested ?? firstPlace(run, this.isPage), at);
+    this.#showAt(run, requested ?? firstPlace(run, this.isFullPage), at);
     this.prefillDraft();
   }
 
-  /** Goes to a time (`3.2s`) or a caption's id; stays where it is when there is no such place. */
+  /** Goes to a moment of the story on screen; stays where it is if there is no such moment. */
   goTo(at: string): void {
     const { run } = this.presenter;
-    const mark = run && markOf(run, at);
-    if (run === null || mark === null) return;
-    this.player.go(mark);
-    this.#showAt(run, mark, at);
+    const place = run && parsePlace(run, at);
+    if (run === null || place === null) return;
+    this.player.goTo(place);
+    this.#showAt(run, place, at);
   }
 
-  /** A reel may have only a position near the requested place. The engine then goes to the exact one. */
-  #showAt(run: Run, mark: Mark, at: string | null): void {
-    this.presenter.showAt(mark);
-    this.presenter.deferred = null;
-    if (at === null || run.within(mark.position, mark.time) >= mark.time) return;
-    this.presenter.deferred = { position: mark.position, work: (run) => this.presenter.showAt(markOf(run, at) ?? mark) };
+  /** A reel may have only a position near the requested moment. The engine then goes to the exact one when it takes over. */
+  #showAt(run: Run, place: Mark, at: string | null): void {
+    this.presenter.showAt(place);
+    this.presenter.afterHandover = null;
+    const isExact = run.clampTime(place.position, place.time) === place.time;
+    if (at === null || isExact) return;
+    const showExactly = (run: Run) => this.presenter.showAt(parsePlace(run, at) ?? place);
+    this.presenter.afterHandover = { position: place.position, work: showExactly };
     this.presenter.host.reel?.requestEngine();
   }
 
   /** Cancels the run that is being computed. What is on screen stays. */
   stop(): void {
     this.slices.stop();
-    if (this.presenter.run === null) this.broken({ kind: 'opening-stopped' });
+    if (this.presenter.run === null) this.replaceRunWith({ kind: 'opening-stopped' }, () => this.slices.reopen());
   }
 
-  /** Carries out what the error message on screen offers. */
-  recover(): void {
-    const { problem: trouble, story } = this.presenter.state;
-    if (trouble?.kind === 'opening-stopped') {
-      this.presenter.set({ problem: null });
-      this.slices.retry();
-    } else if (trouble?.kind === 'engine-stopped-for-good' && story?.name != null) this.open({ name: story.name });
-    else this.open(null);
+  /** After an error, opens the first story; or the same one again, if the engine could not be restarted for it. */
+  startOver(): void {
+    const { problem, story } = this.presenter.state;
+    this.#openShipped(problem?.kind === 'engine-stopped-for-good' ? (story?.name ?? null) : null, null);
   }
 }
 
-/** The place that `at` names: a time since the story's begin (`3.2s`, `450ms`) or the id of a caption. Null if neither. */
-function markOf(run: Run, at: string): Mark | null {
+/** The place that `at` names. Null if it is neither a time nor the id of a caption. */
+function parsePlace(run: Run, at: string): Mark | null {
   const { begin, end, captions } = run.timeline;
   const caption = captions.find(({ id }) => id === at);
   if (caption !== undefined) return caption;
   const [, number, unit = ''] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
   if (number === undefined) return null;
-  const time = Math.min(end.time, begin.time + Number(number) * ({ ms: 1_000, s: 1_000_000 }[unit] ?? 1));
+  const microsPerUnit = { ms: 1_000, s: 1_000_000 }[unit] ?? 1;
+  const time = Math.min(end.time, begin.time + Number(number) * microsPerUnit);
   return { position: run.positionAtTime(time), time };
 }

@@ -1,16 +1,15 @@
-// What a menu can be opened for: an entity, several processes together, the cluster as a whole.
+// A target is what a menu can be opened for. An entity is anything on the board that can be selected; a node is a process's name
+// in a story, such as b1.
 
 import type { Board } from '../engine/view';
 import type { Entity } from './entity';
 
 /** Every entity has a menu, and so have several processes together, a rack and the cluster as a whole. */
-export type Target = Entity | Several | { kind: 'cluster' } | { kind: 'rack'; name: string };
-
-/** Brokers and controllers, by their names in a story. */
-export interface Several {
-  kind: 'several';
-  nodes: readonly string[];
-}
+export type Target =
+  | Entity
+  | { kind: 'several'; nodes: readonly string[] }
+  | { kind: 'cluster' }
+  | { kind: 'rack'; name: string };
 
 export const isEntity = (target: Target): target is Entity => !['several', 'cluster', 'rack'].includes(target.kind);
 
@@ -22,19 +21,14 @@ export function menuTargetOf(board: Board, target: Target): Target {
   }
   if (target.kind !== 'parked') return target;
   const parked = board.parked.find(({ key }) => key === target.key);
-  const to = board.brokers.find(({ id }) => id === parked?.broker)?.node;
-  return parked === undefined || to === undefined ? target : { kind: 'connection', from: parked.from, to };
+  const to = parked && nodeOf(board, { kind: 'broker', id: parked.broker });
+  return to ? { kind: 'connection', from: parked.from, to } : target;
 }
 
+/** Null if the target is not a process. */
 export function nodeOf(board: Board, target: Target): string | null {
-  switch (target.kind) {
-    case 'broker':
-      return board.brokers.find(({ id }) => id === target.id)?.node ?? null;
-    case 'controller':
-    case 'producer':
-    case 'consumer':
-      return target.node;
-    default:
-      return null;
-  }
+  if (target.kind === 'broker') return board.brokers.find(({ id }) => id === target.id)?.node ?? null;
+  return 'node' in target ? target.node : null;
 }
+
+export const nodesOf = (...lists: (readonly { node: string }[])[]): string[] => lists.flat().map(({ node }) => node);

@@ -3,13 +3,13 @@
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 
 /**
- * Yields its progress in percent, after about every `PIECE` units of work. Given a deadline on the clock of
+ * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. Given a deadline on the clock of
  * `performance.now()`, it may work until then without yielding. If it is ended early, it frees what it holds.
  */
 export type Work<T = void> = Generator<number, T, number | undefined>;
 
 /** Units of work between two yields. Each step is a unit, and so is each replica that it changes. */
-export const PIECE = 200;
+export const UNITS_PER_YIELD = 200;
 
 export function runToEnd<T>(work: Work<T>): T {
   for (;;) {
@@ -34,30 +34,31 @@ export function* freeOnFailure<T extends { free(): void }>(held: T, work: Iterab
   }
 }
 
-export function* opening(engine: Engine, request: Parameters<Engine['open']>): Work<Session> {
-  const started = engine.startOpening?.(...request);
-  return started === undefined ? engine.open(...request) : (yield* freeOnFailure(started, advancing(started))).finish();
+/** A reel has nothing to compute, and opens at once. */
+export function* openSession(engine: Engine, request: Parameters<Engine['open']>): Work<Session> {
+  const pending = engine.startOpening?.(...request);
+  return pending === undefined ? engine.open(...request) : (yield* complete(pending)).finish();
 }
 
 /** Plays a line on a copy of the session, for `Session.finishAct`. */
-export function* trying(session: Session, position: number, line: string): Work<PendingRun> {
-  const started = session.startAct(position, line);
-  return yield* freeOnFailure(started, advancing(started));
-}
+export const playOnCopy = (session: Session, position: number, line: string): Work<PendingRun> =>
+  complete(session.startAct(position, line));
 
-function* advancing(started: PendingRun): Work {
+const complete = (pending: PendingRun) => freeOnFailure(pending, advance(pending));
+
+function* advance(pending: PendingRun): Work {
   let deadline: number | undefined;
-  while (!(deadline === undefined ? started.advance(PIECE) : started.advanceUntil(deadline))) {
-    deadline = yield started.progress();
-  }
+  const playSome = () => (deadline === undefined ? pending.advance(UNITS_PER_YIELD) : pending.advanceUntil(deadline));
+  while (!playSome()) deadline = yield pending.progress();
 }
 
 /** Computes the run up to `position`, or to its end if that comes first. */
-export function* reaching(session: Session, position: number): Work {
+export function* computeUpTo(session: Session, position: number): Work {
   if (position === 0) return;
+  // Reaching position 0 computes nothing, and tells where the run ends.
   let played = session.reach(0);
   while (played.end.position < position && !played.over) {
-    played = session.reach(Math.min(position, played.end.position + PIECE));
+    played = session.reach(Math.min(position, played.end.position + UNITS_PER_YIELD));
     yield Math.floor((100 * played.end.position) / position);
   }
 }

@@ -1,4 +1,5 @@
-// Colours and fonts of the whole page, in one place.
+// Colours and fonts of the whole page, in one place. `paper`, `raised` and `panel` are backgrounds, `ink` and `quiet` are text,
+// `wire` is a connection, and `hatch` the stripes of a pattern. `on-…` is the text on a background of that colour.
 
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;

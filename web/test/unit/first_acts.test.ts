@@ -2,16 +2,17 @@
 // recording, precomputed boards, of each likely first act. Once loaded, the engine must continue with exactly the run that
 // it would have computed without the recording.
 
-import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import type { Engine, EngineHost } from '../../src/engine/engine';
-import { hostForReel } from '../../src/engine/recorded';
-import { readFirstActs, readReel } from '../../src/engine/reel';
+import { parseFirstActs, parseReel } from '../../src/engine/reel';
+import { hostForReel } from '../../src/engine/reel_engine';
 import type { Mark } from '../../src/engine/view';
 import { FREE_PLAY } from '../../src/model/free_play';
 import type { Intent } from '../../src/model/intent';
-import type { Shown } from '../../src/model/state';
+import type { ShownRun } from '../../src/model/state';
 import { Store } from '../../src/model/store';
 import { loadMessages } from '../../src/text/messages';
+import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 
@@ -20,51 +21,34 @@ const RECORDED_ACT_MICROS = 50_000;
 
 let host: EngineHost;
 let [reelText, actsText] = ['', ''];
-let frames: ((now: number) => void)[] = [];
-let now = 0;
 
 beforeAll(async () => {
   const { engine, files }: { engine: Engine; files: Map<string, Uint8Array<ArrayBuffer>> } = await engineAndReels();
   const unpacked = (file: string) =>
     new Response(new Blob([files.get(file) ?? '']).stream().pipeThrough(new DecompressionStream('gzip'))).text();
-  host = { engine, restart() {}, onRestart: () => () => {}, isDead: () => false };
+  host = { engine, restart() {}, onRestart: () => () => {}, isPanic: () => false };
   [reelText, actsText] = await Promise.all([unpacked('free_play.reel'), unpacked('free_play.acts')]);
   await loadMessages();
 });
 
-beforeEach(() => {
-  frames = [];
-  vi.stubGlobal('requestAnimationFrame', (work: (now: number) => void) => frames.push(work));
-  vi.stubGlobal('cancelAnimationFrame', () => {});
-});
-afterEach(() => vi.unstubAllGlobals());
-
-/** Lets `ms` of wall time pass, with an animation frame every 100 ms. */
-function playFor(ms: number): void {
-  for (const end = now + ms; now < end; ) {
-    now += 100;
-    for (const work of frames.splice(0)) work(now);
-  }
-}
-
 /** Opens free play without an engine. `finishRecordingsDownload` makes the recordings of first acts available. */
 function freePlayOnReel() {
-  const reel = readReel(reelText);
-  const store = new Store(hostForReel(reel, [], { engineWanted() {}, storyWanted() {} }), () => {});
+  const reel = parseReel(reelText);
+  const store = new Store(hostForReel(reel, [], { requestEngine() {}, requestStory() {} }), () => {});
   store.open({ text: FREE_PLAY });
   const finishRecordingsDownload = () => {
-    reel.firstActs = readFirstActs(actsText, reel);
+    reel.firstActs = parseFirstActs(actsText, reel);
     store.recordedActsLoaded();
   };
   return { store, finishRecordingsDownload };
 }
 
-const shownOf = (store: Store) => store.state.shown as Shown;
+const shownOf = (store: Store) => store.state.shown as ShownRun;
 const placeOf = (store: Store): Mark => ({ position: shownOf(store).position, time: shownOf(store).time });
 const userActsOf = (store: Store) => shownOf(store).timeline.acts.filter(({ byHand }) => byHand);
-const sendRecord: Intent = { want: 'send-record', partition: 'orders-0' };
-const sendWith = (acks: '0' | '1' | 'all'): Intent[] => [{ want: 'draft', change: { acks } }, sendRecord];
-const crash = (id: number): Intent[] => [{ want: 'act', line: `crash b${id}` }];
+const sendRecord: Intent = { kind: 'send-record', partition: 'orders-0' };
+const sendWith = (acks: '0' | '1' | 'all'): Intent[] => [{ kind: 'draft', change: { acks } }, sendRecord];
+const crash = (id: number): Intent[] => [{ kind: 'act', line: `crash b${id}` }];
 
 test.each([
   ['Send with acks=all', sendWith('all')],
@@ -84,7 +68,7 @@ test.each([
     playFor(msBeforeAct);
     for (const intent of intents) store.send(intent);
     // `[{}]` matches exactly one branch: the act has not forked the run.
-    expect(store.state).toMatchObject({ waiting: false, playing: 'forwards', branches: [{}] });
+    expect(store.state).toMatchObject({ isWaitingForDownload: false, playing: 'forwards', branches: [{}] });
     expect(userActsOf(store)).toHaveLength(1);
     const { time } = placeOf(store);
     expect(time - shownOf(store).timeline.begin.time).toBe(RECORDED_ACT_MICROS);
@@ -92,25 +76,25 @@ test.each([
 
     const onReel = shownOf(store);
     store.engineLoaded(host);
-    const { board, caption, happened } = shownOf(store);
+    const { board, caption, recentEvents: happened } = shownOf(store);
     expect(placeOf(store)).toEqual({ position: onReel.position, time: onReel.time });
-    expect([board, caption, happened]).toEqual([onReel.board, onReel.caption, onReel.happened]);
+    expect([board, caption, happened]).toEqual([onReel.board, onReel.caption, onReel.recentEvents]);
     // Play is pressed twice, because free play pauses by itself while a crash could lose an acknowledged record.
     for (let i = 0; i < 2; i++) {
-      store.send({ want: 'play', direction: 'forwards' });
+      store.send({ kind: 'play', direction: 'forwards' });
       playFor(15_000);
     }
-    store.send({ want: 'pause' });
+    store.send({ kind: 'pause' });
     expect(shownOf(store).time).toBeGreaterThan(onReel.time + 1_000_000);
 
     // For comparison: the same act at the same time, on the engine from the start.
     const engineOnly = new Store(host, () => {});
     engineOnly.open({ text: FREE_PLAY });
-    engineOnly.send({ want: 'at', at: '50ms' });
+    engineOnly.send({ kind: 'at', at: '50ms' });
     for (const intent of intents) engineOnly.send(intent);
     // `go-ahead` computes the run up to that time; `go` then shows the same position.
-    engineOnly.send({ want: 'go-ahead', time: shownOf(store).time });
-    engineOnly.send({ want: 'go', ...placeOf(store) });
+    engineOnly.send({ kind: 'go-ahead', time: shownOf(store).time });
+    engineOnly.send({ kind: 'go', ...placeOf(store) });
     expect(store.digest).toMatch(/^[0-9a-f]{16}$/);
     expect(store.digest).toBe(engineOnly.digest);
     for (const one of [store, engineOnly]) one.close();
@@ -122,17 +106,17 @@ test('an act that comes before the recordings starts when they arrive', () => {
   store.send(sendRecord);
   expect([store.state.actsWaiting, userActsOf(store)]).toEqual([1, []]);
   finishRecordingsDownload();
-  expect([store.state.waiting, userActsOf(store).length]).toEqual([false, 1]);
+  expect([store.state.isWaitingForDownload, userActsOf(store).length]).toEqual([false, 1]);
 });
 
 test('acts after the first wait for the engine, even if its download fails once, and each record keeps its acks', () => {
   const { store, finishRecordingsDownload } = freePlayOnReel();
   finishRecordingsDownload();
   for (const intent of [...sendWith('all'), ...sendWith('1'), ...sendWith('0'), ...crash(2)]) store.send(intent);
-  expect(store.state).toMatchObject({ waiting: true, actsWaiting: 3 });
+  expect(store.state).toMatchObject({ isWaitingForDownload: true, actsWaiting: 3 });
   store.engineFailed({ kind: 'engine-did-not-load', detail: 'status 503' });
-  expect(store.state).toMatchObject({ waiting: false, trouble: { kind: 'engine-did-not-load' } });
-  store.send({ want: 'recover' });
+  expect(store.state).toMatchObject({ isWaitingForDownload: false, problem: { kind: 'engine-did-not-load' } });
+  store.send({ kind: 'recover' });
   store.engineLoaded(host);
   expect(userActsOf(store).map(({ line }) => line.match(/acks=\w+|crash b2/g)?.join(' '))).toEqual([
     'acks=all',
@@ -145,10 +129,10 @@ test('acts after the first wait for the engine, even if its download fails once,
 test('a recording that ends before the engine is there waits for it, and then plays on', () => {
   const { store, finishRecordingsDownload } = freePlayOnReel();
   finishRecordingsDownload();
-  store.send({ want: 'act', line: 'crash b1' });
+  store.send({ kind: 'act', line: 'crash b1' });
   playFor(60_000);
   const { time, board } = shownOf(store);
-  expect(store.state.waiting).toBe(true);
+  expect(store.state.isWaitingForDownload).toBe(true);
   // The recording reaches the election: the controller has named broker 2 as leader.
   expect(board.partitions[0]?.replicas.find(({ named }) => named)?.broker).toBe(2);
   store.engineLoaded(host);

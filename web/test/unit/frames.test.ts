@@ -16,12 +16,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A loop that has run for a second with this delay, on a display that draws 10 ms after it is asked. */
-function loop(delay: number) {
+/** A loop that has run for a second with this delay between frames, on a display that draws 10 ms after it is asked. */
+function runLoop(delayMs: number) {
   const times: number[] = [];
   const frames = new FrameScheduler((now) => {
     times.push(now);
-    frames.request(delay);
+    frames.request(delayMs);
   });
   frames.request();
   vi.advanceTimersByTime(1000);
@@ -29,15 +29,15 @@ function loop(delay: number) {
 }
 
 test('a delay lengthens the time between frames', () => {
-  for (const delay of [0, 40]) {
-    const { frames, times } = loop(delay);
-    expect(Number(times.at(-1)) - Number(times.at(-2))).toBe(delay + 10);
+  for (const delayMs of [0, 40]) {
+    const { frames, times } = runLoop(delayMs);
+    expect(Number(times.at(-1)) - Number(times.at(-2))).toBe(delayMs + 10);
     frames.cancel();
   }
 });
 
 test('a request cancels the delay, and cancelling ends the loop', () => {
-  const { frames, times } = loop(80);
+  const { frames, times } = runLoop(80);
   vi.advanceTimersToNextTimer();
   const before = times.length;
   frames.request();

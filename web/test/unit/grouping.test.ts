@@ -3,21 +3,23 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
-import { focusAt, groupsOf } from '../../src/model/grouping';
-import { byHand, caption, moment, p0, p1, timeline } from '../fixtures/moments';
+import { focusAt, groupMoments } from '../../src/model/grouping';
+import { caption, moment, p0, p1, timeline, userAct } from '../fixtures/moments';
 
 /** [position, number of moments] of each group. A caption alone is a group of 0. `open` is the partition that the user picked. */
-const groups = (line: Timeline, open: string | null = null) =>
-  groupsOf(line, line.end, open).map(({ place, count }) => [place.position, count]);
+const positionsAndCounts = (line: Timeline, open: string | null = null) =>
+  groupMoments(line, line.end, open).map(({ place, count }) => [place.position, count]);
 
 describe('a group', () => {
   it('holds the moments of one step', () => {
-    expect(groups(timeline([moment(3, 100, 'fetched'), moment(3, 100, 'high-watermark-moved')]))).toEqual([[3, 2]]);
+    expect(positionsAndCounts(timeline([moment(3, 100, 'fetched'), moment(3, 100, 'high-watermark-moved')]))).toEqual([
+      [3, 2],
+    ]);
   });
 
   it('holds moments of one kind within a millisecond of the first', () => {
     const line = timeline([moment(3, 100, 'pulled'), moment(4, 900, 'pulled'), moment(5, 1101, 'pulled')]);
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [4, 2],
       [5, 1],
     ]);
@@ -30,7 +32,7 @@ describe('a group', () => {
       moment(5, 300, 'pulled', 5, p1),
       moment(6, 400, 'fetched', 5, p1),
     ]);
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [5, 2],
       [6, 2],
     ]);
@@ -38,9 +40,9 @@ describe('a group', () => {
 
   it('has a count, a duration, and the weight of its most important moment', () => {
     const line = timeline([moment(3, 100, 'pulled', 5), moment(4, 100, 'x', 2), moment(5, 700, 'pulled', 5)]);
-    expect(groupsOf(line, line.end)).toMatchObject([{ kind: 'pulled', weight: 5, count: 2, lasts: 600 }]);
+    expect(groupMoments(line, line.end)).toMatchObject([{ kind: 'pulled', weight: 5, count: 2, durationMicros: 600 }]);
     const step = timeline([moment(3, 100, 'fetched', 4), moment(3, 100, 'isr-changed', 8)]);
-    expect(groupsOf(step, step.end)).toMatchObject([{ kind: 'isr-changed', weight: 8, count: 2 }]);
+    expect(groupMoments(step, step.end)).toMatchObject([{ kind: 'isr-changed', weight: 8, count: 2 }]);
   });
 });
 
@@ -55,24 +57,24 @@ describe('a retry loop', () => {
       refused(5 + 2 * i, (i + 1) * second + 3000),
     ]);
     const line = timeline([sent(1, 0), refused(2, 3000), ...tries.flat()]);
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [1, 1],
       [2, 61],
     ]);
-    expect(groupsOf(line, line.end)[1]?.lasts).toBe(30 * second);
+    expect(groupMoments(line, line.end)[1]?.durationMicros).toBe(30 * second);
   });
 
   it('ends with an acknowledgement', () => {
-    const told = moment(6, 2 * second + 9000, 'acknowledged', 6);
+    const acknowledged = moment(6, 2 * second + 9000, 'acknowledged', 6);
     const line = timeline([
       refused(2, 0),
       sent(4, second),
       refused(5, second + 3000),
-      told,
+      acknowledged,
       sent(7, 3 * second),
       refused(8, 3 * second + 3000),
     ]);
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [2, 3],
       [6, 1],
       [7, 1],
@@ -81,7 +83,7 @@ describe('a retry loop', () => {
   });
 
   it('ends after two seconds without an attempt', () => {
-    expect(groups(timeline([refused(2, 0), refused(3, 2 * second), refused(4, 4 * second + 1)]))).toEqual([
+    expect(positionsAndCounts(timeline([refused(2, 0), refused(3, 2 * second), refused(4, 4 * second + 1)]))).toEqual([
       [2, 2],
       [4, 1],
     ]);
@@ -94,7 +96,7 @@ describe('a retry loop', () => {
       refused(4, second),
       moment(5, second + 5000, 'produce-refused', 7, p1),
     ]);
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [2, 2],
       [3, 2],
     ]);
@@ -103,7 +105,7 @@ describe('a retry loop', () => {
   it('may consist of lost connections', () => {
     const lost = (position: number, time: number) => moment(position, time, 'connection-lost', 3, null);
     const line = timeline([lost(3, 0), lost(4, 100_000), lost(5, 1_100_000), moment(6, 1_200_000), lost(7, 1_300_000)]);
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [3, 4],
       [6, 1],
     ]);
@@ -112,11 +114,13 @@ describe('a retry loop', () => {
 
 describe('playback does not pause for', () => {
   it('moments of low weight', () => {
-    expect(groups(timeline([moment(3, 100, 'high-watermark-learnt', 2)]))).toEqual([]);
+    expect(positionsAndCounts(timeline([moment(3, 100, 'high-watermark-learnt', 2)]))).toEqual([]);
   });
 
   it('moments before the story begins', () => {
-    expect(groups(timeline([moment(3, -5), moment(9, 100)], { begin: { position: 5, time: 0 } }))).toEqual([[9, 1]]);
+    expect(positionsAndCounts(timeline([moment(3, -5), moment(9, 100)], { begin: { position: 5, time: 0 } }))).toEqual([
+      [9, 1],
+    ]);
   });
 
   it('partitions that the caption does not name, except for leader changes', () => {
@@ -124,7 +128,7 @@ describe('playback does not pause for', () => {
       [moment(3, 100, 'appended', 5, p1), moment(4, 5000, 'leader-changed', 9, p1), moment(5, 9000, 'appended', 5, p0)],
       { captions: [caption(0, 0, [p0, 'b1'])] },
     );
-    expect(groups(line)).toEqual([
+    expect(positionsAndCounts(line)).toEqual([
       [0, 0],
       [4, 1],
       [5, 1],
@@ -134,10 +138,10 @@ describe('playback does not pause for', () => {
   it('any but the open partition, if there are many and the caption names none', () => {
     const partitions = Array.from({ length: 9 }, (_, i) => `t-${i}`);
     const moments = partitions.map((name, i) => moment(i + 1, i * 5000, 'appended', 6, name));
-    expect(groups(timeline(moments, { partitions }), 't-4')).toEqual([[5, 1]]);
-    expect(groups(timeline(moments, { partitions: partitions.slice(1) }), 't-4')).toHaveLength(9);
-    const told = timeline(moments, { partitions, captions: [caption(0, 0, ['t-2'])] });
-    expect(groups(told, 't-4')).toEqual([
+    expect(positionsAndCounts(timeline(moments, { partitions }), 't-4')).toEqual([[5, 1]]);
+    expect(positionsAndCounts(timeline(moments, { partitions: partitions.slice(1) }), 't-4')).toHaveLength(9);
+    const captioned = timeline(moments, { partitions, captions: [caption(0, 0, ['t-2'])] });
+    expect(positionsAndCounts(captioned, 't-4')).toEqual([
       [0, 0],
       [3, 1],
     ]);
@@ -148,11 +152,11 @@ describe('after an act of the user', () => {
   const line = timeline([moment(3, 100, 'acted', 10, null), moment(5, 9000, 'appended', 5, p1)], {
     captions: [caption(0, 0, [p0])],
   });
-  const acted = { ...line, acts: [byHand(3, 100, 'produce t')] };
+  const acted = { ...line, acts: [userAct(3, 100, 'produce t')] };
 
   it('the caption no longer limits the focus', () => {
-    expect(groups(line)).not.toContainEqual([5, 1]);
-    expect(groups(acted)).toContainEqual([5, 1]);
+    expect(positionsAndCounts(line)).not.toContainEqual([5, 1]);
+    expect(positionsAndCounts(acted)).toContainEqual([5, 1]);
   });
 
   it('the focus is the first partition that the act affected', () => {
@@ -172,7 +176,7 @@ describe('after an act of the user', () => {
       moment(4, 9000, 'appended', 6, 't-1'),
       moment(5, 14_000, 'appended', 6, 't-4'),
     ];
-    expect(groups(timeline(moments, { partitions, acts: [byHand(2, 100)] }), 't-4')).toEqual([
+    expect(positionsAndCounts(timeline(moments, { partitions, acts: [userAct(2, 100)] }), 't-4')).toEqual([
       [2, 1],
       [3, 1],
       [5, 1],
@@ -182,7 +186,9 @@ describe('after an act of the user', () => {
 
 it('captions are among the groups, each with what happens at its place', () => {
   const line = timeline([moment(3, 100), moment(7, 9000)], { captions: [caption(3, 100), caption(5, 400)] });
-  expect(groupsOf(line, line.end).map(({ place, captions, count }) => [place.position, captions, count])).toEqual([
+  expect(
+    groupMoments(line, line.end).map(({ place, captionCount: captions, count }) => [place.position, captions, count]),
+  ).toEqual([
     [3, 1, 1],
     [5, 1, 0],
     [7, 0, 1],
@@ -192,8 +198,10 @@ it('captions are among the groups, each with what happens at its place', () => {
 it('a hundred thousand moments are grouped within two seconds', () => {
   const many = Array.from({ length: 100_000 }, (_, i) => moment(i + 1, i * 700, `kind-${i % 7}`, 6, i % 2 ? p0 : p1));
   const captions = Array.from({ length: 500 }, (_, i) => caption(i * 200, i * 140_000, [p0]));
-  const acts = Array.from({ length: 500 }, (_, i) => byHand(i * 200 + 90, i * 140_000));
+  const acts = Array.from({ length: 500 }, (_, i) => userAct(i * 200 + 90, i * 140_000));
   const begin = performance.now();
-  expect(groupsOf(timeline(many, { captions, acts }), { position: 100_000, time: 1e9 }).length).toBeGreaterThan(10_000);
+  expect(groupMoments(timeline(many, { captions, acts }), { position: 100_000, time: 1e9 }).length).toBeGreaterThan(
+    10_000,
+  );
   expect(performance.now() - begin).toBeLessThan(2_000);
 });

@@ -1,35 +1,14 @@
-// The switch from a reel to the (fake) engine: which intents wait for the engine, and which the reel serves by itself.
+// The switch from a reel to the (fake) engine: which intents (requests of the user) wait for the engine, and which the reel serves by itself.
 
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../src/engine/explain';
-import { hostForReel } from '../../src/engine/recorded';
 import type { Reel } from '../../src/engine/reel';
+import { hostForReel } from '../../src/engine/reel_engine';
 import { initialConsole } from '../../src/model/console';
 import { Store } from '../../src/model/store';
+import { playFor, runFrames } from '../fixtures/animation_frames';
 import { fakeHost, firstPosition } from '../fixtures/fake_engine';
 import { viewport } from '../fixtures/viewport';
-
-let frames: ((now: number) => void)[] = [];
-let now = 0;
-
-beforeEach(() => {
-  frames = [];
-  now = 0;
-  vi.stubGlobal('requestAnimationFrame', (work: (now: number) => void) => frames.push(work));
-  vi.stubGlobal('cancelAnimationFrame', () => {
-    frames = [];
-  });
-});
-afterEach(() => vi.unstubAllGlobals());
-
-function runFrames(frameCount = 4_000): void {
-  for (let i = 0; i < frameCount && frames.length > 0; i++) {
-    const due = frames;
-    frames = [];
-    now += 16;
-    for (const work of due) work(now);
-  }
-}
 
 /** The fake engine's story on a reel, without the position `missing`. */
 function reelWithout(missing: number | null): Reel {
@@ -43,7 +22,7 @@ function reelWithout(missing: number | null): Reel {
     const board = session.board(position, viewport);
     const before = frames.at(-1);
     if (position === missing) {
-      if (before !== undefined) before.lasts = board.time;
+      if (before !== undefined) before.validUntil = board.time;
       continue;
     }
     const why = Object.fromEntries(
@@ -53,7 +32,7 @@ function reelWithout(missing: number | null): Reel {
     frames.push({
       position,
       time: board.time,
-      lasts: Number.POSITIVE_INFINITY,
+      validUntil: Number.POSITIVE_INFINITY,
       content: () => ({ board, why, lines }),
     });
   }
@@ -73,62 +52,66 @@ function reelWithout(missing: number | null): Reel {
   };
 }
 
-/** A store on a reel. `wanted` counts its requests for the engine, and `chosen` lists the stories that it asked for. */
+/** A store on a reel. `host` is the engine that may take over from it. */
 function openStore(missing: number | null = null) {
-  let wanted = 0;
-  const chosen: string[] = [];
+  let engineRequestCount = 0;
+  const requestedStories: string[] = [];
   const reel = reelWithout(missing);
   const engineWanted = () => {
-    wanted += 1;
+    engineRequestCount += 1;
   };
-  const store = new Store(hostForReel(reel, [], { engineWanted, storyWanted: (name) => chosen.push(name) }), () => {});
+  const store = new Store(
+    hostForReel(reel, [], { requestEngine: engineWanted, requestStory: (name) => requestedStories.push(name) }),
+    () => {},
+  );
   store.open({ name: reel.listing.name });
-  return { store, wanted: () => wanted, chosen, host: fakeHost({}) };
+  return { store, engineRequests: () => engineRequestCount, requestedStories, host: fakeHost({}) };
 }
 
 const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 
 describe('before the engine has loaded', () => {
   it('the story plays to its end and back without asking for the engine', () => {
-    const { store, wanted } = openStore();
-    store.send({ want: 'details', open: true });
+    const { store, engineRequests } = openStore();
+    store.send({ kind: 'details', open: true });
     expect(store.state.shown?.answer?.chain).toHaveLength(1);
-    store.send({ want: 'end' });
+    store.send({ kind: 'end' });
     const end = stepsShown(store);
     expect(end).toBeGreaterThan(4);
-    store.send({ want: 'play', direction: 'backwards' });
+    store.send({ kind: 'play', direction: 'backwards' });
     runFrames();
     expect(stepsShown(store)).toBe(0);
-    store.send({ want: 'step', by: 1 });
+    store.send({ kind: 'step', by: 1 });
     runFrames();
     expect(stepsShown(store)).toBe(1);
-    expect(wanted()).toBe(0);
+    expect(engineRequests()).toBe(0);
+    // Only the engine has a digest, so these tests use it to tell whether the engine has taken over.
     expect(store.digest).toBeNull();
   });
 
   it('what is selected is shown, and asks for the engine', () => {
-    const { store, wanted } = openStore();
-    store.send({ want: 'select', entity: { kind: 'broker', id: 1 } });
+    const { store, engineRequests } = openStore();
+    store.send({ kind: 'select', entity: { kind: 'broker', id: 1 } });
     expect(store.state.selected).toEqual({ kind: 'broker', id: 1 });
-    expect(store.state.waiting).toBe(false);
-    expect(wanted()).toBe(1);
+    expect(store.state.isWaitingForDownload).toBe(false);
+    expect(engineRequests()).toBe(1);
   });
 
   it.each([
-    [{ want: 'menu', target: { kind: 'broker', id: 1 } }],
-    [{ want: 'produce' }],
-    [{ want: 'step', by: 1 }],
-    [{ want: 'go', position: firstPosition + 1 }],
-    [{ want: 'console', of: initialConsole }],
+    [{ kind: 'menu', target: { kind: 'broker', id: 1 } }],
+    [{ kind: 'produce' }],
+    [{ kind: 'step', by: 1 }],
+    [{ kind: 'go', position: firstPosition + 1 }],
+    [{ kind: 'console', view: initialConsole }],
   ] as const)('%o waits, and runs when the engine has loaded', (intent) => {
-    const { store, wanted, host } = openStore(firstPosition + 1);
+    const { store, engineRequests, host } = openStore(firstPosition + 1);
     store.send(intent);
-    expect(wanted()).toBe(1);
-    expect(store.state.waiting).toBe(true);
+    expect(engineRequests()).toBe(1);
+    expect(store.state.isWaitingForDownload).toBe(true);
     expect(stepsShown(store)).toBe(0);
     store.engineLoaded(host);
-    expect(store.state.waiting).toBe(false);
-    runFrames(60);
+    expect(store.state.isWaitingForDownload).toBe(false);
+    playFor(1000);
     expect({ ...store.state, at: stepsShown(store) }).toMatchObject(
       {
         menu: { menu: { target: { kind: 'broker', id: 1 } } },
@@ -136,36 +119,36 @@ describe('before the engine has loaded', () => {
         step: { at: 1 },
         go: { at: 1 },
         console: { console: { topic: null } },
-      }[intent.want],
+      }[intent.kind],
     );
   });
 
   it('another story is asked for by its name, and shown in the place of this one', () => {
-    const { store, wanted, chosen, host } = openStore();
+    const { store, engineRequests, requestedStories, host } = openStore();
     const listing = { name: 'another', title: 'Another', summary: '', group: null };
-    store.send({ want: 'produce' });
-    store.send({ want: 'story', listing });
-    expect([chosen, wanted(), store.state.waiting]).toEqual([['another'], 1, true]);
-    store.openIn(host, null);
-    expect([store.state.waiting, store.state.playing, stepsShown(store)]).toEqual([false, null, 0]);
+    store.send({ kind: 'produce' });
+    store.send({ kind: 'story', listing });
+    expect([requestedStories, engineRequests(), store.state.isWaitingForDownload]).toEqual([['another'], 1, true]);
+    store.open(null, null, host);
+    expect([store.state.isWaitingForDownload, store.state.playing, stepsShown(store)]).toEqual([false, null, 0]);
   });
 
   it('playing on beyond the end waits', () => {
-    const { store, wanted, host } = openStore();
-    store.send({ want: 'end' });
+    const { store, engineRequests, host } = openStore();
+    store.send({ kind: 'end' });
     const end = stepsShown(store);
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    expect([wanted(), store.state.waiting, stepsShown(store)]).toEqual([1, true, end]);
+    expect([engineRequests(), store.state.isWaitingForDownload, stepsShown(store)]).toEqual([1, true, end]);
     store.engineLoaded(host);
     runFrames();
-    expect(store.state.stopped).not.toBeNull();
+    expect(store.state.idleStop).not.toBeNull();
   });
 
   it('a place that is not on the reel is found by the engine', () => {
-    const { store, wanted, host } = openStore(firstPosition + 2);
+    const { store, engineRequests, host } = openStore(firstPosition + 2);
     store.open({ name: 'the_life_of_a_batch' }, '4ms');
-    expect([stepsShown(store), wanted()]).toEqual([1, 1]);
+    expect([stepsShown(store), engineRequests()]).toEqual([1, 1]);
     expect(store.state.shown?.time).toBeLessThan(4_000);
     store.engineLoaded(host);
     expect([stepsShown(store), store.state.shown?.time]).toEqual([2, 4_000]);
@@ -175,7 +158,7 @@ describe('before the engine has loaded', () => {
 describe('the engine takes over', () => {
   it('at the place that is shown, with all stories', () => {
     const { store, host } = openStore();
-    store.send({ want: 'moment', by: 1 });
+    store.send({ kind: 'moment', by: 1 });
     const { position, time, board } = store.state.shown ?? {};
     store.engineLoaded(host);
     expect(store.state.shown).toMatchObject({ position, time });
@@ -186,23 +169,23 @@ describe('the engine takes over', () => {
 
   it('not while the story plays', () => {
     const { store, host } = openStore();
-    store.send({ want: 'play', direction: 'forwards' });
-    runFrames(5);
+    store.send({ kind: 'play', direction: 'forwards' });
+    playFor(100);
     store.engineLoaded(host);
     expect(store.digest).toBeNull();
-    store.send({ want: 'pause' });
+    store.send({ kind: 'pause' });
     expect(store.digest).not.toBeNull();
   });
 
   it('after a failed download is reported and tried again', () => {
-    const { store, wanted, host } = openStore();
-    store.send({ want: 'produce' });
+    const { store, engineRequests, host } = openStore();
+    store.send({ kind: 'produce' });
     store.engineFailed({ kind: 'engine-did-not-load', detail: 'x' });
-    expect(store.state).toMatchObject({ waiting: false, trouble: { kind: 'engine-did-not-load' } });
-    store.send({ want: 'moment', by: 1 });
+    expect(store.state).toMatchObject({ isWaitingForDownload: false, problem: { kind: 'engine-did-not-load' } });
+    store.send({ kind: 'moment', by: 1 });
     expect(stepsShown(store)).toBeGreaterThan(0);
-    store.send({ want: 'recover' });
-    expect([store.state.trouble, wanted()]).toEqual([null, 2]);
+    store.send({ kind: 'recover' });
+    expect([store.state.problem, engineRequests()]).toEqual([null, 2]);
     store.engineLoaded(host);
     expect(store.digest).not.toBeNull();
   });
@@ -210,6 +193,6 @@ describe('the engine takes over', () => {
   it('or fails to load, which is not reported while nothing waits for it', () => {
     const { store } = openStore();
     store.engineFailed({ kind: 'no-webassembly' });
-    expect(store.state.trouble).toBeNull();
+    expect(store.state.problem).toBeNull();
   });
 });

@@ -1,36 +1,15 @@
-// The store on the fake engine: what each intent does to the state.
+// What each intent (a request of the user) does to the store's state. The engine is a fake with one short story, which begins at
+// `firstPosition` and has six steps, the last after a long wait. Its lines fail if they name the broker b9.
 
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../src/model/branch';
 import { initialConsole } from '../../src/model/console';
 import type { State } from '../../src/model/state';
 import { Store } from '../../src/model/store';
+import { elapsedMs, runFrames } from '../fixtures/animation_frames';
 import { type Faults, fakeHost, firstPosition } from '../fixtures/fake_engine';
 
-/** Requested animation frames. They run, and wall time (`now`) passes, only in `runFrames`. */
-let frames: ((now: number) => void)[] = [];
-let now = 0;
-
-beforeEach(() => {
-  frames = [];
-  now = 0;
-  vi.stubGlobal('requestAnimationFrame', (work: (now: number) => void) => frames.push(work));
-  vi.stubGlobal('cancelAnimationFrame', () => {
-    frames = [];
-  });
-});
-afterEach(() => vi.unstubAllGlobals());
-
-/** Runs frames until none is requested, or until `enough` returns true. */
-function runFrames(enough: () => boolean = () => now > 200_000): void {
-  while (frames.length > 0 && !enough()) {
-    const due = frames;
-    frames = [];
-    now += 16;
-    for (const work of due) work(now);
-  }
-}
-
+/** `states` collects every state that the store publishes. */
 function openStore(faults: Faults = {}): { store: Store; states: State[] } {
   const states: State[] = [];
   const store = new Store(fakeHost(faults), (state) => states.push(state));
@@ -46,7 +25,7 @@ describe('opening', () => {
     const { store } = openStore();
     expect(stepsShown(store)).toBe(0);
     expect(store.state.playing).toBeNull();
-    store.send({ want: 'details', open: true });
+    store.send({ kind: 'details', open: true });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
     expect(store.state.shown?.answer?.chain).toHaveLength(1);
   });
@@ -65,98 +44,100 @@ describe('opening', () => {
   it('reports a broken or unknown story', () => {
     const { store } = openStore();
     store.open({ text: 'crash b9' });
-    expect(store.state.trouble).toEqual({
+    expect(store.state.problem).toEqual({
       kind: 'story-broken',
       message: 'line 1, column 7: unknown broker b9; this cluster has b1, b2, b3.',
     });
     store.open({ name: 'nowhere' });
-    expect(store.state.trouble).toMatchObject({ kind: 'story-unknown', name: 'nowhere' });
-    store.send({ want: 'recover' });
-    expect(store.state.trouble).toBeNull();
+    expect(store.state.problem).toMatchObject({ kind: 'story-unknown', name: 'nowhere' });
+    store.send({ kind: 'recover' });
+    expect(store.state.problem).toBeNull();
     expect(stepsShown(store)).toBe(0);
   });
 });
 
-/** The runs that are not on screen. */
-const others = ({ branches, branch }: State) => branches.filter(({ id }) => id !== branch).map(inWords);
-const inWords = ({ act, more }: Branch) =>
+/** The names of the branches (runs that the user can return to) besides the one on screen. */
+const otherBranches = ({ branches, currentBranch: branch }: State) =>
+  branches.filter(({ id }) => id !== branch).map(branchName);
+const branchName = ({ firstAct: act, laterActCount: more }: Branch) =>
   act === null ? 'original' : `${act.label}${more === 0 ? '' : ` and ${more} more`}`;
 
 describe('undoing', () => {
-  const undone = ({ state, storyText }: Store) => ({
+  const undoState = ({ state, storyText }: Store) => ({
     text: storyText,
-    branches: others(state),
-    redo: state.branches.filter(({ id }) => id === state.undone).map(inWords)[0] ?? null,
+    branches: otherBranches(state),
+    redo: state.branches.filter(({ id }) => id === state.branchToRedo).map(branchName)[0] ?? null,
   });
 
   it('goes to just before the last act, brings back what was there, and keeps what was undone', () => {
     const { store } = openStore();
     const original = store.storyText;
-    store.send({ want: 'go', position: firstPosition + 2 });
-    store.send({ want: 'act', line: 'crash b1' });
+    store.send({ kind: 'go', position: firstPosition + 2 });
+    store.send({ kind: 'act', line: 'crash b1' });
     runFrames();
-    store.send({ want: 'undo' });
+    store.send({ kind: 'undo' });
     expect(stepsShown(store)).toBe(2);
-    expect(undone(store)).toEqual({ text: original, branches: ['crash b1'], redo: 'crash b1' });
-    store.send({ want: 'undo' });
-    expect(undone(store).text).toBe(original);
+    expect(undoState(store)).toEqual({ text: original, branches: ['crash b1'], redo: 'crash b1' });
+    store.send({ kind: 'undo' });
+    expect(undoState(store).text).toBe(original);
   });
 
   it('undoes and redoes one act at a time', () => {
     const { store } = openStore();
     for (const line of ['crash b1', 'crash b2', 'start b1']) {
-      store.send({ want: 'act', line });
+      store.send({ kind: 'act', line });
       runFrames();
     }
-    const whole = store.storyText;
-    store.send({ want: 'undo' });
-    store.send({ want: 'undo' });
-    expect(undone(store)).toMatchObject({ branches: ['original', 'crash b1 and 2 more'] });
+    const withAllActs = store.storyText;
+    store.send({ kind: 'undo' });
+    store.send({ kind: 'undo' });
+    expect(undoState(store)).toMatchObject({ branches: ['original', 'crash b1 and 2 more'] });
     expect(store.storyText?.split('\n').slice(1)).toEqual(['crash b1']);
-    store.send({ want: 'redo' });
+    store.send({ kind: 'redo' });
     expect(store.storyText?.split('\n').slice(1)).toEqual(['crash b1', 'crash b2']);
-    store.send({ want: 'redo' });
-    expect(store.storyText).toBe(whole);
-    expect(store.state.undone).toBeNull();
-    store.send({ want: 'redo' });
-    expect(store.storyText).toBe(whole);
+    store.send({ kind: 'redo' });
+    expect(store.storyText).toBe(withAllActs);
+    expect(store.state.branchToRedo).toBeNull();
+    store.send({ kind: 'redo' });
+    expect(store.storyText).toBe(withAllActs);
   });
 
   it('a new act clears the redo stack, and keeps the undone run as a branch', () => {
     const { store } = openStore();
-    store.send({ want: 'act', line: 'crash b1' });
+    store.send({ kind: 'act', line: 'crash b1' });
     runFrames();
-    store.send({ want: 'undo' });
-    store.send({ want: 'act', line: 'crash b2' });
-    expect(store.state.undone).toBeNull();
-    expect(others(store.state)).toEqual(['original', 'crash b1']);
+    store.send({ kind: 'undo' });
+    store.send({ kind: 'act', line: 'crash b2' });
+    expect(store.state.branchToRedo).toBeNull();
+    expect(otherBranches(store.state)).toEqual(['original', 'crash b1']);
   });
 });
 
 describe('selecting several', () => {
-  const [b1, b2] = ([1, 2] as const).map((id) => ({ kind: 'broker', id }) as const);
+  const b1 = { kind: 'broker', id: 1 } as const;
+  const b2 = { kind: 'broker', id: 2 } as const;
   const p0 = { kind: 'partition', name: 'orders.placed-0' } as const;
 
   it('adds processes one by one, and takes them away again', () => {
     const { store } = openStore();
-    store.send({ want: 'select', entity: b1 ?? null });
-    store.send({ want: 'select', entity: b2 ?? null, add: true });
+    store.send({ kind: 'select', entity: b1 });
+    store.send({ kind: 'select', entity: b2, add: true });
     expect([store.state.selected, store.state.alsoSelected]).toEqual([b1, [b2]]);
-    store.send({ want: 'menu', target: b2 ?? null });
+    store.send({ kind: 'menu', target: b2 });
     expect(store.state.menu?.target).toEqual({ kind: 'several', nodes: ['b1', 'b2'] });
     expect(store.state.alsoSelected).toEqual([b2]);
-    store.send({ want: 'select', entity: b1 ?? null, add: true });
+    store.send({ kind: 'select', entity: b1, add: true });
     expect([store.state.selected, store.state.alsoSelected]).toEqual([b2, []]);
   });
 
   it('selects any other entity alone, and a plain click replaces the selection', () => {
     const { store } = openStore();
-    store.send({ want: 'select', entity: b1 ?? null });
-    store.send({ want: 'select', entity: p0, add: true });
+    store.send({ kind: 'select', entity: b1 });
+    store.send({ kind: 'select', entity: p0, add: true });
     expect([store.state.selected, store.state.alsoSelected]).toEqual([p0, []]);
-    store.send({ want: 'select', entity: b1 ?? null });
-    store.send({ want: 'select', entity: b2 ?? null, add: true });
-    store.send({ want: 'select', entity: b1 ?? null });
+    store.send({ kind: 'select', entity: b1 });
+    store.send({ kind: 'select', entity: b2, add: true });
+    store.send({ kind: 'select', entity: b1 });
     expect([store.state.selected, store.state.alsoSelected]).toEqual([b1, []]);
   });
 });
@@ -166,11 +147,11 @@ describe('acting by a menu', () => {
 
   it('playback pauses while a menu is open, and resumes after the action', () => {
     const { store } = openStore();
-    store.send({ want: 'play', direction: 'forwards' });
-    store.send({ want: 'menu', target: b1 });
+    store.send({ kind: 'play', direction: 'forwards' });
+    store.send({ kind: 'menu', target: b1 });
     expect(store.state.playing).toBeNull();
     expect(store.state.selected).toEqual(b1);
-    store.send({ want: 'act', line: 'crash b1' });
+    store.send({ kind: 'act', line: 'crash b1' });
     expect(store.state.menu).toBeNull();
     expect(store.state.playing).toBe('forwards');
     expect(store.storyText).toContain('crash b1');
@@ -178,30 +159,30 @@ describe('acting by a menu', () => {
 
   it('an error is shown in its menu, and the input is kept', () => {
     const { store } = openStore();
-    store.send({ want: 'menu', target: b1 });
-    store.send({ want: 'offer', key: 'x' });
-    store.send({ want: 'enter', key: 'x | by', value: 'soon' });
-    store.send({ want: 'act', line: 'crash b9' });
-    expect(store.state.menu).toMatchObject({ offer: 'x', error: { code: 'unknown-broker' } });
-    store.send({ want: 'menu', target: null });
+    store.send({ kind: 'menu', target: b1 });
+    store.send({ kind: 'menu-form', key: 'x' });
+    store.send({ kind: 'menu-input', key: 'x | by', value: 'soon' });
+    store.send({ kind: 'act', line: 'crash b9' });
+    expect(store.state.menu).toMatchObject({ formKey: 'x', error: { code: 'unknown-broker' } });
+    store.send({ kind: 'menu', target: null });
     expect(store.state.formValues).toEqual({ 'x | by': 'soon' });
-    expect(others(store.state)).toEqual([]);
+    expect(otherBranches(store.state)).toEqual([]);
   });
 
-  it('describes in the console while it is open', () => {
+  it('the console has output only while it is open', () => {
     const { store } = openStore();
-    expect(store.state.shown?.printed).toBeNull();
-    store.send({ want: 'console', of: { ...initialConsole, topic: 't' } });
-    expect(store.state.shown?.printed?.[0]?.output).toMatch(/^Topic: t\t/);
-    store.send({ want: 'close-console' });
-    expect(store.state.shown?.printed).toBeNull();
+    expect(store.state.shown?.consoleOutput).toBeNull();
+    store.send({ kind: 'console', view: { ...initialConsole, topic: 't' } });
+    expect(store.state.shown?.consoleOutput?.[0]?.output).toMatch(/^Topic: t\t/);
+    store.send({ kind: 'close-console' });
+    expect(store.state.shown?.consoleOutput).toBeNull();
   });
 
   it('answers another question until something else is selected', () => {
     const { store } = openStore();
-    store.send({ want: 'ask', question: { kind: 'high-watermark', partition: 'orders.placed-1' } });
+    store.send({ kind: 'ask', question: { kind: 'high-watermark', partition: 'orders.placed-1' } });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-1' });
-    store.send({ want: 'select', entity: null });
+    store.send({ kind: 'select', entity: null });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
   });
 });
@@ -210,10 +191,10 @@ describe('playing', () => {
   it('goes to the end and back to the begin', () => {
     const { store } = openStore();
     const digest = store.digest;
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
     expect(stepsShown(store)).toBe(6);
-    store.send({ want: 'play', direction: 'backwards' });
+    store.send({ kind: 'play', direction: 'backwards' });
     runFrames();
     expect(stepsShown(store)).toBe(0);
     expect(store.digest).toBe(digest);
@@ -222,7 +203,7 @@ describe('playing', () => {
 
   it('shows every step once on the way, in order', () => {
     const { store, states } = openStore();
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
     const seen = [...new Set(states.map(({ shown }) => (shown?.position ?? firstPosition) - firstPosition))];
     expect(seen.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
@@ -230,25 +211,26 @@ describe('playing', () => {
 
   it('reports the length of a skipped wait', () => {
     const { store, states } = openStore();
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
-    const folds = new Set(states.flatMap(({ skipping }) => skipping?.fold ?? []));
-    expect([...folds]).toEqual([22_931_000 - 7_000 - 7_000]);
+    const folds = new Set(states.flatMap(({ skipping }) => skipping?.waitMicros ?? []));
+    // The wait lasts from 7 ms to 22.931 s. Its first 3 ms and last 4 ms are played.
+    expect([...folds]).toEqual([22_931_000 - 7_000 - (3_000 + 4_000)]);
   });
 
   it('looks six minutes ahead, then stops and says so', () => {
     const { store } = openStore();
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    expect(store.state.stopped).toMatchObject({ looked: 360_000_000, at: store.state.shown?.time });
+    expect(store.state.idleStop).toMatchObject({ searchedMicros: 360_000_000, time: store.state.shown?.time });
     expect(store.state.playing).toBeNull();
     expect(stepsShown(store)).toBe(6);
   });
 
-  it('jumps between anchors under reduced motion', () => {
+  it('jumps from segment to segment under reduced motion', () => {
     const { store, states } = openStore();
     store.set({ reducedMotion: true });
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
     // Half a millisecond before an arrival its message is seen on the way.
     const times = new Set(states.flatMap(({ shown }) => (shown === null ? [] : [shown.time])));
@@ -261,7 +243,7 @@ describe('next', () => {
     const { store } = openStore();
     const stops: number[] = [];
     for (let i = 0; i < 3; i++) {
-      store.send({ want: 'next' });
+      store.send({ kind: 'next' });
       runFrames();
       stops.push(stepsShown(store));
     }
@@ -270,18 +252,18 @@ describe('next', () => {
 
   it('jumps there when it is pressed again on the way', () => {
     const { store } = openStore();
-    store.send({ want: 'next' });
-    runFrames(() => now > 200);
-    store.send({ want: 'next' });
+    store.send({ kind: 'next' });
+    runFrames(() => elapsedMs() > 200);
+    store.send({ kind: 'next' });
     expect(stepsShown(store)).toBe(2);
     expect(store.state.playing).toBeNull();
   });
 
   it('offers the next story at the end of this one', () => {
     const { store } = openStore();
-    store.send({ want: 'end' });
-    expect(store.state.shown?.next).toBe('story');
-    store.send({ want: 'next' });
+    store.send({ kind: 'end' });
+    expect(store.state.shown?.nextAction).toBe('story');
+    store.send({ kind: 'next' });
     expect(store.state.story?.name).toBe('another');
   });
 });
@@ -289,21 +271,21 @@ describe('next', () => {
 describe('stepping', () => {
   it('moves one position and announces it', () => {
     const { store } = openStore();
-    store.send({ want: 'step', by: 1 });
+    store.send({ kind: 'step', by: 1 });
     expect(store.state.announcement).toBe('');
     runFrames();
     expect(stepsShown(store)).toBe(1);
     expect(store.state.announcement).toContain('orders.placed-0: It is produce-sent.');
-    store.send({ want: 'step', by: -1 });
+    store.send({ kind: 'step', by: -1 });
     expect(stepsShown(store)).toBe(0);
-    store.send({ want: 'step', by: -1 });
+    store.send({ kind: 'step', by: -1 });
     expect(stepsShown(store)).toBe(0);
   });
 
   it('plays on when there is no further step yet', () => {
     const { store } = openStore();
-    store.send({ want: 'end' });
-    store.send({ want: 'step', by: 1 });
+    store.send({ kind: 'end' });
+    store.send({ kind: 'step', by: 1 });
     runFrames();
     expect(stepsShown(store)).toBe(7);
   });
@@ -312,46 +294,47 @@ describe('stepping', () => {
 describe('acting', () => {
   it('sends the draft as a story line and plays on until it is answered', () => {
     const { store } = openStore();
-    store.send({ want: 'draft', change: { key: 'ord-7', value: 'x y', partition: 0, acks: '1' } });
-    store.send({ want: 'produce' });
+    store.send({ kind: 'draft', change: { key: 'ord-7', value: 'x y', partition: 0, acks: '1' } });
+    store.send({ kind: 'produce' });
     runFrames();
     expect(store.storyText).toContain(
       'produce orders.placed key=ord-7 value="x y" partition=0 acks=1 from=order-service',
     );
-    store.send({ want: 'details', open: true });
+    store.send({ kind: 'details', open: true });
     expect(store.state.shown?.log.map(({ message }) => message)).toEqual(['It is acted.', 'It is acknowledged.']);
     expect(store.state.draft.key).toBe('ord-8');
   });
 
   it('keeps what was typed when the line is refused, and says why', () => {
     const { store } = openStore();
-    store.send({ want: 'draft', change: { key: 'b9' } });
-    store.send({ want: 'produce' });
+    store.send({ kind: 'draft', change: { key: 'b9' } });
+    store.send({ kind: 'produce' });
     expect(store.state.draftError?.message).toContain('unknown broker b9');
     expect(store.state.draft.key).toBe('b9');
-    store.send({ want: 'draft', change: { key: 'b1' } });
+    store.send({ kind: 'draft', change: { key: 'b1' } });
     expect(store.state.draftError).toBeNull();
   });
 });
 
 describe('when the engine panics', () => {
   it('the run is built again with the acts before, and the page says so', () => {
+    // The engine panics once, when the run is extended.
     const { store } = openStore({ trapOnce: 'run-on' });
-    store.send({ want: 'produce' });
+    store.send({ kind: 'produce' });
     const before = store.storyText;
     runFrames();
-    expect(store.state.trouble).toMatchObject({ kind: 'engine-stopped', rebuilt: firstPosition + 1 });
+    expect(store.state.problem).toMatchObject({ kind: 'engine-stopped', rebuilt: firstPosition + 1 });
     expect(store.storyText).toBe(before);
     expect(store.state.shown).not.toBeNull();
-    store.send({ want: 'play', direction: 'forwards' });
+    store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    expect(store.state.shown?.happened.at(-1)?.event.kind).toBe('acknowledged');
+    expect(store.state.shown?.recentEvents.at(-1)?.event.kind).toBe('acknowledged');
   });
 
   it('the act that caused it is left out', () => {
     const { store } = openStore({ trapOnce: 'act' });
-    store.send({ want: 'produce' });
-    expect(store.state.trouble).toMatchObject({ kind: 'engine-stopped' });
+    store.send({ kind: 'produce' });
+    expect(store.state.problem).toMatchObject({ kind: 'engine-stopped' });
     expect(store.storyText).not.toContain('produce');
   });
 });

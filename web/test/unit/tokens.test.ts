@@ -1,7 +1,7 @@
 // Every pair of colours that text uses reaches WCAG AA (4.5 to 1) in both themes. The axe checker misses text in drawings.
 
 import { describe, expect, it } from 'vitest';
-import { epochTones, tokens } from '../../src/tokens/tokens';
+import { EPOCH_COLOUR_COUNT, tokens } from '../../src/tokens/tokens';
 
 const themes = ['light', 'dark'] as const;
 
@@ -23,11 +23,12 @@ function contrast(one: number[], other: number[]): number {
   return (light + 0.05) / (dark + 0.05);
 }
 
-const papers = ['paper', 'raised', 'panel'];
-const inks = ['ink', 'quiet', 'accent', 'warning', 'error'];
-const epochs = Array.from({ length: epochTones }, (_, tone) => `epoch-${tone}`);
+const backgrounds = ['paper', 'raised', 'panel'];
+const textColours = ['ink', 'quiet', 'accent', 'warning', 'error'];
+const epochs = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, tone) => `epoch-${tone}`);
+/** [text, background] */
 const pairs = [
-  ...papers.flatMap((paper) => inks.map((ink) => [ink, paper])),
+  ...backgrounds.flatMap((background) => textColours.map((text) => [text, background])),
   ...epochs.map((epoch) => ['on-epoch', epoch]),
   ...epochs.map((epoch) => [epoch, 'paper']),
   ['on-accent', 'accent'],
@@ -36,7 +37,7 @@ const pairs = [
 ] as [string, string][];
 
 describe.each(themes)('in the %s theme', (theme) => {
-  it.each(pairs)('%s is readable on %s', (ink, paper) => {
-    expect(contrast(colour(ink, theme), colour(paper, theme))).toBeGreaterThanOrEqual(4.5);
+  it.each(pairs)('%s is readable on %s', (text, background) => {
+    expect(contrast(colour(text, theme), colour(background, theme))).toBeGreaterThanOrEqual(4.5);
   });
 });

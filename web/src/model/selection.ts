@@ -1,0 +1,48 @@
+// Selects entities (things on the board), and opens their menus. Several brokers and controllers can be selected together.
+
+import { type Entity, sameEntity } from './entity';
+import type { ScreenRect } from './intent';
+import type { Player } from './player';
+import { isServer, type Presenter } from './presenter';
+import type { State } from './state';
+import { isEntity, menuTargetOf, nodeOf, type Target } from './target';
+
+/** Replaces the selection. The inspector opens for it, unless *Why* is open. */
+export function select(presenter: Presenter, selected: Entity | null): void {
+  let { tab } = presenter.state;
+  if (selected !== null && tab !== 'why') tab = 'inspector';
+  if (selected === null && tab === 'inspector') tab = 'happened';
+  presenter.updatePanels({ selected, alsoSelected: [], isAddingToSelection: false, userQuestion: null, tab });
+}
+
+/** Adds a broker or controller to the selection, or removes it. Any other entity replaces the selection. */
+export function toggleSelected(presenter: Presenter, entity: Entity): void {
+  const { selected, alsoSelected } = presenter.state;
+  if (selected !== null && isServer(selected) && isServer(entity)) {
+    const all = [selected, ...alsoSelected];
+    const others = all.filter((other) => !sameEntity(other, entity));
+    const [first = null, ...rest] = others.length < all.length ? others : [...all, entity];
+    presenter.updatePanels({ selected: first, alsoSelected: rest, userQuestion: null });
+  } else select(presenter, entity);
+}
+
+/** Pauses, so that the chosen action applies to the moment that the user saw. Without `at`, an open menu keeps its place. */
+export function openMenu(presenter: Presenter, player: Player, clicked: Target, at: ScreenRect | null): void {
+  const { isAddingToSelection, playing, menu } = presenter.state;
+  if (isAddingToSelection && isServer(clicked)) {
+    toggleSelected(presenter, clicked as Entity);
+    return;
+  }
+  if (playing !== null) player.pause();
+  const target = targetOfClick(presenter.state, clicked);
+  presenter.set({ menu: { target, at: at ?? menu?.at ?? null, formKey: null, error: null } });
+  if (isEntity(target) && target.kind !== 'connection') select(presenter, target);
+}
+
+/** The menu of one of several selected processes applies to all of them. */
+function targetOfClick({ selected, alsoSelected, shown }: State, clicked: Target): Target {
+  if (shown === null || !isEntity(clicked)) return clicked;
+  const several = selected === null || alsoSelected.length === 0 ? [] : [selected, ...alsoSelected];
+  if (!several.some((entity) => sameEntity(entity, clicked))) return menuTargetOf(shown.board, clicked);
+  return { kind: 'several', nodes: several.flatMap((entity) => nodeOf(shown.board, entity) ?? []) };
+}
