@@ -1,12 +1,12 @@
 // The parts of a shared address: the page that a link opens, and the `at` value that names a moment.
 
 import { packageUrl } from '../engine/package_url';
-import type { Shown } from '../model/state';
+import type { ShownRun } from '../model/state';
 import { language } from '../text/language';
 
-/** The page that opens a link: this one if it is the playground's own, else the one beside the script. */
-export function pageAddress(host: HTMLElement): string {
-  if (!host.hasAttribute('fragment')) return packageUrl(language ? `./?lang=${language.code}` : './');
+/** The address of the page that opens links. Only the playground's own page gives its element the attribute `fragment`. */
+export function pageAddress(element: HTMLElement): string {
+  if (!element.hasAttribute('fragment')) return packageUrl(language ? `./?lang=${language.code}` : './');
   const address = new URL(location.href);
   address.hash = '';
   // The link replaces these parameters.
@@ -14,8 +14,8 @@ export function pageAddress(host: HTMLElement): string {
   return address.href;
 }
 
-/** The moment on screen as a value of `at`. */
-export function placeOf({ timeline, position, time }: Shown): string {
+/** The moment on screen as a value of the element's `at` attribute: a caption's id, or else µs since the story's begin. */
+export function atValueOf({ timeline, position, time }: ShownRun): string {
   const caption = timeline.captions.find((caption) => caption.position === position);
   return caption?.id ?? `${Math.floor(time) - timeline.begin.time}us`;
 }

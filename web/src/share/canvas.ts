@@ -1,8 +1,8 @@
 // PNG and GIF files in the browser, which draws the SVG onto a canvas. This script loads when the first such file is asked for.
 
-import type { Film } from './picture/interval';
+import type { AnimationFrames } from './picture/interval';
 import type { Picture } from './picture/picture';
-import { type GifOptions, gif, pngScale } from './picture/pixels';
+import { encodeGif, type GifOptions, pngScale } from './picture/pixels';
 
 async function paint({ svg, width, height }: Picture, scale: number, canvas: HTMLCanvasElement) {
   const image = new Image();
@@ -17,14 +17,14 @@ async function paint({ svg, width, height }: Picture, scale: number, canvas: HTM
   return context;
 }
 
-export async function pngFile(drawn: Picture): Promise<Blob> {
-  const { canvas } = await paint(drawn, pngScale(drawn), document.createElement('canvas'));
+export async function pngFile(picture: Picture): Promise<Blob> {
+  const { canvas } = await paint(picture, pngScale(picture), document.createElement('canvas'));
   return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob === null ? reject() : resolve(blob))));
 }
 
-export async function gifFile(frames: Film, options: Omit<GifOptions, 'rasterise'>): Promise<Blob> {
+export async function gifFile(frames: AnimationFrames, options: Omit<GifOptions, 'rasterise'>): Promise<Blob> {
   const canvas = document.createElement('canvas');
-  const rasterise = async (drawn: Picture) =>
-    (await paint(drawn, 1, canvas)).getImageData(0, 0, drawn.width, drawn.height).data;
-  return new Blob([(await gif(frames, { ...options, rasterise })) as BlobPart], { type: 'image/gif' });
+  const rasterise = async (picture: Picture) =>
+    (await paint(picture, 1, canvas)).getImageData(0, 0, picture.width, picture.height).data;
+  return new Blob([(await encodeGif(frames, { ...options, rasterise })) as BlobPart], { type: 'image/gif' });
 }

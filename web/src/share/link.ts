@@ -1,43 +1,35 @@
 // Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; old versions stay readable.
 
 import type { LinkContent } from '../model/link_content';
+import type { ProblemText } from '../text/problem';
+import { linkProblems } from '../text/share';
 import * as v1 from './link_v1';
-import { pack, type Unpacked, unpack } from './packed';
-
-/** What is wrong with a link; `field` is the part of it that cannot be read. */
-export type LinkWrong =
-  | { kind: 'newer'; version: number }
-  | { kind: 'too-long' }
-  | { kind: 'damaged' }
-  | { kind: 'unreadable'; field: string };
-
-export type LinkRead = { linked: LinkContent } | { wrong: LinkWrong };
+import { pack, unpack } from './packed';
 
 const NEWEST_VERSION = 1;
 
-export async function writeLink(linked: LinkContent): Promise<string> {
-  return `#v${NEWEST_VERSION}.${await pack(v1.write(linked))}`;
+export async function writeLink(content: LinkContent): Promise<string> {
+  return `#v${NEWEST_VERSION}.${await pack(JSON.stringify(v1.toStored(content)))}`;
 }
 
-export async function readLink(fragment: string): Promise<LinkRead> {
+/** Returns the link's content, or else the error message for the user. */
+export async function readLink(fragment: string): Promise<{ linked: LinkContent } | { trouble: ProblemText }> {
+  if (typeof DecompressionStream === 'undefined') return { trouble: linkProblems.cannotDecompress };
   const [, version, packed] = fragment.match(/^\s*#?v(\d{1,6})\.(.*)$/is) ?? [];
-  if (version === undefined || packed === undefined) return { wrong: { kind: 'damaged' } };
-  if (Number(version) > NEWEST_VERSION) return { wrong: { kind: 'newer', version: Number(version) } };
-  if (Number(version) < 1) return { wrong: { kind: 'damaged' } };
+  if (packed === undefined || Number(version) < 1) return { trouble: linkProblems.damaged };
+  if (Number(version) > NEWEST_VERSION) return { trouble: linkProblems.newerFormat(Number(version)) };
   const unpacked = await unpackPasted(packed);
-  if ('wrong' in unpacked) return { wrong: { kind: unpacked.wrong } };
-  const read = v1.read(unpacked.text);
-  return 'linked' in read ? read : { wrong: { kind: 'unreadable', field: read.wrong } };
+  if ('error' in unpacked) return { trouble: linkProblems[unpacked.error] };
+  const parsed = v1.parse(unpacked.text);
+  return 'invalidKey' in parsed ? { trouble: linkProblems.invalidField(parsed.invalidKey) } : { linked: parsed };
 }
 
 /**
  * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a character outside base64url
  * either ends the link or was put into it. The checksum tells which reading is right.
  */
-async function unpackPasted(pasted: string): Promise<Unpacked> {
+async function unpackPasted(pasted: string) {
   const pieces = pasted.replace(/[&?#].*/s, '').split(/%[0-9a-f]{2}|[^\w-]/i);
-  const [firstPiece = ''] = pieces;
-  const allPieces = pieces.join('');
-  const unpacked = await unpack(allPieces);
-  return 'wrong' in unpacked && firstPiece !== allPieces ? unpack(firstPiece) : unpacked;
+  const unpacked = await unpack(pieces.join(''));
+  return 'error' in unpacked && pieces.length > 1 ? unpack(pieces[0] ?? '') : unpacked;
 }

@@ -2,147 +2,140 @@
 // A wrong type, an oversized value or an unknown key is refused, and the error names the key.
 
 import type { Entity } from '../model/entity';
-import type { LinkContent, LinkedPlace, LinkedStory } from '../model/link_content';
-import { eventSpeeds, type Pace, steadyRates } from '../model/pacing';
-import { UNPACKED } from './packed';
+import type { LinkContent } from '../model/link_content';
+import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/pacing';
 
 /** The size limit for a story, and for the user's acts in it. It equals `TEXT_BYTES` of the story language. */
-export const MAX_STORY_BYTES = 1024 * 1024;
+const MAX_STORY_BYTES = 1024 * 1024;
 /** Enough for a topic name of 249 characters with a prefix and a suffix. */
 const MAX_NAME_LENGTH = 400;
-/** The limit for a time in a link, before or after the story's `begin`: one hour, in µs. */
-export const TIME = 3_600_000_000;
+/** A time in a link is at most one hour before or after the story's `begin`. */
+export const MAX_TIME_MICROS = 3_600_000_000;
 const MAX_STEPS = 1_000_000;
 
-export type Read = { linked: LinkContent } | { wrong: string };
-
-/** A validation error. Its message is the offending key. */
-class InvalidField extends Error {}
-
-export function write({ engine, outcome, story, byHand, at, ...view }: LinkContent): string {
-  const { selected, openPartition, pace, idleMessages, diskLayer, whatIf } = view;
-  return JSON.stringify({
-    engine,
-    outcome,
-    ...('name' in story ? { story: story.name, hash: story.hash } : { text: story.text }),
-    ...(byHand === '' ? {} : { done: byHand }),
-    at: at.back === 0 ? [at.time] : [at.time, at.back],
-    ...(at.caption === null ? {} : { caption: at.caption }),
-    ...(selected === null ? {} : { selected }),
-    ...(openPartition === null ? {} : { open: openPartition }),
-    ...(pace === null ? {} : { pace: pace.kind === 'event' ? ['event', pace.speed] : ['steady', pace.rate] }),
-    ...(idleMessages ? { idle: true } : {}),
-    ...(diskLayer ? { disk: true } : {}),
-    ...(whatIf === undefined ? {} : { whatIf: [whatIf.change, whatIf.time] }),
-  });
-}
-
-export function read(json: string): Read {
-  if (json.length > UNPACKED) return { wrong: 'length' };
+export function parse(json: string): LinkContent | { invalidKey: string } {
   try {
-    return { linked: parseContent(JSON.parse(json)) };
-  } catch (error) {
-    return { wrong: error instanceof InvalidField ? error.message : 'JSON' };
+    const stored: unknown = JSON.parse(json);
+    const invalidKey = isObject(stored) ? findInvalidKey(stored, linkChecks) : 'JSON';
+    if (invalidKey !== undefined) return { invalidKey: invalidKey.slice(0, MAX_NAME_LENGTH) };
+    return fromStored(stored as ReturnType<typeof toStored>);
+  } catch {
+    return { invalidKey: 'JSON' };
   }
 }
 
-const knownKeys = 'engine outcome story hash text done at caption selected open pace idle disk whatIf'.split(' ');
-
-function parseContent(parsed: unknown): LinkContent {
-  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new InvalidField('JSON');
-  const fields = new Map<string, unknown>(Object.entries(parsed));
-  const unknown = [...fields.keys()].find((key) => !knownKeys.includes(key));
-  if (unknown !== undefined) throw new InvalidField(unknown.slice(0, MAX_NAME_LENGTH));
+/** The object that a link stores. A key with its default value is undefined, so that JSON leaves it out. */
+export function toStored({ story, at, pace, whatIf, ...content }: LinkContent) {
   return {
-    engine: parseText(fields, 'engine', 40, /^[\w.+-]+$/),
-    outcome: parseText(fields, 'outcome', 16, /^[0-9a-f]{16}$/),
-    story: parseStory(fields),
-    byHand: fields.has('done') ? parseText(fields, 'done', MAX_STORY_BYTES) : '',
-    at: parseTimeAndStepsBack(fields),
-    selected: fields.has('selected') ? parseEntity(fields.get('selected')) : null,
-    openPartition: fields.has('open') ? parseText(fields, 'open', MAX_NAME_LENGTH) : null,
-    pace: fields.has('pace') ? parsePace(fields.get('pace')) : null,
-    idleMessages: parseFlag(fields, 'idle'),
-    diskLayer: parseFlag(fields, 'disk'),
-    ...(fields.has('whatIf') && { whatIf: parseWhatIf(fields.get('whatIf')) }),
+    engine: content.engine,
+    outcome: content.outcome,
+    ...('name' in story ? { story: story.name, hash: story.hash } : { text: story.text }),
+    done: content.byHand || undefined,
+    at: at.back === 0 ? ([at.time] as const) : ([at.time, at.back] as const),
+    caption: at.caption ?? undefined,
+    selected: content.selected ?? undefined,
+    open: content.openPartition ?? undefined,
+    pace: pace ? ([pace.kind, pace.kind === 'event' ? pace.speed : pace.rate] as const) : undefined,
+    idle: content.idleMessages || undefined,
+    disk: content.diskLayer || undefined,
+    whatIf: whatIf && ([whatIf.change, whatIf.time] as const),
   };
 }
 
-function parseStory(fields: Map<string, unknown>): LinkedStory {
-  if (fields.has('text') === fields.has('story')) throw new InvalidField('story');
-  if (fields.has('text')) return { text: parseText(fields, 'text', MAX_STORY_BYTES) };
+function fromStored(stored: ReturnType<typeof toStored>): LinkContent {
   return {
-    name: parseText(fields, 'story', MAX_NAME_LENGTH, /^\w+$/),
-    hash: parseText(fields, 'hash', 16, /^[0-9a-f]{16}$/),
+    engine: stored.engine,
+    outcome: stored.outcome,
+    story: 'text' in stored ? { text: stored.text } : { name: stored.story, hash: stored.hash },
+    byHand: stored.done ?? '',
+    at: { time: stored.at[0], back: stored.at[1] ?? 0, caption: stored.caption ?? null },
+    selected: stored.selected ?? null,
+    openPartition: stored.open ?? null,
+    pace: stored.pace ? offeredPace(...stored.pace) : null,
+    idleMessages: stored.idle ?? false,
+    diskLayer: stored.disk ?? false,
+    ...(stored.whatIf && { whatIf: { change: stored.whatIf[0], time: stored.whatIf[1] } }),
   };
 }
 
-function parseTimeAndStepsBack(fields: Map<string, unknown>): LinkedPlace {
-  const at = fields.get('at');
-  if (!Array.isArray(at) || at.length < 1 || at.length > 2) throw new InvalidField('at');
-  const [time, back = 0] = at;
-  if (!isIntegerIn(time, -TIME, TIME) || !isIntegerIn(back, 0, MAX_STEPS)) throw new InvalidField('at');
-  return { time, back, caption: fields.has('caption') ? parseText(fields, 'caption', MAX_NAME_LENGTH) : null };
+/** Null if this page does not offer the pace. */
+function offeredPace(kind: Pace['kind'], factor: number): Pace | null {
+  if (kind === 'event') return EVENT_SPEEDS.includes(factor) ? { kind, speed: factor } : null;
+  return STEADY_RATES.includes(factor) ? { kind, rate: factor } : null;
 }
 
-/** The fields of each kind of entity, and whether they are numbers, texts or may be missing (as null). */
-const entityFields: { [Kind in Entity['kind']]: Record<string, 'number' | 'text' | 'text?'> } = {
-  broker: { id: 'number' },
-  controller: { node: 'text' },
-  replica: { partition: 'text', broker: 'number' },
-  record: { partition: 'text', broker: 'number', offset: 'number' },
-  message: { key: 'text' },
-  parked: { key: 'text' },
-  producer: { node: 'text' },
-  consumer: { node: 'text' },
-  group: { name: 'text' },
-  partition: { name: 'text' },
-  connection: { from: 'text', to: 'text?' },
+// ── validation ──
+
+/** Whether a value is valid. `parent` is the object or array that contains it. */
+type Check = (value: unknown, parent: object) => boolean;
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+function text(maxLength: number, pattern?: RegExp): Check {
+  return (value) => typeof value === 'string' && value.length <= maxLength && (pattern?.test(value) ?? true);
+}
+
+function integer(min: number, max = Infinity): Check {
+  return (value) => typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max;
+}
+
+function optional(check: Check): Check {
+  return (value, parent) => value === undefined || check(value, parent);
+}
+
+function tuple(...checks: Check[]): Check {
+  return (value) =>
+    Array.isArray(value) && value.length <= checks.length && checks.every((check, index) => check(value[index], value));
+}
+
+/** The first key that has no check, or else the first whose check fails. */
+function findInvalidKey(object: Record<string, unknown>, checks: Record<string, Check>): string | undefined {
+  const unknownKey = Object.keys(object).find((key) => !Object.hasOwn(checks, key));
+  return unknownKey ?? Object.keys(checks).find((key) => !checks[key]?.(object[key], object));
+}
+
+const isName = text(MAX_NAME_LENGTH);
+const isStoryName = text(MAX_NAME_LENGTH, /^\w+$/);
+const isHash = text(16, /^[0-9a-f]{16}$/);
+const isPaceKind: Check = (value) => value === 'event' || value === 'steady';
+
+/** The fields of each kind of entity, which is something on the stage that can be selected. */
+const entityChecks: Record<Entity['kind'], Record<string, Check>> = {
+  broker: { id: integer(0) },
+  controller: { node: isName },
+  replica: { partition: isName, broker: integer(0) },
+  record: { partition: isName, broker: integer(0), offset: integer(0) },
+  message: { key: isName },
+  parked: { key: isName },
+  producer: { node: isName },
+  consumer: { node: isName },
+  group: { name: isName },
+  partition: { name: isName },
+  connection: { from: isName, to: (value, entity) => value === null || isName(value, entity) },
 };
 
-function parseEntity(value: unknown): Entity {
-  if (typeof value !== 'object' || value === null) throw new InvalidField('selected');
-  const { kind, ...rest } = value as Record<string, unknown>;
-  const shape =
-    typeof kind === 'string' && Object.hasOwn(entityFields, kind) ? entityFields[kind as Entity['kind']] : undefined;
-  const names = Object.keys(rest);
-  if (shape === undefined || names.length !== Object.keys(shape).length) throw new InvalidField('selected');
-  for (const [name, type] of Object.entries(shape)) {
-    const field = rest[name];
-    const isText = typeof field === 'string' && field.length <= MAX_NAME_LENGTH;
-    const fits = type === 'number' ? isIntegerIn(field, 0, Number.MAX_SAFE_INTEGER) : isText;
-    if (!fits && !(type === 'text?' && field === null)) throw new InvalidField('selected');
-  }
-  return { kind, ...rest } as Entity;
+function isEntity(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  const [, checks] = Object.entries(entityChecks).find(([kind]) => kind === value.kind) ?? [];
+  return checks !== undefined && findInvalidKey(value, { kind: isName, ...checks }) === undefined;
 }
 
-/** A pace that this page does not offer is left out. */
-function parsePace(value: unknown): Pace | null {
-  const [kind, number] = Array.isArray(value) && value.length === 2 ? value : [];
-  if ((kind !== 'event' && kind !== 'steady') || typeof number !== 'number') throw new InvalidField('pace');
-  if (kind === 'event') return eventSpeeds.includes(number) ? { kind, speed: number } : null;
-  return steadyRates.includes(number) ? { kind, rate: number } : null;
-}
-
-/** Checks only the shape. The engine parses the change later, and reports an unknown one. */
-function parseWhatIf(value: unknown): NonNullable<LinkContent['whatIf']> {
-  const [change, time] = Array.isArray(value) && value.length === 2 ? value : [];
-  if (typeof change !== 'string' || change.length > MAX_NAME_LENGTH || !isIntegerIn(time, 0, TIME))
-    throw new InvalidField('whatIf');
-  return { change, time };
-}
-
-function parseFlag(fields: Map<string, unknown>, name: string): boolean {
-  if (fields.has(name) && fields.get(name) !== true) throw new InvalidField(name);
-  return fields.has(name);
-}
-
-function parseText(fields: Map<string, unknown>, name: string, max: number, shape = /(?:)/): string {
-  const value = fields.get(name);
-  if (typeof value !== 'string' || value.length > max || !shape.test(value)) throw new InvalidField(name);
-  return value;
-}
-
-function isIntegerIn(value: unknown, min: number, max: number): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max;
-}
+/** A link has either the name and hash of a shipped story, or a story's text. */
+const linkChecks: Record<string, Check> = {
+  engine: text(MAX_NAME_LENGTH, /^[\w.+-]{1,40}$/),
+  outcome: isHash,
+  story: (value, link) => ('text' in link ? value === undefined : isStoryName(value, link)),
+  hash: (value, link) => 'text' in link || isHash(value, link),
+  text: optional(text(MAX_STORY_BYTES)),
+  done: optional(text(MAX_STORY_BYTES)),
+  at: tuple(integer(-MAX_TIME_MICROS, MAX_TIME_MICROS), optional(integer(0, MAX_STEPS))),
+  caption: optional(isName),
+  selected: optional(isEntity),
+  open: optional(isName),
+  pace: optional(tuple(isPaceKind, (factor) => typeof factor === 'number')),
+  idle: optional((value) => value === true),
+  disk: optional((value) => value === true),
+  // The engine parses the change later, and reports an unknown one.
+  whatIf: optional(tuple(isName, integer(0, MAX_TIME_MICROS))),
+};

@@ -1,60 +1,40 @@
 // Opens a shared link: finds the story of its URL fragment, and prepares notices in case the story or engine has changed.
 
 import type { Engine } from '../engine/engine';
-import type { LinkContent, OpenedLink } from '../model/link_content';
-import { frameWords } from '../text/frame';
-import { linkNews, linkTrouble } from '../text/share';
-import type { TroubleText } from '../text/trouble';
-import { type LinkWrong, readLink } from './link';
+import type { OpenedLink } from '../model/link_content';
+import { pageWords } from '../text/page';
+import type { ProblemText } from '../text/problem';
+import { linkDifferenceNotice, linkProblems } from '../text/share';
+import { readLink } from './link';
 import { storyHash } from './story_hash';
 
-export async function openLink(fragment: string, engine: Engine): Promise<OpenedLink | { trouble: TroubleText }> {
-  if (typeof DecompressionStream === 'undefined') return { trouble: linkTrouble.noUnpacking };
-  const read = await readLink(fragment);
-  return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : resolveStory(read.linked, engine);
-}
-
-/** The shipped story that a link names, if any. Without acts of the user, its reel may be enough. */
-export async function linkedStory(fragment: string): Promise<{ name: string; hasActs: boolean } | null> {
-  if (typeof DecompressionStream === 'undefined') return null;
-  const read = await readLink(fragment);
-  if ('wrong' in read) return null;
-  const { story, byHand } = read.linked;
-  return 'name' in story ? { name: story.name, hasActs: byHand !== '' } : null;
-}
-
-function resolveStory(linked: LinkContent, engine: Engine): OpenedLink | { trouble: TroubleText } {
-  const { story } = linked;
-  const [linkVersion, ownVersion] = [linked.engine, engine.engineVersion()];
-  const withNotices = (text: string, head: OpenedLink['head'], isSameStory: boolean): OpenedLink => ({
-    linked,
+/** Returns the link with its story, or else the error message for the user. */
+export async function openLink(fragment: string, engine: Engine): Promise<OpenedLink | { trouble: ProblemText }> {
+  const result = await readLink(fragment);
+  if ('trouble' in result) return result;
+  const { story, outcome: linkOutcome, engine: linkVersion } = result.linked;
+  const listing = 'name' in story ? engine.stories().find(({ name }) => name === story.name) : undefined;
+  if ('name' in story && listing === undefined) return { trouble: linkProblems.storyUnknown(story.name) };
+  const text = 'text' in story ? story.text : engine.storyText(story.name);
+  // Links carry the text of free play as it was when they were made, so it is recognised by its caption's id.
+  const title = /^say free-play /m.test(text) ? pageWords.freePlay : '';
+  const isSameStory = 'text' in story || storyHash(text) === story.hash;
+  const differences = { made: linkVersion, here: engine.engineVersion(), isSameStory };
+  return {
+    content: result.linked,
     text,
-    head,
-    isAsMade: isSameStory && linkVersion === ownVersion,
-    judge: (outcome) =>
-      linkNews({ made: linkVersion, here: ownVersion, isSameStory, isSameOutcome: outcome === linked.outcome }),
-    broken: ({ code, message }) => (code === 'too-much-work' ? linkTrouble.long(message) : linkTrouble.broken(message)),
-  });
-  if ('text' in story) {
-    // Links carry the text of free play as it was when they were made, so it is recognised by its caption's id.
-    const title = /^say free-play /m.test(story.text) ? frameWords.freePlay : '';
-    return withNotices(story.text, { name: null, title, summary: '' }, true);
-  }
-  const listing = engine.stories().find(({ name }) => name === story.name);
-  if (listing === undefined) return { trouble: linkTrouble.storyUnknown(story.name) };
-  const text = engine.storyText(listing.name);
-  return withNotices(text, listing, storyHash(text) === story.hash);
+    head: listing ?? { name: null, title, summary: '' },
+    isUnchanged: isSameStory && linkVersion === engine.engineVersion(),
+    noticeForOutcome: (outcome) => linkDifferenceNotice({ ...differences, isSameOutcome: outcome === linkOutcome }),
+    noticeForError: ({ code, message }) =>
+      linkProblems[code === 'too-much-work' ? 'slowToPlay' : 'storyBroken'](message),
+  };
 }
 
-function troubleOf(wrong: LinkWrong): TroubleText {
-  switch (wrong.kind) {
-    case 'damaged':
-      return linkTrouble.damaged;
-    case 'too-long':
-      return linkTrouble.tooLong;
-    case 'newer':
-      return linkTrouble.newer(wrong.version);
-    case 'unreadable':
-      return linkTrouble.unreadable(wrong.field);
-  }
+/** The shipped story that a link names, if any. Without acts of the user, its reel may be enough to show the link. */
+export async function shippedStoryIn(fragment: string): Promise<{ name: string; hasActs: boolean } | null> {
+  const result = await readLink(fragment);
+  if ('trouble' in result) return null;
+  const { story, byHand } = result.linked;
+  return 'name' in story ? { name: story.name, hasActs: byHand !== '' } : null;
 }

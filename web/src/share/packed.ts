@@ -1,86 +1,54 @@
 // Packs a text for an address: deflated, with a checksum in front, in base64url. A link is untrusted input, so its size is
 // limited both before and while it is inflated.
 
-import { hash } from './hash';
+import { fnv1aHash } from './hash';
 
-/** The maximum length of a packed text: half of the longest address that Firefox takes. */
-export const PACKED = 512 * 1024;
-/** The maximum size of the unpacked text, in bytes. */
-export const UNPACKED = 4 * 1024 * 1024;
+/** Half of the longest address that Firefox takes. */
+export const MAX_PACKED_LENGTH = 512 * 1024;
+export const MAX_UNPACKED_BYTES = 4 * 1024 * 1024;
 const CHECKSUM_BYTES = 4;
-
-export type Unpacked = { text: string } | { wrong: 'too-long' | 'damaged' };
 
 export async function pack(text: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
-  const deflated = await collect(pipeThrough(bytes, new CompressionStream('deflate-raw')), Number.POSITIVE_INFINITY);
-  return toBase64Url(concatenate([checksum(bytes), deflated as Uint8Array]));
+  const deflated = await passThrough(new CompressionStream('deflate-raw'), bytes);
+  const base64 = toBase64([...checksum(bytes), ...deflated]);
+  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-export async function unpack(letters: string): Promise<Unpacked> {
-  if (letters.length > PACKED) return { wrong: 'too-long' };
-  const packed = fromBase64Url(letters);
-  if (packed === null || packed.length <= CHECKSUM_BYTES) return { wrong: 'damaged' };
+export async function unpack(base64Url: string): Promise<{ text: string } | { error: 'tooLong' | 'damaged' }> {
+  if (base64Url.length > MAX_PACKED_LENGTH) return { error: 'tooLong' };
+  if (!/^[\w-]+$/.test(base64Url)) return { error: 'damaged' };
   try {
-    const inflating = pipeThrough(packed.subarray(CHECKSUM_BYTES), new DecompressionStream('deflate-raw'));
-    const bytes = await collect(inflating, UNPACKED);
-    if (bytes === null) return { wrong: 'too-long' };
-    if (checksum(bytes).some((byte, i) => byte !== packed[i])) return { wrong: 'damaged' };
+    const binary = atob(base64Url.replaceAll('-', '+').replaceAll('_', '/'));
+    const packed = Uint8Array.from(binary, (character) => character.charCodeAt(0));
+    const inflater = new DecompressionStream('deflate-raw');
+    const bytes = await passThrough(inflater, packed.subarray(CHECKSUM_BYTES), MAX_UNPACKED_BYTES);
+    if (checksum(bytes).some((byte, index) => byte !== packed[index])) return { error: 'damaged' };
     return { text: new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes) };
-  } catch {
-    return { wrong: 'damaged' };
+  } catch (error) {
+    return { error: error instanceof RangeError ? 'tooLong' : 'damaged' };
   }
 }
 
-function checksum(bytes: Uint8Array): Uint8Array {
-  const digits = hash(bytes).slice(-2 * CHECKSUM_BYTES);
-  return Uint8Array.from({ length: CHECKSUM_BYTES }, (_, i) => Number.parseInt(digits.slice(2 * i, 2 * i + 2), 16));
+export const toBase64 = (bytes: Iterable<number>): string =>
+  btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+
+/** The last bytes of the hash. */
+function checksum(bytes: Uint8Array): number[] {
+  const hexPairs = fnv1aHash(bytes).match(/../g) ?? [];
+  return hexPairs.slice(-CHECKSUM_BYTES).map((pair) => Number.parseInt(pair, 16));
 }
 
-function pipeThrough(bytes: Uint8Array, stream: GenericTransformStream): ReadableStream<Uint8Array> {
+/** Returns the stream's output for `input`. Throws a `RangeError` as soon as the output exceeds `maxBytes`. */
+async function passThrough(stream: GenericTransformStream, input: Uint8Array, maxBytes = Infinity) {
   const writer = stream.writable.getWriter();
-  // The reader gets the same errors.
-  void writer.write(bytes).catch(() => {});
-  void writer.close().catch(() => {});
-  return stream.readable;
-}
-
-/** The whole stream, or null as soon as it exceeds `maxBytes` bytes. */
-async function collect(stream: ReadableStream<Uint8Array>, maxBytes: number): Promise<Uint8Array | null> {
-  const reader = stream.getReader();
-  const parts: Uint8Array[] = [];
-  let length = 0;
-  for (;;) {
-    const { done, value } = await reader.read();
-    if (done) return concatenate(parts);
-    length += value.length;
-    if (length > maxBytes) {
-      void reader.cancel().catch(() => {});
-      return null;
-    }
-    parts.push(value);
-  }
-}
-
-function concatenate(parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    whole.set(part, at);
-    at += part.length;
-  }
-  return whole;
-}
-
-/** Without padding. */
-function toBase64Url(bytes: Uint8Array): string {
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
-}
-
-function fromBase64Url(letters: string): Uint8Array | null {
-  if (!/^[\w-]*$/.test(letters) || letters.length % 4 === 1) return null;
-  const binary = atob(letters.replaceAll('-', '+').replaceAll('_', '/'));
-  return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+  // Errors of the writer can be ignored, because the readable side reports them too.
+  void Promise.allSettled([writer.write(input), writer.close()]);
+  const output: number[] = [];
+  const write = (chunk: Uint8Array) => {
+    if (output.length + chunk.length > maxBytes) throw new RangeError('The output is too long.');
+    for (const byte of chunk) output.push(byte);
+  };
+  await stream.readable.pipeTo(new WritableStream({ write }));
+  return new Uint8Array(output);
 }

@@ -1,85 +1,73 @@
-// Makes and saves the files of Share → Picture, with progress and a way to stop.
+// Encodes and downloads the files of Share → Picture, one at a time, with a progress bar and a button to stop.
 
-import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { inTime } from '../engine/download';
+import { html, nothing } from 'lit/html.js';
+import { withTimeout } from '../engine/download';
 import { inNextTask } from '../model/slices';
-import { download } from '../panel/download';
+import { button } from '../panel/controls';
+import { saveFile } from '../panel/download';
 import { pictureTabWords as words } from '../text/picture';
-import type { Picture } from './picture/picture';
 
-type Encoders = typeof import('./canvas');
+type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) => Promise<void>) => Promise<Blob>;
 
-/** The page gets a turn at least this often (ms), to paint the progress and to handle *Stop*. */
+/** The page gets a turn at least this often, to paint the progress and to handle *Stop*. */
 const SLICE_MS = 40;
 
 export class PictureFiles {
-  readonly #showStatus: (status: string) => void;
-  /** The file being made, and its progress from 0 to 1. */
-  #job: { done: number } | null = null;
+  /** The file being made, and the share of it that is done, from 0 to 1. A job that is no longer this one has been stopped. */
+  #job: { share: number } | null = null;
 
-  /** `changed` redraws the dialog with this status. */
-  constructor(changed: (status: string) => void) {
-    this.#showStatus = changed;
-  }
+  /** `showStatus` redraws the dialog with a status message. */
+  constructor(private readonly showStatus: (status: string) => void) {}
 
   get isBusy(): boolean {
     return this.#job !== null;
   }
 
-  saveSvg(name: string, { svg }: Picture): void {
-    this.#showStatus(downloadAndDescribe(`${name}.svg`, new Blob([svg], { type: 'image/svg+xml' })));
-  }
-
-  stop(): void {
+  /** Ends the job, whether or not it is complete. */
+  finish(status = ''): void {
     this.#job = null;
+    this.showStatus(status);
   }
 
-  progressBar(): TemplateResult | typeof nothing {
+  progressBar(): unknown {
     if (this.#job === null) return nothing;
     const stop = ({ target }: Event) => {
-      // This button is about to be removed.
+      // This button is about to be removed, so another one gets the focus.
       (target as HTMLElement).parentElement?.querySelector<HTMLElement>('button:enabled')?.focus();
-      this.stop();
-      this.#showStatus(words.stopped);
+      this.finish(words.stopped);
     };
-    return html`<progress .value=${this.#job.done} aria-label=${words.making}></progress>
-      <button type="button" class="quiet-button" @click=${stop}>${words.stop}</button>`;
+    return html`<progress .value=${this.#job.share} aria-label=${words.encoding}></progress> ${button(words.stop, stop)}`;
   }
 
-  /** Loads the encoders, makes a file with them and saves it. */
-  async save(name: string, make: (encoders: Encoders, progress: (done: number) => Promise<void>) => Promise<Blob>) {
-    if (this.#job !== null) return;
-    const job = { done: 0 };
+  download(name: string, file: Blob): void {
+    saveFile(name, file, file.type);
+    this.finish(words.saved(name, Math.ceil(file.size / 1000)));
+  }
+
+  /** Loads the encoders, makes a file with them and downloads it. */
+  async save(name: string, encode: Encode): Promise<void> {
+    const job = { share: 0 };
     this.#job = job;
-    this.#showStatus(words.loading);
-    let lastTurn = performance.now();
-    const progress = async (done: number) => {
-      if (this.#job === job && performance.now() - lastTurn > SLICE_MS) {
-        job.done = done;
-        this.#showStatus('');
+    this.showStatus(words.loading);
+    let sliceStart = performance.now();
+    const onProgress = async (share: number) => {
+      job.share = share;
+      if (this.#job === job && performance.now() - sliceStart > SLICE_MS) {
+        this.showStatus('');
         await new Promise<void>(inNextTask);
-        lastTurn = performance.now();
+        sliceStart = performance.now();
       }
       if (this.#job !== job) throw new DOMException('stopped', 'AbortError');
     };
-    let status: string = words.notLoaded;
-    try {
-      const encoders = await inTime('share', import('./canvas'));
-      status = words.failed;
-      if (this.#job !== job) return;
-      this.#showStatus('');
-      const file = await make(encoders, progress);
-      if (this.#job === job) status = downloadAndDescribe(name, file);
-    } catch (error) {
-      if (error instanceof RangeError) status = error.message;
-    }
+    const encoders = await withTimeout('share', import('./canvas')).catch(() => null);
     if (this.#job !== job) return;
-    this.#job = null;
-    this.#showStatus(status);
+    if (encoders === null) return this.finish(words.encoderNotLoaded);
+    this.showStatus('');
+    try {
+      const file = await encode(encoders, onProgress);
+      if (this.#job === job) this.download(name, file);
+    } catch (error) {
+      if (this.#job === job) this.finish(error instanceof RangeError ? error.message : words.failed);
+    }
   }
-}
-
-function downloadAndDescribe(name: string, file: Blob): string {
-  download(name, file, file.type);
-  return words.saved(name, Math.ceil(file.size / 1000));
 }

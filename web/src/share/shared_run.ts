@@ -1,131 +1,105 @@
 // The run and the moment that the Share dialog exports. They are read once, because playback is paused while it is open.
+// While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
 
 import type { Mark } from '../engine/view';
+import { markAt } from '../model/comparison';
 import type { Run } from '../model/run';
-import type { Shown, State } from '../model/state';
+import type { ShownRun } from '../model/state';
 import type { Store } from '../model/store';
-import { frameWords } from '../text/frame';
 import { say } from '../text/messages';
-import { storyTitle } from '../text/page';
+import { pageWords, storyTitle } from '../text/page';
+import { pictureTabWords } from '../text/picture';
 import { shareWords } from '../text/share';
-import { placeOf } from './address';
-import { asMermaid, asText } from './exports';
-import { makeLink } from './make';
-import { type Camera, RunCamera } from './picture/camera';
-import { ComparisonCamera } from './picture/comparison_camera';
-import { picture, sizesOf } from './picture/picture';
+import { atValueOf } from './address';
+import { type Camera, positionBefore, RunCamera } from './picture/camera';
+import { comparisonCamera } from './picture/comparison_camera';
+import { commonSizes, renderPicture } from './picture/picture';
 
-/** px. An embed's picture is scaled to a column of text, so its stage is a narrow one. */
-const EMBED_WIDTH = 680;
+/** An embed's picture is scaled to a column of text, so its stage is a narrow one. */
+const EMBED_WIDTH_PX = 680;
+
+/** In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that moment. */
+export type RunTimes = Record<'begin' | 'end' | 'now' | 'captionStart', number>;
 
 export class SharedRun {
-  readonly #store: Store;
-  /** The camera's own copy of the run. */
-  #fork: Run | null = null;
-  #camera: Camera | null = null;
-  readonly #shown: Shown;
   readonly title: string;
-  /** Null if it would be too long. */
-  readonly link: Promise<string | null>;
-  readonly story: string;
-  /** Times (µs): the run's bounds, the moment on screen, and (`caption`) the start of the last caption or user's act before it. */
-  readonly begin: number;
-  readonly end: number;
-  readonly now: number;
-  readonly caption: number;
+  /** The times that text exports can cover, and those that pictures can. */
+  readonly textTimes: RunTimes;
+  readonly pictureTimes: RunTimes;
+  /** The moment on screen, as the camera addresses it. */
+  readonly place: Mark;
+  /** The link's URL fragment. It is empty until the dialog has made it, and null if it would be too long. */
+  link: string | null = '';
+  #camera: Camera | null = null;
 
-  constructor(store: Store, state: State, shown: Shown) {
-    const { timeline, board, position } = shown;
-    this.#store = store;
-    this.#shown = shown;
-    const untitled = shown.live ? frameWords.freePlay : shareWords.ownStory;
-    this.title = state.story?.name || state.story?.level ? storyTitle(state.story.title) : untitled;
-    this.link = makeLink(store);
-    this.story = store.storyText ?? '';
-    this.begin = timeline.begin.time;
-    this.now = Math.floor(shown.time);
-    this.end = Math.max(timeline.end.time, this.now);
+  constructor(
+    readonly store: Store,
+    private readonly shown: ShownRun,
+  ) {
+    const { timeline, board, position, time } = shown;
+    const { story } = store.state;
+    const untitled = shown.isFreePlay ? pageWords.freePlay : shareWords.ownStory;
+    this.title = story?.name || story?.level ? storyTitle(story.title) : untitled;
+    const [begin, now] = [timeline.begin.time, Math.floor(time)];
     const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
-    const before = starts.filter((mark) => mark.position < position && mark.time < board.time);
-    this.caption = Math.max(this.begin, ...before.map(({ time }) => time));
+    const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
+    const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
+    this.textTimes = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
+    const { comparison } = store;
+    // A comparison has a time line of its own. Free play is computed further than its time bar goes, which is `shown.end`.
+    this.pictureTimes = comparison
+      ? { begin: 0, end: comparison.end, now: comparison.time, captionStart: 0 }
+      : { ...this.textTimes, end: Math.max(shown.end.time, now) };
+    this.place = comparison ? markAt(comparison.time) : { position, time };
   }
 
-  get at(): string {
-    return placeOf(this.#shown);
-  }
-
-  /** The times (µs) that a picture can show, and the place on screen. Two runs side by side have a time line of their own. */
-  get pictured(): Pick<SharedRun, 'begin' | 'end' | 'caption' | 'now'> & { place: Mark } {
-    const { comparison } = this.#store;
-    if (comparison !== null) {
-      const { end, time } = comparison;
-      return { begin: 0, end, caption: 0, now: time, place: { position: time, time } };
-    }
-    const { begin, caption, now } = this;
-    const { position, time, end } = this.#shown;
-    // Free play is computed further than its time bar goes.
-    return { begin, end: Math.max(end.time, now), caption, now, place: { position, time } };
-  }
-
-  /** Calls `work` with the camera, which is created on first use. Returns null if the engine has panicked. */
-  withCamera<T>(work: (camera: Camera) => T): T | null {
-    return this.#store.read((run, state) => {
-      const { comparison, engine } = this.#store;
-      if (comparison !== null) this.#camera ??= new ComparisonCamera(comparison, state, this.title);
-      if (this.#camera === null) {
-        const { openPartition, overview, idleMessages, diskLayer } = state;
-        this.#fork = run.fork();
-        this.#camera = new RunCamera(engine, this.#fork, this.title, {
-          openPartition,
-          overview,
-          idleMessages,
-          diskLayer,
-        });
+  /** Returns what `work` makes with the run's camera. A picture that exceeds a limit gives an `error` for the user instead. */
+  withCamera<T>(work: (camera: Camera) => T): { result?: T; error?: string } {
+    const { comparison, engine } = this.store;
+    const outcome = this.store.read((run, state) => {
+      this.#camera ??= comparison
+        ? comparisonCamera(comparison, state, this.title)
+        : new RunCamera(engine, run.fork(), this.title, state);
+      try {
+        return { result: work(this.#camera) };
+      } catch (error) {
+        if (error instanceof RangeError) return { error: error.message };
+        throw error;
       }
-      return work(this.#camera);
     });
+    // There is no outcome if the engine has panicked.
+    return outcome ?? { error: pictureTabWords.failed };
   }
 
-  get embedPicture(): string {
-    const shots = this.withCamera((camera) => [camera.shot(this.pictured.place)]);
-    return shots === null ? '' : picture(shots, 'light', sizesOf(shots, EMBED_WIDTH)).svg;
-  }
-
+  /** Frees the camera's copy of the run. */
   free(): void {
-    this.#fork?.free();
+    if (this.#camera instanceof RunCamera) this.#camera.run.free();
   }
 
-  /** A sentence or two on this moment: its caption, else what happened last. */
-  get words(): string {
-    const { comparison } = this.#store;
-    if (comparison !== null) return say(comparison.report.headline);
-    const { caption, position } = this.#shown;
+  embedContent() {
+    const { comparison, state, storyText } = this.store;
+    const { result: shots } = this.withCamera((camera) => [camera.shot(this.place)]);
+    const picture = shots ? renderPicture(shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg : '';
+    const content = { story: storyText ?? '', picture };
+    if (comparison === null) return { ...content, at: atValueOf(this.shown), description: this.#describeMoment() };
+    // A comparison can last longer than its story, and opens at its own end by default.
+    const at = comparison.time < comparison.end ? `${comparison.time}us` : null;
+    return { ...content, at, whatIf: state.whatIf?.change, description: say(comparison.report.headline) };
+  }
+
+  /** The moment's caption, or else the last event before it. */
+  #describeMoment(): string {
+    const { caption, position } = this.shown;
     if (caption !== null) return `${caption.headline} ${caption.text}`;
-    const last = this.#store.read((run) => run.session.log(position, 1).at(-1));
-    return last ? say(last.message) : this.title;
+    const lastEvent = this.store.read((run) => run.session.log(position, 1).at(-1));
+    return lastEvent ? say(lastEvent.message) : this.title;
   }
 
-  text(from: number, to: number): string {
-    return this.#export(from, to, (run, from, to) => asText(this.title, run.session.exportText(from, to)));
-  }
-
-  diagram(from: number, to: number, routine: boolean): string {
-    return this.#export(from, to, (run, from, to) =>
-      asMermaid(this.title, run.session.exportDiagram(from, to, routine)),
-    );
-  }
-
-  /** `from` and `to` are times; `write` gets them as positions. */
-  #export(from: number, to: number, write: (run: Run, from: number, to: number) => string): string {
-    const text = this.#store.read((run) => write(run, positionBefore(run, from), run.positionOf(to)));
-    // Exporting has moved the session away from the position on screen.
-    this.#store.read((run) => run.outcomeAt(this.#shown));
+  /** Returns the text that `write` makes of the steps between two times (µs), which it gets as positions. */
+  exportRange(from: number, to: number, write: (session: Run['session'], first: number, last: number) => string) {
+    const text = this.store.read((run) => write(run.session, positionBefore(run, from), run.positionAtTime(to)));
+    // Exporting has moved the session. This call moves it back to the position on screen.
+    this.store.read((run) => run.outcomeAt(this.shown));
     return text ?? '';
   }
-}
-
-/** The last position before `time`, so that the export includes the events at that time. */
-function positionBefore(run: Run, time: number): Mark['position'] {
-  const { begin } = run.timeline;
-  return time <= begin.time ? begin.position : run.positionOf(time - 1);
 }

@@ -1,15 +1,23 @@
-// The folder that embed code loads the playground's files from. web/gallery/gallery.js follows the same rules.
+// The folder that embed code loads the playground's files from. web/gallery/gallery.js follows the rules of `siteFolder` too.
 
-import { isLocal } from '../engine/package_url';
+import { isLocalAddress } from '../engine/package_url';
 
 /** Where the recipes in docs/embedding.md put the files. */
 const USUAL_FOLDER = '/highwater/';
 
-/** `served` is the address of the folder that this page's files come from, or null if they have none. */
-export function siteFolder(served: string | null): string {
-  if (served === null || served.startsWith('file:')) return USUAL_FOLDER;
-  if (!isLocal(served)) return served;
-  // A preview's host works for no reader, but its path is that of the published site. `npm start` has no path.
-  const { pathname } = new URL(served);
+/** The folder to propose. `servedFrom` is the address of the folder that this page's files come from, if they have one. */
+export function siteFolder(servedFrom: string | null): string {
+  if (servedFrom === null || servedFrom.startsWith('file:')) return USUAL_FOLDER;
+  if (!isLocalAddress(servedFrom)) return servedFrom;
+  // Readers cannot reach a local preview's host, but its path is that of the published site. `npm start` has no path.
+  const { pathname } = new URL(servedFrom);
   return pathname === '/' ? USUAL_FOLDER : pathname;
+}
+
+/** Turns typed or pasted text into a folder's address: drops quotes, query and file name, and adds `https://` before a bare host. */
+export function normaliseFolder(typed: string): string {
+  const address = typed.replace(/^[\s"'“‘]+|[\s"'”’]+$/g, '').replaceAll('\\', '/');
+  const folder = address.replace(/[?#].*/, '').replace(/[^/]*\.(js|html)$/i, '');
+  const withScheme = /^[\w-]+(\.[\w-]+)*\.[a-z]{2,}(\/|$)/i.test(folder) ? `https://${folder}` : folder;
+  return withScheme.endsWith('/') ? withScheme : `${withScheme || '.'}/`;
 }

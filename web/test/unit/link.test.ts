@@ -1,12 +1,14 @@
-// Links round-trip any content, and invalid links are refused with the faulty part named.
+// A link is a URL fragment with packed JSON: a story, the user's acts (`byHand`), a moment (`at`) and view options. These tests
+// check that any content is read back as it was written, and that an invalid link is refused with the faulty part named.
 
 import { describe, expect, it } from 'vitest';
 import type { Entity } from '../../src/model/entity';
 import type { LinkContent } from '../../src/model/link_content';
-import { eventSpeeds, steadyRates } from '../../src/model/pacing';
-import { hash } from '../../src/share/hash';
+import { EVENT_SPEEDS, STEADY_RATES } from '../../src/model/pacing';
+import { fnv1aHash } from '../../src/share/hash';
 import { readLink, writeLink } from '../../src/share/link';
-import { PACKED, pack, UNPACKED, unpack } from '../../src/share/packed';
+import { MAX_PACKED_LENGTH, MAX_UNPACKED_BYTES, pack, unpack } from '../../src/share/packed';
+import { linkProblems } from '../../src/text/share';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';
 
@@ -23,32 +25,13 @@ const minimalContent: LinkContent = {
   diskLayer: false,
 };
 
-const letters = [
-  'a',
-  'Z',
-  '0',
-  ' ',
-  '\n',
-  '"',
-  '\\',
-  '<',
-  '&',
-  '#',
-  '\u0000',
-  '\u202e',
-  'é',
-  '漢',
-  '🐘',
-  '\ud800',
-  '=',
-  '-',
-];
+const unusualCharacters = [...'aZ0 \n"\\<&#\u0000\u202eé漢🐘\ud800=-'];
 
-/** Random link content, with unusual characters in every text. */
+/** Random link content, with unusual characters in every text. `random(n)` returns an integer below n. */
 function randomContent(random: (below: number) => number): LinkContent {
-  const one = <T>(of: readonly T[]): T => of[random(of.length)] as T;
-  const text = (most: number) => Array.from({ length: random(most) }, () => one(letters)).join('');
-  const number = () => one([0, 1, 42, 2 ** 31, Number.MAX_SAFE_INTEGER]);
+  const pick = <T>(options: readonly T[]): T => options[random(options.length)] as T;
+  const text = (maxLength: number) => Array.from({ length: random(maxLength) }, () => pick(unusualCharacters)).join('');
+  const number = () => pick([0, 1, 42, 2 ** 31, Number.MAX_SAFE_INTEGER]);
   const entities: Entity[] = [
     { kind: 'broker', id: number() },
     { kind: 'controller', node: text(9) },
@@ -59,23 +42,23 @@ function randomContent(random: (below: number) => number): LinkContent {
     { kind: 'producer', node: text(9) },
     { kind: 'consumer', node: text(9) },
     { kind: 'partition', name: text(9) },
-    { kind: 'connection', from: text(9), to: one([null, text(9)]) },
+    { kind: 'connection', from: text(9), to: pick([null, text(9)]) },
   ];
   return {
-    engine: one(['0.1.0', '10.20.30-beta.1']),
-    outcome: hash(text(9)),
-    story: one([{ name: 'another', hash: hash(text(9)) }, { text: text(400) }]),
-    byHand: one(['', text(300)]),
-    at: { time: one([-3_000_000, 0, 3_200_000]), back: random(40), caption: one([null, text(9)]) },
-    selected: one([null, ...entities]),
-    openPartition: one([null, text(20)]),
-    pace: one([
+    engine: pick(['0.1.0', '10.20.30-beta.1']),
+    outcome: fnv1aHash(text(9)),
+    story: pick([{ name: 'another', hash: fnv1aHash(text(9)) }, { text: text(400) }]),
+    byHand: pick(['', text(300)]),
+    at: { time: pick([-3_000_000, 0, 3_200_000]), back: random(40), caption: pick([null, text(9)]) },
+    selected: pick([null, ...entities]),
+    openPartition: pick([null, text(20)]),
+    pace: pick([
       null,
-      ...eventSpeeds.map((speed) => ({ kind: 'event' as const, speed })),
-      ...steadyRates.map((rate) => ({ kind: 'steady' as const, rate })),
+      ...EVENT_SPEEDS.map((speed) => ({ kind: 'event' as const, speed })),
+      ...STEADY_RATES.map((rate) => ({ kind: 'steady' as const, rate })),
     ]),
-    idleMessages: one([true, false]),
-    diskLayer: one([true, false]),
+    idleMessages: pick([true, false]),
+    diskLayer: pick([true, false]),
   };
 }
 
@@ -84,7 +67,7 @@ const linkWith = async (value: unknown) =>
   `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
 
 /** The JSON inside a valid link. Tests spoil one field at a time. */
-const fields = {
+const validFields = {
   engine: '0.1.0',
   outcome: '0123456789abcdef',
   story: 'the_life_of_a_batch',
@@ -133,7 +116,7 @@ describe('a link', () => {
     const words = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
     const linked: LinkContent = { ...minimalContent, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
     const link = await writeLink(linked);
-    expect(link.length).toBeLessThan(PACKED);
+    expect(link.length).toBeLessThan(MAX_PACKED_LENGTH);
     expect(await readLink(link)).toEqual({ linked });
   });
 });
@@ -151,20 +134,20 @@ describe('an invalid link', () => {
     ['#v1.%F0%9F', 'damaged'],
     ['#v1.AAAA\nAAAA', 'damaged'],
     ['#v1234567890.AAAA', 'damaged'],
-    [`#v1.${'A'.repeat(PACKED + 1)}`, 'too-long'],
-  ])('%j is %s', async (fragment, kind) => {
-    expect(await readLink(fragment)).toEqual({ wrong: { kind } });
+    [`#v1.${'A'.repeat(MAX_PACKED_LENGTH + 1)}`, 'tooLong'],
+  ] as const)('%j is %s', async (fragment, kind) => {
+    expect(await readLink(fragment)).toEqual({ trouble: linkProblems[kind] });
   });
 
   it('says so when a newer page has made it', async () => {
-    expect(await readLink('#v2.whatever')).toEqual({ wrong: { kind: 'newer', version: 2 } });
+    expect(await readLink('#v2.whatever')).toEqual({ trouble: linkProblems.newerFormat(2) });
   });
 
-  it('is damaged when a letter is missing, added or another one', async () => {
+  it('is damaged when a letter is missing, added or replaced, or its end is cut off', async () => {
     const link = await writeLink(minimalContent);
     const random = seeded(11);
     for (let i = 0; i < 500; i++) {
-      const at = 4 + random(link.length - 4);
+      const at = '#v1.'.length + random(link.length - '#v1.'.length);
       const other = 'ABCDEFGHIJabcdefghij0123456789-_'[random(32)] as string;
       const changed = [
         link.slice(0, at) + link.slice(at + 1),
@@ -175,16 +158,16 @@ describe('an invalid link', () => {
       const read = await readLink(changed);
       // A changed link may still be readable, since its last character has unused bits. Its content must then be the same.
       if ('linked' in read) expect(read.linked).toEqual(minimalContent);
-      else expect(['damaged', 'too-long']).toContain(read.wrong.kind);
+      else expect([linkProblems.damaged, linkProblems.tooLong]).toContain(read.trouble);
     }
   });
 
   it('stops unpacking what grows too large', async () => {
     const bomb = await pack(' '.repeat(40 * 1024 * 1024));
-    expect(bomb.length).toBeLessThan(PACKED);
-    expect(await unpack(bomb)).toEqual({ wrong: 'too-long' });
-    expect(await readLink(`#v1.${bomb}`)).toEqual({ wrong: { kind: 'too-long' } });
-    expect(await unpack(await pack(' '.repeat(UNPACKED)))).toEqual({ text: ' '.repeat(UNPACKED) });
+    expect(bomb.length).toBeLessThan(MAX_PACKED_LENGTH);
+    expect(await unpack(bomb)).toEqual({ error: 'tooLong' });
+    expect(await readLink(`#v1.${bomb}`)).toEqual({ trouble: linkProblems.tooLong });
+    expect(await unpack(await pack(' '.repeat(MAX_UNPACKED_BYTES)))).toEqual({ text: ' '.repeat(MAX_UNPACKED_BYTES) });
   });
 
   it.each<[unknown, string]>([
@@ -196,55 +179,57 @@ describe('an invalid link', () => {
     ['['.repeat(100_000), 'JSON'],
     [`{"at":${'['.repeat(50_000)}${']'.repeat(50_000)}}`, 'engine'],
     ['{"__proto__":{"engine":"0.1.0"}}', '__proto__'],
-    [{ ...fields, more: 1 }, 'more'],
-    [{ ...fields, engine: undefined }, 'engine'],
-    [{ ...fields, engine: 7 }, 'engine'],
-    [{ ...fields, engine: '<b>' }, 'engine'],
-    [{ ...fields, outcome: 'xyz' }, 'outcome'],
-    [{ ...fields, outcome: '0123456789ABCDEF' }, 'outcome'],
-    [{ ...fields, story: '../../etc' }, 'story'],
-    [{ ...fields, story: ['the_life_of_a_batch'] }, 'story'],
-    [{ ...fields, story: undefined }, 'story'],
-    [{ ...fields, text: 'cluster brokers=1' }, 'story'],
-    [{ ...fields, hash: undefined }, 'hash'],
-    [{ ...fields, story: undefined, hash: undefined, text: 'x'.repeat(1024 * 1024 + 1) }, 'text'],
-    [{ ...fields, done: 'x'.repeat(1024 * 1024 + 1) }, 'done'],
-    [{ ...fields, done: null }, 'done'],
-    [{ ...fields, at: undefined }, 'at'],
-    [{ ...fields, at: [] }, 'at'],
-    [{ ...fields, at: [0, 0, 0] }, 'at'],
-    [{ ...fields, at: [0.5] }, 'at'],
-    [{ ...fields, at: [1e300] }, 'at'],
-    [{ ...fields, at: ['0'] }, 'at'],
-    [{ ...fields, at: [0, -1] }, 'at'],
-    [{ ...fields, at: [3_600_000_001] }, 'at'],
-    [{ ...fields, caption: 'x'.repeat(401) }, 'caption'],
-    [{ ...fields, selected: 'b1' }, 'selected'],
-    [{ ...fields, selected: { kind: 'constructor' } }, 'selected'],
-    [{ ...fields, selected: { kind: 'broker' } }, 'selected'],
-    [{ ...fields, selected: { kind: 'broker', id: '1' } }, 'selected'],
-    [{ ...fields, selected: { kind: 'broker', id: 1, more: 1 } }, 'selected'],
-    [{ ...fields, selected: { kind: 'record', partition: 'p', broker: 1, offset: -1 } }, 'selected'],
-    [{ ...fields, selected: { kind: 'message', key: 'x'.repeat(401) } }, 'selected'],
-    [{ ...fields, open: 1 }, 'open'],
-    [{ ...fields, pace: 'event' }, 'pace'],
-    [{ ...fields, pace: ['warp', 9] }, 'pace'],
-    [{ ...fields, idle: 1 }, 'idle'],
-    [{ ...fields, disk: false }, 'disk'],
+    [{ ...validFields, more: 1 }, 'more'],
+    [{ ...validFields, engine: undefined }, 'engine'],
+    [{ ...validFields, engine: 7 }, 'engine'],
+    [{ ...validFields, engine: '<b>' }, 'engine'],
+    [{ ...validFields, outcome: 'xyz' }, 'outcome'],
+    [{ ...validFields, outcome: '0123456789ABCDEF' }, 'outcome'],
+    [{ ...validFields, story: '../../etc' }, 'story'],
+    [{ ...validFields, story: ['the_life_of_a_batch'] }, 'story'],
+    [{ ...validFields, story: undefined }, 'story'],
+    [{ ...validFields, text: 'cluster brokers=1' }, 'story'],
+    [{ ...validFields, hash: undefined }, 'hash'],
+    [{ ...validFields, story: undefined, hash: undefined, text: 'x'.repeat(1024 * 1024 + 1) }, 'text'],
+    [{ ...validFields, done: 'x'.repeat(1024 * 1024 + 1) }, 'done'],
+    [{ ...validFields, done: null }, 'done'],
+    [{ ...validFields, at: undefined }, 'at'],
+    [{ ...validFields, at: [] }, 'at'],
+    [{ ...validFields, at: [0, 0, 0] }, 'at'],
+    [{ ...validFields, at: [0.5] }, 'at'],
+    [{ ...validFields, at: [1e300] }, 'at'],
+    [{ ...validFields, at: ['0'] }, 'at'],
+    [{ ...validFields, at: [0, -1] }, 'at'],
+    [{ ...validFields, at: [3_600_000_001] }, 'at'],
+    [{ ...validFields, caption: 'x'.repeat(401) }, 'caption'],
+    [{ ...validFields, selected: 'b1' }, 'selected'],
+    [{ ...validFields, selected: { kind: 'constructor' } }, 'selected'],
+    [{ ...validFields, selected: { kind: 'broker' } }, 'selected'],
+    [{ ...validFields, selected: { kind: 'broker', id: '1' } }, 'selected'],
+    [{ ...validFields, selected: { kind: 'broker', id: 1, more: 1 } }, 'selected'],
+    [{ ...validFields, selected: { kind: 'record', partition: 'p', broker: 1, offset: -1 } }, 'selected'],
+    [{ ...validFields, selected: { kind: 'message', key: 'x'.repeat(401) } }, 'selected'],
+    [{ ...validFields, open: 1 }, 'open'],
+    [{ ...validFields, pace: 'event' }, 'pace'],
+    [{ ...validFields, pace: ['warp', 9] }, 'pace'],
+    [{ ...validFields, idle: 1 }, 'idle'],
+    [{ ...validFields, disk: false }, 'disk'],
+    [{ ...validFields, whatIf: ['acks=1'] }, 'whatIf'],
+    [{ ...validFields, whatIf: ['acks=1', -1] }, 'whatIf'],
   ])('wrong link %# is refused, naming the field', async (value, field) => {
-    expect(await readLink(await linkWith(value))).toEqual({ wrong: { kind: 'unreadable', field } });
+    expect(await readLink(await linkWith(value))).toEqual({ trouble: linkProblems.invalidField(field) });
   });
 
   it('leaves out a pace that the page does not offer', async () => {
-    const read = await readLink(await linkWith({ ...fields, pace: ['event', 3] }));
+    const read = await readLink(await linkWith({ ...validFields, pace: ['event', 3] }));
     expect(read).toMatchObject({ linked: { pace: null } });
   });
 });
 
 describe('the hash of a text', () => {
   it('is FNV-1a of its bytes', () => {
-    expect(hash('')).toBe('cbf29ce484222325');
-    expect(hash('a')).toBe('af63dc4c8601ec8c');
-    expect(hash('foobar')).toBe('85944171f73967e8');
+    expect(fnv1aHash('')).toBe('cbf29ce484222325');
+    expect(fnv1aHash('a')).toBe('af63dc4c8601ec8c');
+    expect(fnv1aHash('foobar')).toBe('85944171f73967e8');
   });
 });

@@ -1,47 +1,54 @@
-// A moment as a picture: well formed, self-contained, with the board's words, whatever keys, values and names hold.
+// Tests the SVG export of one moment, drawn from prepared boards. It must be well formed and self-contained and show the stage's
+// texts, whatever the user has put into keys, values and names.
 
 import { describe, expect, it } from 'vitest';
 import type { Board } from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
-import { escaped, plain } from '../../src/share/picture/markup';
-import { palette, type Theme } from '../../src/share/picture/palette';
-import { picture as draw, type Shot } from '../../src/share/picture/picture';
-import { truncate, widthOf, wrapLines } from '../../src/share/picture/text';
+import { escapeMarkup, replaceUnsafeCharacters } from '../../src/share/picture/markup';
+import { hexColour, type Theme } from '../../src/share/picture/palette';
+import { renderPicture, type Shot } from '../../src/share/picture/picture';
+import { measureText, truncate, wrapLines } from '../../src/share/picture/text';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
-import { many } from '../fixtures/many';
-import { parse, type XmlElement } from '../fixtures/xml';
+import { paginatedBoard } from '../fixtures/paginated_board';
+import { parseXml, type XmlElement } from '../fixtures/xml';
 
 const caption = {
   headline: 'One follower is not enough.',
   text: 'acks=all waits for every replica in the ISR. Broker 3 is in it and stands, as far as the leader knows, at 42.',
 };
 
-type Moment = Pick<Shot, 'caption' | 'story'> & { frame: Frame };
+const ALLOWED_ELEMENTS = ['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'];
 
-const picture = ({ frame, ...shot }: Moment, theme: Theme, hasOverview = false) =>
-  draw([{ ...shot, panes: [{ frame, hasOverview }] }], theme).svg;
-
-function moment(board: Board, more: Partial<Frame> = {}, of: Partial<Moment> = {}): Moment {
-  return { frame: frame(board, more), caption, story: 'The life of a batch', ...of };
+interface Options extends Partial<Pick<Shot, 'caption' | 'story'>> {
+  theme?: Theme;
+  hasOverview?: boolean;
+  frameOptions?: Partial<Frame>;
 }
 
-const storyBoards = boards.firstStory;
+function svgOf(board: Board, { theme = 'light', hasOverview = false, frameOptions = {}, ...shot }: Options = {}) {
+  const panes = [{ frame: frame(board, frameOptions), hasOverview }];
+  return renderPicture([{ caption, story: 'The life of a batch', panes, ...shot }], theme).svg;
+}
+
+const storyBoards = boards.allBoards;
+/** One of two followers has copied the records at offsets 42 to 44. */
+const halfCopied = boards.confirmedByOneFollower;
 
 function textsOf(element: XmlElement): string[] {
   const own = element.name === 'text' ? [element.text] : [];
   return [...own, ...element.children.flatMap(textsOf)];
 }
 
-function everything(element: XmlElement): XmlElement[] {
-  return [element, ...element.children.flatMap(everything)];
+function allElements(element: XmlElement): XmlElement[] {
+  return [element, ...element.children.flatMap(allElements)];
 }
 
 describe('a picture of a moment', () => {
   it.each(storyBoards.map((board) => [board]))('is well formed: board %# of the story', (board) => {
     for (const theme of ['light', 'dark'] as const) {
-      const svg = picture(moment(board, { time: board.time + 500 }), theme);
-      const root = parse(svg);
+      const svg = svgOf(board, { theme, frameOptions: { time: board.time + 500 } });
+      const root = parseXml(svg);
       expect(root.name).toBe('svg');
       expect(root.attributes.get('xmlns')).toBe('http://www.w3.org/2000/svg');
       expect(root.children[0]?.name).toBe('title');
@@ -50,9 +57,8 @@ describe('a picture of a moment', () => {
   });
 
   it('is self-contained: no style, script, id or reference', () => {
-    const elements = storyBoards.flatMap((board) => everything(parse(picture(moment(board), 'light'))));
-    const allowed = ['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'];
-    expect(elements.map(({ name }) => name).filter((name) => !allowed.includes(name))).toEqual([]);
+    const elements = storyBoards.flatMap((board) => allElements(parseXml(svgOf(board))));
+    expect(elements.map(({ name }) => name).filter((name) => !ALLOWED_ELEMENTS.includes(name))).toEqual([]);
     const attributes = elements.flatMap(({ attributes }) => [...attributes]);
     expect(attributes.filter(([key]) => /^(on|style$|class$|id$|href$|xlink)/.test(key))).toEqual([]);
     expect(attributes.filter(([, value]) => value.includes('url('))).toEqual([]);
@@ -60,20 +66,21 @@ describe('a picture of a moment', () => {
 
   it('draws the stage with a row for each broker, and copies below their originals', () => {
     for (const board of storyBoards)
-      expect(picture(moment(board), 'dark')).not.toMatch(/NaN|undefined| (style|class|id)=/);
-    const all = everything(parse(picture(moment(boards.oneOfTwo), 'light')));
-    const places = (words: RegExp, axis: string) =>
+      expect(svgOf(board, { theme: 'dark' })).not.toMatch(/NaN|undefined| (style|class|id)=/);
+    const all = allElements(parseXml(svgOf(halfCopied)));
+    // The number of different coordinates at which a text occurs.
+    const countPlaces = (words: RegExp, axis: string) =>
       new Set(
         all
           .filter(({ name, text }) => name === 'text' && words.test(text))
           .map(({ attributes }) => attributes.get(axis)),
       ).size;
-    expect([places(/^broker \d$/, 'x'), places(/^broker \d$/, 'y')]).toEqual([1, 3]);
-    expect([places(/^41$/, 'x'), places(/^41$/, 'y')]).toEqual([1, 3]);
+    expect([countPlaces(/^broker \d$/, 'x'), countPlaces(/^broker \d$/, 'y')]).toEqual([1, 3]);
+    expect([countPlaces(/^41$/, 'x'), countPlaces(/^41$/, 'y')]).toEqual([1, 3]);
   });
 
   it('says what the stage says', () => {
-    const description = textsOf(parse(picture(moment(boards.oneOfTwo), 'light')));
+    const texts = textsOf(parseXml(svgOf(halfCopied)));
     for (const words of [
       'broker 1',
       'broker 2',
@@ -83,32 +90,26 @@ describe('a picture of a moment', () => {
       'order-service',
       'reporting',
     ]) {
-      expect(description.map((line) => line.split(' · ')[0])).toContain(words);
+      expect(texts.map((line) => line.split(' · ')[0])).toContain(words);
     }
-    expect(description.filter((words) => words.startsWith('★ leader'))).toHaveLength(2);
-    expect(description).toContain('One follower is not enough.');
-    for (const offset of ['42', '43', '44']) expect(description).toContain(offset);
+    expect(texts.filter((words) => words.startsWith('★ leader'))).toHaveLength(2);
+    expect(texts).toContain('One follower is not enough.');
+    for (const offset of ['42', '43', '44']) expect(texts).toContain(offset);
   });
 
   it('has a title and a description for screen readers', () => {
-    const [title, desc] = parse(picture(moment(boards.oneOfTwo), 'light')).children;
-    expect(title?.text).toBe(
-      'The life of a batch, at 0.009 s: One follower is not enough.'.replace('0.009', clockOf(boards.oneOfTwo)),
-    );
+    const [title, desc] = parseXml(svgOf(halfCopied)).children;
+    const seconds = (halfCopied.time / 1e6).toFixed(3);
+    expect(title?.text).toBe(`The life of a batch, at ${seconds} s: One follower is not enough.`);
     expect(desc?.text).toContain('orders.placed-0 on broker 1: leader, epoch 0');
     expect(desc?.text).toContain('high watermark 42, log end offset 45.');
   });
 
   it('keeps every element inside its view box', () => {
-    for (const board of [...storyBoards, boards.large(5, 9, 6), boards.large(12, 3, 0)]) {
-      const root = parse(picture(moment(numbered(board)), 'light', board.partitionCount > 2));
-      const [, , width, height] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number) as [
-        0,
-        0,
-        number,
-        number,
-      ];
-      for (const { attributes } of everything(root)) {
+    for (const board of [...storyBoards, boards.largeBoard(5, 9, 6), boards.largeBoard(12, 3, 0)]) {
+      const root = parseXml(svgOf(numbered(board), { hasOverview: board.partitionCount > 2 }));
+      const [, , width = 0, height = 0] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number);
+      for (const { attributes } of allElements(root)) {
         if (!attributes.has('x') || !attributes.has('y')) continue;
         const [x, y] = [Number(attributes.get('x')), Number(attributes.get('y'))];
         expect(x).toBeLessThanOrEqual(width);
@@ -118,39 +119,42 @@ describe('a picture of a moment', () => {
   });
 
   it('shows flushed offsets only with the disk layer', () => {
-    const description = (diskLayer: boolean) =>
-      textsOf(parse(picture(moment(boards.oneOfTwo, { diskLayer }), 'light')));
-    expect([false, true].map((diskLayer) => description(diskLayer).join().includes('0 flushed'))).toEqual([
-      false,
-      true,
-    ]);
+    const textWith = (frameOptions: Partial<Frame>) => textsOf(parseXml(svgOf(halfCopied, { frameOptions }))).join();
+    expect(textWith({ diskLayer: false })).not.toContain('0 flushed');
+    expect(textWith({ diskLayer: true })).toContain('0 flushed');
   });
 
   it('shows many partitions as tiles in the rows of their brokers, and the picked one on the stage', () => {
-    const svg = picture(moment(numbered(boards.large(32, 32, 8)), { openPartition: 'big-4' }), 'light', true);
-    const description = textsOf(parse(svg));
-    for (const words of ['big', '31', 'broker 32', 'big-4']) expect(description).toContain(words);
+    const svg = svgOf(numbered(boards.largeBoard(32, 32, 8)), {
+      hasOverview: true,
+      frameOptions: { openPartition: 'big-4' },
+    });
+    const texts = textsOf(parseXml(svg));
+    for (const words of ['big', '31', 'broker 32', 'big-4']) expect(texts).toContain(words);
     // Each partition has one leader; two followers, of which one is a record behind and one two.
-    expect(description.filter((words) => words === '★')).toHaveLength(32);
-    const bars = everything(parse(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
+    expect(texts.filter((words) => words === '★')).toHaveLength(32);
+    // The bar of a follower that is behind has this opacity.
+    const bars = allElements(parseXml(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
-    expect(description.filter((words) => words.startsWith('broker ')).slice(32)).toEqual([
+    // After the overview's 32 brokers come those on the stage.
+    expect(texts.filter((words) => words.startsWith('broker ')).slice(32)).toEqual([
       'broker 5',
       'broker 6',
       'broker 7',
     ]);
     expect(svg.length).toBeLessThan(100_000);
-    expect(parse(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
+    expect(parseXml(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
   });
 
   it('shows a map of each topic when there are too many partitions to list', () => {
-    const board = many(12, 1024);
-    const root = parse(picture(moment(board), 'dark', true));
-    const description = textsOf(root);
-    for (const topic of ['audit', 'orders', 'payments', 'shipments']) expect(description).toContain(topic);
-    // Every fiftieth lacks a member of its ISR, from the eighth on: 7, 57, 107, 157, 207.
-    expect(description).toContain('256 partitions · 5 under-replicated');
-    const cells = everything(root)
+    const board = paginatedBoard(12, 1024);
+    const root = parseXml(svgOf(board, { theme: 'dark', hasOverview: true }));
+    const texts = textsOf(root);
+    for (const topic of ['audit', 'orders', 'payments', 'shipments']) expect(texts).toContain(topic);
+    // In each topic, the partitions 7, 57, 107, 157 and 207 lack a member of their ISR.
+    expect(texts).toContain('256 partitions · 5 under-replicated');
+    // The healthy cells of a topic are one path with this opacity.
+    const cells = allElements(root)
       .filter(({ attributes }) => attributes.get('fill-opacity') === '0.3')
       .map(({ attributes }) => attributes.get('d')?.split('z').length);
     // Each topic has 251 healthy cells, and splitting at the end of each gives one piece more.
@@ -158,16 +162,12 @@ describe('a picture of a moment', () => {
   });
 });
 
-/** Gives each partition its index as its `row`. */
+/** Gives each partition its index as its `row`, which is its place in the overview. */
 function numbered(board: Board): Board {
   return { ...board, partitions: board.partitions.map((partition, row) => ({ ...partition, row })) };
 }
 
-function clockOf({ time }: Board): string {
-  return (time / 1e6).toFixed(3);
-}
-
-const hostile = [
+const hostileTexts = [
   '<script>alert(1)</script>',
   '"><svg onload=alert(1)>',
   "' onmouseover='alert(1)",
@@ -181,34 +181,33 @@ const hostile = [
   '日本語 🐘',
 ];
 
-describe('hostile words', () => {
-  it.each(hostile)('%j stays text wherever it stands', (words) => {
-    const board = renamed(boards.oneOfTwo, words);
-    const svg = picture(moment(board, {}, { caption: { headline: words, text: words }, story: words }), 'light', true);
-    const root = parse(svg);
-    const names = new Set(everything(root).map(({ name }) => name));
-    expect(
-      [...names].filter(
-        (name) => !['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'].includes(name),
-      ),
-    ).toEqual([]);
+describe('a text that tries to inject markup', () => {
+  it.each(hostileTexts)('%j stays text wherever it stands', (words) => {
+    const board = renamed(halfCopied, words);
+    const svg = svgOf(board, { caption: { headline: words, text: words }, story: words, hasOverview: true });
+    const root = parseXml(svg);
+    const names = new Set(allElements(root).map(({ name }) => name));
+    expect([...names].filter((name) => !ALLOWED_ELEMENTS.includes(name))).toEqual([]);
     expect(svg).not.toMatch(/[\p{Cc}\u202a-\u202e\u2066-\u2069\u200e\u200f]/u);
-    expect(root.children[0]?.text).toContain(plain(words));
+    expect(root.children[0]?.text).toContain(replaceUnsafeCharacters(words));
   });
 
   it('is the same text again after parsing', () => {
-    for (const words of hostile) {
-      expect(parse(`<a b="${escaped(words)}">${escaped(words)}</a>`).text).toBe(plain(words));
-      expect(parse(`<a b="${escaped(words)}"/>`).attributes.get('b')).toBe(plain(words));
+    for (const words of hostileTexts) {
+      expect(parseXml(`<a b="${escapeMarkup(words)}">${escapeMarkup(words)}</a>`).text).toBe(
+        replaceUnsafeCharacters(words),
+      );
+      expect(parseXml(`<a b="${escapeMarkup(words)}"/>`).attributes.get('b')).toBe(replaceUnsafeCharacters(words));
     }
   });
 });
 
 /** Replaces with `words` every name and text on the board that a user may have chosen. */
 function renamed(board: Board, words: string): Board {
-  const chosen = new Set(['node', 'rack', 'key', 'value', 'name', 'topic', 'partition', 'from', 'api', 'error']);
+  const userFields = new Set(['node', 'rack', 'key', 'value', 'name', 'topic', 'partition', 'from', 'api', 'error']);
+  const isProcessName = (value: string) => /^[bc]\d$/.test(value);
   const walk = (value: unknown, key: string): unknown => {
-    if (typeof value === 'string') return chosen.has(key) && !/^[bc]\d$/.test(value) ? words : value;
+    if (typeof value === 'string') return userFields.has(key) && !isProcessName(value) ? words : value;
     if (Array.isArray(value)) return value.map((one) => walk(one, key));
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, walk(one, name)]));
@@ -216,12 +215,12 @@ function renamed(board: Board, words: string): Board {
   return walk(board, '') as Board;
 }
 
-describe('words', () => {
+describe('texts', () => {
   it('are cut where there is no room', () => {
     expect(truncate('orders.placed', 1000, 13)).toBe('orders.placed');
     const short = truncate('orders.placed', 50, 13);
     expect(short).toMatch(/^orde?r?…$/);
-    expect(widthOf(short, 13)).toBeLessThanOrEqual(50);
+    expect(measureText(short, 13)).toBeLessThanOrEqual(50);
     expect(wrapLines('one two three', 60, 13)).toEqual(['one two', 'three']);
   });
 
@@ -231,21 +230,23 @@ describe('words', () => {
       const wrapped = wrapLines(text, width, 16);
       expect(wrapped.join('').replaceAll(' ', '')).toBe(text.replaceAll(' ', ''));
       for (const line of wrapped) {
-        expect(widthOf(line, 16)).toBeLessThanOrEqual(width);
+        expect(measureText(line, 16)).toBeLessThanOrEqual(width);
         expect(line).not.toMatch(/^[，。）]|（$/);
       }
     }
   });
 
-  it('break a word that is longer than a line, and end after the most lines', () => {
+  it('break a word that is longer than a line, and end after eight lines', () => {
     expect(wrapLines('mmmmmmm', 30, 10)).toEqual(['mmm', 'mmm', 'm']);
     const long = wrapLines('la réplica '.repeat(100_000), 200, 16);
     expect([long.length, long.at(-1)?.at(-1)]).toEqual([8, '…']);
   });
+});
 
-  it('have the colours of the page', () => {
-    expect(palette('light')('ink')).toBe('#1b1e24');
-    expect(palette('dark')('ink')).toBe('#eceae4');
-    expect(() => palette('light')('no-such')).toThrow();
+describe('colours', () => {
+  it('are those of the page', () => {
+    expect(hexColour('ink', 'light')).toBe('#1b1e24');
+    expect(hexColour('ink', 'dark')).toBe('#eceae4');
+    expect(() => hexColour('no-such', 'light')).toThrow();
   });
 });

@@ -1,29 +1,30 @@
-// Pictures of the engine's own runs: the steps of stories, storyboards, and the frames and pixels of an animation.
+// Tests pictures of runs of the real engine. A camera captures shots, which are moments to draw. A storyboard has a shot for
+// each caption of an interval, and an animation has one for each frame.
 
 import { GifReader } from 'omggif';
 import { describe, expect, it } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
-import { stopOf } from '../../src/engine/timeline';
+import { captionStop } from '../../src/engine/timeline';
 import { FREE_PLAY } from '../../src/model/free_play';
 import { Run } from '../../src/model/run';
 import { RunCamera } from '../../src/share/picture/camera';
-import { FRAME_MS, film, LAST_FRAME_MS, storyboard } from '../../src/share/picture/interval';
-import { palette, rgbOf } from '../../src/share/picture/palette';
-import { type Picture, picture, sizesOf } from '../../src/share/picture/picture';
-import { gif, pngScale } from '../../src/share/picture/pixels';
+import { captureAnimation, captureStoryboard, FRAME_MS, LAST_FRAME_MS } from '../../src/share/picture/interval';
+import { hexColour, rgbOf } from '../../src/share/picture/palette';
+import { commonSizes, type Picture, renderPicture } from '../../src/share/picture/picture';
+import { encodeGif, pngScale } from '../../src/share/picture/pixels';
 import { loadMessages } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
-import { parse, type XmlElement } from '../fixtures/xml';
+import { parseXml, type XmlElement } from '../fixtures/xml';
 
 await loadMessages();
 const engine: Engine = startEngine();
 
-const cameraOf = (text: string, byHand = '') => new RunCamera(engine, new Run(engine, text, byHand), 'A story');
-const whole = (camera: RunCamera) => ({ from: camera.run.timeline.begin, to: camera.endOfPlay });
+const cameraOf = (text: string, userActs = '') => new RunCamera(engine, new Run(engine, text, userActs), 'A story');
+const wholeRun = (camera: RunCamera) => ({ from: camera.run.timeline.begin, to: camera.endOfPlay });
 const textsOf = (element: XmlElement): string[] =>
   element.name === 'text' ? [element.text] : element.children.flatMap(textsOf);
-const withCaptions = (count: number) =>
+const storyWithCaptions = (count: number) =>
   `cluster brokers=1\ntopic t assignment=1\nbegin\n${Array.from({ length: count }, (_, n) => `say s${n} "Step ${n}." "Text."\nrun 1s\n`).join('')}`;
 
 it('draws the last step of every story with its whole caption', () => {
@@ -31,24 +32,32 @@ it('draws the last step of every story with its whole caption', () => {
     const camera = cameraOf(engine.storyText(name));
     const caption = camera.run.timeline.captions.at(-1);
     if (caption === undefined) continue;
-    const { svg } = picture([camera.shot(stopOf(caption))], 'dark');
+    const { svg } = renderPicture([camera.shot(captionStop(caption))], 'dark');
+    // The last alternative is a rectangle with a negative height.
     expect(svg, name).not.toMatch(/NaN|Infinity|undefined|="-[\d.]+" rx/);
-    expect(textsOf(parse(svg)).join(' '), name).toContain(`${caption.headline} ${caption.text}`);
+    expect(textsOf(parseXml(svg)).join(' '), name).toContain(`${caption.headline} ${caption.text}`);
     camera.run.free();
   }
 });
 
+it('draws a controller that is not running', () => {
+  const camera = cameraOf('cluster brokers=1\ntopic t assignment=1\nbegin\npause c1\nrun 1s');
+  const { svg } = renderPicture([camera.shot(camera.run.timeline.end)], 'light');
+  expect(svg).not.toContain('NaN');
+  expect(textsOf(parse(svg))).toContainEqual(expect.stringMatching(/^controller\spaused$/));
+});
+
 describe('a storyboard', () => {
   it('has one picture for each caption, and refuses more than twelve', () => {
-    const [few, many] = [cameraOf(withCaptions(3)), cameraOf(withCaptions(13))];
-    const headlines = storyboard(few, whole(few)).map(({ caption }) => caption?.headline);
+    const [few, many] = [cameraOf(storyWithCaptions(3)), cameraOf(storyWithCaptions(13))];
+    const headlines = captureStoryboard(few, wholeRun(few)).map(({ caption }) => caption?.headline);
     expect(headlines).toEqual(['Step 0.', 'Step 1.', 'Step 2.']);
-    expect(() => storyboard(many, whole(many))).toThrow(/at most 12 captions/);
+    expect(() => captureStoryboard(many, wholeRun(many))).toThrow(/at most 12 captions/);
   });
 
   it('of free play tells what follows an act, with one producer', () => {
     const camera = cameraOf(FREE_PLAY, 'run to 50000us\ncrash b1\nrun 12s');
-    const texts = textsOf(parse(picture(storyboard(camera, whole(camera)), 'light').svg));
+    const texts = textsOf(parseXml(renderPicture(captureStoryboard(camera, wholeRun(camera)), 'light').svg));
     expect(texts).toContain('Broker 2 leads now.');
     expect(new Set(texts.filter((text) => text.startsWith('producer')))).toEqual(new Set(['producer']));
   });
@@ -57,9 +66,10 @@ describe('a storyboard', () => {
 describe('an animation', () => {
   it('runs forwards from its first place to its last, and says where it shortens a wait', () => {
     const camera = cameraOf(engine.storyText('replication_factor_one'));
-    const { from, to } = whole(camera);
-    const { count, frame } = film(camera, { from, to }, 4);
-    const shots = Array.from({ length: count }, (_, index) => frame(index));
+    const { from, to } = wholeRun(camera);
+    const speed = 4;
+    const { count, shotAt } = captureAnimation(camera, { from, to }, speed);
+    const shots = Array.from({ length: count }, (_, index) => shotAt(index));
     const positions = shots.map(({ panes }) => panes[0]?.frame.board.position ?? -1);
     expect(positions).toEqual(positions.toSorted((a, b) => a - b));
     expect([positions[0], positions.at(-1)]).toEqual([from.position, to.position]);
@@ -69,17 +79,20 @@ describe('an animation', () => {
   });
 
   it('is refused beyond a minute, unless it is played faster', () => {
-    const camera = cameraOf(withCaptions(30));
-    expect(() => film(camera, whole(camera), 1)).toThrow(/the limit is 60 s/);
-    expect(film(camera, whole(camera), 4).seconds).toBeLessThan(60);
+    const camera = cameraOf(storyWithCaptions(30));
+    expect(() => captureAnimation(camera, wholeRun(camera), 1)).toThrow(/the limit is 60 s/);
+    expect(captureAnimation(camera, wholeRun(camera), 4).seconds).toBeLessThan(60);
   });
 
-  it('decodes to the pixels that were drawn, for as long as was said', async () => {
-    const camera = cameraOf(withCaptions(2));
-    const frames = film(camera, whole(camera), 8);
-    const colours = ['paper', 'card', 'epoch-0 8% card', 'ink'].map((name) => [...rgbOf(palette('light')(name)), 255]);
+  it('decodes to the pixels that were drawn, and lasts as long as its frames', async () => {
+    const camera = cameraOf(storyWithCaptions(2));
+    const frames = captureAnimation(camera, wholeRun(camera), 8);
+    const colours = ['paper', 'card', 'epoch-0 8% card', 'ink'].map((name) => [
+      ...rgbOf(hexColour(name, 'light')),
+      255,
+    ]);
     const drawn: Uint8Array[] = [];
-    // Paper, with one pixel that moves and changes its colour.
+    // A fake rasteriser: each frame has the paper's colour, and one pixel that moves and changes its colour.
     const rasterise = async ({ width, height }: Picture) => {
       const rgba = new Uint8Array(4 * width * height);
       new Uint32Array(rgba.buffer).fill(new Uint32Array(Uint8Array.from(colours[0] ?? []).buffer)[0] ?? 0);
@@ -87,10 +100,12 @@ describe('an animation', () => {
       drawn.push(rgba);
       return rgba;
     };
-    const reader = new GifReader(await gif(frames, { theme: 'light', width: 600, rasterise, progress: () => {} }));
+    const reader = new GifReader(
+      await encodeGif(frames, { theme: 'light', width: 600, rasterise, onProgress: () => {} }),
+    );
     expect(reader.numFrames()).toBe(drawn.length);
     expect(drawn.length).toBeGreaterThan(3);
-    expect(drawn.length, 'a hold is one frame').toBeLessThan(frames.count);
+    expect(drawn.length, 'identical frames are merged').toBeLessThan(frames.count);
     const screen = new Uint8Array(4 * reader.width * reader.height);
     let milliseconds = 0;
     for (const [index, expected] of drawn.entries()) {
@@ -105,12 +120,12 @@ describe('an animation', () => {
   });
 
   it('keeps one size while captions grow', () => {
-    const camera = cameraOf(`${withCaptions(1)}say long "${'A long headline. '.repeat(9)}" "Text."\nrun 1s`);
-    const shots = storyboard(camera, whole(camera));
-    const heights = (sized: boolean) =>
-      new Set(shots.map((shot) => picture([shot], 'light', sized ? sizesOf(shots) : undefined).height)).size;
-    // The number of different heights, without and with a common size.
-    expect([heights(false), heights(true)]).toEqual([2, 1]);
+    const camera = cameraOf(`${storyWithCaptions(1)}say long "${'A long headline. '.repeat(9)}" "Text."\nrun 1s`);
+    const shots = captureStoryboard(camera, wholeRun(camera));
+    const heightsWith = (sizes?: ReturnType<typeof commonSizes>) =>
+      new Set(shots.map((shot) => renderPicture([shot], 'light', sizes).height));
+    expect(heightsWith().size).toBe(2);
+    expect(heightsWith(commonSizes(shots)).size).toBe(1);
   });
 });
 

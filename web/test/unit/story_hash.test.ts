@@ -1,4 +1,4 @@
-// Which edits of a shipped story its links survive without a notice.
+// A link names a shipped story with a hash, and shows a notice if that has changed. These tests say which edits change it.
 
 import { expect, it } from 'vitest';
 import { storyHash } from '../../src/share/story_hash';
@@ -32,6 +32,6 @@ it.each([
 
 it('every story of version 0.1.0 still has the hash that its links hold', () => {
   const engine = startEngine();
-  const now = Object.keys(released).map((name) => [name, storyHash(engine.storyText(name))]);
-  expect(Object.fromEntries(now)).toEqual(released);
+  const currentHashes = Object.keys(released).map((name) => [name, storyHash(engine.storyText(name))]);
+  expect(Object.fromEntries(currentHashes)).toEqual(released);
 });

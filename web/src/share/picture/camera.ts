@@ -1,51 +1,58 @@
-// Captures a run at any moment for export. It uses its own `Presenter` (which turns a run into what is shown), so a shot has the
-// caption and highlights that the page would show.
+// A camera captures shots of a run, which are the moments that an exported picture shows. It has its own `Presenter`, the class
+// that derives the page's state from a run, so a shot has the caption and highlights that the page would show.
 
-import type { Engine } from '../../engine/engine';
-import { stopOf } from '../../engine/timeline';
+import { type Engine, hostWithoutRestart } from '../../engine/engine';
+import { captionStop } from '../../engine/timeline';
 import type { Mark } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
-import { actSince } from '../../model/grouping';
+import { userActSinceCaption } from '../../model/grouping';
 import { hasOverview } from '../../model/picture';
 import type { PlaybackPlan } from '../../model/playback_plan';
 import { Presenter } from '../../model/presenter';
 import type { Run } from '../../model/run';
-import type { PlaybackSchedule, SchedulePoint } from '../../model/schedule';
-import type { Shown, State } from '../../model/state';
+import type { SchedulePoint } from '../../model/schedule';
+import { initialState, type ShownRun } from '../../model/state';
 import { type Frame, frameOf, viewportOf } from '../../scene/frame';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import type { Shot } from './picture';
 
-/** A `Mark` is a moment of a run: a step number (`position`) and a time. */
-export interface Interval {
-  from: Mark;
-  to: Mark;
-}
+/** A `Mark` is a place in a run: a position and a time (µs). */
+export type Interval = Record<'from' | 'to', Mark>;
 
-/** A source of shots, which are the moments to draw. It shows one run, or two side by side. */
+/** Shows one run, or two side by side. */
 export interface Camera {
-  /** `from` and `to` are times (µs). */
-  interval(from: number, to: number): Interval;
-  /** The page's playback schedule, computed at least up to `end`. */
-  scheduleUpTo(end: Mark): PlaybackSchedule;
-  positionOf(place: SchedulePoint): number;
-  /** The moments that summarise an interval in a few stills. It may stop early once it has more than `most`. */
-  stills(interval: Interval, most: number): Mark[];
-  shot(place: Mark, isPlaying?: boolean): Shot;
+  interval(fromMicros: number, toMicros: number): Interval;
+  /** The schedule maps the page's playing time to places. It is computed at least up to `end`. */
+  planUpTo(end: Mark): Pick<PlaybackPlan, 'schedule'>;
+  positionOf(point: SchedulePoint): number;
+  /** The places that summarise an interval in a few stills. It may stop early once it has more than `maxCount`. */
+  stills(interval: Interval, maxCount: number): Mark[];
+  shot(place: Mark, options?: { isPlaying: boolean }): Shot;
 }
-
-/** The user's choices that change what the stage shows. */
-export type ViewOptions = Partial<Pick<State, 'openPartition' | 'overview' | 'idleMessages' | 'diskLayer'>>;
 
 /** Records to request per log: as many as the widest stage has cells. */
 const RECORDS_PER_LOG = 32;
 /** After a user's act, captions are sampled at no more than this many moments. */
 const MAX_SAMPLES = 100;
 
-/** The viewport that includes the records of the logs on the stage. It takes a first board to know which logs those are. */
-export function viewportFor(frame: Frame): Viewport {
-  const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
-  return viewportOf(frame, [...partitionsOnStage(frame), ...named.map(({ name }) => name)], RECORDS_PER_LOG);
+/**
+ * A board has only the records that a viewport asks for, and it takes a board to know which logs are on the stage. So if the
+ * first frame needs another viewport, this updates `owner.viewport`, which `makeFrame` must use, and makes the frame again.
+ */
+export function frameWithRecords(owner: { viewport: Viewport }, makeFrame: () => Frame): Frame {
+  const frame = makeFrame();
+  const inCaption = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
+  const partitions = [...partitionsOnStage(frame), ...inCaption.map(({ name }) => name)];
+  const viewport = viewportOf(frame, partitions, RECORDS_PER_LOG);
+  if (JSON.stringify(viewport) === JSON.stringify(owner.viewport)) return frame;
+  owner.viewport = viewport;
+  return makeFrame();
+}
+
+/** The last position before `time`, so that an export from there includes the events at that time. */
+export function positionBefore(run: Run, time: number): number {
+  const { begin } = run.timeline;
+  return time <= begin.time ? begin.position : run.positionAtTime(time - 1);
 }
 
 /** Capturing seeks the run's session, so pass a fork if the run is on screen. */
@@ -57,75 +64,61 @@ export class RunCamera implements Camera {
   constructor(
     engine: Engine,
     readonly run: Run,
-    readonly story: string,
-    options: ViewOptions = {},
+    readonly storyTitle: string,
+    { openPartition, overview, idleMessages, diskLayer } = initialState,
   ) {
-    const host = { engine, restart: () => {}, onRestart: () => () => {}, isDead: () => false };
-    this.#presenter = new Presenter(host, () => {}, false);
-    this.#presenter.set(options);
+    this.#presenter = new Presenter(hostWithoutRestart(engine), () => {}, initialState.reducedMotion);
+    this.#presenter.set({ openPartition, overview, idleMessages, diskLayer });
     this.#presenter.run = run;
-    this.#presenter.replan();
-    this.endOfPlay = (this.#presenter.plan as PlaybackPlan).end;
+    this.endOfPlay = this.planUpTo(null).end;
   }
 
   /** The interval starts before the events at the time `from`, or at the caption with that time if there is one. */
   interval(from: number, to: number): Interval {
-    const { begin, captions } = this.run.timeline;
-    const before = from <= begin.time ? begin.position : this.run.positionOf(from - 1);
-    const first = captions.find(({ time }) => time === from)?.position ?? before;
-    return { from: { position: first, time: from }, to: { position: this.run.positionOf(to), time: to } };
+    const first =
+      this.run.timeline.captions.find(({ time }) => time === from)?.position ?? positionBefore(this.run, from);
+    return { from: { position: first, time: from }, to: { position: this.run.positionAtTime(to), time: to } };
   }
 
-  scheduleUpTo(end: Mark): PlaybackSchedule {
-    return this.#planUpTo(end).schedule;
-  }
-
-  #planUpTo(end: Mark): PlaybackPlan {
+  planUpTo(end: Mark | null): PlaybackPlan {
     this.#presenter.replan(end);
     return this.#presenter.plan as PlaybackPlan;
   }
 
-  positionOf({ time, least, most }: SchedulePoint): number {
-    return this.run.positionAt(time, least, most);
+  positionOf({ time, minPosition, maxPosition }: SchedulePoint): number {
+    return this.run.positionAt(time, minPosition, maxPosition);
   }
 
-  /** One moment for each caption: where a story step stops, or where a sentence about the user's act first appears. */
-  stills({ from, to }: Interval, most: number): Mark[] {
+  /** One place for each caption: where a story step stops, or where a sentence about the user's act first appears. */
+  stills({ from, to }: Interval, maxCount: number): Mark[] {
     const { timeline } = this.run;
     const isWithin = ({ position }: Mark) => position >= from.position && position <= to.position;
-    const moments = this.#planUpTo(to).groups.map(({ place }) => place);
-    const afterUserActs = moments.filter((place) => isWithin(place) && actSince(timeline, place.position) !== null);
-    const samples = afterUserActs.filter((_, index) => index % Math.ceil(afterUserActs.length / MAX_SAMPLES) === 0);
-    const places = [...timeline.captions.map(stopOf).filter(isWithin), ...samples];
+    const moments = this.planUpTo(to).groups.map(({ place }) => place);
+    const afterActs = moments.filter((place) => isWithin(place) && userActSinceCaption(timeline, place.position));
+    const samples = afterActs.filter((_, index) => index % Math.ceil(afterActs.length / MAX_SAMPLES) === 0);
+    const candidates = [...timeline.captions.map(captionStop).filter(isWithin), ...samples];
     const stills: Mark[] = [];
     let previousText = '';
-    for (const place of [...places.sort((a, b) => a.position - b.position), to]) {
+    for (const place of [...candidates.sort((a, b) => a.position - b.position), to]) {
       const { caption } = this.shot(place);
       const text = `${caption?.headline} ${caption?.text}`;
-      if (text !== previousText && stills.push(place) > most) break;
+      if (text !== previousText) stills.push(place);
+      if (stills.length > maxCount) break;
       previousText = text;
     }
     return stills.length > 1 || from.time === to.time ? stills : [from, to];
   }
 
-  shot(place: Mark, isPlaying = false): Shot {
-    const isHere = ({ position, time }: Mark) => position === place.position && time === place.time;
-    const animates = isPlaying && !this.run.timeline.captions.map(stopOf).some(isHere);
-    const frame = { ...this.#frameAt(place), animates };
-    const panes = [{ frame, hasOverview: hasOverview(this.#presenter.state) }];
-    return { story: this.story, caption: frame.caption, panes };
-  }
-
-  #frameAt(place: Mark): Frame {
+  shot(place: Mark, { isPlaying } = { isPlaying: false }): Shot {
     const presenter = this.#presenter;
-    const frameNow = () => {
-      presenter.place(place);
-      return frameOf(presenter.state, presenter.state.shown as Shown, false);
-    };
-    const frame = frameNow();
-    const viewport = viewportFor(frame);
-    if (JSON.stringify(viewport) === JSON.stringify(presenter.viewport)) return frame;
-    presenter.viewport = viewport;
-    return frameNow();
+    const frame = frameWithRecords(presenter, () => {
+      presenter.showAt(place);
+      return frameOf(presenter.state, presenter.state.shown as ShownRun);
+    });
+    const isHere = ({ position, time }: Mark) => position === place.position && time === place.time;
+    // Playback rests where a story step stops.
+    const animates = isPlaying && !this.run.timeline.captions.map(captionStop).some(isHere);
+    const panes = [{ frame: { ...frame, animates }, hasOverview: hasOverview(presenter.state) }];
+    return { story: this.storyTitle, caption: frame.caption, panes };
   }
 }

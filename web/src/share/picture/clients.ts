@@ -1,76 +1,57 @@
-// Draws the producers, consumers and single controller of an exported picture. The styles mirror render/stage/clients.css.
+// Draws the producers, consumers and single controller of an exported picture. A client lists its records as chips, which are
+// small boxes with a record's name. The styles mirror render/stage/clients.css.
 
 import { middle, type Point, right } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
-import { RECORD_LINE, type RecordLine } from '../../scene/stage/record_list';
+import { chipWidth, RECORD_LINE_HEIGHT, type RecordLine } from '../../scene/stage/record_list';
+import { drawProcessLabel } from './figures';
 import { HIGHLIGHT, type Pen } from './pen';
-import { widthOf } from './text';
 
-export function drawClient(pen: Pen, client: ClientScene, isWide: boolean): void {
-  const { kind, name, lines, list = [], rect, highlighted, variant } = client;
-  if (kind === 'controller') {
-    drawController(pen, client);
-    return;
-  }
-  const { small } = pen;
-  const isMember = variant?.startsWith('member') ?? false;
-  const [lineHeight, padding, isDown] = [1.3 * small, 0.3 * small, variant?.endsWith('down') ?? false];
-  // On a wide stage each line of text gets a row. Otherwise they all follow the name on its line.
-  const [rest, rows] = isWide || lines.length === 0 ? ['', lines] : [` ${lines.join(' · ')}`, []];
-  const height = (1 + rows.length) * lineHeight + list.length * RECORD_LINE * small + (isWide ? 0.7 * small : 0);
-  const neededWidth = Math.max(
-    widthOf(name, small, { bold: true }) + widthOf(rest, small),
-    ...list.map((line) => lineWidth(line, small)),
-  );
-  const width = isWide ? rect.width : Math.min(rect.width, neededWidth + 2 * padding);
-  const box = isMember ? rect : { ...rect, x: kind === 'consumer' ? right(rect) - width : rect.x, width, height };
-  const fill = highlighted ? HIGHLIGHT : variant === 'member' ? 'raised' : undefined;
-  if (fill || isDown) pen.box(box, 0.7 * small, { fill, stroke: isDown ? 'wire' : undefined, dashed: isDown });
-  const [x, maxWidth, quiet] = [box.x + padding, box.width - padding, isDown ? 'warning' : 'quiet'];
-  let y = middle(box).y - height / 2 + (isWide ? 0.35 * small : 0) + lineHeight / 2;
-  pen.text(name, { x, y }, { fill: 'ink', bold: true, maxWidth, rest: { text: rest, fill: quiet } });
-  for (const words of rows) {
-    y += lineHeight;
-    pen.text(words, { x, y }, { fill: quiet, maxWidth });
-  }
-  for (const [index, line] of list.entries())
-    drawRecordLine(pen, line, { x, y: y + lineHeight / 2 + (index + 0.5) * RECORD_LINE * small });
+/** As multiples of the small text: a chip's height, and the space between chips. */
+const [CHIP_SIZE, CHIP_GAP] = [1.5, 0.2];
+
+/** On a wide stage, clients stand beside the brokers. Otherwise they stand below them, with producers left and consumers right. */
+export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean): void {
+  const { kind, name, lines, recordLines = [], rect, isHighlighted, variant = '' } = client;
+  const [isGroupMember, isDown] = [variant.startsWith('member'), variant.endsWith('down')];
+  const colour = isDown ? 'warning' : 'quiet';
+  const [ownLines, afterName] = isWideStage ? [lines, ''] : [[], ` ${lines.join(' · ')}`];
+  const nameLine = { text: name, colour: 'ink', bold: true, suffix: { text: afterName, colour } };
+  const drawContent = (pen: Pen, { x, y }: Point) => {
+    const area = { x, y, width: rect.width - pen.gap };
+    const textBottom = pen.lines(area, [nameLine, ...ownLines.map((text) => ({ text, colour }))]);
+    for (const [index, line] of recordLines.entries())
+      drawRecordLine(pen, line, { x, y: textBottom + (index + 0.5) * RECORD_LINE_HEIGHT * pen.small });
+  };
+  const content = pen.measure((spare) => drawContent(spare, rect));
+  const width = isWideStage ? rect.width : Math.min(rect.width, content.width + 2 * pen.gap);
+  const height = content.height + (isWideStage ? pen.padding : pen.gap);
+  const box = isGroupMember ? rect : { ...rect, x: kind === 'consumer' ? right(rect) - width : rect.x, width, height };
+  const style = isDown ? { stroke: 'wire', dashed: true } : { fill: isGroupMember ? 'raised' : undefined };
+  pen.box(box, 'panel', isHighlighted ? { ...style, fill: HIGHLIGHT } : style);
+  drawContent(pen, { x: box.x + pen.gap, y: middle(box).y - content.height / 2 });
 }
 
-function drawController(pen: Pen, { name, lines, rect, highlighted }: ClientScene): void {
-  const { small } = pen;
-  const rest = { text: lines.length === 0 ? '' : ` ${lines.join(' ')}`, fill: 'warning' };
-  const width = widthOf(name, small, { bold: true }) + widthOf(rest.text, small) + (rest.text ? 1 : 1.9) * small;
-  pen.box({ ...rect, width, height: 1.9 * small }, 0.7 * small, {
-    fill: highlighted ? HIGHLIGHT : undefined,
-    stroke: 'wire',
-  });
-  const at = { x: rect.x + 0.5 * small, y: rect.y + 0.95 * small };
-  if (rest.text === '') pen.processName(name, at, true, small, Infinity);
-  else pen.text(name, at, { fill: 'ink', bold: true, rest });
+/** The scene gives a controller `lines` only if it is not running. They may extend beyond its `rect`. */
+export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: ClientScene): void {
+  const nameLine = { text: name, size: pen.small, suffix: { text: ` ${lines.join(' ')}`, colour: 'warning' } };
+  const process = { name: nameLine, isRunning: lines.length === 0, isHighlighted, outline: 'wire' };
+  drawProcessLabel(pen, { ...rect, width: 2 * rect.width }, process);
 }
 
-const chipWidth = (name: string, size: number) =>
-  Math.max(1.5 * size, widthOf(name, size, { mono: true }) + 0.5 * size);
-
-function lineWidth({ records, words, gap }: RecordLine, size: number): number {
-  const text = widthOf(words, size) + (gap ? size : 0);
-  return records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size) + 0.2 * size, text + 0.2 * size);
-}
-
-/** Draws a chip (a small labelled box) for each record, then their common result. An ellipsis marks records that are left out. */
-function drawRecordLine(pen: Pen, { records, words, warns, gap }: RecordLine, { x: left, y }: Point): void {
-  const { small } = pen;
-  const fill = warns ? 'error' : 'quiet';
-  let x = left + (gap === 'before' ? pen.text('…', { x: left, y }, { fill }).width : 0);
-  for (const { shown = '', tone, mark, isDone } of records) {
+/** Draws a chip for each record, then their common result. An ellipsis marks records that are left out. */
+function drawRecordLine(pen: Pen, { records, label, isWarning, ellipsis }: RecordLine, { x, y }: Point): void {
+  const [labelStyle, height] = [{ colour: isWarning ? 'error' : 'quiet' }, CHIP_SIZE * pen.small];
+  if (ellipsis === 'before') x += pen.text('…', { x, y }, labelStyle);
+  for (const { shortName: text = '', epochColor, mark, isDone } of records) {
     const isGone = mark === 'lost' || mark === 'missed';
-    const stroke = isGone ? 'error' : tone === null ? 'quiet' : `epoch-${tone}`;
-    const chip = { x, y: y - 0.75 * small, width: chipWidth(shown, small), height: 1.5 * small };
-    const isFilled = isDone && !isGone;
-    pen.box(chip, 0.35 * small, { stroke, fill: isFilled ? stroke : undefined, width: 1.5, dashed: isGone });
-    pen.text(shown, middle(chip), { fill: isFilled ? 'on-epoch' : stroke, mono: true, bold: true, anchor: 'middle' });
-    x += chip.width + 0.2 * small;
+    const epoch = epochColor === null ? 'quiet' : `epoch-${epochColor}`;
+    const [stroke, fill] = isGone ? ['error'] : [epoch, isDone ? epoch : undefined];
+    const width = chipWidth(text, pen.small) - CHIP_GAP * pen.small;
+    const style = { stroke, fill, strokeWidth: 1.5, dashed: isGone, colour: fill ? 'on-epoch' : stroke };
+    pen.badge({ x, y: y - height / 2, width, height }, 'chip', style, { text, mono: true, bold: true });
+    x += width + CHIP_GAP * pen.small;
   }
-  pen.text(words + (gap === 'after' ? '…' : ''), { x: x + (records.length > 0 ? 0.2 * small : 0), y }, { fill });
+  const indent = records.length > 0 ? CHIP_GAP * pen.small : 0;
+  pen.text(ellipsis === 'after' ? `${label}…` : label, { x, y }, { ...labelStyle, indent });
 }

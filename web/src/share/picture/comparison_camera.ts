@@ -1,70 +1,38 @@
-// Captures two compared runs side by side for export. Their shared time line has no steps, so the time serves as the position.
+// Captures the two runs of *What if …?* side by side for export. They number their steps differently, so on their shared time
+// line the time (µs) serves as the position.
 
-import type { Mark } from '../../engine/view';
-import { emptyViewport, type Viewport } from '../../engine/viewport';
-import type { Comparison } from '../../model/comparison';
-import type { PlaybackSchedule, SchedulePoint } from '../../model/schedule';
-import type { Shown, State } from '../../model/state';
+import { emptyViewport } from '../../engine/viewport';
+import { type Comparison, markAt } from '../../model/comparison';
+import type { ShownRun, State } from '../../model/state';
 import { frameOf } from '../../scene/frame';
 import { say } from '../../text/messages';
 import { pictureWords } from '../../text/picture';
-import { type Camera, type Interval, viewportFor } from './camera';
-import type { Shot } from './picture';
+import { type Camera, frameWithRecords } from './camera';
 
-const markAt = (time: number): Mark => ({ position: time, time });
-
-export class ComparisonCamera implements Camera {
-  readonly #viewports: Viewport[] = [];
-
-  constructor(
-    readonly comparison: Comparison,
-    readonly state: State,
-    readonly story: string,
-  ) {}
-
-  interval(from: number, to: number): Interval {
-    return { from: markAt(from), to: markAt(to) };
-  }
-
-  scheduleUpTo(): PlaybackSchedule {
-    return this.comparison.schedule;
-  }
-
-  positionOf({ time }: SchedulePoint): number {
-    return time;
-  }
-
-  /** The two ends of the interval, and the first difference between the runs if it lies between them. */
-  stills({ from, to }: Interval): Mark[] {
-    const times = new Set([from.time, this.comparison.report.differenceTime ?? to.time, to.time]);
-    return [...times].filter((time) => time >= from.time && time <= to.time).map(markAt);
-  }
-
-  /** Both runs at one time. A side's board is requested again if its stage needs other logs than the last shot did. */
-  shot({ time }: Mark, animates = false): Shot {
-    const { comparison, state } = this;
-    const { headline, summary, sides } = comparison.report;
-    const neutralState = {
-      ...state,
-      selected: null,
-      skipping: null,
-      openedAtSetUp: false,
-      openPartition: comparison.partition,
-    };
-    const panes = sides.map(({ label, outcome, harmed }, side) => {
-      const frameWith = (viewport: Viewport) =>
-        frameOf(neutralState, comparison.shownAt(side, time, viewport, state.shown as Shown));
-      const lastViewport = this.#viewports[side] ?? emptyViewport;
-      const first = frameWith(lastViewport);
-      const viewport = viewportFor(first);
-      const isSame = JSON.stringify(viewport) === JSON.stringify(lastViewport);
-      this.#viewports[side] = isSame ? lastViewport : viewport;
-      return {
-        frame: { ...(isSame ? first : frameWith(viewport)), animates },
-        hasOverview: false,
-        label: { headline: say(label), text: pictureWords.atTheEnd(say(outcome)), warns: harmed },
-      };
-    });
-    return { story: this.story, caption: { headline: say(headline), text: say(summary) }, panes };
-  }
+export function comparisonCamera(comparison: Comparison, pageState: State, storyTitle: string): Camera {
+  const { headline, summary, differenceTime } = comparison.report;
+  const sides = comparison.report.sides.map((side) => ({ ...side, viewport: emptyViewport }));
+  // The selection and the playback of the single run do not apply to a comparison.
+  const neutral = { selected: null, skipping: null, isOpenedAtSetup: false };
+  const state: State = { ...pageState, ...neutral, openPartition: comparison.partition };
+  const paneAt = (time: number, side: (typeof sides)[number], animates: boolean) => {
+    const shownNow = () => comparison.shownAt(sides.indexOf(side), time, side.viewport, state.shown as ShownRun);
+    const frame = { ...frameWithRecords(side, () => frameOf(state, shownNow())), animates };
+    const label = { headline: say(side.label), text: pictureWords.outcome(say(side.outcome)), isWarning: side.harmed };
+    return { frame, hasOverview: false, label };
+  };
+  return {
+    interval: (from, to) => ({ from: markAt(from), to: markAt(to) }),
+    planUpTo: () => comparison,
+    positionOf: ({ time }) => time,
+    // The two ends of the interval, and the first difference between the runs if it lies between them.
+    stills({ from, to }) {
+      const times = new Set([from.time, differenceTime ?? to.time, to.time]);
+      return [...times].filter((time) => time >= from.time && time <= to.time).map(markAt);
+    },
+    shot({ time }, { isPlaying } = { isPlaying: false }) {
+      const panes = sides.map((side) => paneAt(time, side, isPlaying));
+      return { story: storyTitle, caption: { headline: say(headline), text: say(summary) }, panes };
+    },
+  };
 }

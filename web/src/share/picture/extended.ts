@@ -1,107 +1,97 @@
-// Draws the quorum, groups, offset marks, racks and gauges of an exported picture. The styles mirror the CSS in render/stage.
+// Draws the parts of an exported picture that only some clusters have: the controller quorum, consumer groups, labelled offsets,
+// racks and gauges. The styles mirror the CSS in render/stage.
 
 import { bottom, middle, right, sum } from '../../scene/geometry';
 import type { GroupScene } from '../../scene/stage/extended/groups';
 import type { MarkScene } from '../../scene/stage/extended/marks';
 import type { QuorumScene, VoterScene } from '../../scene/stage/extended/quorum';
 import type { ResourceScene } from '../../scene/stage/resources';
-import { HIGHLIGHT, type Pen, recordStyle } from './pen';
-import { widthOf, wrapLines } from './text';
+import { DOOMED_RECORD, DOWN_CARD, drawFlag, drawHatching, drawProcessLabel, recordStyle } from './figures';
+import { type Pen, type ShapeStyle, TEXT_HEIGHT } from './pen';
+import { truncate, wrapLines } from './text';
 
-export function drawQuorum(pen: Pen, { heading, voters, place }: QuorumScene): void {
-  const { rect, title, facts, warns } = heading;
-  const rest = { text: facts && ` ${facts}`, fill: warns ? 'warning' : 'quiet' };
-  const at = { x: rect.x + 0.8 * pen.small, y: middle(rect).y };
-  pen.text(title, at, { fill: 'ink', bold: true, rest, maxWidth: rect.width });
-  for (const voter of voters) drawVoter(pen, voter, place);
+/** The triangle at the top of a mark's stem, as an SVG path from its tip. */
+const POINTER = 'l7 9h-14z';
+const MARK_COLOURS = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' };
+const [MAX_STATUS_LINES, GAUGE_BAR_PX] = [2, 4];
+
+export function drawQuorum(pen: Pen, { heading, voters, placement }: QuorumScene): void {
+  const { rect, title, stateLabel, isWarning } = heading;
+  const suffix = { text: ` ${stateLabel}`, colour: isWarning ? 'warning' : 'quiet' };
+  pen.text(title, rect, { colour: 'ink', bold: true, suffix, indent: pen.padding });
+  for (const voter of voters) drawVoter(pen, voter, placement);
 }
 
-/** Draws one controller: its card, name and role, the batches of its metadata log, its high watermark flag and its note. */
-function drawVoter(pen: Pen, voter: VoterScene, place: QuorumScene['place']): void {
-  const { controller, member, card, head, isWorking, flagAfter, note } = voter;
-  const { em, small } = pen;
-  const [tone, isDown, isQuiet] = [`epoch-${voter.tone}`, controller.state === 'down', place === 'quiet'];
-  const claimsLeadership = ['leader', 'candidate', 'prospective'].includes(member.role ?? '');
-  const radius = (place === 'beside' ? 1 : 0.7) * em;
-  if (isWorking && !isQuiet) pen.box(card, radius, { fill: `${tone} 8% card`, stroke: tone, width: 2 });
-  else if (isDown) pen.box(card, radius, { stroke: 'wire', width: 1.5, dashed: true });
-  else if (claimsLeadership && !isWorking)
-    pen.box(card, radius, { fill: 'card', stroke: 'warning', width: 2, dashed: true });
-  else pen.box(card, radius, place === 'within' ? { fill: 'raised' } : { fill: 'card', stroke: 'line' });
-  if (isDown) pen.hatch(card);
-  const [x, y, maxWidth] = [head.x + 0.8 * em, middle(head).y, head.width - em];
-  const width = Math.min(maxWidth, Math.max(8.5 * em, widthOf(voter.role, small, { bold: isWorking }) + 0.8 * em));
-  const height = Math.min(head.height - 4, 2.5 * em);
-  if (voter.highlighted) pen.box({ x: x - 0.4 * em, y: y - height / 2, width, height }, 0.5 * em, { fill: HIGHLIGHT });
-  const nameAt = { x, y: isQuiet ? y : y - 0.6 * small };
-  pen.processName(voter.name, nameAt, controller.state === 'running', isQuiet ? small : em, maxWidth);
-  const fill = voter.warns ? 'warning' : isWorking ? tone : 'quiet';
-  pen.text(voter.role, { x, y: y + 0.6 * em }, { fill, bold: isWorking, maxWidth });
-  for (const { rect, words, tone, state, doomed } of voter.batches) {
-    const style = recordStyle(`epoch-${tone}`, state, doomed);
-    pen.box(rect, 0.45 * small, style);
-    const line = { size: small, fill: style.ink, maxWidth: rect.width - 4 };
-    const rows = words.map((text, row) => ({ ...line, text, bold: row > 0 }));
-    pen.stack(rect, rows, 0.15 * small);
-    pen.occupied.push(rect);
+/** The placement `quiet` shows only the controllers' names, and `within` puts each into the card of its combined broker. */
+function voterCardStyle(voter: VoterScene, placement: QuorumScene['placement']): ShapeStyle {
+  const epoch = `epoch-${voter.epochColor}`;
+  const claimsLeadership = ['leader', 'candidate', 'prospective'].includes(voter.member.role ?? '');
+  if (voter.isWorking && placement !== 'quiet') return { fill: `${epoch} 8% card`, stroke: epoch, strokeWidth: 2 };
+  if (voter.controller.state === 'down') return DOWN_CARD;
+  if (claimsLeadership && !voter.isWorking) return { fill: 'card', stroke: 'warning', strokeWidth: 2, dashed: true };
+  return placement === 'within' ? { fill: 'raised' } : { fill: 'card', stroke: 'line' };
+}
+
+/** Draws one controller with the batches of its metadata log. It `isWorking` if it is active and reaches a majority. */
+function drawVoter(pen: Pen, voter: VoterScene, placement: QuorumScene['placement']): void {
+  const { controller, card, isWorking, isHighlighted, lastCommittedCell: cell, note } = voter;
+  pen.box(card, placement === 'beside' ? 'card' : 'panel', voterCardStyle(voter, placement));
+  if (controller.state === 'down') drawHatching(pen, card);
+  const plainColour = isWorking ? `epoch-${voter.epochColor}` : 'quiet';
+  const role = { text: voter.role, colour: voter.isWarning ? 'warning' : plainColour, bold: isWorking };
+  const name = { text: voter.name, size: placement === 'quiet' ? pen.small : pen.em };
+  const process = { name, isRunning: controller.state === 'running', isHighlighted };
+  drawProcessLabel(pen, voter.head, process, ...(role.text ? [role] : []));
+  for (const { rect, lines, epochColor, state, isDoomed } of voter.batches) {
+    const rows = lines.map((text, row) => ({ text: truncate(text, rect.width - pen.gap, pen.small), bold: row > 0 }));
+    pen.badge(rect, 'cell', isDoomed ? DOOMED_RECORD : recordStyle(`epoch-${epochColor}`, state), ...rows);
   }
-  const rise = place === 'above' ? 0.4 * em : 0.2 * (flagAfter?.height ?? 0);
-  if (flagAfter !== null) pen.flag(right(flagAfter) + 2, flagAfter.y, flagAfter.height, rise);
-  if (note === null) return;
-  const style = { fill: note.warns ? 'warning' : 'quiet', maxWidth: note.rect.width };
-  pen.text(note.words, { x: note.rect.x, y: middle(note.rect).y }, style);
+  if (cell !== null) drawFlag(pen, { ...cell, x: right(cell) + pen.gap / 2 });
+  if (note !== null) pen.text(note.label, note.rect, { colour: note.isWarning ? 'warning' : 'quiet' });
 }
 
-export function drawGroup(pen: Pen, { card, head, title, lag, status, warns }: GroupScene, isWide: boolean): void {
-  const { small } = pen;
-  pen.box(card, small, { fill: 'card', stroke: 'wire' });
-  const [x, y, maxWidth] = [head.x + 0.8 * small, head.y + 1.1 * small, head.width - 1.1 * small];
-  const rest = { text: isWide ? '' : ` ${lag}`, fill: 'ink' };
-  pen.text(title, { x, y }, { fill: 'ink', bold: true, maxWidth, rest });
-  const wrapped = status.flatMap((words) => wrapLines(words, maxWidth, small, {}, 2));
-  const rows = isWide ? [lag, ...wrapped] : [status.join(' · ')];
-  for (const [index, words] of rows.slice(0, 3).entries()) {
-    const fill = isWide && index === 0 ? 'ink' : warns ? 'warning' : 'quiet';
-    pen.text(words, { x, y: y + (1.45 + 1.2 * index) * small }, { fill, maxWidth });
-  }
+/** Draws a group's card and heading. Its members are drawn with the other clients. */
+export function drawGroup(pen: Pen, { card, head, title, lag, status, isWarning }: GroupScene, isWideStage: boolean) {
+  const area = { x: head.x + pen.padding, y: head.y + pen.padding / 2, width: head.width - pen.padding - pen.gap };
+  const titleLine = { text: title, colour: 'ink', bold: true };
+  const statusLine = (text: string) => ({ text, colour: isWarning ? 'warning' : 'quiet' });
+  const wrappedStatus = status.flatMap((text) => wrapLines(text, area.width, pen.small, {}, MAX_STATUS_LINES));
+  const lines = isWideStage
+    ? [titleLine, { text: lag, colour: 'ink' }, ...wrappedStatus.slice(0, MAX_STATUS_LINES).map(statusLine)]
+    : [{ ...titleLine, suffix: { text: ` ${lag}`, colour: 'ink' } }, statusLine(status.join(' · '))];
+  pen.box(card, 'card', { fill: 'card', stroke: 'wire' });
+  pen.lines(area, lines);
 }
 
-const markColours = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' };
-
-/** Draws the labelled offsets of a log, such as consumer positions. The lines (stems) come first, so that labels cover them. */
+/** A mark labels an offset, such as a consumer's position. The stems, which lead to the offsets, come first, so that labels cover them. */
 export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
   for (const { kind, stem } of marks) {
     if (stem === null) continue;
-    pen.box(stem, 0, { fill: markColours[kind] });
-    if (kind !== 'stable') pen.path(`M${stem.x + 1} ${stem.y - 2}l7 9h-14z`, { fill: markColours[kind] });
+    const fill = MARK_COLOURS[kind];
+    pen.box(stem, 'square', { fill });
+    if (kind !== 'stable') pen.path(`M${middle(stem).x} ${stem.y - stem.width}${POINTER}`, { fill });
   }
-  for (const { kind, words, rect } of marks) {
-    const [stroke, isFilled] = [markColours[kind], kind === 'saved' || kind === 'stable'];
-    pen.box(rect, 4, { fill: isFilled ? stroke : 'card', stroke, width: 2, dashed: kind === 'pending' });
-    pen.text(words, middle(rect), { fill: isFilled ? 'on-epoch' : stroke, anchor: 'middle' });
+  for (const { kind, label, rect } of marks) {
+    const [stroke, isFilled] = [MARK_COLOURS[kind], kind === 'saved' || kind === 'stable'];
+    const style = { fill: isFilled ? stroke : 'card', stroke, strokeWidth: 2, dashed: kind === 'pending' };
+    pen.badge(rect, 'chip', style, { text: label, colour: isFilled ? 'on-epoch' : stroke });
   }
 }
 
-/** Draws the headings of racks and network splits, and the gauges. Only a rack has an `area`; a split gets a dashed line. */
-export function drawResourceText(pen: Pen, { dividers, gauges }: ResourceScene): void {
-  for (const { rect, area, title, state } of dividers) {
-    const [{ y }, fill] = [middle(rect), area ? 'ink' : 'error'];
-    if (!area) pen.path(`M${rect.x} ${y}h${rect.width}`, { stroke: 'error', width: 2, dashed: true });
-    const style = {
-      fill,
-      bold: true,
-      background: area ? 'panel' : 'paper',
-      rest: { text: ` ${state}`, fill: 'warning' },
-    };
-    pen.text(title, { x: rect.x + pen.em, y }, { ...style, maxWidth: rect.width });
-  }
-  for (const { rect, label, tone, shares } of gauges) {
-    const bar = (share: number, fill: string) =>
-      pen.box({ ...rect, y: bottom(rect) - 7, width: share * rect.width, height: 4 }, 2, { fill });
-    bar(1, 'line');
-    bar(sum(shares), tone);
-    bar(shares[1] ?? 0, 'epoch-2');
-    const style = { fill: tone === 'accent' ? 'ink' : tone, background: 'card', maxWidth: rect.width };
-    pen.text(label, { x: rect.x, y: rect.y + 0.6 * pen.small }, style);
-  }
+/** Draws the heading of a rack, which has an `area`, or else the heading and dashed line of a network split. */
+export function drawDivider(pen: Pen, { rect, area, title, state }: ResourceScene['dividers'][number]): void {
+  if (!area) pen.path(`M${rect.x} ${middle(rect).y}h${rect.width}`, { stroke: 'error', strokeWidth: 2, dashed: true });
+  const colours = area ? { colour: 'ink', background: 'panel' } : { colour: 'error', background: 'paper' };
+  pen.text(title, rect, { ...colours, bold: true, indent: pen.em, suffix: { text: ` ${state}`, colour: 'warning' } });
+}
+
+/** Draws a labelled bar, such as a disk's use. `shares` are its filled fractions; a second one is replication's bandwidth. */
+export function drawGauge(pen: Pen, { rect, label, color, shares }: ResourceScene['gauges'][number]): void {
+  const y = bottom(rect) - GAUGE_BAR_PX - pen.gap;
+  const drawBar = (share: number, fill: string) =>
+    pen.box({ x: rect.x, y, width: share * rect.width, height: GAUGE_BAR_PX }, 'chip', { fill });
+  drawBar(1, 'line');
+  drawBar(sum(shares), color);
+  drawBar(shares[1] ?? 0, 'epoch-2');
+  pen.lines(rect, [{ text: label, colour: color === 'accent' ? 'ink' : color, background: 'card' }], TEXT_HEIGHT);
 }

@@ -1,68 +1,69 @@
-// Draws the overview for an exported picture: the topics' health maps for a large cluster, and otherwise a tile for each replica.
+// Draws the overview of many partitions for an exported picture. Each replica is a tile, a small box that is less filled the
+// further it is behind. A large cluster gets a health map of each topic instead, with a small cell for each partition.
 
 import type { Board } from '../../engine/view';
-import type { Rect } from '../../scene/geometry';
-import { mapPaths, overviewScene, tileWords } from '../../scene/overview';
+import { middle, type Rect } from '../../scene/geometry';
+import { healthMapPaths, overviewScene, tileLabel } from '../../scene/overview';
 import type { TileScene } from '../../scene/tile';
 import { boardText } from '../../text/board';
 import { overviewText } from '../../text/overview';
-import { inset, type Pen, type TextStyle, translation } from './pen';
+import { inset, type Pen, translation } from './pen';
 
 /** Sizes in px. */
-const [FONT_PX, ROW_PX, NAMES_WIDTH, MAX_COLUMN_WIDTH, MAP_CELL] = [13, 22, 130, 150, 10];
+const [FONT_SIZE, ROW_HEIGHT, NAMES_WIDTH, MAX_COLUMN_WIDTH, MAP_CELL, MAP_GAP] = [13, 22, 130, 150, 10, 7];
+const TOPIC_STYLE = { size: FONT_SIZE, colour: 'ink', bold: true, mono: true };
 
-/** Draws the overview and returns its height in px. `board.topics` is filled only for a large cluster. */
-export function drawOverview(pen: Pen, board: Board, width: number): number {
-  let y = 0;
-  const write = (text: string, x: number, style: TextStyle) =>
-    pen.text(text, { x, y: y + ROW_PX / 2 }, { fill: 'ink', size: FONT_PX, ...style });
+/** The part of the overview's row at `y` that begins at `x`. */
+const rowPart = (x: number, y: number, width: number): Rect => ({ x, y, width, height: ROW_HEIGHT });
+
+/** Returns the height in px. */
+export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): number {
   const cellsPerLine = Math.floor(width / MAP_CELL);
-  for (const topic of board.topics) {
+  let y = 0;
+  for (const topic of topics) {
     // The paths of the partitions that are healthy (w), under-replicated (u), under min ISR (m) and without a leader (n).
-    const { w, u, m, n } = mapPaths(topic, cellsPerLine, MAP_CELL);
-    write(topic.name, 0, { bold: true, mono: true, maxWidth: width / 2 });
-    write(overviewText.topic(topic), width, { fill: 'quiet', anchor: 'end', maxWidth: width / 2 });
-    const transform = translation({ x: 0, y: y + ROW_PX });
+    const { w, u, m, n } = healthMapPaths(topic, cellsPerLine, MAP_CELL);
+    pen.text(topic.name, rowPart(0, y, width / 2), TOPIC_STYLE);
+    pen.text(overviewText.topicSummary(topic), rowPart(width / 2, y, width / 2), { anchor: 'end', size: FONT_SIZE });
+    const transform = translation({ x: 0, y: y + ROW_HEIGHT });
     pen.path(w, { fill: 'epoch-0', opacity: 0.3 }, { transform });
     pen.path(u + m, { fill: 'warning', stroke: 'warning' }, { transform, 'fill-rule': 'evenodd' });
-    pen.path(n, { stroke: 'error', width: 2 }, { transform });
-    y += 1.3 * ROW_PX + Math.ceil(topic.health.length / cellsPerLine) * MAP_CELL;
+    pen.path(n, { stroke: 'error', strokeWidth: 2 }, { transform });
+    y += ROW_HEIGHT + Math.ceil(topic.health.length / cellsPerLine) * MAP_CELL + MAP_GAP;
   }
-  if (board.topics.length > 0) return y;
-
-  const page = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
-  const { columns, topics, rows } = overviewScene(board, page);
-  const columnWidth = Math.min(MAX_COLUMN_WIDTH, (width - NAMES_WIDTH) / Math.max(1, columns.length));
-  const left = (column: number) => NAMES_WIDTH + column * columnWidth;
-  for (const { name, column, span } of topics)
-    write(name, left(column), { bold: true, mono: true, maxWidth: span * columnWidth });
-  y += ROW_PX;
-  for (const [column, { partition, warning }] of columns.entries())
-    write(`${partition.partition}${warning && '!'}`, left(column + 0.5), {
-      anchor: 'middle',
-      fill: warning ? 'warning' : 'quiet',
-    });
-  for (const { broker, state, tiles } of rows) {
-    y += ROW_PX;
-    write(`${boardText.broker(broker.id)} ${state}`.trim(), 0, {
-      fill: state ? 'warning' : 'ink',
-      maxWidth: NAMES_WIDTH,
-    });
-    for (const { column, tile } of tiles)
-      drawTile(pen, tile, { x: left(column), y, width: columnWidth, height: ROW_PX }, [
-        tileWords(tile, columnWidth / FONT_PX),
-      ]);
-  }
-  return y + ROW_PX;
+  return y;
 }
 
+/** Draws a row of topic names, a row of partition numbers, and a row of tiles for each broker. Returns the height in px. */
+export function drawTileGrid(pen: Pen, board: Board, width: number): number {
+  const allPartitions = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
+  const { columns, topics, rows } = overviewScene(board, allPartitions);
+  const columnWidth = Math.min(MAX_COLUMN_WIDTH, (width - NAMES_WIDTH) / Math.max(1, columns.length));
+  const cell = (column: number, y: number, span = 1) =>
+    rowPart(NAMES_WIDTH + column * columnWidth, y, span * columnWidth);
+  for (const { name, column, span } of topics) pen.text(name, cell(column, 0, span), TOPIC_STYLE);
+  for (const [column, { partition, warning }] of columns.entries()) {
+    const style = { anchor: 'middle', size: FONT_SIZE, colour: warning ? 'warning' : 'quiet' } as const;
+    pen.text(`${partition.partition}${warning && '!'}`, middle(cell(column, ROW_HEIGHT)), style);
+  }
+  let y = 2 * ROW_HEIGHT;
+  for (const { broker, stateLabel, tiles } of rows) {
+    const name = `${boardText.broker(broker.id)} ${stateLabel}`.trim();
+    pen.text(name, rowPart(0, y, NAMES_WIDTH), { size: FONT_SIZE, colour: stateLabel ? 'warning' : 'ink' });
+    for (const { column, tile } of tiles)
+      drawTile(pen, tile, cell(column, y), [tileLabel(tile, columnWidth / FONT_SIZE)]);
+    y += ROW_HEIGHT;
+  }
+  return y;
+}
+
+/** The role `believes` is a former leader that still believes that it leads. */
 export function drawTile(pen: Pen, tile: TileScene, rect: Rect, lines: string[]): void {
-  const { role, behind, out, diverges } = tile;
-  const [box, dashed] = [inset(rect, 1), out || role === 'believes'];
-  const fill = role === 'offline' ? 'wire' : behind > 0 ? 'warning' : `epoch-${tile.tone}`;
-  const opacity = role === 'leader' ? null : behind > 0 ? 0.35 : 0.2;
-  pen.box({ ...box, width: box.width * tile.fill }, 4, { fill, opacity });
-  pen.box(box, 4, { stroke: diverges ? 'error' : dashed ? 'warning' : 'wire', dashed });
-  const rows = lines.map((text) => ({ text, size: FONT_PX, fill: role === 'leader' ? 'on-epoch' : 'ink' }));
-  pen.stack(box, rows, ROW_PX - FONT_PX);
+  const { role, isOutOfIsr, diverges, recordsBehind, epochColor } = tile;
+  const [box, isLeader, dashed] = [inset(rect, 1), role === 'leader', isOutOfIsr || role === 'believes'];
+  const bar = recordsBehind > 0 ? { fill: 'warning', opacity: 0.35 } : { fill: `epoch-${epochColor}`, opacity: 0.2 };
+  if (role === 'offline') bar.fill = 'wire';
+  pen.box({ ...box, width: box.width * tile.filledShare }, 'chip', isLeader ? { fill: bar.fill } : bar);
+  const style = { stroke: dashed ? 'warning' : 'wire', dashed, size: FONT_SIZE, colour: isLeader ? 'on-epoch' : 'ink' };
+  pen.badge(box, 'chip', diverges ? { ...style, stroke: 'error' } : style, ...lines.map((text) => ({ text })));
 }

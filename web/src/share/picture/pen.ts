@@ -1,158 +1,146 @@
-// Collects the SVG shapes of an exported picture. Sizes follow the style sheets in render/stage. Colours are palette names, or
-// mixes such as `accent 16% paper`. `em` and `small` are the two font sizes in px.
+// A pen collects the SVG shapes of an exported picture. Lengths are in px. A colour is the name of one of the page's colours,
+// such as `ink` for text, `quiet` for secondary text and `paper` for the background, or a mix such as `accent 16% paper`.
 
-import { middle, type Point, type Rect } from '../../scene/geometry';
-import { round } from '../../scene/route';
-import { smallText } from '../../scene/stage/layout';
+import { bottom, middle, type Point, type Rect, right, sum } from '../../scene/geometry';
+import { smallFontSize } from '../../scene/stage/layout';
 import { type Attributes, element, type Markup } from './markup';
-import { font, type Palette } from './palette';
-import { type FontStyle, truncate, widthOf } from './text';
+import { fontFamily, hexColour, type Theme } from './palette';
+import { type FontStyle, measureText, truncate } from './text';
 
 /** The background of what the caption mentions. */
 export const HIGHLIGHT = 'accent 16% paper';
+/** As multiples of the font size: the distance between lines, the height of the letters, and from their middle to the baseline. */
+export const [LINE_HEIGHT, TEXT_HEIGHT, BASELINE] = [1.3, 1.2, 0.35];
+/** The share of a badge's height that its text may fill. */
+const BADGE_TEXT_SHARE = 0.8;
+const ANCHOR_SHARE = { start: 0, middle: 0.5, end: 1 };
+const CORNER_RADIUS_EM = { square: 0, chip: 0.3, cell: 0.5, panel: 0.7, card: 1 };
 
-export interface Outline {
+export interface ShapeStyle {
   fill?: string | undefined;
   stroke?: string | undefined;
-  width?: number;
+  strokeWidth?: number;
   dashed?: boolean;
-  opacity?: number | null;
+  opacity?: number;
 }
 
 export interface TextStyle extends FontStyle {
-  /** The name of a colour. */
-  fill?: string;
+  colour?: string;
   size?: number;
-  anchor?: 'middle' | 'end' | null;
+  anchor?: 'start' | 'middle' | 'end';
   /** Text that follows on the same line, and is not bold. */
-  rest?: { text: string; fill: string };
-  /** In px. Longer text is shortened with an ellipsis. */
-  maxWidth?: number;
-  /** A background, which hides the lines that pass behind the text. */
+  suffix?: { text: string; colour: string };
+  /** The space before the text. */
+  indent?: number;
+  /** A colour that hides the lines which pass behind the text. */
   background?: string | undefined;
 }
 
-export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
-  x: x + by,
-  y: y + by,
-  width: Math.max(0, width - 2 * by),
-  height: Math.max(0, height - 2 * by),
-});
+export type TextLine = TextStyle & { text: string };
+type Corners = keyof typeof CORNER_RADIUS_EM;
 
-export const translation = ({ x, y }: Point): string => `translate(${round(x)} ${round(y)})`;
+export function inset({ x, y, width, height }: Rect, dx: number, dy = dx): Rect {
+  return { x: x + dx, y: y + dy, width: Math.max(0, width - 2 * dx), height: Math.max(0, height - 2 * dy) };
+}
+
+export const translation = ({ x, y }: Point): string => `translate(${x} ${y})`;
+export const rotation = (degrees: number, { x, y }: Point) => `rotate(${degrees} ${x} ${y})`;
 
 export class Pen {
   readonly shapes: Markup[] = [];
   /** The areas that a message in a still picture must not cover. */
   readonly occupied: Rect[] = [];
+  /** The size of most text. `em` is the larger size, of names. */
   readonly small: number;
+  /** The space between neighbouring things, and between a card's edge and its content. */
+  readonly gap: number;
+  readonly padding: number;
 
   constructor(
-    readonly colour: Palette,
+    readonly theme: Theme,
     readonly em = 16,
   ) {
-    this.small = smallText(em);
+    this.small = smallFontSize(em);
+    this.gap = 0.3 * this.small;
+    this.padding = 0.8 * this.small;
   }
 
-  paint({ fill, stroke, width = 1, dashed, opacity = null }: Outline): Attributes {
-    return {
-      fill: fill === undefined ? 'none' : this.colour(fill),
-      'fill-opacity': opacity,
-      stroke: stroke === undefined ? null : this.colour(stroke),
-      'stroke-width': stroke === undefined ? null : round(width),
-      'stroke-dasharray': dashed ? '5 4' : null,
-    };
+  /** Adds any SVG shape. */
+  shape(name: string, geometry: Attributes, { fill, stroke, strokeWidth = 1, dashed, opacity }: ShapeStyle): void {
+    const outline = stroke && { stroke: hexColour(stroke, this.theme), 'stroke-width': strokeWidth };
+    const paint = { fill: fill ? hexColour(fill, this.theme) : 'none', 'fill-opacity': opacity ?? null, ...outline };
+    this.shapes.push(element(name, { 'stroke-dasharray': dashed ? '5 4' : null, ...geometry, ...paint }));
   }
 
-  /** The outline lies inside the rectangle, as a border does. */
-  box(rect: Rect, radius: number, style: Outline): void {
-    const { x, y, width, height } = inset(rect, style.stroke === undefined ? 0 : (style.width ?? 1) / 2);
-    const rx = round(Math.min(radius, height / 2));
-    const place = { x: round(x), y: round(y), width: round(width), height: round(height), rx };
-    this.shapes.push(element('rect', { ...place, ...this.paint(style) }));
+  /** The outline lies inside the rectangle, as a CSS border does. A box without fill and outline is left out. */
+  box(rect: Rect, corners: Corners, style: ShapeStyle): void {
+    if (!style.fill && !style.stroke) return;
+    const { x, y, width, height } = inset(rect, style.stroke ? (style.strokeWidth ?? 1) / 2 : 0);
+    const rx = Math.min(CORNER_RADIUS_EM[corners] * this.em, height / 2);
+    this.shape('rect', { x, y, width, height, rx }, style);
   }
 
-  path(d: string, style: Outline, more: Attributes = {}): void {
-    const rounded = d.replace(/-?\d+\.\d+(e-\d+)?/g, (number) => String(round(Number(number))));
-    this.shapes.push(element('path', { d: rounded, ...this.paint(style), ...more }));
+  path(d: string, style: ShapeStyle, attributes: Attributes = {}): void {
+    this.shape('path', { d, ...attributes }, style);
   }
 
-  circle({ x, y }: Point, radius: number, style: Outline, more: Attributes = {}): void {
-    const place = { cx: round(x), cy: round(y), r: round(radius) };
-    this.shapes.push(element('circle', { ...place, ...this.paint(style), ...more }));
-  }
-
-  /** Puts whatever `draw` adds under an SVG transform. */
-  group(transform: string, draw: () => void): void {
+  /** Puts whatever `draw` adds under an SVG transform, and returns its result. */
+  group<T>(transform: string, draw: () => T): T {
     const start = this.shapes.length;
-    draw();
+    const result = draw();
     this.shapes.push(element('g', { transform }, ...this.shapes.splice(start)));
+    return result;
   }
 
-  /** Writes one line whose vertical centre is `y`, and returns its box. */
-  text(words: string, { x, y }: Point, style: TextStyle = {}): Rect {
-    const { size = this.small, fill = 'quiet', maxWidth = Infinity, anchor = null, background } = style;
-    const text = truncate(words, maxWidth, size, style);
-    const textWidth = widthOf(text, size, style);
-    const rest = style.rest && text === words ? truncate(style.rest.text, maxWidth - textWidth, size) : '';
-    const width = textWidth + widthOf(rest, size);
-    const left = x - (anchor === 'end' ? width : anchor === 'middle' ? width / 2 : 0);
-    const box = { x: left, y: y - 0.6 * size, width, height: 1.2 * size };
-    if (width === 0) return box;
-    if (background !== undefined)
-      this.box({ ...box, x: left - 0.3 * size, width: width + 0.6 * size }, 0.4 * size, { fill: background });
-    const face = { 'font-weight': style.bold ? 700 : null, 'font-family': style.mono ? font('mono') : null };
-    const place = { x: round(x), y: round(y + 0.35 * size), 'font-size': round(size), 'text-anchor': anchor };
+  /** The box around the text and badges that `draw` would add. Nothing is drawn. */
+  measure(draw: (pen: Pen) => void): Rect {
+    const spare = new Pen(this.theme, this.em);
+    draw(spare);
+    const rects = spare.occupied;
+    const [x, y] = [Math.min(...rects.map(({ x }) => x)), Math.min(...rects.map(({ y }) => y))];
+    return { x, y, width: Math.max(...rects.map(right)) - x, height: Math.max(...rects.map(bottom)) - y };
+  }
+
+  /** Writes one line, centred vertically in a rectangle or on a point, and returns its width. It is shortened to fit a rectangle. */
+  text(fullText: string, area: Point & Partial<Rect>, style: TextStyle = {}): number {
+    const { size = this.small, colour = 'quiet', anchor = 'start', indent = 0, background, suffix } = style;
+    const [x, y] = [area.x + indent + ANCHOR_SHARE[anchor] * (area.width ?? 0), area.y + (area.height ?? 0) / 2];
+    const maxWidth = (area.width ?? Infinity) - indent;
+    const text = truncate(fullText, maxWidth, size, style);
+    const textWidth = measureText(text, size, style);
+    const suffixText = suffix && text === fullText ? truncate(suffix.text.trimEnd(), maxWidth - textWidth, size) : '';
+    const [width, height] = [textWidth + measureText(suffixText, size), TEXT_HEIGHT * size];
+    if (width === 0) return 0;
+    const box = { x: x - ANCHOR_SHARE[anchor] * width, y: y - height / 2, width, height };
+    if (background) this.box(inset(box, -this.gap, 0), 'chip', { fill: background });
+    const place = { x, y: y + BASELINE * size, 'text-anchor': anchor === 'start' ? null : anchor, 'font-size': size };
+    const font = { 'font-weight': style.bold ? 700 : null, 'font-family': style.mono ? fontFamily('mono') : null };
+    const suffixStyle = { fill: hexColour(suffix?.colour ?? colour, this.theme), 'font-weight': 400 };
     // Some programs drop an ordinary space at the beginning of a span.
-    const span =
-      rest &&
-      element('tspan', { fill: this.colour(style.rest?.fill ?? fill), 'font-weight': 400 }, rest.replace(/^ /, '\xa0'));
-    this.shapes.push(element('text', { ...place, ...face, fill: this.colour(fill) }, text, span));
+    const span = suffixText && element('tspan', suffixStyle, suffixText.replace(/^ /, '\xa0'));
+    this.shapes.push(element('text', { ...place, ...font, fill: hexColour(colour, this.theme) }, text, span));
     this.occupied.push(box);
-    return box;
+    return width;
   }
 
-  /** Lines of text, centred in a rectangle. */
-  stack(rect: Rect, rows: (TextStyle & { text: string; size: number })[], gap: number): void {
-    const shown = rows.filter(({ text }) => text !== '');
-    let y = middle(rect).y - shown.reduce((sum, { size }) => sum + size + gap, 0) / 2;
-    for (const row of shown) {
-      this.text(row.text, { x: middle(rect).x, y: y + (row.size + gap) / 2 }, { ...row, anchor: 'middle' });
-      y += row.size + gap;
+  /** Writes lines one below the other from the top of `area`, and returns their bottom edge. */
+  lines(area: Point & Partial<Rect>, lines: readonly TextLine[], lineHeight = LINE_HEIGHT): number {
+    let y = area.y;
+    for (const line of lines) {
+      const height = lineHeight * (line.size ?? this.small);
+      this.text(line.text, { ...area, y, height }, line);
+      y += height;
     }
+    return y;
   }
 
-  /** Diagonal stripes, which mark something as offline. */
-  hatch(rect: Rect): void {
-    const { x, y, width, height } = inset(rect, 3);
-    let d = '';
-    for (let along = 14; along < width + height; along += 14) {
-      const [down, across] = [Math.min(along, height), Math.min(along, width)];
-      d += `M${x + along - down} ${y + down}L${x + across} ${y + along - across}`;
-    }
-    this.path(d, { stroke: 'hatch' });
+  /** Draws a badge: a box with lines of text in its middle. `style` applies to both. The lines move closer together in a low box. */
+  badge(rect: Rect, corners: Corners, style: ShapeStyle & TextStyle, ...lines: TextLine[]): void {
+    const centred = lines.filter(({ text }) => text).map((line): TextLine => ({ ...style, ...line, anchor: 'middle' }));
+    const sizes = sum(centred.map(({ size = this.small }) => size));
+    const lineHeight = Math.max(1, Math.min(LINE_HEIGHT, (BADGE_TEXT_SHARE * rect.height) / sizes));
+    this.box(rect, corners, style);
+    this.lines({ x: middle(rect).x, y: middle(rect).y - (lineHeight * sizes) / 2 }, centred, lineHeight);
+    this.occupied.push(rect);
   }
-
-  /** A process's name, after a dot that shows whether it is running. */
-  processName(name: string, at: Point, isRunning: boolean, size: number, maxWidth: number): void {
-    const light = isRunning ? { fill: 'good', stroke: 'good' } : { stroke: 'warning' };
-    this.circle({ ...at, x: at.x + 0.33 * size }, 0.26 * size, { ...light, width: 0.14 * size });
-    this.occupied.push({ x: at.x, y: at.y - size / 2, width: size, height: size });
-    const indent = 0.95 * size;
-    this.text(name, { ...at, x: at.x + indent }, { fill: 'ink', bold: true, size, maxWidth: maxWidth - indent });
-  }
-
-  /** The high watermark's flag, at a cell whose top is `top`. It extends `rise` px above the cell. */
-  flag(x: number, top: number, height: number, rise: number): void {
-    this.path(`M${x} ${top - rise}v${height + rise + 0.25 * this.em}`, { stroke: 'ink', width: 0.18 * this.em });
-    this.path(`M${x} ${top - rise}l${1.4 * rise} ${0.55 * rise}l${-1.4 * rise} ${0.55 * rise}z`, { fill: 'ink' });
-  }
-}
-
-/** The look of a record or of a batch of metadata, and the colour of its text. */
-export function recordStyle(tone: string, state: string, isDoomed = false): Outline & { ink: string } {
-  if (isDoomed) return { fill: 'card', stroke: 'error', width: 2, dashed: true, ink: 'error' };
-  if (state === 'unknown') return { fill: `${tone} 14% paper`, stroke: `${tone} 40% paper`, width: 2, ink: 'quiet' };
-  const isFilled = state === 'below';
-  return { fill: isFilled ? tone : 'card', stroke: tone, width: 2.5, ink: isFilled ? 'on-epoch' : tone };
 }

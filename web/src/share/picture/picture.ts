@@ -1,131 +1,91 @@
 // Renders moments of a run as a self-contained SVG: caption, overview, stage, and a description for screen readers. The SVG has
-// no style sheet, script, id or external reference.
+// no style sheet, script, id or external reference. Lengths are in px.
 
-import type { Caption } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
 import { pictureWords } from '../../text/picture';
 import { element } from './markup';
-import { drawOverview } from './overview';
-import { font, palette, type Theme } from './palette';
-import { Pen, translation } from './pen';
+import { drawHealthMaps, drawTileGrid } from './overview';
+import { fontFamily, type Theme } from './palette';
+import { Pen, type TextStyle, translation } from './pen';
 import { drawStage, stageHeight, stageWidth } from './stage';
 import { truncate, wrapLines } from './text';
 
-type Heading = Pick<Caption, 'headline' | 'text'> & { warns?: boolean };
+type Heading = { headline: string; text: string; isWarning?: boolean };
+/** One run at one moment. In a comparison, a `label` distinguishes it from the other run. */
+type Pane = { frame: Frame; hasOverview: boolean; label?: Heading };
+/** One moment, of one run or of two side by side. `story` is a title, and `note` says that a wait is being shortened. */
+export type Shot = { story: string; caption: Heading | null; panes: Pane[]; note?: string };
+export type Picture = { svg: string; width: number; height: number };
 
-/** One run at one moment. */
-export interface Pane {
-  frame: Frame;
-  hasOverview: boolean;
-  /** In a comparison, the heading that distinguishes this run from the other. */
-  label?: Heading;
-}
+const [MARGIN, PANE_GAP, PART_GAP, FOOTER_HEIGHT, COMPARED_PANE_WIDTH] = [24, 32, 16, 44, 700];
+const FONT_SIZES = { caption: { headline: 26, text: 17 }, label: { headline: 18, text: 15 }, footer: 13 };
+/** Longer lines are hard to read. */
+const MAX_LINE_EM = 70;
+/** The share of the footer that the story's title may fill. */
+const MAX_TITLE_SHARE = 0.4;
 
-/** One moment, of one run or of two side by side. */
-export interface Shot {
-  story: string;
-  caption: Heading | null;
-  panes: Pane[];
-  /** Says that a wait is being shortened. */
-  note?: string;
-}
-
-/** In px: the width of one pane, and the heights of the parts from top to bottom. */
-export type Sizes = Record<'width' | 'caption' | 'label' | 'overview' | 'stage', number>;
-
-export interface Picture {
-  svg: string;
-  width: number;
-  height: number;
-}
-
-const [MARGIN, PANE_GAP, FOOTER_HEIGHT, COMPARED_PANE_WIDTH] = [24, 32, 44, 700];
-const CAPTION_PX = { headline: 26, text: 17 };
-const LABEL_PX = { headline: 18, text: 15 };
-
-const totalWidth = (width: number, panes: number) => panes * width + (panes - 1) * PANE_GAP;
-
-/** Sizes that fit all the shots, so that nothing jumps in an animation. */
-export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
-  const panes = shots.flatMap((shot) => shot.panes);
+/** The widths of a pane and a shot, and the heights of a shot's parts. They fit all shots, so that nothing jumps in an animation. */
+export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number) {
+  const [panes, isComparison] = [shots.flatMap((shot) => shot.panes), shots[0]?.panes.length === 2];
   const largest = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
-  const count = shots[0]?.panes.length ?? 1;
-  const width = wantedWidth ?? (count > 1 ? COMPARED_PANE_WIDTH : largest(panes, ({ frame }) => stageWidth(frame)));
-  // The parts are drawn with a spare pen, to learn their heights.
-  const pen = new Pen(palette('light'));
-  const overviews = [...new Set(panes.flatMap(({ frame, hasOverview }) => (hasOverview ? frame.board : [])))];
-  return {
-    width,
-    caption: largest(shots, ({ caption }) => drawHeading(pen, caption, totalWidth(width, count), CAPTION_PX)),
-    label: largest(panes, ({ label }) => drawHeading(pen, label, width, LABEL_PX)),
-    overview: largest(overviews, (board) => drawOverview(pen, board, width) + 16),
-    stage: largest(panes, ({ frame }) => stageHeight(frame, width)),
-  };
+  const usualWidth = isComparison ? COMPARED_PANE_WIDTH : largest(panes, ({ frame }) => stageWidth(frame));
+  const paneWidth = requestedPaneWidth ?? usualWidth;
+  const width = isComparison ? 2 * paneWidth + PANE_GAP : paneWidth;
+  // The parts are drawn with spare pens, to learn their heights.
+  const caption = largest(shots, (shot) => drawHeading(new Pen('light'), 'caption', shot.caption, width));
+  const paneHeader = largest(panes, (pane) => drawPaneHeader(new Pen('light'), pane, paneWidth));
+  return { paneWidth, width, caption, paneHeader, stage: largest(panes, ({ frame }) => stageHeight(frame, paneWidth)) };
 }
 
 /** Renders the shots one below the other. */
-export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(shots)): Picture {
-  const pen = new Pen(palette(theme));
-  const width = totalWidth(sizes.width, shots[0]?.panes.length ?? 1) + 2 * MARGIN;
-  const shotHeight = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOTER_HEIGHT;
-  const height = shots.length * shotHeight;
-  const description: string[] = [];
-  pen.box({ x: 0, y: 0, width, height }, 0, { fill: 'paper' });
-  for (const [index, shot] of shots.entries()) {
-    if (index > 0) pen.box({ x: 0, y: index * shotHeight, width, height: 1 }, 0, { fill: 'wire' });
-    pen.group(translation({ x: MARGIN, y: index * shotHeight + MARGIN }), () =>
-      drawShot(pen, shot, sizes, description),
-    );
-  }
-  const [{ story, caption, panes }] = shots as [Shot];
-  const size = { viewBox: `0 0 ${width} ${height}`, width, height };
-  const svg = element(
-    'svg',
-    { xmlns: 'http://www.w3.org/2000/svg', ...size, role: 'img', 'font-family': font('font') },
-    element('title', {}, pictureWords.title(story, panes[0]?.frame.time ?? 0, caption?.headline ?? null)),
-    element('desc', {}, description.join(' ')),
-    ...pen.shapes,
-  );
-  return { svg: svg.text, width, height };
+export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = commonSizes(shots)): Picture {
+  const [pen, { story, caption, panes }] = [new Pen(theme), shots[0] as Shot];
+  const shotHeight = MARGIN + sizes.caption + sizes.paneHeader + sizes.stage + FOOTER_HEIGHT;
+  const [width, height] = [sizes.width + 2 * MARGIN, shots.length * shotHeight];
+  pen.box({ x: 0, y: 0, width, height }, 'square', { fill: 'paper' });
+  const sentences = shots.flatMap((shot, index) => {
+    const y = index * shotHeight;
+    if (index > 0) pen.box({ x: 0, y, width, height: 1 }, 'square', { fill: 'wire' });
+    return pen.group(translation({ x: MARGIN, y: y + MARGIN }), () => drawShot(pen, shot, sizes));
+  });
+  const title = element('title', {}, pictureWords.title(story, panes[0]?.frame.time ?? 0, caption?.headline ?? null));
+  const description = element('desc', {}, sentences.filter(Boolean).join(' '));
+  const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${width} ${height}`, width, height, role: 'img' };
+  const { markup } = element('svg', { ...root, 'font-family': fontFamily('font') }, title, description, ...pen.shapes);
+  return { svg: markup, width, height };
 }
 
-/** Also appends the shot's sentences for screen readers to `description`. */
-function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: Sizes, description: string[]): void {
-  const width = totalWidth(sizes.width, panes.length);
-  drawHeading(pen, caption, width, CAPTION_PX);
-  if (caption) description.push(caption.headline, caption.text);
-  for (const [column, { frame, hasOverview, label }] of panes.entries()) {
-    const at = (y: number) => translation({ x: column * (sizes.width + PANE_GAP), y: sizes.caption + y });
-    pen.group(at(0), () => drawHeading(pen, label, sizes.width, LABEL_PX));
-    if (label) description.push(label.headline, label.text);
-    if (hasOverview) {
-      pen.group(at(sizes.label), () => drawOverview(pen, frame.board, sizes.width));
-      description.push(pictureWords.many(frame.board.partitionCount, frame.board.brokers.length));
-    }
-    pen.group(at(sizes.label + sizes.overview), () =>
-      description.push(...drawStage(pen, frame, sizes.width, sizes.stage)),
-    );
-  }
-  const y = sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOTER_HEIGHT / 2;
-  const foot = pictureWords.foot(truncate(story, width / 2.5, 13), panes[0]?.frame.time ?? 0);
-  pen.text(foot, { x: width, y }, { anchor: 'end', size: 13 });
-  pen.text(note, { x: 0, y }, { fill: 'accent', size: 14 });
+/** Returns the shot's sentences for screen readers. */
+function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: ReturnType<typeof commonSizes>) {
+  const [{ width, paneWidth }, stageTop] = [sizes, sizes.caption + sizes.paneHeader];
+  drawHeading(pen, 'caption', caption, width);
+  const aboutPanes = panes.flatMap((pane, column) => {
+    const [{ frame, hasOverview, label }, x] = [pane, column * (paneWidth + PANE_GAP)];
+    pen.group(translation({ x, y: sizes.caption }), () => drawPaneHeader(pen, pane, paneWidth));
+    const aboutStage = pen.group(translation({ x, y: stageTop }), () => drawStage(pen, frame, paneWidth, sizes.stage));
+    const clusterSize = pictureWords.clusterSize(frame.board.partitionCount, frame.board.brokers.length);
+    return [label?.headline, label?.text, hasOverview && clusterSize, ...aboutStage];
+  });
+  const footer = { x: 0, y: stageTop + sizes.stage, width, height: FOOTER_HEIGHT };
+  const title = truncate(story, MAX_TITLE_SHARE * width, FONT_SIZES.footer);
+  pen.text(pictureWords.footer(title, panes[0]?.frame.time ?? 0), footer, { anchor: 'end', size: FONT_SIZES.footer });
+  pen.text(note, footer, { colour: 'accent' });
+  return [caption?.headline, caption?.text, ...aboutPanes];
 }
 
-/** Draws a headline and its text, and returns their height in px. */
-function drawHeading(pen: Pen, heading: Heading | null | undefined, width: number, sizes: typeof CAPTION_PX): number {
+/** Draws what is above a stage, which is the overview or a comparison's label, and returns its height. */
+function drawPaneHeader(pen: Pen, { frame, hasOverview, label }: Pane, width: number): number {
+  // The engine fills `topics` only for a cluster that is too large for a grid.
+  const drawOverview = frame.board.topics.length > 0 ? drawHealthMaps : drawTileGrid;
+  return hasOverview ? drawOverview(pen, frame.board, width) + PART_GAP : drawHeading(pen, 'label', label, width);
+}
+
+/** Draws a headline and its text, and returns their height with the gap below. */
+function drawHeading(pen: Pen, kind: 'caption' | 'label', heading: Heading | null | undefined, width: number): number {
   if (!heading) return 0;
-  let y = 0;
-  for (const part of ['headline', 'text'] as const) {
-    const [size, bold] = [sizes[part], part === 'headline'];
-    for (const text of wrapLines(heading[part], Math.min(width, 70 * size), size, { bold })) {
-      pen.text(
-        text,
-        { x: 0, y: y + 0.67 * size },
-        { size, bold, fill: bold ? 'ink' : heading.warns ? 'error' : 'quiet' },
-      );
-      y += 1.35 * size;
-    }
-  }
-  return y + 0.7 * sizes.text;
+  const wrap = (paragraph: string, size: number, style: TextStyle) =>
+    wrapLines(paragraph, Math.min(width, MAX_LINE_EM * size), size, style).map((text) => ({ text, size, ...style }));
+  const headline = wrap(heading.headline, FONT_SIZES[kind].headline, { bold: true, colour: 'ink' });
+  const text = wrap(heading.text, FONT_SIZES[kind].text, { colour: heading.isWarning ? 'error' : 'quiet' });
+  return pen.lines({ x: 0, y: 0 }, [...headline, ...text]) + PART_GAP;
 }

@@ -1,135 +1,144 @@
-// Draws the brokers and their logs for an exported picture. The styles mirror render/stage/rows.css. `tone` is an epoch's colour,
-// `flag` the x of the high watermark, and `stable` that of the last stable offset.
+// Draws the brokers and their logs for an exported picture. A panel is the box of one replica's log, and a cell is the place of
+// one record in it. The styles mirror render/stage/rows.css.
 
-import { middle, type Rect } from '../../scene/geometry';
-import { round } from '../../scene/route';
+import { bottom, middle, right } from '../../scene/geometry';
 import { cellRect } from '../../scene/stage/base_scene';
 import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replica';
-import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
+import type { HeadingScene, RowScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText } from '../../text/stage';
+import { DOOMED_RECORD, DOWN_CARD, drawFlag, drawHatching, drawProcessLabel, FLAG_RISE, recordStyle } from './figures';
 import { drawTile } from './overview';
-import { HIGHLIGHT, inset, type Pen, recordStyle } from './pen';
-import { widthOf, wrapLines } from './text';
+import { HIGHLIGHT, inset, LINE_HEIGHT, type Pen, rotation, type TextLine } from './pen';
+import { measureText, wrapLines } from './text';
 
-export function drawHeading(pen: Pen, { partition, rect, facts, warns }: HeadingScene, isHighlighted: boolean): void {
-  const { small } = pen;
-  const at = { x: rect.x + 0.8 * small, y: middle(rect).y };
-  const maxWidth = Math.max(4 * small, rect.width - widthOf(facts, small) - 1.7 * small);
-  const { width } = pen.text(partition.name, at, { fill: 'ink', mono: true, bold: true, maxWidth });
-  const style = { fill: warns ? 'warning' : 'quiet', background: isHighlighted ? HIGHLIGHT : undefined };
-  pen.text(facts, { ...at, x: at.x + width + 0.9 * small }, { ...style, maxWidth: rect.width - width - small });
+const [MAX_STATE_LINES, MIN_PARTITION_NAME_EM, CELL_MARGIN_PX, TRUNCATED_TILT_DEGREES] = [3, 3.5, 2, 12];
+/** Transaction markers are grey, whatever their epoch. */
+const MARKER_COLOUR = 'epoch-4';
+
+export function drawPartitionHeading(pen: Pen, heading: HeadingScene, isIsrHighlighted: boolean): void {
+  const { partition, rect, isrLabel, isWarning } = heading;
+  const width = Math.max(MIN_PARTITION_NAME_EM * pen.em, rect.width - measureText(isrLabel, pen.small) - pen.padding);
+  const nameStyle = { colour: 'ink', mono: true, bold: true, indent: pen.padding };
+  const indent = pen.text(partition.name, { ...rect, width }, nameStyle) + 2 * pen.padding;
+  const background = isIsrHighlighted ? HIGHLIGHT : undefined;
+  pen.text(
+    isrLabel,
+    { x: rect.x + indent, y: middle(rect).y },
+    { colour: isWarning ? 'warning' : 'quiet', background },
+  );
 }
 
-/** Draws one broker: its card, its name with its state below, and its logs and tiles. */
+/** Draws one broker: its card, its name with its state below, its logs, and the tiles of partitions that have no room for a log. */
 export function drawRow(pen: Pen, row: RowScene): void {
-  const { broker, card, name, panels, replicas, tiles, state, highlighted } = row;
-  const { em, small } = pen;
-  const title = boardText.broker(broker.id);
-  const isDown = broker.state === 'down';
-  pen.box(card, em, isDown ? { stroke: 'wire', width: 1.5, dashed: true } : { fill: 'card', stroke: 'line' });
-  const [x, maxWidth, lineHeight] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
-  const maxLines = Math.max(1, Math.min(3, Math.floor((name.height - 1.6 * em) / lineHeight)));
-  const stateLines = wrapLines(state, maxWidth, small, {}, maxLines);
-  const y = middle(name).y - (stateLines.length * lineHeight) / 2;
-  const height = 1.6 * em + stateLines.length * lineHeight;
-  const width = stateLines.length === 0 ? Math.min(maxWidth, widthOf(title, em, { bold: true }) + 1.75 * em) : maxWidth;
-  if (highlighted) pen.box({ x: x - 0.4 * em, y: y - 0.8 * em, width, height }, 0.5 * em, { fill: HIGHLIGHT });
-  pen.processName(title, { x, y }, broker.state === 'running', em, maxWidth);
-  for (const [index, words] of stateLines.entries())
-    pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * lineHeight }, { fill: 'warning' });
+  const { broker, card, name: nameRect, panels, replicas, tiles, stateLabel, isHighlighted } = row;
+  pen.box(card, 'card', broker.state === 'down' ? DOWN_CARD : { fill: 'card', stroke: 'line' });
+  const fittingLines = Math.floor((nameRect.height - LINE_HEIGHT * pen.em - pen.gap) / (LINE_HEIGHT * pen.small));
+  const maxLines = Math.max(1, Math.min(MAX_STATE_LINES, fittingLines));
+  const stateLines = wrapLines(stateLabel, nameRect.width - pen.em, pen.small, {}, maxLines);
+  const process = { name: { text: boardText.broker(broker.id) }, isRunning: broker.state === 'running', isHighlighted };
+  drawProcessLabel(pen, nameRect, process, ...stateLines.map((text) => ({ text, colour: 'warning' })));
   for (const [column, rect] of panels.entries()) {
     const panel = replicas[column];
-    const absent = panel === null ? boardText.noReplica : stageText.noTopic;
     if (panel) drawLog(pen, panel);
-    else pen.text(absent, middle(rect), { anchor: 'middle' });
+    else pen.text(replicas.length > 0 ? boardText.noReplica : stageText.noTopic, rect, { anchor: 'middle' });
   }
   for (const { tile, rect, lines } of tiles) drawTile(pen, tile, rect, lines);
 }
 
-function backgroundOf({ replica: { standing }, tone }: PanelScene): string {
-  return standing === 'leads' ? `epoch-${tone} 8% card` : standing === 'offline' ? 'paper' : 'raised';
+function panelBackground({ replica: { standing }, epochColor }: PanelScene): string {
+  if (standing === 'leads') return `epoch-${epochColor} 8% card`;
+  return standing === 'offline' ? 'paper' : 'raised';
 }
 
-/** Draws one replica: its records, those just truncated (tilted and struck out), the last stable offset and the high watermark. */
-function drawLog(pen: Pen, scene: PanelScene): void {
-  const { panel, grid, replica, flag, stable } = scene;
-  const { em } = pen;
-  const [tone, top, height] = [`epoch-${scene.tone}`, panel.y + grid.top, grid.cellHeight];
+/** Draws one replica's panel with its records, the last stable offset and the high watermark. */
+function drawLog(pen: Pen, panel: PanelScene): void {
+  const { rect, grid, replica, highWatermarkX, lastStableX } = panel;
+  const [epoch, firstCell] = [`epoch-${panel.epochColor}`, cellRect(panel, grid.firstOffset)];
   const isStaleLeaderOrMoving = replica.standing === 'believes-to-lead' || replica.adding || replica.removing;
-  const stroke = isStaleLeaderOrMoving ? 'warning' : replica.standing === 'leads' ? tone : undefined;
-  pen.box(panel, 0.7 * em, { fill: backgroundOf(scene), stroke, width: 2, dashed: isStaleLeaderOrMoving });
-  if (replica.standing === 'offline') pen.hatch(panel);
-  const next = inset(cellRect(scene, replica.logEndOffset), 2);
-  if (replica.role === 'leader') pen.box(next, 0.45 * grid.text, { stroke: `${tone} 40% card`, dashed: true });
-  for (const record of scene.records) drawRecord(pen, scene, record, cellRect(scene, record.offset));
-  for (const [index, record] of scene.cut.entries()) {
-    const first = cellRect(scene, scene.cut[0]?.offset ?? 0);
-    const cell = inset({ ...first, x: first.x + index * grid.cellWidth }, 0.075 * grid.cellWidth);
-    pen.group(`rotate(12 ${round(middle(cell).x)} ${round(middle(cell).y)})`, () => {
-      drawRecord(pen, scene, { ...record, doomed: true }, cell);
-      pen.path(`M${cell.x + 6} ${middle(cell).y}h${cell.width - 12}`, { stroke: 'error', width: 1.5 });
+  const leaderStroke = replica.standing === 'leads' ? epoch : undefined;
+  const outline = isStaleLeaderOrMoving ? { stroke: 'warning', dashed: true } : { stroke: leaderStroke };
+  pen.box(rect, 'panel', { fill: panelBackground(panel), strokeWidth: 2, ...outline });
+  if (replica.standing === 'offline') drawHatching(pen, rect);
+  const nextCell = inset(cellRect(panel, replica.logEndOffset), CELL_MARGIN_PX);
+  if (replica.role === 'leader') pen.box(nextCell, 'cell', { stroke: `${epoch} 40% card`, dashed: true });
+  for (const record of panel.records) drawRecord(pen, panel, record);
+  // A record that was truncated a moment ago is tilted and struck out.
+  for (const record of panel.truncatedRecords) {
+    const cell = inset({ ...firstCell, x: record.x }, CELL_MARGIN_PX + pen.gap);
+    pen.group(rotation(TRUNCATED_TILT_DEGREES, middle(cell)), () => {
+      pen.badge(cell, 'cell', DOOMED_RECORD, ...cellLines(panel, record, 'error'));
+      pen.path(`M${cell.x + pen.gap} ${middle(cell).y}H${right(cell) - pen.gap}`, {
+        stroke: 'error',
+        strokeWidth: 1.5,
+      });
     });
   }
-  if (scene.hasEarlier) pen.text('…', { x: grid.x(grid.first), y: top + height / 2 }, { anchor: 'end', size: 11 });
-  if (stable !== null)
-    pen.path(`M${stable} ${top - 0.2 * height}v${1.2 * height + 4}`, { stroke: 'warning', width: 3, dashed: true });
-  if (flag !== null) pen.flag(flag, top, height, 0.2 * height);
+  if (panel.hasHiddenRecords) pen.text('…', { x: firstCell.x, y: middle(firstCell).y }, { anchor: 'end', size: 11 });
+  const stableLine = `M${lastStableX} ${firstCell.y - FLAG_RISE * firstCell.height}V${bottom(firstCell) + pen.gap}`;
+  if (lastStableX !== null) pen.path(stableLine, { stroke: 'warning', strokeWidth: 3, dashed: true });
+  if (highWatermarkX !== null) drawFlag(pen, { ...firstCell, x: highWatermarkX });
 }
 
-type DrawnRecord = CellName & Partial<RecordScene> & { offset: number };
-
-/** Draws one record's cell: its outline by state and transaction, and its name and offset. */
-function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: Rect): void {
-  const { name, size, offset } = record;
-  const { nature, mark } = record.view ?? {};
+/** A duplicate, a reordered record or one of an open transaction gets a double outline. An aborted one is pale and slashed. */
+function drawRecord(pen: Pen, panel: PanelScene, record: RecordScene): void {
+  const { nature, mark } = record.view;
   const isMarker = nature?.endsWith('marker');
-  const tone = `epoch-${isMarker ? 4 : (record.tone ?? 0)}`;
-  const style = recordStyle(tone, record.state ?? '', record.doomed);
-  const [rect, radius] = [inset(cell, 2), (isMarker ? 1 : 0.45) * grid.text];
-  const alertColour = nature === 'open' ? 'warning' : mark === 'duplicate' || mark === 'reordered' ? 'error' : null;
-  if (nature === 'aborted') Object.assign(style, { fill: `${tone} 8% card`, ink: 'quiet' });
-  if (record.highlighted) pen.box(inset(rect, -4), radius + 4, { fill: 'card', stroke: 'accent', width: 2 });
-  pen.box(rect, radius, { ...style, stroke: alertColour ?? style.stroke });
-  if (alertColour !== null) pen.box(inset(rect, 2.5), radius - 2, { stroke: 'card', width: 2 });
-  const slash = `M${rect.x + rect.width - 4} ${rect.y + 4}l${8 - rect.width} ${rect.height - 8}`;
-  if (nature === 'aborted') pen.path(slash, { stroke: 'error 55% card', width: 2 });
-  pen.occupied.push(rect);
-  const digits = { fill: style.ink, mono: true, bold: true };
-  const stacked = [
-    { ...digits, text: name, size },
-    { ...digits, text: String(offset), ...(name === '' ? { size: grid.text } : { size: pen.small, bold: false }) },
-  ];
-  const inline = { ...digits, text: name, size, rest: { text: ` ${offset}`, fill: style.ink } };
-  const word = { text: record.word ?? '', size: 0.93 * pen.small, fill: style.ink };
-  pen.stack(rect, [...(grid.isInline && name !== '' ? [inline] : stacked), word], Math.max(0, (cell.height - 37) / 9));
+  const epoch = isMarker ? MARKER_COLOUR : `epoch-${record.epochColor}`;
+  const style = { ...(record.isDoomed ? DOOMED_RECORD : recordStyle(epoch, record.state)) };
+  const [rect, corners] = [inset(cellRect(panel, record.offset), CELL_MARGIN_PX), isMarker ? 'card' : 'cell'] as const;
+  const hasDoubleOutline = nature === 'open' || mark === 'duplicate' || mark === 'reordered';
+  if (hasDoubleOutline) style.stroke = nature === 'open' ? 'warning' : 'error';
+  if (nature === 'aborted') Object.assign(style, { fill: `${epoch} 8% card`, colour: 'quiet' });
+  if (record.isHighlighted) pen.box(inset(rect, -pen.gap), 'panel', { fill: 'card', stroke: 'accent', strokeWidth: 2 });
+  pen.badge(rect, corners, style, ...cellLines(panel, record, style.colour), {
+    text: record.kindLabel ?? '',
+    size: 13,
+  });
+  if (hasDoubleOutline) pen.box(inset(rect, style.strokeWidth), corners, { stroke: 'card', strokeWidth: 2 });
+  const slash = `M${right(rect) - pen.gap} ${rect.y + pen.gap}L${rect.x + pen.gap} ${bottom(rect) - pen.gap}`;
+  if (nature === 'aborted') pen.path(slash, { stroke: 'error 55% card', strokeWidth: 2 });
+}
+
+/** A record's name with its offset beside or below it, or only the offset if there is no name. */
+function cellLines({ grid }: PanelScene, record: CellName & { offset: number }, colour: string): TextLine[] {
+  const name = { text: record.name, size: record.fontSize, mono: true, bold: true };
+  const offset = String(record.offset);
+  if (record.name === '') return [{ ...name, text: offset, size: grid.fontSize }];
+  return grid.isInline ? [{ ...name, suffix: { text: ` ${offset}`, colour } }] : [name, { text: offset, mono: true }];
 }
 
 /** Draws a log's role, brackets and notes. Call it after the arrows, so that no line crosses the text. */
-export function drawLogText(pen: Pen, scene: PanelScene, { highlighted }: StageScene): void {
-  const { panel, grid, replica, warns } = scene;
-  const { small } = pen;
-  const [top, height, leads] = [panel.y + grid.top, grid.cellHeight, replica.standing === 'leads'];
-  const [background, below] = [backgroundOf(scene), top + height + 0.65 * small];
-  const quiet = warns ? 'warning' : 'quiet';
-  const y = panel.y + Math.min(Math.max(0.2 * small, grid.top - 2.8 * small), 0.6 * small) + 0.6 * small;
-  const [x, maxWidth] = [panel.x + 0.85 * small + scene.indent, panel.width - 1.2 * small - scene.indent];
-  const role = { bold: true, fill: leads ? `epoch-${scene.tone}` : quiet, rest: { text: scene.marks, fill: quiet } };
-  pen.text(scene.role, { x, y }, { ...role, maxWidth, background: scene.highlighted ? HIGHLIGHT : background });
-  for (const { kind, words, x, width, labelX } of scene.spans) {
-    const fill = kind === 'lag' ? 'ink' : kind === 'behind' ? 'warning' : 'error';
-    const [from, side] = kind === 'behind' ? [top + 0.88 * height, 0.12 * height] : [top, -4];
-    if (width > 0) pen.path(`M${x + 3} ${from}v${side}h${width - 6}v${-side}`, { stroke: fill, width: 2 });
-    const at = { x: labelX ?? 0, y: kind === 'behind' ? below : top - 6 - 0.6 * small };
-    if (labelX !== null) pen.text(words, at, { fill, bold: kind !== 'behind' });
+export function drawLogText(pen: Pen, panel: PanelScene, isWatermarkHighlighted: boolean): void {
+  const { rect, grid, replica } = panel;
+  const [cell, lineHeight] = [cellRect(panel, grid.firstOffset), LINE_HEIGHT * pen.small];
+  const [isLeader, background] = [replica.standing === 'leads', panelBackground(panel)];
+  const colour = panel.isWarning ? 'warning' : 'quiet';
+  // The role moves down from the panel's edge only as far as that leaves a line for the labels of brackets.
+  const roleY = rect.y + Math.max(pen.gap / 2, Math.min(2 * pen.gap, grid.cellsTop - 2 * lineHeight - pen.gap));
+  const roleRect = { x: rect.x, y: roleY, width: rect.width - pen.gap, height: lineHeight };
+  pen.text(panel.role, roleRect, {
+    bold: true,
+    indent: pen.padding + panel.roleIndent,
+    colour: isLeader ? `epoch-${panel.epochColor}` : colour,
+    suffix: { text: panel.roleDetails, colour },
+    background: panel.isHighlighted ? HIGHLIGHT : background,
+  });
+  const [aboveCells, belowCells] = [cell.y - pen.gap - lineHeight / 2, bottom(cell) + lineHeight / 2];
+  const above = { endsY: cell.y, barY: cell.y - pen.gap, y: aboveCells, bold: true };
+  const below = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells, bold: false };
+  // A span is a bracket over some records. The one that shows how far a follower is behind lies below the cells.
+  for (const { kind, label, x, width, labelX } of panel.spans) {
+    const stroke = { lag: 'ink', behind: 'warning' }[kind as string] ?? 'error';
+    const { endsY, barY, y, bold } = kind === 'behind' ? below : above;
+    if (width > 0)
+      pen.path(`M${x + pen.gap} ${endsY}V${barY}H${x + width - pen.gap}V${endsY}`, { stroke, strokeWidth: 2 });
+    if (labelX !== null) pen.text(label, { x: labelX, y }, { colour: stroke, bold });
   }
-  for (const { words, x, ends, warns } of scene.notes) {
-    const style = { fill: warns ? 'warning' : 'quiet', bold: warns, anchor: ends ? 'end' : null } as const;
-    const isHighlighted = leads && highlighted.includes('high-watermark');
-    pen.text(
-      words,
-      { x: x + (ends ? -0.45 : 0.45) * small, y: below },
-      { ...style, background: isHighlighted ? HIGHLIGHT : background },
-    );
+  const noteBackground = isLeader && isWatermarkHighlighted ? HIGHLIGHT : background;
+  for (const { label, x, endsAtX, isWarning } of panel.notes) {
+    const style = { colour: isWarning ? 'warning' : 'quiet', bold: isWarning, background: noteBackground };
+    const indent = (endsAtX ? -pen.padding : pen.padding) / 2;
+    pen.text(label, { x, y: belowCells }, { ...style, indent, anchor: endsAtX ? 'end' : 'start' });
   }
 }

@@ -1,113 +1,140 @@
 // Draws the arrows, messages and countdown rings of an exported picture. The styles mirror render/stage/traffic.css.
 
-import { around, middle, overlap, type Rect, right } from '../../scene/geometry';
-import { positionAt } from '../../scene/message';
-import { pointAlong, round, svgPath } from '../../scene/route';
-import type { ArrowLine, ArrowScene } from '../../scene/stage/arrows';
-import type { FreeSpace } from '../../scene/stage/free_space';
-import type { MessageScene } from '../../scene/stage/messages';
-import type { WaitScene } from '../../scene/stage/waits';
-import { ARROW_HEAD, glyphs, linkSymbols } from '../../scene/symbols';
+import type { Frame } from '../../scene/frame';
+import { middle, overlaps, type Point, type Rect, rectAround, right } from '../../scene/geometry';
+import { svgPath } from '../../scene/route';
+import { type ArrowLine, type ArrowScene, arrowSigns } from '../../scene/stage/arrows';
+import { freeSpace, placementPriority } from '../../scene/stage/free_space';
+import type { StageLayout } from '../../scene/stage/layout';
+import { type MessageScene, spritePosition } from '../../scene/stage/messages';
+import { chipWidth } from '../../scene/stage/record_list';
+import { type WaitScene, waitLabel } from '../../scene/stage/waits';
+import { ARROW_HEAD, type Glyph, glyphs, linkSymbols } from '../../scene/symbols';
 import { remainingShare } from '../../scene/timer';
-import { stageText } from '../../text/stage';
-import { HIGHLIGHT, inset, type Pen, recordStyle, translation } from './pen';
-import { widthOf } from './text';
+import { recordStyle } from './figures';
+import { HIGHLIGHT, inset, type Pen, rotation, translation } from './pen';
+import { measureText } from './text';
 
-function arrowColour({ phase, link }: ArrowLine, isHighlighted: boolean): string {
-  if (link !== null) return link === 'cut' ? 'error' : 'warning';
-  return isHighlighted ? 'accent' : phase === 'asking' ? 'ink' : 'quiet';
+const STROKE_EM = { arrow: 0.11, highlightedArrow: 0.2, ring: 0.16, timerRing: 0.28 };
+const FAULT_SIGN_PX = 22;
+/** A ring empties in this many steps, so that consecutive frames of an animation stay identical and can be merged. */
+const RING_STEPS = 50;
+/** The size of a message's symbol (a glyph), and the height of a message that had to shrink to find a free place. */
+const [GLYPH_EM, SHRUNK_GLYPH_EM, SHRUNK_RECORD_EM] = [1.8, 1.2, 1.5];
+/** Glyphs are designed for a square of this size. Some are drawn larger or smaller than that, or in another colour. */
+const GLYPH_DESIGN_PX = 20;
+const ON_DISC = { colour: 'on-accent', zoom: 0.6, hasDisc: true };
+const GLYPH_STYLES: Partial<Record<Glyph, Partial<typeof ON_DISC>>> = {
+  request: ON_DISC,
+  news: ON_DISC,
+  records: { colour: 'accent', zoom: 2 },
+  done: { colour: 'good', zoom: 1.4 },
+  error: { colour: 'error', zoom: 1.4 },
+  question: { colour: 'accent' },
+};
+
+function arrowColour({ phase, linkFault }: ArrowLine, isHighlighted: boolean): string {
+  if (linkFault !== null) return linkFault === 'cut' ? 'error' : 'warning';
+  if (isHighlighted) return 'accent';
+  return phase === 'asking' ? 'ink' : 'quiet';
 }
 
-/** Draws an arrow. If its connection is cut, held or slow (`link`), a round sign near its start says so. */
-export function drawArrow(pen: Pen, line: ArrowLine, isHighlighted = false): void {
-  const { route, phase, link } = line;
-  const [stroke, tip] = [arrowColour(line, isHighlighted), pointAlong(route, 1)];
-  const dashed = phase === 'resting' || link !== null;
-  pen.path(svgPath(route), { stroke, width: (isHighlighted ? 0.2 : 0.11) * pen.em, dashed });
-  pen.path(ARROW_HEAD, { fill: stroke }, { transform: `${translation(tip)} rotate(${round(tip.angle)})` });
-  if (link === null) return;
-  const faultSign = pointAlong(route, 0.2);
-  pen.circle(faultSign, 11, { fill: 'card', stroke, width: 1.75 });
-  pen.path(linkSymbols[link], { stroke, width: 1.75 }, { transform: translation(faultSign) });
-  pen.occupied.push(around(faultSign, 22, 22));
+/** Draws an arrow. If its connection is cut, held or slow, a round sign near its start says so. */
+export function drawArrow(pen: Pen, arrow: ArrowLine, isHighlighted = false): void {
+  const { route, phase, linkFault } = arrow;
+  const { tip, faultSign } = arrowSigns(arrow);
+  const stroke = arrowColour(arrow, isHighlighted);
+  const strokeWidth = STROKE_EM[isHighlighted ? 'highlightedArrow' : 'arrow'] * pen.em;
+  pen.path(svgPath(route), { stroke, strokeWidth, dashed: phase === 'resting' || linkFault !== null });
+  pen.path(ARROW_HEAD, { fill: stroke }, { transform: `${translation(tip)} rotate(${tip.angle})` });
+  if (linkFault === null) return;
+  const signStyle = { stroke, strokeWidth: 1.75 };
+  pen.badge(rectAround(faultSign, FAULT_SIGN_PX, FAULT_SIGN_PX), 'card', { ...signStyle, fill: 'card' });
+  pen.path(linkSymbols[linkFault], signStyle, { transform: translation(faultSign) });
 }
 
-export function drawArrowLabel(pen: Pen, arrow: ArrowScene, isHighlighted: boolean): void {
-  const [stroke, dashed] = [arrowColour(arrow, isHighlighted), arrow.phase === 'resting'];
-  pen.box(arrow.labelRect, pen.small, { fill: isHighlighted ? HIGHLIGHT : 'card', stroke, width: 1.3, dashed });
-  pen.text(arrow.label, middle(arrow.labelRect), { fill: stroke, bold: true, anchor: 'middle' });
-  pen.occupied.push(arrow.labelRect);
+/** Draws the followers' fetch arrows, and the dotted trails of messages that follow no arrow. */
+export function drawArrowsAndTrails(pen: Pen, arrows: ArrowScene[], messages: MessageScene[], isHighlighted: boolean) {
+  const dotted = { 'stroke-dasharray': '0.1 7', 'stroke-linecap': 'round' };
+  for (const { hasTrail, route } of messages)
+    if (hasTrail) pen.path(svgPath(route), { stroke: 'accent', strokeWidth: 2.2 }, dotted);
+  for (const arrow of arrows) drawArrow(pen, arrow, isHighlighted);
+  // The labels come last, so that no arrow crosses one.
+  for (const arrow of arrows) {
+    const [stroke, fill] = [arrowColour(arrow, isHighlighted), isHighlighted ? HIGHLIGHT : 'card'];
+    const style = { fill, stroke, strokeWidth: 1.3, dashed: arrow.phase === 'resting' };
+    pen.badge(arrow.labelRect, 'card', style, { text: arrow.label, colour: stroke, bold: true });
+  }
 }
 
-/** Draws the countdown ring of a parked request or a timer: a full grey circle, and over it an arc for the time left. */
-export function drawWait(pen: Pen, wait: WaitScene, time: number, isHighlighted: boolean): void {
+/** Draws the countdown ring of a parked request or a timer: a full grey circle, and over it an arc from the top for the time left. */
+export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlighted: boolean): void {
   const { kind, y, radius } = wait;
-  // The scene only estimates the width of the role text, so a timer after it may have to move right.
-  const overlapped = pen.occupied.find(
-    (text) => kind === 'timer' && overlap(text, around(wait, 2 * radius + 8, radius)),
-  );
-  const x = overlapped === undefined ? wait.x : Math.min(wait.x + pen.em, right(overlapped) + radius + 6);
-  const stroke = { fetch: isHighlighted ? 'accent' : 'quiet', produce: 'good', timer: 'warning' }[kind];
-  const [width, circumference] = [(kind === 'timer' ? 0.28 : 0.16) * pen.em, 2 * Math.PI * radius];
-  pen.circle({ x, y }, radius, { stroke: 'line', width, fill: kind === 'produce' ? 'card' : undefined });
-  // Round to 50 steps, so that consecutive frames of an animation stay identical and can be merged.
-  const dashes = `${round((Math.round(50 * remainingShare(wait, time)) / 50) * circumference)} ${round(circumference)}`;
-  const transform = `rotate(-90 ${round(x)} ${round(y)})`;
-  pen.circle({ x, y }, radius, { stroke, width }, { 'stroke-dasharray': dashes, transform });
-  pen.occupied.push(around({ x, y }, 2 * radius, 2 * radius));
-  const label = kind === 'timer' ? `${wait.label} ${stageText.seconds(wait.until - time)}` : wait.label;
-  const left = x + (kind === 'timer' ? radius + 0.6 * pen.small : 1.7 * radius);
-  pen.text(label, { x: left, y: kind === 'produce' ? y - radius - 0.45 * pen.small : y }, { fill: stroke });
+  const [isTimer, circumference] = [kind === 'timer', 2 * Math.PI * radius];
+  // The scene only estimates the width of a replica's role, so a timer after that text may have to move right.
+  const role = isTimer && pen.occupied.find((rect) => overlaps(rect, rectAround(wait, 2 * (radius + pen.gap), radius)));
+  const x = role ? Math.min(wait.x + pen.em, right(role) + radius + pen.padding / 2) : wait.x;
+  const stroke = { fetch: isFetchHighlighted ? 'accent' : 'quiet', produce: 'good', timer: 'warning' }[kind];
+  const strokeWidth = STROKE_EM[isTimer ? 'timerRing' : 'ring'] * pen.em;
+  const arcLength = (Math.round(RING_STEPS * remainingShare(wait, time)) / RING_STEPS) * circumference;
+  const circle = { cx: x, cy: y, r: radius, transform: rotation(-90, { x, y }) };
+  pen.shape('circle', circle, { stroke: 'line', strokeWidth, fill: kind === 'produce' ? 'card' : undefined });
+  pen.shape('circle', { ...circle, 'stroke-dasharray': `${arcLength} ${circumference}` }, { stroke, strokeWidth });
+  pen.occupied.push(rectAround({ x, y }, 2 * radius, 2 * radius));
+  // A produce request's ring is at the top corner of a record, so its label goes above the records.
+  const labelY = kind === 'produce' ? y - radius - pen.small / 2 : y;
+  pen.text(waitLabel(wait, time), { x: x + radius + pen.padding, y: labelY }, { colour: stroke });
 }
 
 /**
- * Draws a message as the records that it carries, or else as a symbol, with its label beside it. In a still picture, `space`
- * finds a place where it covers nothing, and may shrink it. In an animation `space` is null.
+ * Draws each message as the records that it carries, or else as a glyph, with its label beside it. In a still picture a message
+ * moves, and may shrink, so that it covers nothing.
  */
-export function drawMessage(pen: Pen, message: MessageScene, time: number, space: FreeSpace | null): void {
-  const [{ view, recordLabels, cell, label }, { em, small }] = [message, pen];
-  const [position, count] = [positionAt(message, time, false), recordLabels.length];
-  // Shift the records left if they would stick out past `edge`.
-  const firstX = Math.min(position.x, message.edge - Math.max(0, count - 0.5) * cell.width);
-  const centre = { x: firstX + (Math.max(0, count - 1) * cell.width) / 2, y: position.y };
-  const chipWidth =
-    Math.max(0, ...recordLabels.map((words) => widthOf(words, small, { mono: true }))) + 0.8 * small + 4;
-  const fullBox = count === 0 ? around(centre, 1.8 * em, 1.8 * em) : around(centre, count * cell.width, cell.height);
-  const smallBox =
-    count === 0 ? around(centre, 1.2 * em, 1.2 * em) : around(centre, count * chipWidth, 1.4 * small + 4);
-  const box = space ? (space.placeMessage(message, fullBox, () => smallBox) ?? smallBox) : fullBox;
-  if (count === 0) drawGlyph(pen, message, box, position.angle);
-  // Records on their way to a consumer are below the high watermark, so they are filled.
-  const style = recordStyle(`epoch-${message.tone}`, view.kind === 'consumer-fetch-answer' ? 'below' : 'above');
-  for (const [index, words] of recordLabels.entries()) {
-    const rect = inset({ ...box, x: box.x + (index * box.width) / count, width: box.width / count }, 2);
-    const size = box.height === fullBox.height ? cell.text : small;
-    pen.box(rect, 0.45 * size, style);
-    pen.text(words, middle(rect), { fill: style.ink, size, mono: true, bold: true, anchor: 'middle' });
+export function drawMessages(pen: Pen, messages: MessageScene[], frame: Frame, layout: StageLayout): void {
+  const space = frame.animates ? null : freeSpace(layout, pen.occupied);
+  for (const message of messages.toSorted((a, b) => placementPriority(b) - placementPriority(a))) {
+    const [position, hasRecords] = [spritePosition(message, frame), message.recordLabels.length > 0];
+    const [fullBox, shrunkBox] = boxesOf(pen, message, position);
+    const box = space ? (space.placeMessage(message, fullBox, () => shrunkBox) ?? shrunkBox) : fullBox;
+    if (hasRecords) drawRecords(pen, message, box, box.height === fullBox.height ? message.cell.fontSize : pen.small);
+    else drawGlyph(pen, message.glyph, box, position.angle);
+    if (message.label === '') continue;
+    const width = measureText(message.label, pen.small) + 2 * pen.gap;
+    // The label goes left of records if there is room, and otherwise to the right.
+    const x = hasRecords && box.x > width + pen.em ? box.x - width - pen.gap : right(box) + pen.gap;
+    const besideBox = { x, y: middle(box).y - pen.small / 2, width, height: pen.small };
+    const labelBox = space ? space.placeLabel(besideBox, box) : besideBox;
+    if (labelBox) pen.text(message.label, middle(labelBox), { colour: 'ink', background: 'card', anchor: 'middle' });
   }
-  const width = widthOf(label, small) + 0.6 * small;
-  // The label goes left of records if there is room, and otherwise to the right.
-  const x = count > 0 && box.x > width + em ? box.x - width - 4 : right(box) + 4;
-  const labelBox = { x, y: middle(box).y - small / 2, width, height: small };
-  const place = space && label ? space.placeLabel(labelBox, box) : labelBox;
-  if (place) pen.text(label, middle(place), { fill: 'ink', background: 'card', anchor: 'middle' });
 }
 
-/** Draws the symbol of a message without records, scaled from its 20 px design to `box`. scene/symbols.ts explains the styles. */
-function drawGlyph(pen: Pen, { glyph }: MessageScene, box: Rect, angle: number): void {
-  const hasDisc = glyph === 'request' || glyph === 'news';
-  const tones: Partial<Record<typeof glyph, string>> = { question: 'accent', done: 'good', error: 'error' };
-  const ink = hasDisc ? 'on-accent' : (tones[glyph] ?? 'ink');
-  if (hasDisc) pen.circle(middle(box), box.width / 2, { fill: 'accent' });
-  const zoom = hasDisc ? 0.6 : glyph === 'records' ? 2 : glyph === 'done' || glyph === 'error' ? 1.4 : 1;
-  const [rotation, scale] = [glyph === 'request' ? Math.round(angle) : 0, ((zoom * box.width) / 20).toFixed(2)];
-  const transform = `${translation(middle(box))} rotate(${rotation}) scale(${scale})`;
-  for (const [style, d] of Object.entries(glyphs[glyph])) {
-    const outline = {
-      stroke: style === 'little' ? 'accent' : ink,
-      width: 1.6,
-      fill: style === 'stroke' ? undefined : 'card',
-    };
-    pen.path(d, style === 'solid' ? { fill: ink } : outline, { transform });
+/** A message's box at full size, and when it has shrunk. `position` is the centre of its glyph or of its first record. */
+function boxesOf({ em, small, gap }: Pen, { recordLabels, cell }: MessageScene, position: Point): [Rect, Rect] {
+  const count = recordLabels.length;
+  const glyphBox = (sizeEm: number) => rectAround(position, sizeEm * em, sizeEm * em);
+  if (count === 0) return [glyphBox(GLYPH_EM), glyphBox(SHRUNK_GLYPH_EM)];
+  const centre = { x: position.x + ((count - 1) * cell.width) / 2, y: position.y };
+  const shrunkWidth = count * (Math.max(...recordLabels.map((text) => chipWidth(text, small))) + gap);
+  return [rectAround(centre, count * cell.width, cell.height), rectAround(centre, shrunkWidth, SHRUNK_RECORD_EM * em)];
+}
+
+function drawRecords(pen: Pen, { recordState, epochColor, recordLabels }: MessageScene, box: Rect, size: number): void {
+  const style = recordStyle(`epoch-${epochColor}`, recordState);
+  const width = box.width / recordLabels.length;
+  for (const [index, text] of recordLabels.entries()) {
+    const rect = inset({ ...box, x: box.x + index * width, width }, pen.gap / 2);
+    pen.badge(rect, 'cell', style, { text, size, mono: true, bold: true });
+  }
+}
+
+/** A request points along `angle`. Each path of a glyph is `solid`, a bare `stroke`, or else an outline that is filled. */
+function drawGlyph(pen: Pen, glyph: Glyph, box: Rect, angle: number): void {
+  const { colour = 'ink', zoom = 1, hasDisc } = GLYPH_STYLES[glyph] ?? {};
+  if (hasDisc) pen.box(box, 'card', { fill: 'accent' });
+  const [degrees, scale] = [glyph === 'request' ? angle : 0, (zoom * box.width) / GLYPH_DESIGN_PX];
+  const transform = `${translation(middle(box))} rotate(${degrees}) scale(${scale})`;
+  for (const [kind, path] of Object.entries(glyphs[glyph])) {
+    const outline = { stroke: colour, strokeWidth: 1.6, fill: kind === 'stroke' ? undefined : 'card' };
+    pen.path(path, kind === 'solid' ? { fill: colour } : outline, { transform });
   }
 }

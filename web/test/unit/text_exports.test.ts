@@ -1,60 +1,58 @@
-// An interval of a run as text and as a sequence diagram: for the shipped stories, and for text that tries to inject markup.
+// Tests the exports of a run as an event log, a Mermaid sequence diagram and embed code. It uses the shipped stories, and
+// texts that try to inject markup.
 
-import { beforeAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
 import { Run } from '../../src/model/run';
 import { embedCode } from '../../src/share/embed';
-import { asMermaid, asText } from '../../src/share/exports';
-import { plain } from '../../src/share/picture/markup';
+import { replaceUnsafeCharacters } from '../../src/share/picture/markup';
+import { formatEventLog, formatMermaid } from '../../src/share/text_exports';
 import { loadMessages, say } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 import { type Diagram, readMermaid } from '../fixtures/mermaid';
 
 await loadMessages();
+const engine: Engine = startEngine();
 
-let engine: Engine;
-
-beforeAll(() => {
-  engine = startEngine();
-});
-
-const open = (name: string) => new Run(engine, engine.storyText(name));
-const diagramOf = (run: Run, routine = false, to = run.timeline.end.position) =>
-  asMermaid('A story', run.session.exportDiagram(run.timeline.begin.position, to, routine));
+const openStory = (name: string) => new Run(engine, engine.storyText(name));
+const diagramOf = (run: Run, { withRoutineMessages = false, to = run.timeline.end.position } = {}) =>
+  formatMermaid('A story', run.session.exportDiagram(run.timeline.begin.position, to, withRoutineMessages));
 const textOf = (run: Run, title: string) =>
-  asText(title, run.session.exportText(run.timeline.begin.position, run.timeline.end.position));
+  formatEventLog(title, run.session.exportText(run.timeline.begin.position, run.timeline.end.position));
 
 describe('an interval of the first story', () => {
   it('has the arrows of the batch in the order in which they arrive', async () => {
-    const run = open('the_life_of_a_batch');
+    const run = openStory('the_life_of_a_batch');
     const { captions } = run.timeline;
-    const told = captions.find(({ headline }) => headline === 'The producer is told.');
-    const { participants, arrows } = await readMermaid(diagramOf(run, false, told?.position));
+    const lastCaption = captions.find(({ headline }) => headline === 'The producer is told.');
+    const { participants, arrows } = await readMermaid(diagramOf(run, { to: lastCaption?.position }));
     expect(participants.slice(0, 4)).toEqual(['order-service', 'broker 1', 'broker 2', 'broker 3']);
-    const placed = arrows.filter(({ text }) => text.endsWith('orders.placed-0'));
-    const way = placed.map(({ from, to, line, text }) => `${from} ${line} ${to}: ${text.replace(/, .*/, '')}`);
+    const ofFirstPartition = arrows.filter(({ text }) => text.endsWith('orders.placed-0'));
+    const summaries = ofFirstPartition.map(
+      ({ from, to, line, text }) => `${from} ${line} ${to}: ${text.replace(/, .*/, '')}`,
+    );
     const inOrder = [
       'order-service solid broker 1: 3 records',
       'broker 1 dotted broker 2: records 42–44',
       'broker 2 solid broker 1: fetch at 45',
     ];
-    expect(way.filter((one) => inOrder.includes(one))).toEqual(inOrder);
-    expect(way).toContain('broker 1 dotted broker 3: records 42–44');
-    expect(way).toContain('broker 3 solid broker 1: fetch at 45');
+    expect(summaries.filter((one) => inOrder.includes(one))).toEqual(inOrder);
+    expect(summaries).toContain('broker 1 dotted broker 3: records 42–44');
+    expect(summaries).toContain('broker 3 solid broker 1: fetch at 45');
   });
 
   it('has a note where the high watermark moved, after the fetch that moved it', () => {
-    const run = open('the_life_of_a_batch');
+    const run = openStory('the_life_of_a_batch');
     const lines = diagramOf(run).split('\n');
-    const moved = lines.findIndex((line) => line.includes('High watermark 42'));
-    expect(lines[moved]).toMatch(/^ {4}Note over n\d+: /);
-    const fetches = lines.slice(0, moved).filter((line) => line.includes('fetch at 45, orders.placed-0'));
+    const noteIndex = lines.findIndex((line) => line.includes('High watermark 42'));
+    expect(lines[noteIndex]).toMatch(/^ {4}Note over n\d+: /);
+    const fetches = lines.slice(0, noteIndex).filter((line) => line.includes('fetch at 45, orders.placed-0'));
     expect(fetches).toHaveLength(2);
   });
 
   it('is exported as the lines of the log, with the captions', () => {
-    const run = open('the_life_of_a_batch');
+    const run = openStory('the_life_of_a_batch');
     const text = textOf(run, 'The life of a batch');
     const lines = text.split('\n');
     expect(lines[0]).toBe('The life of a batch');
@@ -68,7 +66,7 @@ describe('an interval of the first story', () => {
   });
 
   it('begins and ends where it was asked to', () => {
-    const run = open('the_life_of_a_batch');
+    const run = openStory('the_life_of_a_batch');
     const { end, captions } = run.timeline;
     const [from, to] = [captions[2]?.position ?? 0, captions[4]?.position ?? 0];
     const lines = run.session.exportText(from, to).map(say);
@@ -76,7 +74,7 @@ describe('an interval of the first story', () => {
     const logged = run.session.log(end.position, 10_000).filter(({ position }) => position > from && position <= to);
     const events = lines.filter((line) => /^\d+\.\d{3} {2}/.test(line));
     expect(events).toEqual(logged.map(({ message }) => expect.stringContaining(say(message))));
-    expect(asText('Nothing', run.session.exportText(from + 1, from + 1))).toBe('');
+    expect(formatEventLog('Nothing', run.session.exportText(from + 1, from + 1))).toBe('');
   });
 });
 
@@ -84,11 +82,15 @@ describe('an interval of the first story', () => {
 function wrongRows(rows: Diagram['rows']): Diagram['rows'] {
   const down = new Set<string>();
   return rows.filter((row) => {
-    if ('line' in row)
-      return /^(Metadata|ApiVersions)/.test(row.text) || (/^(solid|dotted)$/.test(row.line) && down.has(row.to));
-    const [, named, verb] = row.text.match(/^[\d.]+ (?:\S+: )?((?:Broker|Controller) \d+) (\w+)/) ?? [];
-    if (named === undefined) return false;
-    const process = named.toLowerCase();
+    const isArrow = 'line' in row;
+    if (isArrow) {
+      const isDelivered = row.line === 'solid' || row.line === 'dotted';
+      return /^(Metadata|ApiVersions)/.test(row.text) || (isDelivered && down.has(row.to));
+    }
+    // A note reads like "1.250 orders-0: Broker 2 crashed", with or without the partition.
+    const [, subject, verb] = row.text.match(/^[\d.]+ (?:\S+: )?((?:Broker|Controller) \d+) (\w+)/) ?? [];
+    if (subject === undefined) return false;
+    const process = subject.toLowerCase();
     if (verb === 'crashed') down.add(process);
     if (verb === 'started') down.delete(process);
     return row.over.length === 1 && row.over[0] !== process;
@@ -98,10 +100,10 @@ function wrongRows(rows: Diagram['rows']): Diagram['rows'] {
 describe('every story', () => {
   it('can be exported as a diagram and as text', async () => {
     for (const { name } of engine.stories()) {
-      const run = open(name);
-      for (const routine of [false, true]) {
-        const { arrows, rows } = await readMermaid(diagramOf(run, routine));
-        if (!routine) expect(wrongRows(rows), name).toEqual([]);
+      const run = openStory(name);
+      for (const withRoutineMessages of [false, true]) {
+        const { arrows, rows } = await readMermaid(diagramOf(run, { withRoutineMessages }));
+        if (!withRoutineMessages) expect(wrongRows(rows), name).toEqual([]);
         expect(arrows.length, name).toBeGreaterThan(0);
         expect(arrows.length, name).toBeLessThanOrEqual(300);
       }
@@ -111,7 +113,7 @@ describe('every story', () => {
   }, 120_000);
 });
 
-const hostile = [
+const hostileTexts = [
   'a; b #35; end\nautonumber',
   '%% comment',
   'n0->>n1: x',
@@ -122,30 +124,33 @@ const hostile = [
   '漢字 🐘',
 ];
 
-describe('hostile words', () => {
-  it.each(hostile)('%j cannot end a line or start a statement', async (words) => {
+describe('a text that tries to inject markup', () => {
+  it.each(hostileTexts)('%j cannot end a line or start a statement', async (words) => {
     const lines = [
       { statement: 'participant n0 as ', text: words, wraps: false },
       { statement: 'n0->>n0: ', text: words, wraps: false },
       { statement: 'Note over n0: ', text: `${words} `.repeat(20), wraps: true },
     ];
-    const read = await readMermaid(asMermaid(words, lines));
-    expect([read.participants.length, read.arrows.length, read.notes.length, read.others]).toEqual([1, 1, 1, 0]);
-    expect(read.arrows[0]?.text).toBe(plain(words));
-    const text = asText(words, [words]);
+    const diagram = await readMermaid(formatMermaid(words, lines));
+    expect([diagram.participants.length, diagram.arrows.length, diagram.notes.length, diagram.others]).toEqual([
+      1, 1, 1, 0,
+    ]);
+    expect(diagram.arrows[0]?.text).toBe(replaceUnsafeCharacters(words));
+    const text = formatEventLog(words, [words]);
+    // It has no control character but line breaks, and no right-to-left override.
     expect(text).not.toMatch(/[^\P{Cc}\n]|\u202e/u);
   });
 
-  it.each(hostile)('%j stays text in the markup of an embed', (words) => {
+  it.each(hostileTexts)('%j stays text in the markup of an embed', (words) => {
     const markup = embedCode('html', {
       folder: 'https://example.org/',
       withScript: true,
-      bare: true,
+      hasMinimalControls: true,
       link: '#v1.abc',
       story: '',
       at: '0us',
       picture: '<svg width="9" height="9" role="img"/>',
-      words,
+      description: words,
     });
     expect(markup.match(/<[a-z/][^\s>]*/g)).toEqual([
       '<script',
