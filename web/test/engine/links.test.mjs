@@ -121,7 +121,7 @@ test(`${MUTATED_LINKS} mutated links neither panic the engine nor exceed the wor
 });
 
 /** Opens the link as the page does, and reads everything that the first picture needs. */
-function play({ content: linked, text, broken }, work, counts, link) {
+function play({ content: linked, text, noticeForError }, work, counts, link) {
   try {
     const session = engine.open(text, linked.byHand, linked.at.time, work);
     const { end } = session.timeline(0);
@@ -137,7 +137,7 @@ function play({ content: linked, text, broken }, work, counts, link) {
   } catch (error) {
     assert.ok(!(error instanceof WebAssembly.RuntimeError), `the engine stopped at ${link}`);
     if (error.code === undefined) throw error;
-    assert.notEqual(broken(error).text, '');
+    assert.notEqual(noticeForError(error).text, '');
     counts.broken += 1;
   }
 }
