@@ -120,6 +120,10 @@ pub struct BrokerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub disk: Option<DiskView>,
+    /// How its process ended. Present while it is down, if it has ever run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub ended: Option<crate::ledger::ProcessEnd>,
     /// Present, and true, if it is down because its disk was full.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -147,6 +147,7 @@ impl BoardReader<'_> {
             session_ends: session.map(|(last_heartbeat, length)| self.clock.time(last_heartbeat + length)),
             bandwidth: None,
             disk: None,
+            ended: None,
             halted: None,
             recovery: None,
             throttle: None,

@@ -420,13 +420,7 @@ pub fn cause(cause: Cause) -> LossCause {
         },
         Cause::NotCopied { appended_by, end, leader, epoch } => LossCause::NotCopied {
             appended_by: appended_by.0,
-            ended: end.map(|end| match end {
-                End::Stopped => ProcessEnd::Stopped,
-                End::Crashed => ProcessEnd::Crashed,
-                End::PowerLost => ProcessEnd::PowerLost,
-                End::DiskLost => ProcessEnd::DiskLost,
-                End::Halted => ProcessEnd::Halted,
-            }),
+            ended: end.map(process_end),
             leader: leader.0,
             epoch: epoch.0,
         },
@@ -470,4 +464,14 @@ fn setting_value(setting: Setting) -> SettingValue {
         Setting::Rule(rule) => (rule.name(), None),
     };
     SettingValue { name: name.into(), value }
+}
+
+pub fn process_end(end: End) -> ProcessEnd {
+    match end {
+        End::Stopped => ProcessEnd::Stopped,
+        End::Crashed => ProcessEnd::Crashed,
+        End::PowerLost => ProcessEnd::PowerLost,
+        End::DiskLost => ProcessEnd::DiskLost,
+        End::Halted => ProcessEnd::Halted,
+    }
 }

@@ -290,6 +290,10 @@ bandwidth?: BandwidthView,
  */
 disk?: DiskView, 
 /**
+ * How its process ended. Present while it is down, if it has ever run.
+ */
+ended?: ProcessEnd, 
+/**
  * Present, and true, if it is down because its disk was full.
  */
 halted?: boolean, 

@@ -8,6 +8,7 @@ use simulation::world::World;
 
 use crate::backlog::{self, Follower, Forecast};
 use crate::board::{BandwidthView, Board, DiskView, RecoveryView, ResourceView};
+use crate::read_ledger::process_end;
 use crate::time::Clock;
 
 /// How many of a producer's newest batches are searched for an acknowledged one.
@@ -21,6 +22,8 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
         let broker = BrokerId(view.id);
         view.bandwidth = bandwidth(cluster, broker, &transfers);
         view.disk = disk(cluster, broker);
+        let node = NodeId::Broker(broker);
+        view.ended = world.truth.last_end(node).filter(|_| cluster.node(node).is_none()).map(process_end);
         view.halted = has_halted(cluster, &world.truth, broker).then_some(true);
         view.throttle = backlog::throttle(cluster, broker);
         view.recovery = cluster.log_recovery(broker).map(|recovery| RecoveryView {

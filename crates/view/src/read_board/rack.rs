@@ -15,7 +15,24 @@ pub fn add_racks(board: &mut Board) {
             racks.push(rack(board, name));
         }
     }
+    for index in 0..racks.len() {
+        if has_own_cut(board, &racks[index], &racks) {
+            let line = format!("heal {}", racks[index].target);
+            racks[index].controls.push(RackControl { command: "heal", line });
+        }
+    }
     board.racks = (!racks.is_empty()).then_some(racks);
+}
+
+/// Whether a connection of the rack is cut. Cuts that belong to the isolation of another rack are healed there.
+fn has_own_cut(board: &Board, rack: &RackView, racks: &[RackView]) -> bool {
+    let contains = |rack: &RackView, node: &String| {
+        board.brokers.iter().any(|broker| broker.node == *node && rack.brokers.contains(&broker.id))
+    };
+    let is_isolated = |node: &String| racks.iter().any(|other| other.isolated && contains(other, node));
+    let cuts = board.links.iter().filter(|link| link.state == LinkState::Cut);
+    let mut own = cuts.filter(|link| contains(rack, &link.from) || contains(rack, &link.to));
+    rack.isolated || own.any(|link| !is_isolated(&link.from) && !is_isolated(&link.to))
 }
 
 fn rack(board: &Board, name: &String) -> RackView {
@@ -27,16 +44,12 @@ fn rack(board: &Board, name: &String) -> RackView {
     };
     let sides = [&inside, &outside].map(|side| Vec::from_iter(side.iter().map(|broker| broker.node.clone())));
     let isolated = !outside.is_empty() && is_split(board, &sides);
-    let mut cuts = board.links.iter().filter(|link| link.state == LinkState::Cut);
-    let [in_rack, _] = &sides;
-    let has_cut = cuts.any(|link| in_rack.contains(&link.from) || in_rack.contains(&link.to));
     let needs_no_quotes = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
     let target = format!("rack={}", if needs_no_quotes { name.clone() } else { in_quotes(name) });
     let controls = [
         ("crash", state != RackState::Down),
         ("start", state != RackState::Up),
         ("isolate", !isolated && !outside.is_empty()),
-        ("heal", has_cut),
     ];
     let controls = controls.into_iter().filter(|(_, is_possible)| *is_possible);
     RackView {

@@ -1,6 +1,7 @@
 //! Racks and splits on the board.
 
 use view::board::{Board, RackState};
+use view::ledger::ProcessEnd;
 use view::session_view::SessionView;
 use view::viewport::Viewport;
 
@@ -35,6 +36,27 @@ fn a_rack_offers_the_controls_that_apply_and_each_of_them_works() {
     assert_eq!(use_control(session, "start"), (RackState::Up, false, vec!["crash", "isolate"]));
     assert_eq!(use_control(session, "isolate"), (RackState::Up, true, vec!["crash", "heal"]));
     assert_eq!(use_control(session, "heal"), (RackState::Up, false, vec!["crash", "isolate"]));
+}
+
+#[test]
+fn only_the_rack_that_is_cut_off_offers_to_heal() {
+    let session = &mut SessionView::open("cluster brokers=3 racks=a,b,c\nbegin").unwrap();
+    let mut healable_after = |line| {
+        let racks = act(session, line).racks.unwrap().into_iter();
+        Vec::from_iter(racks.filter(|rack| rack.controls.iter().any(|it| it.command == "heal")).map(|rack| rack.name))
+    };
+    assert_eq!(healable_after("isolate rack=a"), ["a"]);
+    assert_eq!(healable_after("heal rack=a"), [""; 0]);
+    assert_eq!(healable_after("cut b2-b3"), ["b", "c"]);
+}
+
+#[test]
+fn a_broker_that_is_down_says_how_it_ended() {
+    let session = &mut open();
+    act(session, "crash b1");
+    let ends = |board: Board| Vec::from_iter(board.brokers.iter().take(3).map(|broker| broker.ended));
+    assert_eq!(ends(act(session, "power-loss b2")), [Some(ProcessEnd::Crashed), Some(ProcessEnd::PowerLost), None]);
+    assert_eq!(ends(act(session, "start b1")), [None, Some(ProcessEnd::PowerLost), None]);
 }
 
 #[test]
