@@ -13,15 +13,16 @@ const NOT_TEXT = new Set([
     'formatter.ts',
     'language.ts',
     'languages.ts',
+    'left_out.ts',
     'messages.ts',
     'story_line.ts',
     'translation.ts',
   ],
-  ...['glossary.ts anyForm', 'glossary.ts entryOf', 'left_out.ts point', 'page.ts storyTitle'],
+  ...['glossary.ts otherForms', 'glossary.ts anyForm', 'glossary.ts termMeantBy', 'page.ts storyTitle'],
   ...['quantity.ts durationParts', 'quantity.ts plural', 'quantity.ts symbols'],
   ...['story_finder.ts fillerWords', 'story_finder.ts phrases', 'story_finder.ts synonyms'],
 ]);
-const ID_PROPERTIES = new Set(['id', 'kind', 'recovery', 'sign', 'keys', 'term', 'forms']);
+const ID_PROPERTIES = new Set(['id', 'kind', 'recovery', 'sign', 'keys']);
 /** Methods whose receiver and first argument are compared, not shown. */
 const LOOKUPS = new Set(['includes', 'startsWith', 'endsWith', 'has', 'get', 'replace', 'split', 'toLocaleString']);
 

@@ -1,24 +1,23 @@
-// The results view: the answer as a headline, the question buttons, the recommended steps and the replica grid.
+// The results on the page "Your cluster": the answer as a headline, the question buttons, the recommended steps and the grid of
+// replicas. A result has two story texts: `setup` builds its cluster, and `play`, which may be empty, acts out the answer.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
 import { pageWords } from '../text/page';
-import { button, errorNote } from './controls';
-import { details } from './details';
-import { grid } from './grid';
+import { button, errorNote, linkButton } from './controls';
+import { answerDetails } from './details';
+import { replicaGrid } from './grid';
 import { lagTable } from './lag';
 import type { ClusterModel, Result } from './model';
 
-/** With `share`, the Share dialog opens too. A result's `setup` is story text for its cluster; `play` is appended to it. */
-type OpenOnStage = (story: string, share: boolean) => void;
+export interface PageActions {
+  /** With `thenShare`, the Share dialog opens too. */
+  openOnStage(story: string, options?: { thenShare: boolean }): void;
+  findLoss(): void;
+}
 
-export function answers(
-  model: ClusterModel,
-  result: Result,
-  openOnStage: OpenOnStage,
-  findLoss: () => void,
-): TemplateResult {
+export function resultView(model: ClusterModel, result: Result, actions: PageActions): TemplateResult {
   const { answer, setup, play } = result;
   const { error, builderOpen } = model.state;
   return html`<div class="headline">
@@ -27,44 +26,40 @@ export function answers(
         <p class="reason">${answer.reason}</p>
       </div>
       <div class="ways">
-      ${button(play === '' ? words.openOnStage : words.play, () => openOnStage(setup + play, false), { variant: 'primary' })}
-      ${faults(model, result)}
+      ${button(play === '' ? words.openOnStage : words.play, () => actions.openOnStage(setup + play), { variant: 'primary' })}
+      ${faultButtons(model, result)}
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
-    <div class="row questions" role="group" aria-label=${words.questions}>${questions(model, result)} ${button(pageWords.findLoss, findLoss)}</div>
-    ${clusterSummary(model, result, openOnStage)}
-    <div class="body">${details(model, result)} ${result.question.kind === 'lag' ? lagTable(model, result, result.question.group) : grid(model, result)}</div>`;
+    <div class="row questions" role="group" aria-label=${words.questions}>${questionButtons(model, result)} ${button(pageWords.findLoss, actions.findLoss)}</div>
+    ${clusterSummary(model, result, actions)}
+    <div class="body">${answerDetails(model, result)} ${result.question.kind === 'lag' ? lagTable(model, result, result.question.group) : replicaGrid(model, result)}</div>`;
 }
 
 /** A summary of the pasted cluster, with links to change, open and share it. */
-function clusterSummary(
-  model: ClusterModel,
-  { overview, input, setup, play, question }: Result,
-  openOnStage: OpenOnStage,
-): TemplateResult {
+function clusterSummary(model: ClusterModel, result: Result, { openOnStage }: PageActions): TemplateResult {
+  const { overview, input, setup, play, question } = result;
   const { undoStack, hasReplaced } = model.state;
-  const link = (text: string, onClick: () => void) => button(text, onClick, { variant: 'link' });
-  const minIsr = (value: number) =>
-    button(String(value), () => model.choose(() => ({ minIsr: value })), {
+  const minIsrButton = (value: number) =>
+    button(String(value), () => model.changeChoices(() => ({ minIsr: value })), {
       pressed: input.choices.minIsr === value,
       label: `${words.minIsr}=${value}`,
     });
   return html`<div class="row source">
       <p class="quiet"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
-      ${link(words.changePaste, () => model.editPaste())}
-      ${link(words.editCluster, () => model.set({ builderOpen: true }))}
-      ${play === '' ? nothing : link(words.openOnStage, () => openOnStage(setup, false))}
-      ${link(words.share, () => openOnStage(setup, true))}
-      ${undoStack.length === 0 ? nothing : link(words.undo, () => model.undo())}
+      ${linkButton(words.changePaste, () => model.editPaste())}
+      ${linkButton(words.editCluster, () => model.set({ builderOpen: true }))}
+      ${play === '' ? nothing : linkButton(words.openOnStage, () => openOnStage(setup))}
+      ${linkButton(words.share, () => openOnStage(setup, { thenShare: true }))}
+      ${undoStack.length === 0 ? nothing : linkButton(words.undo, () => model.undo())}
     </div>
     <div class="row notices">
-      ${overview.minIsrUnknown && question.kind !== 'lag' ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsr)}</span></p>` : nothing}
-      ${hasReplaced ? html`<p class="row">${words.clusterReplaced} ${link(words.addInstead, () => model.addToPrevious())}</p>` : nothing}
+      ${overview.minIsrUnknown && question.kind !== 'lag' ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsrButton)}</span></p>` : nothing}
+      ${hasReplaced ? html`<p class="row">${words.clusterReplaced} ${linkButton(words.addInstead, () => model.addToPrevious())}</p>` : nothing}
     </div>`;
 }
 
-function questions(model: ClusterModel, { overview, question }: Result): TemplateResult {
+function questionButtons(model: ClusterModel, { overview, question }: Result): TemplateResult {
   const questionButton = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
     button(text, () => model.ask({ kind }), { pressed: question.kind === kind });
   const rackFailureButton = (target: string) =>
@@ -79,14 +74,14 @@ function questions(model: ClusterModel, { overview, question }: Result): Templat
     ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(rackFailureButton)}`;
 }
 
-/** The fault buttons for the selected broker or rack. If it is down, it can only be started or be gone for good. */
-function faults(model: ClusterModel, { overview, question }: Result): TemplateResult | typeof nothing {
+/** The fault buttons for the selected broker or rack. If it is down, the planner takes the fault `stop` to mean starting it. */
+function faultButtons(model: ClusterModel, { overview, question }: Result): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;
   const isRunning = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));
-  const choice = (fault: Fault, text = words.faults[fault]) =>
+  const faultButton = (fault: Fault, text = words.faults[fault]) =>
     button(text, () => model.ask({ ...question, fault }), { pressed: question.fault === fault });
   return html`<span class="row faults" role="group" aria-label=${typeof target === 'number' ? words.broker(target) : words.rack(target)}>
-    ${isRunning ? [choice('stop'), choice('crash')] : choice('stop', words.start)} ${choice('gone')}
+    ${isRunning ? [faultButton('stop'), faultButton('crash')] : faultButton('stop', words.start)} ${faultButton('gone')}
   </span>`;
 }

@@ -1,10 +1,11 @@
-// The dialog that adds and removes brokers, racks and topics. Each change applies at once; the planner checks it.
+// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. Edits are kept as `Choices` beside the
+// pasted text. Each applies at once, if the planner, the module that answers questions about the cluster, accepts it.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
 import { clusterWords } from '../text/cluster';
-import { button, errorNote } from './controls';
+import { button, errorNote, titledDropDown } from './controls';
 import type { ClusterModel, Result } from './model';
 
 const words = clusterWords.builder;
@@ -13,32 +14,35 @@ const MAX_INT32 = 2 ** 31 - 1;
 /** More rows of fields would stall the page. */
 const MAX_TOPIC_ROWS = 300;
 
-export function builder(model: ClusterModel, result: Result): TemplateResult {
+export function builderForm(model: ClusterModel, result: Result): TemplateResult {
   const { overview, input } = result;
   const { addedBrokers, addedTopics } = input.choices;
   // Added brokers come last, in the order of adding, so that a row stays in place when its id changes.
   const addedIndex = ({ id }: Broker) => addedBrokers.indexOf(id);
   const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => addedIndex(a) - addedIndex(b));
-  const pasted = overview.topics
+  const pastedTopics = overview.topics
     .map(({ name }) => name)
     .filter((name) => !addedTopics.some((topic) => topic.name === name));
-  const topics = [...pasted.slice(0, MAX_TOPIC_ROWS), ...addedTopics.map(({ name }) => name)];
+  const topics = [...pastedTopics.slice(0, MAX_TOPIC_ROWS), ...addedTopics.map(({ name }) => name)];
+  const withNewBroker = ({ addedBrokers }: Choices) => ({
+    addedBrokers: [...addedBrokers, Math.max(...addedBrokers, ...brokers.map(({ id }) => id)) + 1],
+  });
   const headerRow = (...titles: string[]) =>
     html`<tr>${titles.map((title) => html`<th scope="col">${title}</th>`)}<td></td></tr>`;
   // Rows are recreated after a rejected change, which puts the last accepted values back into their fields.
-  const key = (_: unknown, row: number) => `${row} ${model.state.refusals}`;
+  const rowKey = (_: unknown, row: number) => `${row} ${model.state.rejectionCount}`;
   return html`<div class="builder">
       <section>
         <h3>${words.brokers}</h3>
-        <table>${headerRow(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(model, result, broker))}</table>
-        ${button(words.addBroker, () => model.choose((choices) => withBroker(choices, overview)))}
-        ${controllerChoice(model, input.choices)}
+        <table>${headerRow(words.id, words.rack)} ${repeat(brokers, rowKey, (broker) => brokerRow(model, result, broker))}</table>
+        ${button(words.addBroker, () => model.changeChoices(withNewBroker))}
+        ${quorumDropDown(model, input.choices)}
       </section>
       <section>
         <h3>${words.topics}</h3>
-        <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(model, result, name))}</table>
-        ${pasted.length > MAX_TOPIC_ROWS ? html`<p class="quiet">${words.moreTopics(pasted.length - MAX_TOPIC_ROWS)}</p>` : nothing}
-        ${button(words.addTopic, () => model.choose((choices) => withTopic(choices, overview)))}
+        <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, rowKey, (name) => topicRow(model, result, name))}</table>
+        ${pastedTopics.length > MAX_TOPIC_ROWS ? html`<p class="quiet">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>` : nothing}
+        ${button(words.addTopic, () => model.changeChoices((choices) => withTopic(choices, overview)))}
       </section>
     </div>
     <div class="closing">
@@ -47,19 +51,16 @@ export function builder(model: ClusterModel, result: Result): TemplateResult {
     </div>`;
 }
 
-function controllerChoice(model: ClusterModel, { controllers: chosen }: Choices): TemplateResult {
-  const quorums = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((count) => ({ count, combined })))];
-  const choose = ({ target }: Event) =>
-    model.choose(() => ({ controllers: quorums[(target as HTMLSelectElement).selectedIndex] ?? null }));
-  return html`<label class="row choice"><strong>${clusterWords.controllers}</strong>
-    <select @change=${choose}>${quorums.map(
-      (one) =>
-        html`<option .selected=${one?.count === chosen?.count && one?.combined === chosen?.combined}>${one === null ? words.asPasted : words.quorumSize(one.count, one.combined)}</option>`,
-    )}</select></label>`;
-}
+/** Null keeps the pasted quorum. A combined node is both broker and controller. */
+const QUORUMS = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((count) => ({ count, combined })))];
 
-function withBroker({ addedBrokers }: Choices, { brokers }: Overview): Partial<Choices> {
-  return { addedBrokers: [...addedBrokers, Math.max(...addedBrokers, ...brokers.map(({ broker }) => broker.id)) + 1] };
+function quorumDropDown(model: ClusterModel, { controllers: chosen }: Choices): TemplateResult {
+  const labels = QUORUMS.map((quorum) => (quorum ? words.quorumSize(quorum.count, quorum.combined) : words.asPasted));
+  const current = QUORUMS.findIndex(
+    (quorum) => quorum?.count === chosen?.count && quorum?.combined === chosen?.combined,
+  );
+  const choose = (index: number) => model.changeChoices(() => ({ controllers: QUORUMS[index] ?? null }));
+  return titledDropDown(clusterWords.controllers, labels, current, choose);
 }
 
 function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
@@ -77,54 +78,55 @@ function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): P
 /** A pasted broker keeps its id and its replicas. It has no remove button: the user asks the question "gone for good" instead. */
 function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
   const name = clusterWords.broker(id);
-  // -1 for a pasted broker.
-  const row = input.choices.addedBrokers.indexOf(id);
+  const index = input.choices.addedBrokers.indexOf(id);
+  const isPasted = index < 0;
   const renumber = (to: number) => {
-    if (overview.brokers.some(({ broker }) => broker.id === to)) return model.refuse(words.idTaken);
-    model.choose(({ addedBrokers, racks }) => ({
-      addedBrokers: addedBrokers.map((other, n) => (n === row ? to : other)),
+    if (overview.brokers.some(({ broker }) => broker.id === to)) return model.showRejection(words.idTaken);
+    model.changeChoices(({ addedBrokers, racks }) => ({
+      addedBrokers: addedBrokers.map((other, i) => (i === index ? to : other)),
       racks: { ...racks, [to]: rack ?? '' },
     }));
   };
   const setRack = (to: string) =>
-    model.choose(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[row] ?? id]: to } }));
+    model.changeChoices(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[index] ?? id]: to } }));
   const remove = () =>
-    model.choose(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((other) => other !== id) }));
+    model.changeChoices(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((other) => other !== id) }));
   return html`<tr>
-    <td>${row < 0 ? id : numberField(words.of(words.id, name), id, renumber, 0)}</td>
-    <td>${textField(words.of(words.rack, name), rack ?? '', setRack)}</td>
-    <td>${row < 0 || overview.brokers.length === 1 ? nothing : button('×', remove, { label: words.remove(name) })}</td>
+    <td>${isPasted ? id : numberField(words.fieldLabel(words.id, name), id, renumber, 0)}</td>
+    <td>${textField(words.fieldLabel(words.rack, name), rack ?? '', setRack)}</td>
+    <td>${isPasted || overview.brokers.length === 1 ? nothing : button('×', remove, { label: words.remove(name) })}</td>
   </tr>`;
 }
 
+/** Changes find an added topic by its index, because a pending change may have renamed it. */
 function topicRow(model: ClusterModel, { input, overview }: Result, name: string): TemplateResult {
-  const row = input.choices.addedTopics.findIndex((topic) => topic.name === name);
-  const added = input.choices.addedTopics[row];
+  const index = input.choices.addedTopics.findIndex((topic) => topic.name === name);
+  const added = input.choices.addedTopics[index];
   const { partitions = 0, copies = 0, minIsr = 1 } = overview.topics.find((topic) => topic.name === name) ?? {};
   const change = (to: Partial<NewTopic>) =>
-    model.choose(({ addedTopics, topicMinIsr }) => ({
-      addedTopics: addedTopics.map((topic, n) => (n === row ? { ...topic, ...to } : topic)),
+    model.changeChoices(({ addedTopics, topicMinIsr }) => ({
+      addedTopics: addedTopics.map((topic, i) => (i === index ? { ...topic, ...to } : topic)),
       topicMinIsr: to.name === undefined ? topicMinIsr : { ...topicMinIsr, [to.name]: minIsr },
     }));
   const setMinIsr = (to: number) =>
-    model.choose(({ topicMinIsr, addedTopics }) => ({
-      topicMinIsr: { ...topicMinIsr, [addedTopics[row]?.name ?? name]: to },
+    model.changeChoices(({ topicMinIsr, addedTopics }) => ({
+      topicMinIsr: { ...topicMinIsr, [addedTopics[index]?.name ?? name]: to },
     }));
   const remove = () =>
-    model.choose(({ addedTopics, removedTopics }) => ({
+    model.changeChoices(({ addedTopics, removedTopics }) => ({
       addedTopics: addedTopics.filter((topic) => topic.name !== name),
       removedTopics: [...removedTopics, name],
     }));
   const cells = added
     ? [
-        textField(words.of(words.name, name), name, (to) => change({ name: to })),
-        numberField(words.of(words.partitions, name), added.partitions, (partitions) => change({ partitions })),
-        numberField(words.of(words.copies, name), added.copies, (copies) => change({ copies })),
+        textField(words.fieldLabel(words.name, name), name, (to) => change({ name: to })),
+        numberField(words.fieldLabel(words.partitions, name), added.partitions, (partitions) => change({ partitions })),
+        numberField(words.fieldLabel(words.copies, name), added.copies, (copies) => change({ copies })),
       ]
     : [name, partitions, copies];
   return html`<tr>
     ${cells.map((cell) => html`<td>${cell}</td>`)}
-    <td>${numberField(words.of(words.minIsr, name), minIsr, setMinIsr)}</td>
+    <td>${numberField(words.fieldLabel(words.minIsr, name), minIsr, setMinIsr)}</td>
     <td>${button('×', remove, { label: words.remove(name) })}</td>
   </tr>`;
 }
@@ -134,10 +136,10 @@ function textField(label: string, value: string, set: (value: string) => void): 
     @change=${({ target }: Event) => set((target as HTMLInputElement).value.trim())} />`;
 }
 
-function numberField(label: string, value: number, set: (value: number) => void, least = 1): TemplateResult {
+function numberField(label: string, value: number, set: (value: number) => void, min = 1): TemplateResult {
   const changed = ({ target }: Event) => {
     const field = target as HTMLInputElement;
     if (field.reportValidity()) set(field.valueAsNumber);
   };
-  return html`<input type="number" required min=${least} max=${MAX_INT32} aria-label=${label} .value=${String(value)} @change=${changed} />`;
+  return html`<input type="number" required min=${min} max=${MAX_INT32} aria-label=${label} .value=${String(value)} @change=${changed} />`;
 }

@@ -1,23 +1,25 @@
-// Small controls that the views of the page "Your cluster" share.
+// Small controls that the views of the page "Your cluster" share. That page has its own style sheet.
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { copyText } from '../panel/controls';
 import { clusterWords as words } from '../text/cluster';
 
-interface ButtonOptions {
-  variant?: 'primary' | 'link';
-  pressed?: boolean;
-  /** For screen readers, where the text alone is ambiguous. */
-  label?: string;
-}
+/** `label` is for screen readers, where the text alone is ambiguous. */
+type ButtonOptions = { variant?: 'primary' | 'link'; pressed?: boolean; label?: string };
 
-export function button(
-  text: string,
-  onClick: () => void,
-  { variant, pressed, label }: ButtonOptions = {},
-): TemplateResult {
+export function button(text: string, onClick: () => void, { variant, pressed, label }: ButtonOptions = {}) {
   return html`<button type="button" class=${variant ?? nothing} aria-pressed=${pressed ?? nothing} aria-label=${label ?? nothing}
     @click=${onClick}>${text}</button>`;
+}
+
+export const linkButton = (text: string, onClick: () => void) => button(text, onClick, { variant: 'link' });
+
+/** A drop-down list under a title. `choose` gets the index of the chosen option. */
+export function titledDropDown(title: string, options: string[], chosen: number, choose: (index: number) => void) {
+  return html`<label class="row choice"><strong>${title}</strong>
+    <select @change=${({ target }: Event) => choose((target as HTMLSelectElement).selectedIndex)}>
+      ${options.map((option, index) => html`<option .selected=${index === chosen}>${option}</option>`)}</select></label>`;
 }
 
 export function errorNote(error: string | null): TemplateResult | typeof nothing {
@@ -28,23 +30,18 @@ export function errorNote(error: string | null): TemplateResult | typeof nothing
 const SHOWN_CHARACTERS = 4_000;
 
 /** A shell command with a Copy button. If the clipboard is not available, the button selects the text instead. */
-export function command(text: string): unknown {
+export function copyableCommand(text: string): unknown {
   const copy = async ({ currentTarget }: Event) => {
-    const pressed = currentTarget as HTMLElement;
-    try {
-      await navigator.clipboard.writeText(text);
-      pressed.textContent = words.copied;
-    } catch {
-      const code = pressed.previousElementSibling as Element;
-      code.textContent = text;
-      getSelection()?.selectAllChildren(code);
-      pressed.textContent = words.selected;
-    }
+    const copyButton = currentTarget as HTMLElement;
+    const isCopied = await copyText(text);
+    copyButton.textContent = isCopied ? words.copied : words.selected;
+    if (isCopied) return;
+    const code = copyButton.previousElementSibling as Element;
+    code.textContent = text;
+    getSelection()?.selectAllChildren(code);
   };
   const shown = text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)} …` : text;
-  // Keyed, so that another command gets a new button that no longer says that it has copied.
-  return keyed(
-    text,
-    html`<div class="command"><code tabindex="0" .textContent=${shown}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`,
-  );
+  const row = html`<div class="command"><code tabindex="0" .textContent=${shown}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`;
+  // Another command gets new elements, so that its button does not still say "Copied".
+  return keyed(text, row);
 }

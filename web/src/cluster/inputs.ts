@@ -1,13 +1,15 @@
-// Inputs other than a paste: the example, the initial cluster of the builder, and the input saved in session storage.
+// Inputs of the page "Your cluster" other than a paste: the example, the cluster that editing by hand starts with, and the input
+// saved in session storage. An input is a pasted text with `Choices`: what the user has added to it or corrected.
 
 import type { Choices } from '../engine/plan';
 import type { PlannerInput } from '../engine/planner_service';
+import { tryStorage } from '../model/tab_storage';
 
 const KEY = 'highwater.cluster';
 /** Browsers store about five million characters for an origin. */
 const MAX_STORED_CHARACTERS = 5_000_000;
 
-export const noChoices: Choices = {
+export const NO_CHOICES: Choices = {
   down: {},
   caughtUp: [],
   minIsr: null,
@@ -23,11 +25,10 @@ export const noChoices: Choices = {
   throttle: '',
 };
 
-/** The cluster that the builder starts with. */
-export const starter: PlannerInput = {
+export const BUILDER_START: PlannerInput = {
   text: '',
   choices: {
-    ...noChoices,
+    ...NO_CHOICES,
     addedBrokers: [1, 2, 3],
     addedTopics: [{ name: 'orders', partitions: 3, copies: 3 }],
     topicMinIsr: { orders: 2 },
@@ -35,7 +36,7 @@ export const starter: PlannerInput = {
 };
 
 /** An invented cluster. Broker 1001 is outside the ISR of two partitions. */
-export const example = `kafka-1:9092 (id: 1001 rack: a isFenced: false) -> (
+export const EXAMPLE_PASTE = `kafka-1:9092 (id: 1001 rack: a isFenced: false) -> (
 kafka-2:9092 (id: 1002 rack: b isFenced: false) -> (
 kafka-3:9092 (id: 1003 rack: c isFenced: false) -> (
 kafka-4:9092 (id: 1004 rack: a isFenced: false) -> (
@@ -53,21 +54,15 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
   Topic: payments  Partition: 2  Leader: 1005  Replicas: 1005,1002  Isr: 1005,1002
 `;
 
-/** Saves the input until the tab is closed. */
-export function save(input: PlannerInput): void {
-  try {
+/** Saves the input until the tab is closed. If storage is forbidden or full, the cluster lasts only until a reload. */
+export function saveInput(input: PlannerInput): void {
+  tryStorage(() => {
     sessionStorage.removeItem(KEY);
     if (input.text.length < MAX_STORED_CHARACTERS) sessionStorage.setItem(KEY, JSON.stringify(input));
-  } catch {
-    // Storage is forbidden or full. The cluster then lasts until a reload.
-  }
+  });
 }
 
-export function saved(): PlannerInput | null {
-  try {
-    const input = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
-    return typeof input?.text === 'string' ? { text: input.text, choices: { ...noChoices, ...input.choices } } : null;
-  } catch {
-    return null;
-  }
+export function loadSavedInput(): PlannerInput | null {
+  const input = tryStorage(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null'));
+  return typeof input?.text === 'string' ? { text: input.text, choices: { ...NO_CHOICES, ...input.choices } } : null;
 }

@@ -1,38 +1,38 @@
-// The lag table: a consumer group's partitions and offsets, in the order of the answer's findings. It replaces the replica grid.
+// The lag table of the page "Your cluster": a consumer group's partitions and offsets. The rows follow the answer's findings,
+// each of which lists partitions and has a `tone` that says how bad it is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Finding } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
-import { button } from './controls';
-import { type ClusterModel, COLUMNS, type Result } from './model';
+import { linkButton, titledDropDown } from './controls';
+import { type ClusterModel, PARTITIONS_PER_PAGE, type Result } from './model';
+
+/** A full bar stands for at least this many records, so that a lag of 1 does not look large. */
+const MIN_FULL_BAR_LAG = 20;
 
 export function lagTable(model: ClusterModel, { overview: { groups }, answer }: Result, group: string): TemplateResult {
-  const rows = new Map(groups.find(({ name }) => name === group)?.rows.map((row) => [row.partition, row]));
-  const shown = answer.findings
-    .flatMap(({ tone, partitions }) =>
-      partitions.flatMap((name) => rows.get(name) ?? []).map((row) => ({ ...row, tone, size: Number(row.lag) || 0 })),
-    )
-    .slice(0, model.state.columns);
-  // A full bar stands for at least 20 records, so that a lag of 1 does not look large.
-  const fullBarLag = Math.max(20, ...shown.map(({ size }) => size));
-  const choose = ({ target }: Event) => model.ask({ kind: 'lag', group: (target as HTMLSelectElement).value });
-  const choice = html`<label class="row choice"><strong>${words.lag.group}</strong>
-    <select @change=${choose}>${groups.map(({ name }) => html`<option value=${name} .selected=${name === group}>${name}</option>`)}</select></label>`;
-  const more = html`<p class="row quiet">${words.partitionsShown(shown.length, rows.size)}
-    ${button(words.showMore, () => model.set({ columns: shown.length + COLUMNS }), { variant: 'link' })}</p>`;
+  const rowByPartition = new Map(groups.find(({ name }) => name === group)?.rows.map((row) => [row.partition, row]));
+  const rowsOf = ({ tone, partitions }: Finding) =>
+    partitions.flatMap((name) => rowByPartition.get(name) ?? []).map((row) => ({ ...row, tone }));
+  const rows = answer.findings.flatMap(rowsOf).slice(0, model.state.partitionLimit);
+  const fullBarLag = Math.max(MIN_FULL_BAR_LAG, ...rows.map(({ lag }) => Number(lag) || 0));
+  const names = groups.map(({ name }) => name);
+  const chooseGroup = (index: number) => model.ask({ kind: 'lag', group: names[index] ?? group });
+  const showMore = html`<p class="row quiet">${words.partitionsShown(rows.length, rowByPartition.size)}
+    ${linkButton(words.showMore, () => model.set({ partitionLimit: rows.length + PARTITIONS_PER_PAGE }))}</p>`;
+  const tableRow = ({ partition, saved, end, lag, member, tone }: (typeof rows)[number]) => html`<tr>
+    <th scope="row"><strong>${partition}</strong></th><td>${saved}</td><td>${end}</td>
+    <td class="lag-bar ${tone}" .style=${`--share:${(Number(lag) || 0) / fullBarLag}`}>${lag}</td>
+    <td class="member quiet" title=${member}>${member}</td>
+  </tr>`;
   return html`<div class="replicas">
-    ${groups.length > 1 ? choice : nothing}
+    ${groups.length > 1 ? titledDropDown(words.lag.group, names, names.indexOf(group), chooseGroup) : nothing}
     <div class="grid lags" role="region" tabindex="0" aria-label=${words.lag.table(group)}>
       <table>
         <thead><tr>${words.lag.titles.map((title) => html`<th class="quiet" scope="col">${title}</th>`)}</tr></thead>
-        <tbody>${shown.map(
-          ({ partition, saved, end, lag, member, tone, size }) => html`<tr>
-            <th scope="row"><strong>${partition}</strong></th><td>${saved}</td><td>${end}</td>
-            <td class="lag-bar ${tone}" .style=${`--share:${size / fullBarLag}`}>${lag}</td>
-            <td class="member quiet" title=${member}>${member}</td>
-          </tr>`,
-        )}</tbody>
+        <tbody>${rows.map(tableRow)}</tbody>
       </table>
     </div>
-    ${shown.length < rows.size ? more : nothing}
+    ${rows.length < rowByPartition.size ? showMore : nothing}
   </div>`;
 }

@@ -1,19 +1,21 @@
-// The state of the Your cluster page and the actions that change it. The result is replaced only after the planner accepts a change.
+// The state of the page "Your cluster" and the actions that change it. The planner is the module, run in a worker, that reads a
+// paste and answers questions about it. Its input is the pasted text with `Choices`: what the user has added or corrected.
+// The result is replaced only after the planner has accepted a change.
 
 import type { AnswerView, Choices, Columns, Overview, Question } from '../engine/plan';
 import { PlannerClient } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import { InvalidInputError } from '../engine/worker_client';
 import { clusterWords as words } from '../text/cluster';
-import { fileText } from '../text/file_text';
-import { noChoices } from './inputs';
+import { readTextFiles } from '../text/file_text';
+import { NO_CHOICES } from './inputs';
 
-/** Twice the limit of the planner (the module that reads a paste and answers), because UTF-16 files are twice as large. */
+/** Twice the planner's limit, because UTF-16 files are twice as large. */
 const MAX_MEBIBYTES = 128;
 /** A text area with more than this stalls the page. */
 const EDITABLE_CHARACTERS = 300_000;
 /** The grid shows this many partitions at first, and this many more on request. */
-export const COLUMNS = 40;
+export const PARTITIONS_PER_PAGE = 40;
 
 export interface Result extends AnswerView {
   input: PlannerInput;
@@ -22,62 +24,47 @@ export interface Result extends AnswerView {
   columns: Columns;
 }
 
-export interface ClusterState {
-  result: Result | null;
+export class ClusterState {
+  result: Result | null = null;
   /** The text in the paste field; null while the answers are shown. */
-  draft: string | null;
+  draft: string | null = '';
   /** The paste is too long for the field, so the field holds only what is to be added. */
-  isAdding: boolean;
+  isAppending = false;
   /** Earlier inputs, for Undo. */
-  undoStack: readonly PlannerInput[];
+  undoStack: readonly PlannerInput[] = [];
   /** The latest paste has replaced another cluster. */
-  hasReplaced: boolean;
-  isBusy: boolean;
-  error: string | null;
-  /** How many changes were refused so far. */
-  refusals: number;
-  notesOpen: boolean;
-  builderOpen: boolean;
-  filter: string;
+  hasReplaced = false;
+  /** The input that the planner is working on. Further changes build on it, so that none is lost. */
+  pendingInput: PlannerInput | null = null;
+  error: string | null = null;
+  /** Counts rejected changes, so that a form can tell when to reset its fields. */
+  rejectionCount = 0;
+  notesOpen = true;
+  builderOpen = false;
+  filter = '';
   /** How many partitions the grid, or the lag table, may show. */
-  columns: number;
+  partitionLimit = PARTITIONS_PER_PAGE;
 }
 
 export class ClusterModel {
-  state: ClusterState = {
-    result: null,
-    draft: '',
-    isAdding: false,
-    undoStack: [],
-    hasReplaced: false,
-    isBusy: false,
-    error: null,
-    refusals: 0,
-    notesOpen: true,
-    builderOpen: false,
-    filter: '',
-    columns: COLUMNS,
-  };
+  state = new ClusterState();
   readonly #planner = new PlannerClient();
-  readonly #play: (story: string) => void;
-  readonly #changed: () => void;
-  /** The input of the pending request. Further changes build on it, so that none is lost. */
-  #pending: PlannerInput | null = null;
+  readonly #openStory: (story: string) => void;
+  readonly #onChange: () => void;
   /** The latest paste, which may turn out to be a story. */
   #latestPaste: PlannerInput | null = null;
-  /** Numbers the requests, so that a stale result is dropped. */
-  #requestCount = 0;
+  /** A newer request aborts it, so that its result is dropped. */
+  #latestRequest = new AbortController();
   #isLoadingColumns = false;
 
-  /** `play` opens a story on the stage. */
-  constructor(changed: () => void, play: (story: string) => void) {
-    this.#play = play;
-    this.#changed = changed;
+  constructor(onChange: () => void, openStory: (story: string) => void) {
+    this.#onChange = onChange;
+    this.#openStory = openStory;
   }
 
   set(change: Partial<ClusterState>): void {
     this.state = { ...this.state, ...change };
-    this.#changed();
+    this.#onChange();
   }
 
   end(): void {
@@ -87,9 +74,9 @@ export class ClusterModel {
   /** Imports a paste, or files that are read as one text. A story is opened on the stage instead. */
   async importText(content: string | readonly Blob[]): Promise<void> {
     try {
-      const text = typeof content === 'string' ? content : await textOf(content);
+      const text = typeof content === 'string' ? content : await readWithinLimit(content);
       const hasReplaced = this.state.result !== null || this.state.undoStack.length > 0;
-      this.#latestPaste = { text, choices: noChoices };
+      this.#latestPaste = { text, choices: NO_CHOICES };
       this.open(this.#latestPaste, { hasReplaced });
     } catch (error) {
       this.#fail(error);
@@ -98,135 +85,135 @@ export class ClusterModel {
 
   editPaste(): void {
     const text = this.state.result?.input.text ?? '';
-    const isAdding = text.length > EDITABLE_CHARACTERS;
-    this.set({ draft: isAdding ? '' : text, isAdding, error: null });
+    const isAppending = text.length > EDITABLE_CHARACTERS;
+    this.set({ draft: isAppending ? '' : text, isAppending, error: null });
   }
 
   /** Reads the paste field. Choices are kept if the text was only added to. */
   readDraft(draft: string): void {
     const input = this.state.result?.input;
-    const text = this.state.isAdding ? `${input?.text}\n${draft}` : draft;
+    const text = this.state.isAppending ? `${input?.text}\n${draft}` : draft;
     const isExtended = input !== undefined && input.text !== '' && text.includes(input.text.trim());
-    this.open({ text, choices: isExtended ? input.choices : noChoices });
+    this.open({ text, choices: isExtended ? input.choices : NO_CHOICES });
   }
 
+  /** Merges the latest paste into the cluster that it replaced. */
   addToPrevious(): void {
     const previous = this.state.undoStack.at(-1);
     if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.result?.input.text}` });
   }
 
+  /** Shows the suggested answer for an input. `onSuccess` is merged into the state if the planner accepts it. */
   open(input: PlannerInput, onSuccess: Partial<ClusterState> = {}): void {
     // If the planner rejects the text, it stays in the field so that the user can correct it.
     const isEditable = input.text.length <= EDITABLE_CHARACTERS;
-    const onFailure = isEditable ? { draft: input.text, isAdding: false } : {};
-    void this.#run(input, null, { notesOpen: true, filter: '', ...onSuccess }, onFailure);
+    const onFailure = isEditable ? { draft: input.text, isAppending: false } : {};
+    void this.#request(input, null, { notesOpen: true, filter: '', ...onSuccess }, onFailure);
   }
 
   /** Changes which partitions the grid shows. Changes made while a request is pending are coalesced. */
-  async showColumns(change: Partial<Pick<ClusterState, 'filter' | 'columns'>>): Promise<void> {
+  async showColumns(change: Partial<Pick<ClusterState, 'filter' | 'partitionLimit'>>): Promise<void> {
     this.set(change);
-    const { result, filter, columns: limit, isBusy } = this.state;
-    if (result === null || isBusy || this.#isLoadingColumns) return;
+    const { result, filter, partitionLimit, pendingInput } = this.state;
+    if (result === null || pendingInput !== null || this.#isLoadingColumns) return;
     this.#isLoadingColumns = true;
     try {
-      const columns = await this.#planner.columns(result.input, result.question, filter, limit);
+      const { input, question } = result;
+      const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: partitionLimit });
       this.#isLoadingColumns = false;
       if (this.state.result === result) this.set({ result: { ...result, columns } });
-      if (this.state.filter !== filter || this.state.columns !== limit) await this.showColumns({});
+      if (this.state.filter !== filter || this.state.partitionLimit !== partitionLimit) await this.showColumns({});
     } catch (error) {
       this.#fail(error);
     }
   }
 
   ask(question: Question): void {
-    const input = this.#pending ?? this.state.result?.input;
-    if (input) void this.#run(input, question, { notesOpen: false });
+    const input = this.state.pendingInput ?? this.state.result?.input;
+    if (input) void this.#request(input, question, { notesOpen: false });
   }
 
   /** Changes the user's choices about the cluster, such as added brokers, and asks the current question again. */
-  choose(change: (choices: Choices) => Partial<Choices>): void {
+  changeChoices(change: (choices: Choices) => Partial<Choices>): void {
     const { result } = this.state;
     if (result === null) return;
-    const { text, choices } = this.#pending ?? result.input;
-    void this.#run({ text, choices: { ...choices, ...change(choices) } }, result.question, {});
+    const { text, choices } = this.state.pendingInput ?? result.input;
+    void this.#request({ text, choices: { ...choices, ...change(choices) } }, result.question, {});
   }
 
-  refuse(error: string): void {
-    this.set({ error, refusals: this.state.refusals + 1 });
+  showRejection(error: string): void {
+    this.set({ error, rejectionCount: this.state.rejectionCount + 1 });
   }
 
   undo(): void {
     const { undoStack, result } = this.state;
     const previous = undoStack.at(-1);
-    if (previous) void this.#run(previous, result?.question ?? null, { undoStack: undoStack.slice(0, -1) });
+    if (previous) void this.#request(previous, result?.question ?? null, { undoStack: undoStack.slice(0, -1) });
   }
 
-  /** Asks the planner, and shows its answer unless a newer request has started. A null question means the suggested one. */
-  async #run(
+  /** Shows the planner's answer, unless a newer request has started. The planner suggests a question if none applies. */
+  async #request(
     input: PlannerInput,
     requested: Question | null,
     onSuccess: Partial<ClusterState>,
     onFailure: Partial<ClusterState> = {},
   ): Promise<void> {
-    const requestNumber = ++this.#requestCount;
+    this.#latestRequest.abort();
+    this.#latestRequest = new AbortController();
+    const { signal } = this.#latestRequest;
     const { result: before, undoStack } = this.state;
-    this.#pending = input;
     this.#isLoadingColumns = false;
-    this.set({ isBusy: true, error: null });
+    this.set({ pendingInput: input, error: null });
     try {
-      if (input === this.#latestPaste && before?.input !== input && (await this.#planner.isStory(input))) {
-        if (requestNumber !== this.#requestCount) return;
-        this.#pending = null;
-        this.set({ isBusy: false });
-        return this.#play(input.text);
+      const isNewInput = before?.input !== input;
+      if (isNewInput && input === this.#latestPaste && (await this.#planner.ask(input, { kind: 'is-story' }))) {
+        signal.throwIfAborted();
+        this.set({ pendingInput: null });
+        return this.#openStory(input.text);
       }
-      const overview = before?.input === input ? before.overview : await this.#planner.overview(input);
-      const question = applicableQuestion(requested, overview);
-      if (requestNumber !== this.#requestCount) return;
-      const view = await this.#planner.answer(input, question);
-      if (requestNumber !== this.#requestCount) return;
+      const overview = before?.input === input ? before.overview : await this.#planner.ask(input, { kind: 'overview' });
+      const question = requested && hasSubjectOf(requested, overview) ? requested : overview.suggested;
+      signal.throwIfAborted();
+      const answer = await this.#planner.ask(input, { kind: 'answer', question });
+      signal.throwIfAborted();
       const filter = onSuccess.filter ?? this.state.filter;
-      const columns = await this.#planner.columns(input, question, filter, COLUMNS);
-      if (requestNumber !== this.#requestCount) return;
-      this.#pending = null;
+      const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: PARTITIONS_PER_PAGE });
+      signal.throwIfAborted();
       this.set({
-        result: { input, overview, question, columns, ...view },
-        undoStack: before === null || before.input === input ? undoStack : [...undoStack, before.input],
+        result: { input, overview, question, columns, ...answer },
+        undoStack: before && isNewInput ? [...undoStack, before.input] : undoStack,
         draft: null,
-        isAdding: false,
+        isAppending: false,
         hasReplaced: false,
-        isBusy: false,
-        columns: COLUMNS,
+        pendingInput: null,
+        partitionLimit: PARTITIONS_PER_PAGE,
         ...onSuccess,
       });
       if (this.state.filter !== filter) await this.showColumns({});
     } catch (error) {
-      if (requestNumber === this.#requestCount) this.#fail(error, onFailure);
+      if (!signal.aborted) this.#fail(error, onFailure);
     }
   }
 
   #fail(error: unknown, change: Partial<ClusterState> = {}): void {
-    this.#pending = null;
     this.#isLoadingColumns = false;
-    this.set({ ...change, isBusy: false });
-    this.refuse(error instanceof InvalidInputError ? error.message : words.failed(String(error)));
+    this.set({ ...change, pendingInput: null });
+    this.showRejection(error instanceof InvalidInputError ? error.message : words.failed(String(error)));
   }
 }
 
-async function textOf(files: readonly Blob[]): Promise<string> {
+async function readWithinLimit(files: readonly Blob[]): Promise<string> {
   const bytes = files.reduce((sum, file) => sum + file.size, 0);
   if (bytes > MAX_MEBIBYTES * 2 ** 20) throw new InvalidInputError(words.tooLarge(MAX_MEBIBYTES));
-  const texts = await Promise.all(files.map(async (file) => fileText(new Uint8Array(await file.arrayBuffer()))));
-  return texts.join('\n');
+  return readTextFiles(files);
 }
 
-/** The question if the cluster has what it is about, otherwise the one that the paste suggests. */
-function applicableQuestion(question: Question | null, overview: Overview): Question {
-  const { brokers, groups, controllers, suggested } = overview;
-  if (question === null) return suggested;
-  if (question.kind === 'reassignment') return overview.hasReassignment ? question : suggested;
-  if (question.kind === 'controllers') return controllers.length > 0 ? question : suggested;
-  if (question.kind === 'lag') return groups.some(({ name }) => name === question.group) ? question : suggested;
-  if (question.kind !== 'what-if') return question;
-  return brokers.some(({ broker }) => [broker.id, broker.rack].includes(question.target)) ? question : suggested;
+/** Whether the cluster has what the question is about. */
+function hasSubjectOf(question: Question, { brokers, groups, controllers, hasReassignment }: Overview): boolean {
+  if (question.kind === 'reassignment') return hasReassignment;
+  if (question.kind === 'controllers') return controllers.length > 0;
+  if (question.kind === 'lag') return groups.some(({ name }) => name === question.group);
+  if (question.kind === 'what-if')
+    return brokers.some(({ broker }) => [broker.id, broker.rack].includes(question.target));
+  return true;
 }

@@ -1,34 +1,36 @@
-// The Your cluster page: a lazily loaded chunk that fills the page below the header. It has its own shadow root and state, and reaches
-// the rest of the page only by opening a story text.
+// The page "Your cluster", which fills the window below the header. It has its own shadow root and state. The planner is the
+// module that reads a paste and answers questions about it.
 
 import { html, nothing, render } from 'lit/html.js';
+import type { Question } from '../engine/plan';
 import { isPlannerLoaded, loadPlanner } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import type { PastedContent } from '../model/intent';
 import type { Store } from '../model/store';
 import { noStorage } from '../model/tab_storage';
+import { setModal } from '../panel/controls';
 import { sharedStyleSheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
 import { partLoading } from '../text/problem';
-import { answers } from './answers';
-import { builder } from './builder';
+import { type PageActions, resultView } from './answers';
+import { builderForm } from './builder';
 import style from './cluster.css?inline';
-import { entry } from './entry';
-import { save, saved } from './inputs';
-import { ClusterModel, type Result } from './model';
+import { loadSavedInput, saveInput } from './inputs';
+import { ClusterModel } from './model';
+import { pasteForm } from './paste_form';
 
 export class ClusterPage {
   readonly #root: ShadowRoot;
   readonly #model = new ClusterModel(
     () => this.#draw(),
-    (story) => this.#openOnStage(story, false),
+    (story) => this.#openOnStage(story),
   );
   readonly #store: Store;
   #wasOpened = false;
   #savedInput: PlannerInput | null = null;
   /** Open the Share dialog once the story has opened, which closes this page. */
   #shareAfterOpening = false;
-  #lastDrawnResult: Result | null = null;
+  #lastDrawnQuestion: Question | undefined;
 
   constructor(page: ShadowRoot, store: Store) {
     this.#store = store;
@@ -40,16 +42,16 @@ export class ClusterPage {
     void loadPlanner();
   }
 
-  /** `true` opens the page without a paste. The first call also restores the cluster that this tab has saved. */
+  /** `true` opens the page without a paste. The first call restores this tab's saved cluster, or lets Undo return to it. */
   open(pasted: PastedContent | true): void {
-    const isFirstOpening = !this.#wasOpened;
+    const restored = !this.#wasOpened && this.#canUseStorage ? loadSavedInput() : null;
     this.#wasOpened = true;
-    if (isFirstOpening && this.#canUseStorage) this.#savedInput = saved();
+    this.#savedInput ??= restored;
     this.#draw();
-    if (isFirstOpening && pasted !== true && this.#savedInput !== null)
-      this.#model.set({ undoStack: [this.#savedInput] });
-    if (pasted !== true) void this.#model.importText(pasted.content);
-    else if (isFirstOpening && this.#savedInput !== null) this.#model.open(this.#savedInput);
+    if (pasted !== true) {
+      if (restored !== null) this.#model.set({ undoStack: [restored] });
+      void this.#model.importText(pasted.content);
+    } else if (restored !== null) this.#model.open(restored);
     else this.#root.querySelector('textarea')?.focus({ preventScroll: true });
   }
 
@@ -63,8 +65,8 @@ export class ClusterPage {
     this.#model.end();
   }
 
-  readonly #openOnStage = (text: string, share: boolean): void => {
-    this.#shareAfterOpening = share;
+  readonly #openOnStage: PageActions['openOnStage'] = (text, options) => {
+    this.#shareAfterOpening = options?.thenShare ?? false;
     this.#store.send({ kind: 'own-story', text, title: words.name });
   };
 
@@ -74,7 +76,7 @@ export class ClusterPage {
   }
 
   #busyText(): string {
-    if (isPlannerLoaded()) return words.busy;
+    if (isPlannerLoaded) return words.busy;
     // A failed download is ignored here, because `ClusterModel` reports it.
     loadPlanner().then(
       () => this.#draw(),
@@ -85,7 +87,8 @@ export class ClusterPage {
 
   #draw(): void {
     const model = this.#model;
-    const { result, draft, isBusy, builderOpen } = model.state;
+    const { result, draft, builderOpen } = model.state;
+    const isBusy = model.state.pendingInput !== null;
     const stageStory = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null)) ?? null;
     const shown = draft === null ? result : null;
     // A cluster that was built by clicking has no pasted text, so its story's setup is searched instead.
@@ -94,25 +97,23 @@ export class ClusterPage {
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
-          ${shown === null ? entry(model, stageStory) : answers(model, shown, this.#openOnStage, findLoss)}
+          ${shown === null ? pasteForm(model, stageStory) : resultView(model, shown, { openOnStage: this.#openOnStage, findLoss })}
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
         <dialog aria-label=${words.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>
-          ${builderOpen && result !== null ? builder(model, result) : nothing}
+          ${builderOpen && result !== null ? builderForm(model, result) : nothing}
         </dialog>`,
       this.#root,
     );
-    const dialog = this.#root.querySelector('dialog') as HTMLDialogElement;
-    if (!builderOpen) dialog.close();
-    else if (!dialog.open) dialog.showModal();
-    // The control that was pressed may be gone.
+    setModal(this.#root.querySelector('dialog') as HTMLDialogElement, builderOpen);
+    // The control that had the focus may be gone.
     if (hadFocus && this.#root.activeElement === null)
       this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
-    if (shown?.question !== this.#lastDrawnResult?.question) this.#scrollToAnswer();
-    this.#lastDrawnResult = shown;
+    if (shown?.question !== this.#lastDrawnQuestion) this.#scrollToAnswer();
+    this.#lastDrawnQuestion = shown?.question;
     if (this.#canUseStorage && result !== null && result.input !== this.#savedInput) {
       this.#savedInput = result.input;
-      save(result.input);
+      saveInput(result.input);
     }
   }
 

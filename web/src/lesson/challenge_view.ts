@@ -1,143 +1,142 @@
-// Draws a challenge: the task above the stage, and beside the stage the goal, the moves, the time controls and the hints.
+// Draws a challenge: the task above the stage, and beside the stage the goals, the moves, the time controls and the hints.
+// A verdict is the engine's judgement of the goals. An ending is a story line that puts the learner's moves to the test.
+// `data-news` marks what is scrolled into view when its value changes.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Challenge, Verdict } from '../engine/view';
-import type { ShownRun, State } from '../model/state';
+import type { ShownRun } from '../model/state';
 import { withTerms } from '../panel/terms';
-import { pageWords } from '../text/page';
 import { challengeWords as words } from '../text/learn';
-import { formatSeconds, formatDuration } from '../text/quantity';
-import type { ChallengePlay } from './challenge';
+import { pageWords } from '../text/page';
+import { formatDuration, formatSeconds } from '../text/quantity';
+import { type ChallengePlay, isDecided } from './challenge';
 
 /** The durations (µs) that the wait buttons offer. */
 const WAITS = [100_000, 1_000_000, 10_000_000];
 
-/** A button that is off stays focusable, so that the keyboard does not lose its place. */
-const action = (label: unknown, className: string, press: () => unknown, isEnabled = true) =>
-  html`<button type="button" class=${className} aria-disabled=${!isEnabled} @click=${() => isEnabled && press()}>${label}</button>`;
-
-/** A label does not wrap between "broker" and its number. */
-const withUnbrokenNumber = (label: string) => label.replace(/ (?=\d+$)/, '\u00a0');
+/** A disabled button stays focusable, so that the keyboard does not lose its place. */
+const actionButton = (label: unknown, className: string, onClick: () => unknown, isEnabled = true) =>
+  html`<button type="button" class=${className} aria-disabled=${!isEnabled} @click=${() => isEnabled && onClick()}>${label}</button>`;
 
 const withGlossaryTerms = (text: string) => guard([text], () => withTerms(text));
 
-export function challengeView(play: ChallengePlay, state: State, shown: ShownRun, navigation: unknown): unknown {
+export function challengeView(play: ChallengePlay, shown: ShownRun, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
-  const statusLine = notice || status(play, state, shown, verdict);
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${withGlossaryTerms(challenge.text)}</p>
-      <p class="now">${statusLine || words.timeIsPaused}</p>
+      <p class="now">${notice || statusLine(play, shown) || words.timeIsPaused}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
-      ${goal(play, verdict)} ${moves(play, verdict)}
-      <div class="lesson-help">${help(play, state, verdict)}${navigation}</div>
+      ${goalList(play, verdict)} ${moveButtons(play, verdict)}
+      <div class="lesson-help">${hintsAndHelp(play, verdict)}${navigation}</div>
     </section>
-    ${timeControls(play, state, shown)}`;
+    ${timeControls(play, shown)}`;
 }
 
-/** Of the narration only the headline is shown. Its further sentences assume the clients and the pace of free play. */
-function status(play: ChallengePlay, { idleStop: stopped }: State, { caption, narration }: ShownRun, verdict: Verdict): unknown {
-  const isStuck = stopped !== null && verdict.solvedAt === null && !verdict.failed && play.challenge.ending === null;
-  const more = isStuck ? words.atRest : narration === null ? (caption?.text ?? '') : '';
-  return caption === null ? more : html`<b>${caption.headline}</b> ${withGlossaryTerms(more)}`;
+/** After a move, only the headline of the engine's narration is shown. Its further sentences assume free play. */
+function statusLine({ context, challenge, verdict }: ChallengePlay, { caption, narration }: ShownRun): unknown {
+  const isStuck = context.store.state.idleStop !== null && !isDecided(verdict) && challenge.ending === null;
+  const storyText = narration === null ? (caption?.text ?? '') : '';
+  const text = isStuck ? words.atRest : storyText;
+  return caption === null ? text : html`<b>${caption.headline}</b> ${withGlossaryTerms(text)}`;
 }
 
-function goal(play: ChallengePlay, { parts, moves, solvedAt, failed }: Verdict): TemplateResult {
+function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, failed }: Verdict): TemplateResult {
   const { goals, closing, ending } = play.challenge;
   const isSolved = solvedAt !== null;
-  const next = isSolved ? play.context.nextLevel() : null;
-  const part = (text: string, index: number) => {
-    const isMissed = failed && ending !== null && parts[index] === 'open';
-    const state = isMissed ? 'broken' : (parts[index] ?? 'open');
+  const isCourseLevel = play.context.progress() !== null;
+  const goalItem = (text: string, index: number) => {
+    // A goal that is still open after a failed ending can no longer be reached.
+    const isMissed = failed && ending !== null && goalStates[index] === 'open';
+    const state = isMissed ? 'broken' : (goalStates[index] ?? 'open');
     return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.goalStates[state]} </span>${text}</span></li>`;
   };
-  const solved = () =>
-    play.isOwnWork ? `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim() : words.solutionWasShown;
-  const outcome = isSolved ? solved() : failed ? words.failed : '';
-  return html`<div class="goal" data-news=${isSolved ? 'solved' : failed ? 'failed' : nothing}>
+  const score = `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim();
+  const outcome = isSolved ? (play.isOwnWork ? score : words.solutionWasShown) : failed && words.failed;
+  return html`<div class="goal" data-news=${outcome ? (isSolved ? 'solved' : 'failed') : nothing}>
     <h3>${words.goal}</h3>
     <div role="status" aria-atomic="false">
-      <ul>${goals.map(part)}</ul>
+      <ul>${goals.map(goalItem)}</ul>
       ${outcome ? html`<p class="verdict">${outcome}</p>` : nothing}
-      ${!outcome && play.isFinishing ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
+      ${!outcome && play.hasEndingStarted ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
       ${isSolved && closing ? html`<p class="closing">${withGlossaryTerms(closing)}</p>` : nothing}
     </div>
-    ${next === null ? nothing : action(pageWords.nextLevel, 'primary', next)}
+    ${isSolved && isCourseLevel ? actionButton(pageWords.nextLevel, 'primary', play.context.openNextLevel) : nothing}
   </div>`;
 }
 
-/** How a number of moves compares with the shortest solution. `moves` is null while the player is still at it. */
+/** How a number of moves compares with the shortest solution. `moves` is null while the challenge is not solved. */
 function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | null): string {
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';
   return isShortest ? words.fewest(fewest) : words.bestKnown(fewest);
 }
 
-function moves(play: ChallengePlay, { available, moves, solvedAt, failed }: Verdict): TemplateResult {
+function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
   const { challenge } = play;
   const { ending } = challenge;
-  const isOver = solvedAt !== null || failed;
-  const move = ({ label, line }: Challenge['moves'][number], index: number) => {
-    const isEnabled = !isOver && available[index] === true;
-    const press = () => (isEnabled ? play.move(line) : play.say(isOver ? words.failed : words.moveUnavailable));
-    return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${press}>${withUnbrokenNumber(label)}</button>`;
+  const isOver = isDecided(verdict);
+  const moveButton = ({ label, line }: Challenge['moves'][number], index: number) => {
+    const isEnabled = !isOver && verdict.available[index] === true;
+    const onClick = () =>
+      isEnabled ? play.move(line) : play.showNotice(isOver ? words.failed : words.moveUnavailable);
+    // A no-break space keeps "broker" and its number on one line.
+    return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${onClick}>${label.replace(/ (?=\d+$)/, '\u00a0')}</button>`;
   };
-  return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${solvedAt !== null}>
+  const canStartEnding = !isOver && !play.hasEndingStarted;
+  return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${verdict.solvedAt !== null}>
     <h3>${words.moves}</h3>
-    <div>${challenge.moves.map(move)}${ending === null ? nothing : action(words.startTest, 'move finish', () => play.play(ending), !isOver && !play.isFinishing)}</div>
-    <p class="quiet">${words.moveCount(moves)} ${comparedWithFewest(challenge, null)}</p>
+    <div>${challenge.moves.map(moveButton)}${ending && actionButton(words.startTest, 'move finish', () => play.playLines(ending), canStartEnding)}</div>
+    <p class="quiet">${words.moveCount(verdict.moves)} ${comparedWithFewest(challenge, null)}</p>
   </div>`;
 }
 
-function timeControls(play: ChallengePlay, { playing }: State, { time, timeline }: ShownRun): TemplateResult {
-  const pause = () => play.context.store.send({ kind: 'pause' });
+function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): TemplateResult {
+  const { store } = play.context;
   const waitButton = (micros: number) =>
     html`<button type="button" class="plain" aria-label=${words.waitFor(micros)} @click=${() => play.wait(micros)}>${formatDuration(micros)}</button>`;
   return html`<div class="challenge-time" role="group" aria-label=${words.time}>
-    ${action(words.oneStep, 'primary try', () => play.step())}
-    ${playing === null ? action(words.letItRun, 'primary', () => play.run()) : action(words.pause, 'primary', pause)}
+    ${actionButton(words.oneStep, 'primary try', () => play.oneStep())}
+    ${store.state.playing === null ? actionButton(words.letItRun, 'primary', () => play.letItRun()) : actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }))}
     <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAITS.map(waitButton)}
       <span class="elapsed">${words.elapsed(formatSeconds(time - timeline.begin.time))}</span></div>
   </div>`;
 }
 
-function help(play: ChallengePlay, { actToUndo, story }: State, { solvedAt }: Verdict): TemplateResult {
-  const { challenge, context } = play;
-  const { hints } = context.notes();
-  const ownSolution = context.progress()?.solutions[0];
+/** The hints are shown one by one. The solution counts as one more hint after the last, and replaces them. */
+function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResult {
+  const { hints, solution } = play.challenge;
+  const { store, notes, saveNotes, progress } = play.context;
+  const shownCount = notes.hints;
+  const ownSolution = progress()?.solutions[0]?.text;
   const showSolution = () => {
-    context.note({ hints: challenge.hints.length + 1 });
+    saveNotes({ hints: hints.length + 1 });
     void play.showSolution();
   };
-  const hint = () =>
-    action(hints === 0 ? words.hint : words.anotherHint, 'plain', () => context.note({ hints: hints + 1 }));
-  const offer =
-    hints < challenge.hints.length && solvedAt === null
-      ? hint()
-      : challenge.solution && action(words.showSolution, 'plain', showSolution);
-  // `hints` counts the hints shown so far. `showSolution` sets it to one more than the challenge has.
-  const isSolutionListed = hints > challenge.hints.length && challenge.solution !== '';
-  return html`<div class="hints" data-news=${hints > 0 ? `hint ${hints}` : nothing} role="status" aria-atomic="false" ?hidden=${solvedAt !== null && !story?.showsSolution}>
-      ${challenge.hints.slice(0, isSolutionListed ? 0 : hints).map((text) => html`<p>${withGlossaryTerms(text)}</p>`)}
-      ${isSolutionListed ? html`<p><b>${words.solution}</b></p><ol>${solutionSteps(challenge)}</ol>` : nothing}
+  const offersHint = shownCount < hints.length && solvedAt === null;
+  const hintLabel = shownCount === 0 ? words.hint : words.anotherHint;
+  const isSolutionListed = shownCount > hints.length && solution !== '';
+  const hintTexts = hints.slice(0, shownCount).map((text) => html`<p>${withGlossaryTerms(text)}</p>`);
+  return html`<div class="hints" data-news=${shownCount > 0 ? `hint ${shownCount}` : nothing} role="status" aria-atomic="false" ?hidden=${solvedAt !== null && !store.state.story?.showsSolution}>
+      ${isSolutionListed ? html`<p><b>${words.solution}</b></p><ol>${solutionSteps(play.challenge)}</ol>` : hintTexts}
     </div>
     <div class="help-buttons">
-      ${offer}
-      ${action(pageWords.undo, 'plain', () => context.store.send({ kind: 'undo' }), actToUndo !== null)}
-      ${action(pageWords.startOver, 'plain', () => play.restart())}
-      ${ownSolution?.text ? action(words.replayOwnSolution, 'plain', () => play.replay(ownSolution.text)) : nothing}
+      ${offersHint ? actionButton(hintLabel, 'plain', () => saveNotes({ hints: shownCount + 1 })) : solution && actionButton(words.showSolution, 'plain', showSolution)}
+      ${actionButton(pageWords.undo, 'plain', () => store.send({ kind: 'undo' }), store.state.actToUndo !== null)}
+      ${actionButton(pageWords.startOver, 'plain', () => play.restart())}
+      ${ownSolution && actionButton(words.replayOwnSolution, 'plain', () => play.replay(ownSolution))}
     </div>`;
 }
 
-/** The solution in the words of the buttons. A line that has no button stands as it is. */
+/** The solution in the words of the buttons. A story line without a button is shown unchanged. */
 function solutionSteps({ solution, moves, ending }: Challenge): TemplateResult[] {
-  const inWords = (line: string) => {
+  const labelOf = (line: string) => {
     const [, count, unit] = /^run (\d+)(ms|s)$/.exec(line) ?? [];
     if (count !== undefined) return words.waitFor(Number(count) * (unit === 's' ? 1_000_000 : 1_000));
     return line === ending ? words.startTest : (moves.find((move) => move.line === line)?.label ?? line);
   };
-  return solution.split('\n').flatMap((line) => (line === '' ? [] : html`<li>${inWords(line)}</li>`));
+  return solution.split('\n').flatMap((line) => (line === '' ? [] : html`<li>${labelOf(line)}</li>`));
 }

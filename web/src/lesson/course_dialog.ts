@@ -1,157 +1,142 @@
-// The course's list of chapters and levels, with the learner's progress and the link that moves it to another browser.
+// The course: its chapters and levels, the learner's progress, and the dialog that lists them. A link can move the progress
+// to another browser.
 
-import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
-import { progressOf, readProgress, type SavedProgress, writeProgress } from '../model/progress';
-import { button, closeButton } from '../panel/controls';
+import { progressOf, readProgress, SavedProgress, writeProgress } from '../model/progress';
+import type { Store } from '../model/store';
+import { noStorage, storageKey } from '../model/tab_storage';
+import { button, closeButton, copyText } from '../panel/controls';
+import { Modal } from '../panel/modal';
+import { pageAddress } from '../share/address';
 import { pack, unpack } from '../share/packed';
 import { courseWords as words } from '../text/learn';
-import { pageWords } from '../text/page';
-import { faultWords } from '../text/problem';
-import { largeDialog } from './large_dialog';
+import { copyLinkWords } from '../text/problem';
+import style from './learn.css?inline';
 
-/** The fragment of a link that carries progress. */
+/** How the fragment of a link that carries progress begins. */
 export const PROGRESS_LINK = '#progress.';
 
-export interface CourseHost {
-  progress: SavedProgress;
-  isStored: boolean;
-  /** The address of a level; with an empty name, of the list. */
-  addressOf(name: string): string;
-  choose(level: Level): void;
-  dismiss(): void;
-}
-
-export class CourseDialog {
-  readonly #dialog: HTMLDialogElement;
-  readonly #host: CourseHost;
-  #chapters: readonly Chapter[] = [];
-  #currentLevelName: string | undefined;
+export class CourseDialog extends Modal {
+  /** Empty until the course has been downloaded. */
+  chapters: readonly Chapter[] = [];
+  readonly progress: SavedProgress;
+  readonly #store: Store;
+  readonly #openLevel: (level: Level) => void;
   #notice = '';
-  #link: { address: string; status: string } | null = null;
+  #progressLink: { address: string; copyStatus: string } | null = null;
 
-  constructor(root: ShadowRoot, host: CourseHost) {
-    this.#host = host;
-    this.#dialog = largeDialog(root, 'course', host.dismiss);
+  constructor(root: ShadowRoot, store: Store, openLevel: (level: Level) => void) {
+    const onClose = () => store.state.coursePage === '' && store.send({ kind: 'learn', page: null });
+    super(root, 'large-dialog', { name: 'course', style, onClose });
+    this.#store = store;
+    this.#openLevel = openLevel;
+    this.progress = new SavedProgress(store.storage === noStorage ? null : () => localStorage, storageKey('progress'));
   }
 
-  open(chapters: readonly Chapter[], current: string | undefined, notice: string): void {
-    [this.#chapters, this.#currentLevelName, this.#notice, this.#link] = [chapters, current, notice, null];
+  get levels(): Level[] {
+    return this.chapters.flatMap(({ levels }) => levels);
+  }
+
+  open(notice: string): void {
+    this.#notice = notice;
+    this.#progressLink = null;
     // Adding nothing reads the stored progress again, which another tab may have changed.
-    this.#host.progress.add({});
-    this.#draw();
-    if (!this.#dialog.open) this.#dialog.showModal();
+    this.progress.add({});
+    this.show(this.#content());
   }
 
-  close(): void {
-    this.#dialog.close();
-    render(nothing, this.#dialog);
-  }
-
-  end(): void {
-    this.#dialog.remove();
-  }
-
-  /** Adds the progress that a link carries, and reports the result. */
-  async receive(fragment: string): Promise<void> {
+  /** Adds the progress that a link's fragment carries, and reports the result. */
+  async importProgress(fragment: string): Promise<void> {
     const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
     const received = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
-    const before = this.#countDone(this.#levels);
-    if (typeof received !== 'string') this.#host.progress.add(received);
-    this.#notice =
-      typeof received === 'string' ? words.badLink[received] : words.progressAdded(this.#countDone(this.#levels) - before);
-    this.#draw();
+    const doneBefore = this.#countDone(this.levels);
+    if (typeof received === 'string') this.#notice = words.badLink[received];
+    else {
+      this.progress.add(received);
+      this.#notice = words.progressAdded(this.#countDone(this.levels) - doneBefore);
+    }
+    this.#redraw();
   }
 
-  get #levels(): Level[] {
-    return this.#chapters.flatMap(({ levels }) => levels);
-  }
+  readonly #isDone = ({ name }: Level) => progressOf(this.progress.all, name).done;
+  readonly #countDone = (levels: readonly Level[]) => levels.filter(this.#isDone).length;
+  readonly #redraw = () => this.element.open && this.show(this.#content());
 
-  #countDone(levels: readonly Level[]): number {
-    return levels.filter(({ name }) => progressOf(this.#host.progress.all, name).done).length;
-  }
-
-  #draw(): void {
-    const { progress, isStored } = this.#host;
-    const next = this.#levels.find((level) => this.#countDone([level]) === 0);
-    const done = this.#countDone(this.#levels);
-    render(
-      html`<div class="course-head">
-          <h2 id="course-title">${words.title}</h2>
-          ${closeButton(pageWords.close, () => this.#host.dismiss())}
-          <p class="quiet">${words.introduction}</p>
-          ${next && html`<button type="button" class="primary" autofocus @click=${() => this.#host.choose(next)}>${(done === 0 ? words.start : words.resume)(next.title)}</button>`}
-        </div>
-        <div role="status">
-          ${this.#notice ? html`<p class="note">${this.#notice}</p>` : nothing}${storageProblem(progress, () => this.#draw())}
-        </div>
-        <ol class="chapters">${this.#chapters.map((chapter, index) => this.#chapter(chapter, index))}</ol>
-        <div class="course-foot">
-          <p class="quiet">${isStored ? words.storedLocally : words.notStored}</p>
-          ${button(words.moveProgress, () => void this.#makeLink())}${this.#linkField()}
-        </div>`,
-      this.#dialog,
-    );
-  }
-
-  #chapter({ title, summary, levels }: Chapter, index: number): TemplateResult {
-    return html`<li>
+  #content(): TemplateResult {
+    const next = this.levels.find((level) => !this.#isDone(level));
+    const nextLabel = this.levels.some(this.#isDone) ? words.resume : words.start;
+    const link = this.#progressLink;
+    const chapter = ({ title, summary, levels }: Chapter, index: number) => html`<li>
       <h3><span class="quiet">${index + 1}</span> ${title}</h3>
       <p class="quiet">${summary} <span>${words.doneCount(this.#countDone(levels), levels.length)}</span></p>
-      ${levelList(levels, this.#currentLevelName, this.#host)}
+      ${this.levelList(levels)}
+    </li>`;
+    return html`<div class="course-head">
+        <h2 id="course-title">${words.title}</h2>
+        ${closeButton(() => this.#store.send({ kind: 'learn', page: null }))}
+        <p class="quiet">${words.introduction}</p>
+        ${next && html`<button type="button" class="primary" autofocus @click=${() => this.#openLevel(next)}>${nextLabel(next.title)}</button>`}
+      </div>
+      <div role="status">${this.#notice && html`<p class="note">${this.#notice}</p>`}${this.storageNote(this.#redraw)}</div>
+      <ol class="chapters">${this.chapters.map(chapter)}</ol>
+      <div class="course-foot">
+        <p class="quiet">${this.#store.storage === noStorage ? words.notStored : words.storedLocally}</p>
+        ${button(words.moveProgress, () => void this.#copyProgressLink())}
+        ${link && html`<label class="field">${words.linkLabel} ${link.copyStatus}<input class="input" readonly .value=${link.address} /></label>`}
+      </div>`;
+  }
+
+  /** The address that opens a level; with an empty name, the list of levels. */
+  #addressOf(levelName: string): string {
+    const address = new URL(pageAddress((this.element.getRootNode() as ShadowRoot).host as HTMLElement));
+    address.searchParams.set('learn', levelName);
+    return address.href;
+  }
+
+  async #copyProgressLink(): Promise<void> {
+    const address = this.#addressOf('') + PROGRESS_LINK + (await pack(writeProgress(this.progress.all)));
+    const copyStatus = (await copyText(address)) ? copyLinkWords.copied : copyLinkWords.notCopied;
+    this.#progressLink = { address, copyStatus };
+    this.#redraw();
+    this.element.querySelector('input')?.focus();
+    this.element.querySelector('input')?.select();
+  }
+
+  levelList(levels: readonly Level[]): TemplateResult {
+    return html`<ol class="levels">${levels.map((level) => this.#levelItem(level))}</ol>`;
+  }
+
+  /** Below its title a level shows the best solution, or else the score of its predictions, or else its kind. */
+  #levelItem(level: Level): TemplateResult {
+    const { name, kind, title, asks: hasQuestions } = level;
+    const { done, solutions, answers } = progressOf(this.progress.all, name);
+    const [best] = solutions;
+    const predictions = Object.values(answers);
+    const solved = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
+    const predicted = predictions.length > 0 && words.predicted(predictions.filter(Boolean).length, predictions.length);
+    const onClick = (event: MouseEvent) => {
+      // With a modifier key, the browser opens the address in another tab or window.
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      this.#openLevel(level);
+    };
+    return html`<li data-state=${done ? 'holds' : 'open'}>
+      <a href=${this.#addressOf(name)} data-level=${name} aria-current=${name === this.#store.state.story?.level} @click=${onClick}>
+        <i role=${done ? 'img' : nothing} aria-label=${done ? words.isDone : nothing}></i>
+        <span>${title} <small>${solved || predicted || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>
+      </a>
     </li>`;
   }
 
-  async #makeLink(): Promise<void> {
-    const address = this.#host.addressOf('') + PROGRESS_LINK + (await pack(writeProgress(this.#host.progress.all)));
-    const isCopied = await navigator.clipboard?.writeText(address).then(
-      () => true,
-      () => false,
-    );
-    this.#link = { address, status: isCopied ? faultWords.copied : faultWords.notCopied };
-    this.#draw();
-    this.#dialog.querySelector('input')?.focus();
-    this.#dialog.querySelector('input')?.select();
+  /** Says why progress is not being saved, if it is not. Unreadable progress can be backed up, so that saving works again. */
+  storageNote(redraw: () => void): unknown {
+    const { problem } = this.progress;
+    if (problem === null) return nothing;
+    const backUp = () => {
+      this.progress.setAside();
+      redraw();
+    };
+    return html`<p class="note">${words.storageProblems[problem]} ${problem === 'refused' ? nothing : button(words.backUp, backUp, 'plain')}</p>`;
   }
-
-  #linkField(): unknown {
-    if (this.#link === null) return nothing;
-    return html`<label class="field">${words.linkLabel} ${this.#link.status}<input class="input" readonly .value=${this.#link.address} /></label>`;
-  }
-}
-
-export function levelList(levels: readonly Level[], current: string | undefined, host: CourseHost): TemplateResult {
-  return html`<ol class="levels">${levels.map((level) => levelItem(level, current, host))}</ol>`;
-}
-
-function levelItem(level: Level, current: string | undefined, host: CourseHost): TemplateResult {
-  const { name, kind, title, asks } = level;
-  const { done, solutions, answers } = progressOf(host.progress.all, name);
-  const [[best], predictions] = [solutions, Object.values(answers)];
-  const predicted = predictions.length > 0 && words.predicted(predictions.filter(Boolean).length, predictions.length);
-  const solved = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
-  const follow = (event: MouseEvent) => {
-    // With a modifier key, the browser opens the address in another tab or window.
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    host.choose(level);
-  };
-  return html`<li data-state=${done ? 'holds' : 'open'}>
-    <a href=${host.addressOf(name)} data-level=${name} aria-current=${name === current} @click=${follow}>
-      <i role=${done ? 'img' : nothing} aria-label=${done ? words.isDone : nothing}></i>
-      <span>${title} <small>${solved || predicted || (asks ? words.predict : words.kinds[kind])}</small></span>
-    </a>
-  </li>`;
-}
-
-/** Says that progress is not being saved, and why. */
-export function storageProblem(progress: SavedProgress, changed: () => void): unknown {
-  const { problem } = progress;
-  if (problem === null) return nothing;
-  const setAside = () => {
-    progress.setAside();
-    changed();
-  };
-  return html`<p class="note">${words.storageProblems[problem]}
-    ${problem === 'refused' ? nothing : html`<button type="button" class="plain" @click=${setAside}>${words.backUp}</button>`}</p>`;
 }

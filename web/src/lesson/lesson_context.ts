@@ -1,9 +1,10 @@
-// What a challenge and a story's questions need from the Learn feature.
+// What a lesson gets from the Learn feature. A lesson is a story with a challenge or with questions. It is either a level of
+// the course or somebody's own story.
 
 import type { LevelProgress } from '../model/progress';
 import type { Store } from '../model/store';
 
-/** What the learner has done in one story, apart from the run. It outlives a reload. */
+/** What the learner has done in one lesson, apart from acts. It outlives a reload. */
 export interface Notes {
   /** How many hints have been shown. */
   hints: number;
@@ -13,14 +14,14 @@ export interface Notes {
 
 export interface LessonContext {
   store: Store;
-  notes(): Notes;
-  /** Saves a change of the notes, and draws again. */
-  note(change: Partial<Notes>): void;
-  /** The stored progress in this level. Null outside the course. */
+  notes: Notes;
+  /** Also draws the lesson again. */
+  saveNotes(change: Partial<Notes>): void;
+  redraw(): void;
+  /** Null if the lesson is not a level of the course. `recordProgress` then does nothing. */
   progress(): LevelProgress | null;
-  record(change: Partial<LevelProgress>): void;
-  /** Dispatches an event on the element. */
+  recordProgress(change: Partial<LevelProgress>): void;
+  /** Dispatches an event on the playground's element. */
   dispatch(name: string, detail: object): void;
-  /** A function that goes to the next level. Null outside the course. */
-  nextLevel(): (() => void) | null;
+  openNextLevel(): void;
 }

@@ -1,71 +1,61 @@
-// The course's last level: the player chooses settings, and the search for a lost record tries to break them.
+// The course's last level: the learner chooses settings, and the search for a lost record tries to break them.
 
 import { html, nothing } from 'lit/html.js';
 import type { LossRequest } from '../engine/plan';
 import type { Store } from '../model/store';
-import { asOptions, choiceButtons } from '../panel/controls';
-import { TabbedDialog } from '../panel/tabbed_dialog';
-import { lossWords, levelWords as words } from '../text/find_loss';
+import { asOptions, choiceField } from '../panel/controls';
+import { TabbedDialog } from '../panel/modal';
+import { levelWords as words } from '../text/find_loss';
 import style from './find_loss.css?inline';
-import { field, LossSearch, revealResult } from './loss_search';
+import { LossSearch } from './loss_search';
 
-const OPTIONS = {
-  'replication-factor': ['1', '2', '3'],
-  'min.insync.replicas': ['1', '2', '3'],
-  'unclean.leader.election.enable': ['false', 'true'],
-  acks: ['0', '1', 'all'],
+/** The chosen `value`s outlast the dialog, so that the learner can watch a loss and come back. */
+const topicSettings = [
+  { name: 'replication-factor', options: ['1', '2', '3'], value: '1' },
+  { name: 'min.insync.replicas', options: ['1', '2', '3'], value: '1' },
+  { name: 'unclean.leader.election.enable', options: ['false', 'true'], value: 'true' },
+];
+const acks = { name: 'acks', options: ['0', '1', 'all'], value: '1' };
+type Setting = typeof acks;
+
+/** Up to three faults, of which at most one is a lost disk. */
+const REQUEST: LossRequest = {
+  source: { kind: 'set-up' },
+  allow: ['isolate', 'lose-disk'],
+  faults: 3,
+  diskFaults: 1,
+  acks: null,
 };
-type Name = keyof typeof OPTIONS;
 
-/** The player's settings. They outlast the dialog, so that the player can watch a loss and come back. */
-const chosen: Record<Name, string> = {
-  'replication-factor': '1',
-  'min.insync.replicas': '1',
-  'unclean.leader.election.enable': 'true',
-  acks: '1',
-};
+const asText = (settings: Setting[]) => settings.map(({ name, value }) => `${name}=${value}`).join(' ');
 
-/** `solved` gets the winning settings. */
-export function openLevel(root: ShadowRoot, store: Store, solved: (solution: string) => void): void {
-  // It may have been chosen twice while this script was loading.
+/** `onSolved` gets the settings that withstood the search. */
+export function openLossLevel(root: ShadowRoot, store: Store, onSolved: (settings: string) => void): void {
+  // The level may have been chosen twice while this script was loading.
   if (root.querySelector('.loss-level') !== null) return;
-  let isOpen = true;
-  const search = new LossSearch(() => isOpen && dialog.draw('level'));
-  const close = () => {
-    isOpen = false;
-    search.clear();
-    dialog.draw(null);
+  const onClose = () => {
     dialog.end();
+    search.clear();
   };
-  const isSolved = ({ outcome } = search) =>
-    outcome?.kind === 'not-found' && outcome.neverAcknowledged.length + outcome.refusingWithOneDown.length === 0;
+  const search = new LossSearch(root, store, { redraw: () => dialog.isShown && dialog.draw('level'), close: onClose });
   const start = async () => {
-    const settings = Object.entries(chosen).map(([name, value]) => `${name}=${value}`);
-    // All settings but the last, `acks`, belong to the topic.
-    const setUp = `cluster brokers=3\ntopic orders ${settings.slice(0, -1).join(' ')}\nproducer shop acks=${chosen.acks}\nrun 2s`;
-    const allow: LossRequest['allow'] = ['isolate', 'lose-disk'];
-    await search.run(setUp, { source: { kind: 'set-up' }, allow, faults: 3, diskFaults: 1, acks: null });
-    revealResult(root);
-    if (isSolved()) solved(settings.join(' '));
+    const solution = asText([...topicSettings, acks]);
+    const story = `cluster brokers=3\ntopic orders ${asText(topicSettings)}\nproducer shop ${asText([acks])}\nrun 2s`;
+    await search.run(story, REQUEST);
+    if (search.areSettingsSound) onSolved(solution);
   };
-  const play = (text: string) => {
-    close();
-    store.send({ kind: 'own-story', text, title: lossWords.storyTitle });
+  const settingField = (setting: Setting) => {
+    const label = setting.name === 'replication-factor' ? words.copies : setting.name;
+    return choiceField(label, asOptions(setting.options), [setting.value], (value) => {
+      setting.value = value;
+      search.clear();
+    });
   };
-  const setting = (name: Name) =>
-    field(name === 'replication-factor' ? words.copies : name, (label) =>
-      choiceButtons(label, asOptions(OPTIONS[name]), [chosen[name]], (value) => {
-        chosen[name] = value;
-        search.clear();
-      }),
-    );
-  const dialog: TabbedDialog<'level'> = new TabbedDialog(root, {
-    ...{ name: 'loss-level', tabs: ['level'], words, style, onTabChange: () => {}, onClose: close },
-    panel: () => html`<p>${words.task}</p>
-      <div class="loss-fields">${(Object.keys(OPTIONS) as Name[]).map(setting)}</div>
-      ${search.view(words.startSearch, start, play, isSolved() ? words.solved : words.refusesWrites)}
-      ${isSolved() ? html`<p>${words.closingRemark}</p>` : nothing}`,
-  });
+  const panel = () => html`<p>${words.task}</p>
+    <div class="loss-fields">${[...topicSettings, acks].map(settingField)}</div>
+    ${search.view(words.startSearch, start, search.areSettingsSound ? words.solved : words.refusesWrites)}
+    ${search.areSettingsSound ? html`<p>${words.closingRemark}</p>` : nothing}`;
+  const dialog = new TabbedDialog(root, { name: 'loss-level', words, style, onTabChange: () => {}, onClose, panel });
   store.send({ kind: 'pause' });
   dialog.draw('level');
 }

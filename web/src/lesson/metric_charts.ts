@@ -4,14 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from '../model/metric_history';
 import type { ShownRun } from '../model/state';
 import type { Store } from '../model/store';
-import { TabbedDialog } from '../panel/tabbed_dialog';
+import { button } from '../panel/controls';
+import { TabbedDialog } from '../panel/modal';
 import { say } from '../text/messages';
 import { chartWords as words } from '../text/metrics';
 import { formatSeconds } from '../text/quantity';
 import style from './metric_charts.css?inline';
 
-const tabs = ['alerts', 'all'] as const;
-type Tab = (typeof tabs)[number];
+type Tab = keyof typeof words.tabs;
 
 const WORTH_AN_ALERT = [
   'UnderReplicatedPartitions',
@@ -24,70 +24,58 @@ const WORTH_AN_ALERT = [
 /** Reading the metrics pauses after this many milliseconds, so that the page stays responsive. */
 const SLICE_MS = 30;
 
-export class MetricCharts {
-  readonly #dialog: TabbedDialog<Tab>;
-  #tab: Tab = 'alerts';
+export class MetricCharts extends TabbedDialog<Tab> {
   readonly #store: Store;
-  /** Null while the dialog is closed. */
+  #tab: Tab = 'alerts';
   #history: MetricHistory | null = null;
   #isComplete = false;
 
   constructor(root: ShadowRoot, store: Store) {
+    const onClose = () => store.send({ kind: 'metrics', open: false });
+    const onTabChange = (tab: Tab) => {
+      this.#tab = tab;
+      this.draw(tab);
+    };
+    super(root, { name: 'charts', words, style, onTabChange, onClose, panel: (tab) => this.#panel(tab) });
     this.#store = store;
-    this.#dialog = new TabbedDialog(root, {
-      ...{ name: 'charts', tabs, words, style },
-      onTabChange: (tab) => {
-        this.#tab = tab;
-        this.#dialog.draw(tab);
-      },
-      onClose: () => this.#store.send({ kind: 'metrics', open: false }),
-      panel: (tab) => this.#panel(tab),
-    });
   }
 
+  /** Reads the metrics at many times of the run, a slice at a time, until that is done or the dialog is closed. */
   async open(): Promise<void> {
     const [store, history] = [this.#store, new MetricHistory()];
     this.#history = history;
     const times = store.read(readingTimes) ?? [];
-    while (this.#history === history && times.length > 0) {
+    do {
       const deadline = performance.now() + SLICE_MS;
-      do {
+      while (times.length > 0 && performance.now() < deadline) {
         const time = times.shift() as number;
         store.read((run) => history.read(run, time));
-      } while (times.length > 0 && performance.now() < deadline);
+      }
       // Reading moved the engine away from the position on screen.
       store.refresh();
       this.#isComplete = times.length === 0;
-      this.#dialog.draw(this.#tab);
+      this.draw(this.#tab);
       await new Promise((resume) => setTimeout(resume));
-    }
-  }
-
-  close(): void {
-    this.#history = null;
-    this.#dialog.draw(null);
-  }
-
-  end(): void {
-    this.#history = null;
-    this.#dialog.end();
+    } while (this.isShown && this.#history === history && times.length > 0);
   }
 
   #panel(tab: Tab): TemplateResult {
     const shown = this.#store.state.shown;
     if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = this.#history?.series ?? [];
-    const chosen = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
+    const charted = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
     return html`<p class="quiet">${words.introduction} ${shown.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
-      <ul>${chosen.map((series) => this.#chart(series, shown))}</ul>`;
+      <ul>${charted.map((series) => this.#chart(series, shown))}</ul>`;
   }
 
   #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: ShownRun): TemplateResult {
-    const peak = changes.reduce((most, change) => ((change.value ?? 0) > (most.value ?? 0) ? change : most));
-    const x = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
+    const peak = changes.reduce((max, change) => ((change.value ?? 0) > (max.value ?? 0) ? change : max));
+    const xOf = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
     // One SVG rectangle per value, lasting until the next change. The chart is 100 wide and 1 high; the peak fills it.
     const bars = changes.map(({ time: from, value }, i) =>
-      value === null ? '' : `M${x(from)} 1V${1 - value / (peak.value || 1)}H${x(changes[i + 1]?.time ?? end.time)}V1`,
+      value === null
+        ? ''
+        : `M${xOf(from)} 1V${1 - value / (peak.value || 1)}H${xOf(changes[i + 1]?.time ?? end.time)}V1`,
     );
     const goToPeak = () => {
       this.#store.send({ kind: 'metrics', open: false });
@@ -98,10 +86,10 @@ export class MetricCharts {
         <strong>${words.currentValue(changes.findLast((change) => change.time <= time)?.value ?? null)}</strong></div>
       <p class="quiet">${say(meaning)}</p>
       <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.description(changes)}>
-        <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, x(time))} 0V1" />
+        <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, xOf(time))} 0V1" />
       </svg>
       <div class="chart-axis"><span>0 s</span>
-        ${peak.value ? html`<button type="button" class="plain" @click=${goToPeak}>${words.goToPeak(peak.value, peak.time)}</button>` : words.alwaysZero}
+        ${peak.value ? button(words.goToPeak(peak.value, peak.time), goToPeak, 'plain') : words.alwaysZero}
         <span>${formatSeconds(end.time)} s</span></div>
     </li>`;
   }

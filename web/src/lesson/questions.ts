@@ -1,4 +1,5 @@
-// A story's questions: playback stops at each, the learner predicts, and the run then shows who was right.
+// A story's questions: playback stops at each, the learner predicts the outcome, and the run then shows who was right.
+// The engine calls a question an `Ask`. It is asked at the point `at`, and its outcome is visible from the point `reveal`.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
@@ -8,84 +9,89 @@ import type { ShownRun } from '../model/state';
 import { questionWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 
+/** Where the story's previous step stopped. A `ShownRun` is both a playback plan and a point in it. */
+const previousStepPosition = (shown: ShownRun) => previousStop(shown, shown).position;
+
 export class Questions {
   readonly #context: LessonContext;
   #timeline: Timeline | null = null;
-  #asks: Ask[] = [];
+  #questions: Ask[] = [];
   /** The position of the last update. */
   #lastPosition = Number.POSITIVE_INFINITY;
-  /** The id of the question that `turnToWaiting` last showed. */
-  #turnedTo: string | null = null;
+  /** The id of the question that `showQueuedQuestion` last showed. */
+  #dequeuedId: string | null = null;
 
   constructor(context: LessonContext) {
     this.#context = context;
   }
 
-  /** Holds the story at a question that has no answer yet. Going on from there skips it, as a presenter's clicker does. */
+  /** Stops the story when it reaches an unanswered question. Continuing from there skips the question. */
   update(shown: ShownRun): void {
     const { store } = this.#context;
-    if (shown.timeline !== this.#timeline) this.#asks = store.read((run) => run.session.asks()) ?? [];
+    if (shown.timeline !== this.#timeline) this.#questions = store.read((run) => run.session.asks()) ?? [];
     this.#timeline = shown.timeline;
-    const [before, { answers }] = [this.#lastPosition, this.#context.notes()];
-    const reached = this.#asks.find(
-      ({ id, at }) => before < at.position && at.position <= shown.position && !Object.hasOwn(answers, id),
+    const passed = this.#questions.filter(
+      ({ at }) => this.#lastPosition < at.position && at.position <= shown.position,
     );
+    const reached = passed.find(this.#isUnanswered);
     this.#lastPosition = reached?.at.position ?? shown.position;
-    // The store is still drawing. A microtask comes before the browser paints what lies beyond the question.
+    const isFinished = shown.nextAction === 'story' && store.state.hasInteracted;
+    // The store is still drawing, so the intent waits for a microtask. That runs before the browser paints the outcome.
     if (reached) queueMicrotask(() => store.send({ kind: 'go', ...reached.at }));
-    else if (shown.nextAction === 'story' && store.state.hasInteracted && this.#context.progress()?.done === false)
-      this.#context.record({ done: true });
+    else if (isFinished && this.#context.progress()?.done === false) this.#context.recordProgress({ done: true });
   }
 
-  /** Answers the question on screen, if it has such an answer and its outcome is still open. Returns whether it did. */
+  /** Chooses an answer to the question on screen. Returns false if there is no such answer, or the outcome is visible. */
   answer(index: number): boolean {
     const { store } = this.#context;
     const { shown } = store.state;
-    const ask = shown && this.#askAt(shown);
+    const ask = shown && this.#visibleQuestion(shown);
     const chosen = ask?.answers[index];
     if (!ask || !chosen || shown.position >= ask.reveal.position) return false;
-    this.#context.note({ answers: { ...this.#context.notes().answers, [ask.id]: index } });
-    this.#context.record({ answers: { [ask.id]: chosen.isRight } });
+    this.#context.saveNotes({ answers: { ...this.#context.notes.answers, [ask.id]: index } });
+    this.#context.recordProgress({ answers: { [ask.id]: chosen.isRight } });
     this.#context.dispatch('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
     if (store.state.playing === null) store.send({ kind: 'next' });
     return true;
   }
 
-  /** Replaces an answered question's outcome with the next question, if one is waiting (see `#waitingAt`). Returns whether it did. */
-  turnToWaiting(): boolean {
+  /** Replaces the outcome on screen with the queued question. Returns false if none is queued. */
+  showQueuedQuestion(): boolean {
     const { shown } = this.#context.store.state;
-    const waiting = shown && this.#waitingAt(shown);
-    if (!waiting) return false;
-    this.#turnedTo = waiting.id;
-    this.#context.note({});
+    const queued = shown && this.#queuedQuestion(shown);
+    if (!queued) return false;
+    this.#dequeuedId = queued.id;
+    this.#context.redraw();
     return true;
   }
 
-  #askAt(shown: ShownRun): Ask | undefined {
-    const waiting = this.#waitingAt(shown);
-    return this.#asks.findLast((ask) => ask.at.position <= shown.position && ask !== waiting);
+  readonly #isUnanswered = ({ id }: Ask) => !Object.hasOwn(this.#context.notes.answers, id);
+
+  #visibleQuestion(shown: ShownRun): Ask | undefined {
+    const queued = this.#queuedQuestion(shown);
+    return this.#questions.findLast((ask) => ask.at.position <= shown.position && ask !== queued);
   }
 
-  /** One step of a story may reveal an outcome and ask the next question. That question waits until the outcome is read. */
-  #waitingAt(shown: ShownRun): Ask | undefined {
-    const index = this.#asks.findLastIndex(({ at }) => at.position === shown.position);
-    const [before, ask] = [this.#asks[index - 1], this.#asks[index]];
-    if (!before || !ask || ask.id === this.#turnedTo || Object.hasOwn(this.#context.notes().answers, ask.id)) return;
-    return before.reveal.position > previousStop(shown, shown).position ? ask : undefined;
+  /** One step may both reveal an outcome and ask the next question. That question is queued until the learner continues. */
+  #queuedQuestion(shown: ShownRun): Ask | undefined {
+    const index = this.#questions.findLastIndex(({ at }) => at.position === shown.position);
+    const [previous, ask] = [this.#questions[index - 1], this.#questions[index]];
+    if (!previous || !ask || ask.id === this.#dequeuedId || !this.#isUnanswered(ask)) return undefined;
+    return previous.reveal.position > previousStepPosition(shown) ? ask : undefined;
   }
 
   view(shown: ShownRun, navigation: unknown): unknown {
-    if (this.#asks.length === 0 && navigation === nothing) return nothing;
-    const ask = this.#askAt(shown);
+    if (this.#questions.length === 0 && navigation === nothing) return nothing;
+    const ask = this.#visibleQuestion(shown);
     const isRevealed = ask !== undefined && shown.position >= ask.reveal.position;
     const phase = ask === undefined ? 'none' : isRevealed ? 'revealed' : 'open';
     // The story has gone a step beyond the one that showed the outcome.
     const isPast =
-      isRevealed && shown.position > ask.reveal.position && previousStop(shown, shown).position >= ask.reveal.position;
-    const number = this.#asks.indexOf(ask ?? (this.#asks[0] as Ask)) + 1;
-    return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.title(1, 1)}>
-      <div class="question" ?hidden=${number === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
-        <h3>${words.title(number, this.#asks.length)}</h3>
+      isRevealed && shown.position > ask.reveal.position && previousStepPosition(shown) >= ask.reveal.position;
+    const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
+    return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.predict}>
+      <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
+        <h3>${this.#questions.length === 1 ? words.predict : words.numbered(number, this.#questions.length)}</h3>
         <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.beforeQuestion}</p>
         ${ask === undefined ? nothing : this.#answers(ask, isRevealed)}
       </div>
@@ -93,22 +99,22 @@ export class Questions {
     </section>`;
   }
 
-  #answers({ id, answers }: Ask, isRevealed: boolean): TemplateResult {
-    const notes = this.#context.notes();
-    const chosen = Object.hasOwn(notes.answers, id) ? answers[notes.answers[id] as number] : undefined;
-    const verdict = chosen === undefined ? words.unanswered : chosen.isRight ? words.right : words.wrong;
-    const item = (one: Ask['answers'][number], index: number) => {
+  #answers(ask: Ask, isRevealed: boolean): TemplateResult {
+    const chosen = this.#isUnanswered(ask) ? undefined : ask.answers[this.#context.notes.answers[ask.id] as number];
+    const item = (answer: Ask['answers'][number], index: number) => {
       // If no answer was chosen, as when a presenter skips the question, every answer is explained.
-      const isExplained = isRevealed && (one.isRight || one === chosen || chosen === undefined);
-      const mark = !isExplained ? null : one.isRight ? 'holds' : 'broken';
-      const prefix = !isRevealed ? '' : one.isRight ? words.rightAnswerPrefix : one === chosen ? words.ownAnswerPrefix : '';
-      return html`<li data-state=${mark ?? nothing}>
-        <button type="button" class="answer" aria-pressed=${one === chosen} aria-disabled=${isRevealed} aria-keyshortcuts=${index + 1}
-          @click=${() => this.answer(index)}><i aria-hidden="true">${mark ? nothing : index + 1}</i><span><span class="unseen">${prefix} </span>${one.text}</span></button>
-        ${isExplained ? html`<p>${one.explanation}</p>` : nothing}
+      const isExplained = isRevealed && (answer.isRight || answer === chosen || chosen === undefined);
+      const resultIcon = answer.isRight ? 'holds' : 'broken';
+      const spokenPrefix = answer.isRight ? words.rightAnswerPrefix : answer === chosen && words.ownAnswerPrefix;
+      return html`<li data-state=${isExplained ? resultIcon : nothing}>
+        <button type="button" class="answer" aria-pressed=${answer === chosen} aria-disabled=${isRevealed} aria-keyshortcuts=${index + 1}
+          @click=${() => this.answer(index)}><i aria-hidden="true">${isExplained ? nothing : index + 1}</i><span><span class="unseen">${(isRevealed && spokenPrefix) || ''} </span>${answer.text}</span></button>
+        ${isExplained ? html`<p>${answer.explanation}</p>` : nothing}
       </li>`;
     };
-    return html`<p class=${isRevealed ? 'verdict' : 'quiet'} role="status">${isRevealed ? verdict : chosen ? words.watchHint : words.chooseHint}</p>
-      <ol class="answers">${answers.map(item)}</ol>`;
+    const hint = chosen ? words.watchHint : words.chooseHint;
+    const verdict = chosen ? words[chosen.isRight ? 'right' : 'wrong'] : words.unanswered;
+    return html`<p class=${isRevealed ? 'verdict' : 'quiet'} role="status">${isRevealed ? verdict : hint}</p>
+      <ol class="answers">${ask.answers.map(item)}</ol>`;
   }
 }

@@ -4,7 +4,7 @@ import MiniSearch from 'minisearch';
 import type { ListedStory } from '../engine/story_card';
 import { language } from '../text/language';
 import { fillerWords, phrases, synonyms } from '../text/story_finder';
-import { inSearchTerms } from './translated_search';
+import { normaliseTranslated } from './translated_search';
 
 /** How much a match counts in each field of a story's card. */
 const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
@@ -21,6 +21,7 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
       boost: WEIGHTS,
       // The last word may be half typed.
       prefix: (_, i, terms) => i === terms.length - 1,
+      // A longer word may have one typing error.
       fuzzy: (term) => (term.length > 5 ? 1 : false),
       // Stories named `without_…` switch off one of Kafka's rules, so they rank below those about real Kafka.
       boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
@@ -33,9 +34,7 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
     const hits = withAllWords.length > 0 ? withAllWords : index.search(query);
     const minScore = (hits[0]?.score ?? 0) * MIN_SCORE_SHARE;
     // A story whose question is exactly the query comes first, even if others score higher.
-    const exactMatch = stories.find(
-      (story) => 'question' in story && String(story.question).toLowerCase() === query.trim().toLowerCase(),
-    );
+    const exactMatch = stories.find(({ question }) => question?.toLowerCase() === query.trim().toLowerCase());
     const found = hits
       .filter(({ score }) => score >= minScore)
       .flatMap(({ id }) => stories.filter(({ name }) => name === id));
@@ -43,18 +42,15 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
   };
 }
 
+/** Splits a text into search terms: without filler words, and each as the first of its synonyms or else as its stem. */
 function termsOf(text: string): string[] {
-  const plain = phrases.reduce(
-    (text, [phrase, word]) => text.replace(phrase, word),
-    (language ? inSearchTerms(text, language.search) : text).toLowerCase(),
-  );
+  const lowerCase = (language ? normaliseTranslated(text, language.search) : text).toLowerCase();
+  const plain = phrases.reduce((text, [phrase, word]) => text.replace(phrase, word), lowerCase);
   const words = plain.match(/[\p{L}\p{N}]+/gu) ?? [];
   return words
     .filter((word) => !fillerWords.has(word))
     .map((word) => synonyms.find((alike) => alike.includes(word))?.[0] ?? wordStem(word));
 }
 
-/** "restarts", "restarted" and "restarting" are one word. */
-function wordStem(word: string): string {
-  return word.replace(/^(.{3,}?)(ing|ed|es|e|s)$/, '$1');
-}
+/** "restarts", "restarted" and "restarting" have one stem. */
+const wordStem = (word: string) => word.replace(/^(.{3,}?)(ing|ed|es|e|s)$/, '$1');

@@ -6,15 +6,19 @@ const CHINESE = /\p{Script=Han}+/gu;
 
 const withoutAccents = (text: string) => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
 
+/** Built at the first call. A page has only one language. */
 let known: { replacements: Map<string, string>; pattern: RegExp } | undefined;
 
-/** Drops filler words, replaces each synonym by the first of its group, and cuts the remaining Chinese into overlapping pairs of characters. */
-export function inSearchTerms(text: string, words: Language['search']): string {
+/** Chinese has no spaces, so it is searched by overlapping pairs of characters: ABC becomes "AB BC". */
+const inPairs = (text: string) => [...text.slice(1)].map((_, i) => text.slice(i, i + 2)).join(' ') || text;
+
+/** Drops filler words, and replaces each synonym by the first of its group. */
+export function normaliseTranslated(text: string, words: Language['search']): string {
   known ??= knownWords(words);
   const { replacements, pattern } = known;
   return withoutAccents(text)
     .replace(pattern, (word) => ` ${replacements.get(word)} `)
-    .replace(CHINESE, (run) => ` ${[...run.slice(1)].map((_, i) => run.slice(i, i + 2)).join(' ') || run} `);
+    .replace(CHINESE, (characters) => ` ${inPairs(characters)} `);
 }
 
 function knownWords({ fillerWords, synonyms }: Language['search']) {
@@ -22,7 +26,7 @@ function knownWords({ fillerWords, synonyms }: Language['search']) {
   const replacements = new Map<string, string>(split(fillerWords).map((word) => [word, '']));
   for (const [first = '', ...others] of synonyms.map(split))
     for (const word of [first, ...others]) replacements.set(word, first);
-  // Longest first, so that the longest word wins. Without any words, `(?!)` matches nothing.
+  // The longest word wins, and Latin words match only as a whole. Without any words, `(?!)` matches nothing.
   const alternatives = [...replacements.keys()]
     .sort((a, b) => b.length - a.length)
     .map((word) => (/^\w/.test(word) ? `\\b${word}\\b` : word));

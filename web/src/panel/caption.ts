@@ -1,75 +1,76 @@
-// The caption: headline, explanation and the button that continues.
+// The caption above the stage: a headline, an explanation, the buttons that continue, and why playback has stopped.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { ActMark } from '../engine/view';
 import type { Send } from '../model/intent';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback_plan';
 import type { ShownRun, State } from '../model/state';
-import { comingAct } from '../text/coming';
-import { pageWords } from '../text/page';
 import { say } from '../text/messages';
-import { stoppedNote } from './playback_notes';
+import { pageWords as words } from '../text/page';
+import { describeProcessAct, idleStopWords } from '../text/playback';
+import { button, type OptionalTemplate, type StateWithRun } from './controls';
 import { withTerms } from './terms';
 
-export function caption(state: State, send: Send): TemplateResult {
+export function caption(state: StateWithRun, send: Send): TemplateResult {
   const { shown, story } = state;
-  const headline = shown?.caption?.headline ?? (story?.title || pageWords.untitled);
-  const text = shown?.caption?.text ?? story?.summary ?? '';
+  const headline = shown.caption?.headline ?? (story?.title || words.untitled);
+  const text = shown.caption?.text ?? story?.summary ?? '';
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">
       <h2 id="headline">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
     </div>
-    <div class="caption-way">${primaryButton(state, send)}${secondaryButton(state, send)}${changes(shown)}</div>
-    ${stoppedNote(state, send)}
+    <div class="caption-way">${nextButton(state, send)}${state.playing === null ? secondaryButton(shown, send) : nothing}${changesPopover(shown)}</div>
+    ${idleStopNote(state, send)}
   </section>`;
 }
 
-export function primaryButton({ shown, story }: State, send: Send): TemplateResult | typeof nothing {
-  const words = shown && (shown.nextAction === 'story' && story?.level ? pageWords.nextLevel : nextButtonLabel(shown));
-  if (words === null) return nothing;
-  return html`<button type="button" class="primary ${shown?.isFreePlay ? 'try' : ''}" @click=${() => send({ kind: 'next' })}>${words}</button>`;
+/** In a story this goes to the next step. In free play it carries out the engine's suggestion, if there is one. */
+export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
+  const label = nextButtonLabel(state);
+  const className = state.shown.isFreePlay ? 'primary try' : 'primary';
+  return label === null ? nothing : button(label, () => send({ kind: 'next' }), className);
 }
 
-function nextButtonLabel(shown: ShownRun): string | null {
-  if (shown.isFreePlay) return shown.suggestion && pageWords.tryThis(say(shown.suggestion.words));
-  if (shown.nextAction !== 'step') return shown.nextAction === 'story' ? pageWords.nextStory : pageWords.playOn;
-  const act = firstProcessAct(actsUntilNextStop(shown, shown.position));
-  return act === undefined ? pageWords.nextStep : pageWords.next(act.what);
+function nextButtonLabel({ shown, story }: StateWithRun): string | null {
+  if (shown.nextAction === 'story' && story?.level) return words.nextLevel;
+  if (shown.isFreePlay) return shown.suggestion && words.tryThis(say(shown.suggestion.words));
+  if (shown.nextAction !== 'step') return shown.nextAction === 'story' ? words.nextStory : words.playOn;
+  const description = actsUntilNextStop(shown, shown.position).map(describeProcessAct).find(Boolean);
+  return description ? words.next(description) : words.nextStep;
 }
 
-/**
- * A secondary button. It continues past a suggestion that has paused playback, or jumps to the story's first action on a process.
- */
-function secondaryButton({ shown, playing }: State, send: Send): TemplateResult | typeof nothing {
-  if (shown === null || playing !== null) return nothing;
-  if (shown.suggestion?.pauses)
-    return html`<button type="button" class="plain suggestion"
-      @click=${() => send({ kind: 'play', direction: 'forwards' })}>${pageWords.letItCopy}</button>`;
-  const { timeline, position } = shown;
+/** Resumes playback that a suggestion has paused, or skips to the story's first act on a process, such as a crash. */
+function secondaryButton(shown: ShownRun, send: Send): OptionalTemplate {
+  const { timeline, position, suggestion } = shown;
+  if (suggestion?.pauses)
+    return button(words.letItCopy, () => send({ kind: 'play', direction: 'forwards' }), 'plain suggestion');
   const pastActs = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
-  const laterAct = firstProcessAct(actsAfterNextStop(shown, position));
-  if (laterAct === undefined || firstProcessAct([...pastActs, ...actsUntilNextStop(shown, position)]) !== undefined)
-    return nothing;
-  const { act, what } = laterAct;
-  return html`<button type="button" class="plain suggestion"
-    @click=${() => send({ kind: 'go', position: act.position, time: act.time })}>${pageWords.skipTo(what)}</button>`;
+  const hasReachedFirst = [...pastActs, ...actsUntilNextStop(shown, position)].some(describeProcessAct);
+  const act = actsAfterNextStop(shown, position).find(describeProcessAct);
+  if (act === undefined || hasReachedFirst) return nothing;
+  const skip = () => send({ kind: 'go', position: act.position, time: act.time });
+  return button(words.skipTo(describeProcessAct(act) ?? ''), skip, 'plain suggestion');
 }
 
-/** A popover with every change since the user's act. The caption reports only the most important one. */
-function changes(shown: ShownRun | null): TemplateResult | typeof nothing {
-  const all = shown?.narration?.changes ?? [];
-  if (all.length === 0) return nothing;
-  return html`<button type="button" class="plain suggestion" popovertarget="changes">${pageWords.changesButton(all.length)}</button>
-    <ol id="changes" class="changes" popover aria-label=${pageWords.changesTitle}>${all.map((one) => html`<li>${say(one)}</li>`)}</ol>`;
+/** Lists every change since the user's act. The caption reports only the most important one. */
+function changesPopover({ narration }: ShownRun): OptionalTemplate {
+  if (!narration?.changes.length) return nothing;
+  return html`<button type="button" class="plain suggestion" popovertarget="changes">${words.changesButton(narration.changes.length)}</button>
+    <ol id="changes" class="changes" popover aria-label=${words.changesTitle}>${narration.changes.map((change) => html`<li>${say(change)}</li>`)}</ol>`;
 }
 
-/** The first act on a process, with its description, such as "crash broker 1". */
-function firstProcessAct(acts: readonly ActMark[]): { act: ActMark; what: string } | undefined {
-  for (const act of acts) {
-    const what = comingAct(act);
-    if (what !== null) return { act, what };
-  }
-  return undefined;
+/** Says why playback stopped by itself. With the time line expanded, it also offers to go to the next timer. */
+function idleStopNote({ idleStop, lanesOpen }: State, send: Send): OptionalTemplate {
+  if (idleStop === null) return nothing;
+  const { next: timer, searchedMicros } = idleStop;
+  const isAtRunLimit = searchedMicros === null;
+  if (timer === null) return html`<p class="note">${idleStopWords.nothingScheduled}</p>`;
+  if (isAtRunLimit) return html`<p class="note">${idleStopWords.runLimitReached}</p>`;
+  if (!lanesOpen) return html`<p class="note stopped">${idleStopWords.clusterAtRest}</p>`;
+  return html`<div class="note stopped">
+    <p>${idleStopWords.clusterAtRest}</p>
+    <p>${idleStopWords.nextTimer} <strong>${say(timer.due)}</strong>. <span class="quiet">${say(timer.effect)}</span>
+      ${button(idleStopWords.goToTimer, () => send({ kind: 'go-ahead', time: timer.time }))}</p>
+  </div>`;
 }

@@ -1,6 +1,6 @@
 // The console panel. It shows exactly what Kafka's tools would print at this moment, and explains a field when it is selected.
-// `web/src/terminal` renders the prompt into the element reserved here.
-// Besides Kafka's tools there are `typed` (the user types commands) and `ran` (a transcript of all commands so far).
+// Besides Kafka's tools there are two views: in `typed` the user types commands, and `ran` lists all commands run so far.
+// `web/src/terminal` draws the prompt into the element `.terminal`.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { OutputSpan, Printed } from '../engine/explain';
@@ -11,48 +11,53 @@ import type { ShownRun, State } from '../model/state';
 import { type Tool, toolNames, toolOptions, consoleWords as words } from '../text/console';
 import { say } from '../text/messages';
 import { pageWords } from '../text/page';
-import { asOptions, button, choiceButtons, closeButton, copyText, dropDown } from './controls';
+import { asOptions, button, choiceButtons, closeButton, copyText, dropDown, optionsFromLabels } from './controls';
 
-export function consolePanel({ shown, console: open }: State, send: Send): TemplateResult {
-  if (shown === null || open === null) return html``;
-  const runs = shown.consoleOutput ?? [];
-  const isTyped = open.tool === 'typed';
-  const onField = (event: Event) => explain(event, send);
-  return html`<section class="console ${isTyped ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${onField} @focusin=${onField}>
+export function consolePanel({ shown, console: view }: State, send: Send): unknown {
+  if (shown === null || view === null) return nothing;
+  const outputs = shown.consoleOutput ?? [];
+  const isTerminal = view.tool === 'typed';
+  const showMeaning = ({ target }: Event) => {
+    const { meaning } = (target as HTMLElement).dataset;
+    if (meaning !== undefined) send({ kind: 'console-status', words: meaning });
+  };
+  return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${showMeaning} @focusin=${showMeaning}>
     <div class="console-head">
       <h3 id="console-title">${pageWords.console}</h3>
-      ${button(words.copy, (event) => copy(event, send))}
-      ${closeButton(words.close, () => send({ kind: 'close-console' }))}
+      ${button(words.copy, (event) => copyOutput(event, send))}
+      ${closeButton(() => send({ kind: 'close-console' }), words.close)}
     </div>
-    ${toolBar(open, shown, send)}
-    ${isTyped ? nothing : liveOutput(runs, open.tool === 'ran')}
-    <p class="meaning" role="status">${open.status ?? (isTyped ? '' : hint(open.tool, runs))}</p>
+    ${toolBar(view, shown, send)}
+    ${isTerminal ? nothing : liveOutput(view.tool, outputs)}
+    <p class="meaning" role="status">${view.status ?? (isTerminal ? '' : hint(view.tool, outputs))}</p>
     <div class="terminal"></div>
   </section>`;
 }
 
-function liveOutput(runs: readonly Printed[], isTranscript: boolean): TemplateResult {
-  return html`${isTranscript ? nothing : html`<code class="prompt">$ ${runs[0]?.command ?? ''}</code>`}
-    <pre class="output" tabindex="0" role="group" aria-label=${words.output}>${runs.map(({ command, spans, done }) => [
-      isTranscript ? html`<b class="ran">${command}</b>${'\n'}` : nothing,
-      ...explainedOutput(spans),
-      isTranscript && !done ? html`<i class="quiet">${words.waiting}</i>${'\n'}` : nothing,
-    ])}</pre>`;
+function liveOutput(tool: Tool, outputs: readonly Printed[]): TemplateResult {
+  const transcriptEntry = ({ command, spans, done }: Printed) =>
+    html`<b class="ran">${command}</b>${'\n'}${explainedOutput(spans)}${done ? nothing : html`<i class="quiet">${words.waiting}</i>${'\n'}`}`;
+  const content =
+    tool === 'ran' ? outputs.map(transcriptEntry) : explainedOutput(outputs.flatMap(({ spans }) => spans));
+  return html`${tool === 'ran' ? nothing : html`<code class="prompt">$ ${outputs[0]?.command}</code>`}
+    <pre class="output" tabindex="0" role="group" aria-label=${words.output}>${content}</pre>`;
 }
 
-function hint(tool: Tool, runs: readonly Printed[]): string {
-  const isEmpty = tool === 'ran' ? runs.length === 0 : runs.every(({ output }) => output === '');
+function hint(tool: Tool, outputs: readonly Printed[]): string {
+  const isEmpty = tool === 'ran' ? outputs.length === 0 : outputs.every(({ output }) => output === '');
   if (isEmpty) return words.noOutputByTool[tool] ?? words.noOutput;
-  const omissions = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.omittedLines(leftOut));
+  const omissions = outputs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.omittedLines(leftOut));
   return [words.hintByTool[tool] ?? words.hint, ...omissions].join(' ');
 }
 
 /** These tools get a button each; the others are in a drop-down list. */
 const COMMON_TOOLS: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
+const TOOLS_WITH_TOPIC: readonly Tool[] = ['describe', 'get-offsets', 'reassign generate'];
 
 /** The tools that have something to show, and the options of the chosen one. */
-function toolBar(open: OpenConsole, { board, timeline, position }: ShownRun, send: Send): TemplateResult {
-  const ask = (change: Partial<OpenConsole>) => send({ kind: 'console', view: { ...open, ...change, status: null } });
+function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, send: Send): TemplateResult {
+  const changeView = (change: Partial<OpenConsole>) =>
+    send({ kind: 'console', view: { ...view, ...change, status: null } });
   const isAvailable: Partial<Record<Tool, boolean>> = {
     'reassign verify': hasReassigned(timeline.acts.filter((act) => act.position <= position)),
     'groups describe': board.groups !== undefined,
@@ -61,41 +66,31 @@ function toolBar(open: OpenConsole, { board, timeline, position }: ShownRun, sen
     producer: board.producers.length > 0,
     consumer: board.consumers.length > 0,
   };
-  const tools = (Object.entries(toolNames) as [Tool, string][]).filter(([tool]) => isAvailable[tool] ?? true);
-  const choose = (tool: Tool | '') => ask({ tool: tool || 'describe', option: '', client: null });
+  const tools = optionsFromLabels(toolNames).filter(([tool]) => isAvailable[tool] ?? true);
+  const choose = (tool: Tool | '') => changeView({ tool: tool || 'describe', option: '', client: null });
   const common = tools.filter(([tool]) => COMMON_TOOLS.includes(tool));
   const others = tools.filter(([tool]) => !COMMON_TOOLS.includes(tool));
-  const topics = ['describe', 'get-offsets', 'reassign generate'].includes(open.tool)
-    ? topicsOf(timeline.partitions)
-    : [];
-  const clients = clientsOf(board, open.tool);
-  const options = Object.entries(toolOptions[open.tool] ?? {});
+  const topics = TOOLS_WITH_TOPIC.includes(view.tool) ? topicsOf(timeline.partitions) : [];
+  const clients = clientsOf(board, view.tool);
+  const options = Object.entries(toolOptions[view.tool] ?? {});
   return html`<div class="console-tools">
-    ${choiceButtons(words.tool, common, [open.tool], choose)}
-    ${dropDown(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(open.tool) ? '' : open.tool, choose)}
-    ${topics.length > 1 ? dropDown(words.topic, [['', words.everyTopic], ...asOptions(topics)], open.topic ?? '', (topic) => ask({ topic: topic || null })) : nothing}
-    ${clients.length > 1 ? dropDown(words.client, asOptions(clients), open.client ?? clients[0] ?? '', (client) => ask({ client })) : nothing}
-    ${options.length > 0 ? dropDown(words.option, options, open.option, (option) => ask({ option })) : nothing}
+    ${choiceButtons(words.tool, common, [view.tool], choose)}
+    ${dropDown(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(view.tool) ? '' : view.tool, choose)}
+    ${topics.length > 1 ? dropDown(words.topic, [['', words.everyTopic], ...asOptions(topics)], view.topic ?? '', (topic) => changeView({ topic: topic || null })) : nothing}
+    ${clients.length > 1 ? dropDown(words.client, asOptions(clients), view.client ?? clients[0] ?? '', (client) => changeView({ client })) : nothing}
+    ${options.length > 0 ? dropDown(words.option, options, view.option, (option) => changeView({ option })) : nothing}
   </div>`;
 }
 
-/** No whitespace between the spans: together they are the exact output. */
+/** Each span that has a meaning is a button. There is no whitespace between the spans: together they are the exact output. */
 export function explainedOutput(spans: readonly OutputSpan[]): (string | TemplateResult)[] {
-  return spans.map((span) => {
-    const meaning = span.meaning === null ? null : say(span.meaning);
-    return meaning === null
-      ? span.text
-      : html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${span.text}</button>`;
-  });
+  const field = (text: string, meaning: string) =>
+    html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${text}</button>`;
+  return spans.map(({ text, meaning }) => (meaning === null ? text : field(text, say(meaning))));
 }
 
-/** Shows the meaning of the clicked or focused field. */
-function explain(event: Event, send: Send): void {
-  const { meaning } = (event.target as HTMLElement).dataset;
-  if (meaning !== undefined) send({ kind: 'console-status', words: meaning });
-}
-
-async function copy(event: Event, send: Send): Promise<void> {
+/** Copies a tool's output, or the terminal's transcript, in which `b` elements are commands and `pre` elements their output. */
+async function copyOutput(event: Event, send: Send): Promise<void> {
   const output = (event.currentTarget as HTMLElement).closest('.console')?.querySelector('.output, .transcript');
   if (!output) return;
   const parts = output.matches('.output') ? [output] : [...(output.parentElement?.querySelectorAll('b, pre') ?? [])];

@@ -1,32 +1,52 @@
-// Small controls shared by all panels.
+// Small controls and DOM helpers that all panels share.
 
 import { ref } from 'lit/directives/ref.js';
-import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { ScreenRect } from '../model/intent';
-import { icon } from './icon';
+import { html, type nothing, type TemplateResult } from 'lit/html.js';
+import type { ScreenRect, Tab } from '../model/intent';
+import type { ShownRun, State } from '../model/state';
+import { pageWords } from '../text/page';
+import { type Icon, icon } from './icon';
 
+export type OptionalTemplate = TemplateResult | typeof nothing;
+/** The page's state while a run is on screen. */
+export type StateWithRun = State & { shown: ShownRun };
 export type Options<Value extends string> = readonly (readonly [value: Value, label: string])[];
 
+/** Options that are labelled with their own values. */
 export const asOptions = <Value extends string>(values: readonly Value[]): Options<Value> =>
   values.map((value) => [value, value]);
 
-export const inputValue = (event: Event): string => (event.target as HTMLInputElement | HTMLSelectElement).value;
+export const optionsFromLabels = <Value extends string>(labels: Readonly<Record<Value, string>>) =>
+  Object.entries(labels) as [Value, string][];
 
-/** Where the control that handles the event is on screen. */
+export const inputValue = (event: Event): string => (event.target as HTMLInputElement).value;
+
+/** The screen rectangle of the control that is handling the event. */
 export const controlRect = (event: Event): ScreenRect => (event.currentTarget as Element).getBoundingClientRect();
 
-/** The Tools button of the playground that contains `node`. Panels opened from it give the focus back to it. */
-export function toolsButtonOf(node: EventTarget | null): HTMLElement | null {
-  return ((node as Node).getRootNode() as ShadowRoot).querySelector('.tools-button');
+/** The Tools button of the playground in which the event occurred. Panels opened from it give the focus back to it. */
+export const toolsButtonOf = ({ target }: Event) =>
+  ((target as Node).getRootNode() as ShadowRoot).querySelector<HTMLElement>('.tools-button');
+
+/** The CSS class that hides a section of the side panel while another tab is open. */
+export const tabVisibilityClass = (state: State, tab: Tab) => (state.tab === tab ? '' : 'off');
+
+/** An event listener that runs `action` in place of the browser's default action. */
+export const preventingDefault = (action: () => void) => (event: Event) => {
+  event.preventDefault();
+  action();
+};
+
+export function button(label: unknown, onClick: (event: Event) => void, className = 'quiet-button'): TemplateResult {
+  return html`<button type="button" class=${className} @click=${onClick}>${label}</button>`;
 }
 
-export function button(label: unknown, click: (event: Event) => void, title?: string): TemplateResult {
-  return html`<button type="button" class="quiet-button" title=${title ?? nothing} @click=${click}>${label}</button>`;
+export function iconButton(name: Icon, label: string, onClick: (event: Event) => void, style = 'plain icon-button') {
+  return html`<button type="button" class=${style} aria-label=${label} title=${label} @click=${onClick}>${icon(name)}</button>`;
 }
 
-export function closeButton(label: string, close: (event: Event) => void): TemplateResult {
-  return html`<button type="button" class="plain icon-button" aria-label=${label} title=${label} @click=${close}>${icon('close')}</button>`;
-}
+export const closeButton = (onClick: (event: Event) => void, label: string = pageWords.close) =>
+  iconButton('close', label, onClick);
 
 /** A row of buttons, of which those in `chosen` are pressed. */
 export function choiceButtons<Value extends string>(
@@ -35,12 +55,16 @@ export function choiceButtons<Value extends string>(
   chosen: readonly string[],
   choose: (value: Value) => void,
 ): TemplateResult {
-  return html`<div class="choices" role="group" aria-label=${label}>${options.map(
-    ([value, name]) =>
-      html`<button type="button" aria-pressed=${chosen.includes(value)} @click=${() => choose(value)}>${name}</button>`,
-  )}</div>`;
+  const option = ([value, name]: Options<Value>[number]) =>
+    html`<button type="button" aria-pressed=${chosen.includes(value)} @click=${() => choose(value)}>${name}</button>`;
+  return html`<div class="choices" role="group" aria-label=${label}>${options.map(option)}</div>`;
 }
 
+/** Choice buttons under a visible label. */
+export const choiceField: typeof choiceButtons = (label, ...choice) =>
+  html`<div class="field"><span aria-hidden="true">${label}</span>${choiceButtons(label, ...choice)}</div>`;
+
+/** A drop-down list that takes the same arguments as `choiceButtons`, but has only one chosen value. */
 export function dropDown<Value extends string>(
   label: string,
   options: Options<Value>,
@@ -57,10 +81,10 @@ export function collapsible(summary: string, content: unknown): TemplateResult {
   return html`<details class="folded"><summary>${summary}</summary><div>${content}</div></details>`;
 }
 
-/** Moves the focus among the handler's descendants that match `selector`, by `steps[event.key]` items. Returns the newly focused element. */
-export function moveFocus(event: KeyboardEvent, selector: string, steps: Record<string, number>) {
+/** Moves the focus by `stepByKey[event.key]` among the items that match `selector`. Returns the newly focused item. */
+export function moveFocus(event: KeyboardEvent, selector: string, stepByKey: Record<string, number>) {
   const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
-  const [index, step] = [items.indexOf(event.target as HTMLElement), steps[event.key]];
+  const [index, step] = [items.indexOf(event.target as HTMLElement), stepByKey[event.key]];
   if (index < 0 || step === undefined) return undefined;
   event.preventDefault();
   event.stopPropagation();
@@ -69,40 +93,33 @@ export function moveFocus(event: KeyboardEvent, selector: string, steps: Record<
 }
 
 /** Tabs that the arrow keys move between. */
-export function tabList<Tab extends string>(
-  label: string,
-  tabs: Options<Tab>,
-  chosen: Tab,
-  turn: (tab: Tab) => void,
-): TemplateResult {
-  const key = (event: KeyboardEvent) => moveFocus(event, '[role=tab]', { ArrowLeft: -1, ArrowRight: 1 })?.click();
-  const button = ([tab, name]: (typeof tabs)[number]) =>
-    html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1} data-name=${name} @click=${() => turn(tab)}>${name}</button>`;
-  return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${key}>${tabs.map(button)}</div>`;
+export function tabList<T extends string>(label: string, tabs: Options<T>, chosen: T, choose: (tab: T) => void) {
+  const onKey = (event: KeyboardEvent) => moveFocus(event, '[role=tab]', { ArrowLeft: -1, ArrowRight: 1 })?.click();
+  const tabButton = ([tab, name]: Options<T>[number]) =>
+    html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1} data-name=${name} @click=${() => choose(tab)}>${name}</button>`;
+  return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${onKey}>${tabs.map(tabButton)}</div>`;
 }
 
 /** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
 export function placeNear(element: HTMLElement, anchor: ScreenRect): void {
+  const [gap, margin] = [4, 8];
   const { width, height } = element.getBoundingClientRect();
-  const fitting = [anchor.bottom + 4, anchor.top - 4 - height].find(
-    (top) => top >= 8 && top + height <= innerHeight - 8,
-  );
-  const left = fitting === undefined ? anchor.right + 8 : anchor.left;
-  element.style.setProperty('--left', `${Math.max(8, Math.min(left, innerWidth - width - 8))}px`);
-  element.style.setProperty('--top', `${fitting ?? Math.max(8, innerHeight - height - 8)}px`);
+  const [maxLeft, maxTop] = [innerWidth - width - margin, innerHeight - height - margin];
+  const top = [anchor.bottom + gap, anchor.top - gap - height].find((top) => top >= margin && top <= maxTop);
+  const left = top === undefined ? anchor.right + margin : anchor.left;
+  element.style.setProperty('--left', `${Math.max(margin, Math.min(left, maxLeft))}px`);
+  element.style.setProperty('--top', `${top ?? Math.max(margin, maxTop)}px`);
 }
 
 const lastInputs = new WeakMap<Element, unknown[]>();
 
-/** Calls `action` after a render in which `inputs` have changed. It runs in a microtask, when the element is complete and in the page. */
-export function whenChanged<Target extends Element = HTMLElement>(
-  inputs: unknown[],
-  action: (element: Target) => void,
-) {
+/** A Lit directive that calls `action` with its element after each render in which `inputs` have changed. */
+export function whenChanged<T extends Element = HTMLElement>(inputs: unknown[], action: (element: T) => void) {
   return ref((element) => {
-    if (!element || lastInputs.get(element)?.every((one, i) => one === inputs[i])) return;
+    if (!element || lastInputs.get(element)?.every((input, i) => input === inputs[i])) return;
     lastInputs.set(element, inputs);
-    queueMicrotask(() => element.isConnected && action(element as Target));
+    // Lit has not finished the element yet, nor put it into the page.
+    queueMicrotask(() => element.isConnected && action(element as T));
   });
 }
 
@@ -113,10 +130,10 @@ export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {
 
 /** Resolves to false if the browser does not allow copying. */
 export async function copyText(text: string): Promise<boolean> {
-  return (
-    (await navigator.clipboard
-      ?.writeText(text)
-      .then(() => true)
-      .catch(() => false)) ?? false
-  );
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
 }

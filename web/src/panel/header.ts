@@ -1,4 +1,4 @@
-// The header: the main navigation, the Tools menu and Share.
+// The header: the main navigation, the Tools menu and Share. The CSS class `way` gives a button the header's flat look.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -7,94 +7,102 @@ import { initialConsole } from '../model/console';
 import type { Intent, Send } from '../model/intent';
 import { hasOverview, offersOverview } from '../model/picture';
 import type { State } from '../model/state';
-import { pageWords } from '../text/page';
-import { toolsButtonOf } from './controls';
-import { onDemand, panelsStyle } from './on_demand';
-import { pictureSwitches } from './picture_switches';
+import { pageWords as words } from '../text/page';
+import { button, toolsButtonOf } from './controls';
+import { lazyPanels } from './on_demand';
 
-/** Re-renders only when one of its inputs changes, which moving in time does not cause. */
+type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
+
+/** It is drawn again only when something that it shows has changed, and so not during playback. */
 export function header(state: State, send: Send): unknown {
   const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer, internals } = state;
   const navigation = [clusterOpen, story, shown?.isFreePlay, shown?.lesson];
   const switches = [console, ledger, idleMessages, diskLayer, internals, hasOverview(state), offersOverview(state)];
-  return guard([...navigation, ...switches, panelsStyle()], () => content(state, send));
+  return guard([...navigation, ...switches, lazyPanels], () => headerContent(state, send));
 }
 
-function content(state: State, send: Send): TemplateResult {
-  const isOwnCluster = state.clusterOpen || state.story?.title === pageWords.yourCluster;
-  const kindOfRun = state.shown?.isFreePlay ? 'freePlay' : state.story?.level ? 'learn' : 'stories';
-  const current = isOwnCluster ? 'yourCluster' : kindOfRun;
-  const navButton = (name: 'freePlay' | 'learn' | 'stories' | 'yourCluster', intent: Intent) =>
-    html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
-      @click=${() => send(intent)}>${pageWords[name]}</button>`;
+function currentSection({ clusterOpen, story, shown }: State): Section {
+  if (clusterOpen || story?.title === words.yourCluster) return 'yourCluster';
+  if (shown?.isFreePlay) return 'freePlay';
+  return story?.level ? 'learn' : 'stories';
+}
+
+function headerContent(state: State, send: Send): TemplateResult {
+  const current = currentSection(state);
+  const sectionButton = (section: Section, intent: Intent) =>
+    html`<button type="button" class="way" aria-current=${section === current ? 'page' : nothing} @click=${() => send(intent)}>${words[section]}</button>`;
+  // Free play that is already running is not started again: the button only closes "Your cluster", which may cover it.
+  const toFreePlay: Intent = state.shown?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
   return html`<div class="header" part="header">
-    <h1>${pageWords.name}</h1>
-    <div class="ways-in" role="group" aria-label=${pageWords.navigation}>
-      ${navButton('freePlay', state.shown?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' })}
-      ${navButton('learn', { kind: 'learn', page: '' })}
-      ${navButton('stories', { kind: 'find-story', open: true })}
-      ${navButton('yourCluster', { kind: 'your-cluster', open: true })}
+    <h1>${words.name}</h1>
+    <div class="ways-in" role="group" aria-label=${words.navigation}>
+      ${sectionButton('freePlay', toFreePlay)}
+      ${sectionButton('learn', { kind: 'learn', page: '' })}
+      ${sectionButton('stories', { kind: 'find-story', open: true })}
+      ${sectionButton('yourCluster', { kind: 'your-cluster', open: true })}
     </div>
     <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : nothing}</span>
-    <button type="button" class="way tools-button" popovertarget="tools">${pageWords.tools}</button>
-    <div id="tools" class="tools" popover @beforetoggle=${placeTools} @click=${closeTools}>
-      ${state.shown === null ? nothing : tools(state, send)}
-      <button type="button" class="help-button" @click=${() => send({ kind: 'help', open: true })}>${pageWords.help}</button>
-      ${layers(state, send)}
-      ${onDemand('languageChoice')(false)}
+    <button type="button" class="way tools-button" popovertarget="tools">${words.tools}</button>
+    <div id="tools" class="tools" popover @beforetoggle=${placeToolsMenu} @click=${closeToolsMenu}>
+      ${state.shown === null ? nothing : toolEntries(state, send)}
+      ${button(words.help, () => send({ kind: 'help', open: true }), 'help-button')}
+      <div class="layers" role="group" aria-label=${words.layers}>
+        ${layerCheckbox(words.idleMessages, 'idle-messages', state.idleMessages, send)}
+        ${layerCheckbox(words.diskLayer, 'disk-layer', state.diskLayer, send)}
+      </div>
+      ${lazyPanels?.languageChoice()}
     </div>
     <button type="button" class="way share-button" aria-haspopup="dialog" ?disabled=${state.shown === null}
-      @click=${() => send({ kind: 'share', open: true })}>${pageWords.share}</button>
+      @click=${() => send({ kind: 'share', open: true })}>${words.share}</button>
   </div>`;
 }
 
-function tools(state: State, send: Send): TemplateResult {
-  const tool = (name: string, intent: Intent, className = '', pressed?: boolean) =>
-    html`<button type="button" class=${className} aria-pressed=${pressed ?? nothing} @click=${() => send(intent)}>${name}</button>`;
+/** The style sheet shows `narrow-only` entries only in a narrow window, and hides `acts` entries during a challenge. */
+function toolEntries(state: State, send: Send): TemplateResult {
+  const entry = (label: string, intent: Intent, className = '', isPressed?: boolean) =>
+    html`<button type="button" class=${className} aria-pressed=${isPressed ?? nothing} @click=${() => send(intent)}>${label}</button>`;
   const openClusterMenu = (event: Event) =>
-    send({ kind: 'menu', target: { kind: 'cluster' }, at: toolsButton(event).getBoundingClientRect() });
+    send({ kind: 'menu', target: { kind: 'cluster' }, at: toolsButtonOf(event)?.getBoundingClientRect() ?? null });
   const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
-  return html`${tool(pageWords.share, { kind: 'share', open: true }, 'narrow-only')}
-    ${pictureSwitches(state, 'narrow-only', send)}
-    ${tool(pageWords.produce, { kind: 'tab', tab: 'produce' }, 'acts')}
-    <button type="button" class="cluster-button" aria-haspopup="dialog" title=${pageWords.clusterActions} @click=${openClusterMenu}>${pageWords.cluster}</button>
-    ${tool(pageWords.settings, { kind: 'edit', editing: { tab: 'settings', owner: null } }, 'acts')}
-    ${tool(pageWords.console, hasConsole ? { kind: 'close-console' } : { kind: 'console', view: initialConsole }, 'console-button', hasConsole)}
-    ${tool(pageWords.ledger, { kind: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
-    ${tool(pageWords.whatIf, { kind: 'what-if', whatIf: { change: null, time: null } })}
-    ${tool(pageWords.metrics, { kind: 'metrics', open: true })}
-    ${tool(pageWords.findLoss, { kind: 'find-loss', request: {} })}
-    ${tool(pageWords.storyText, { kind: 'edit', editing: { tab: 'story', owner: null } })}`;
+  return html`${entry(words.share, { kind: 'share', open: true }, 'narrow-only')}
+    ${viewSwitches(state, 'narrow-only', send)}
+    ${entry(words.produce, { kind: 'tab', tab: 'produce' }, 'acts')}
+    <button type="button" class="cluster-button" aria-haspopup="dialog" title=${words.clusterActions} @click=${openClusterMenu}>${words.cluster}</button>
+    ${entry(words.settings, { kind: 'edit', editing: { tab: 'settings', owner: null } }, 'acts')}
+    ${entry(words.console, hasConsole ? { kind: 'close-console' } : { kind: 'console', view: initialConsole }, 'console-button', hasConsole)}
+    ${entry(words.ledger, { kind: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
+    ${entry(words.whatIf, { kind: 'what-if', whatIf: { change: null, time: null } })}
+    ${entry(words.metrics, { kind: 'metrics', open: true })}
+    ${entry(words.findLoss, { kind: 'find-loss', request: {} })}
+    ${entry(words.storyText, { kind: 'edit', editing: { tab: 'story', owner: null } })}`;
 }
 
-/** Checkboxes for the optional layers of the picture. */
-function layers({ idleMessages, diskLayer }: State, send: Send): TemplateResult {
-  const layer = (name: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean) =>
-    html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, shown: !isShown })} /> ${name}</label>`;
-  return html`<div class="layers" role="group" aria-label=${pageWords.layers}>
-    ${layer(pageWords.idleMessages, 'idle-messages', idleMessages)}
-    ${layer(pageWords.diskLayer, 'disk-layer', diskLayer)}
-  </div>`;
+/** The toggle buttons for the overview of all partitions and for the stage's Internals layer. The time bar has them too. */
+export function viewSwitches(state: State, className: string, send: Send): TemplateResult {
+  const toggle = (kind: 'overview' | 'internals', isOn: boolean) =>
+    html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]} @click=${() => send({ kind, shown: !isOn })}>${words.viewSwitches[kind]}</button>`;
+  return html`${offersOverview(state) ? toggle('overview', hasOverview(state)) : nothing}${toggle('internals', state.internals)}`;
 }
 
-function toolsButton({ currentTarget }: Event): HTMLElement {
-  return toolsButtonOf(currentTarget) as HTMLElement;
+/** Switches an optional layer of the stage on or off. */
+export function layerCheckbox(label: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean, send: Send) {
+  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, shown: !isShown })} /> ${label}</label>`;
 }
 
 /** Puts the menu below its button. */
-function placeTools(event: Event): void {
+function placeToolsMenu(event: Event): void {
   const { style } = event.currentTarget as HTMLElement;
-  const { right, bottom } = toolsButton(event).getBoundingClientRect();
+  const { right, bottom } = (toolsButtonOf(event) as HTMLElement).getBoundingClientRect();
   style.setProperty('--right', `${Math.max(0, document.documentElement.clientWidth - right)}px`);
   style.setProperty('--top', `${bottom}px`);
 }
 
-/** Runs before the entry's own handler, so that a dialog it opens returns the focus to a visible button. */
-const closeTools = {
+/** Runs before an entry's own listener, so that a dialog that the entry opens later returns the focus to the Tools button. */
+const closeToolsMenu = {
   capture: true,
   handleEvent(event: Event): void {
     if ((event.target as Element).closest('button') === null) return;
     (event.currentTarget as HTMLElement).hidePopover();
-    toolsButton(event).focus();
+    toolsButtonOf(event)?.focus();
   },
 };

@@ -1,43 +1,50 @@
-// The help dialog: how to read the picture, the keys, the glossary.
+// The Help dialog: how to read the stage, the keys, the glossary, and what the model leaves out.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isServedFromPackage, packageUrl } from '../engine/package_url';
 import type { Send } from '../model/intent';
-import { embeddedWords } from '../text/embedded';
-import { glossary, termOf } from '../text/glossary';
-import { type HelpRow, helpKeys, helpWords } from '../text/help';
-import { pageWords } from '../text/page';
+import type { State } from '../model/state';
+import { allTerms, definitions, headingOf } from '../text/glossary';
+import { type KeyHelp, keyHelp, helpWords as words } from '../text/help';
+import { leftOut } from '../text/left_out';
 import { closeButton, collapsible, setModal, whenChanged } from './controls';
-import { leftOutPart } from './left_out';
+import { withCode } from './terms';
 
-export function help(open: boolean, send: Send): TemplateResult {
-  return html`<dialog class="help" ${whenChanged([open], (dialog: HTMLDialogElement) => setModal(dialog, open))} aria-labelledby="help-title" @close=${() => send({ kind: 'help', open: false })}>
-    ${open ? content(send) : ''}
+export function helpDialog({ helpOpen }: State, send: Send): TemplateResult {
+  const close = () => send({ kind: 'help', open: false });
+  const openOrClose = (dialog: HTMLDialogElement) => setModal(dialog, helpOpen);
+  return html`<dialog class="help" ${whenChanged([helpOpen], openOrClose)} aria-labelledby="help-title" @close=${close}>
+    ${helpOpen ? helpContent(close) : nothing}
   </dialog>`;
 }
 
-function content(send: Send): TemplateResult {
-  return html`<div class="help-head">
-      <h2 id="help-title" tabindex="-1" autofocus>${helpWords.title}</h2>
-      ${closeButton(pageWords.close, () => send({ kind: 'help', open: false }))}
-    </div>
-    <p>${pageWords.description}</p>
-    <p>${helpWords.intro}</p>
-    ${isServedFromPackage ? [pageLink('conformance.html', helpWords.conformance), pageLink('gallery.html', embeddedWords.gallery)] : nothing}
-    <h3>${helpWords.globalKeys}</h3>
-    ${keys(helpKeys.everywhere)}
-    ${collapsible(helpWords.stageKeys, keys(helpKeys.onBoard))}
-    ${collapsible(helpWords.timeBarKeys, keys(helpKeys.inTimeBar))}
-    ${collapsible(helpWords.glossary, html`<dl class="terms">${glossary.map((entry) => html`<dt>${termOf(entry)}</dt><dd>${entry.definition}</dd>`)}</dl>`)}
-    ${leftOutPart()}`;
+function helpContent(close: () => void): TemplateResult {
+  const link = (file: string, text: string) =>
+    html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
+  const glossary = allTerms.map((term) => html`<dt>${headingOf(term)}</dt><dd>${definitions[term]}</dd>`);
+  return html`<div class="help-head"><h2 id="help-title" tabindex="-1" autofocus>${words.title}</h2>${closeButton(close)}</div>
+    <p>${words.description}</p>
+    <p>${words.howToRead}</p>
+    ${isServedFromPackage ? [link('conformance.html', words.conformance), link('gallery.html', words.gallery)] : nothing}
+    <h3>${words.globalKeys}</h3>
+    ${keyList(keyHelp.global)}
+    ${collapsible(words.stageKeys, keyList(keyHelp.stage))}
+    ${collapsible(words.timeBarKeys, keyList(keyHelp.timeBar))}
+    ${collapsible(words.glossary, html`<dl class="terms">${glossary}</dl>`)}
+    <h3>${words.leftOutTitle}</h3>
+    <p>${words.leftOutIntroduction}</p>
+    <details class="left-out">
+      <summary>${words.showLeftOut(leftOut.flatMap(({ points }) => points).length)}</summary>
+      ${leftOut.map(leftOutChapter)}
+    </details>`;
 }
 
-function keys(rows: readonly HelpRow[]): TemplateResult {
-  return html`<dl class="keys">
-    ${rows.map(({ keys, does }) => html`<dt>${keys.map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${does}</dd>`)}
-  </dl>`;
+function keyList(rows: readonly KeyHelp[]): TemplateResult {
+  const row = ({ keys, effect }: KeyHelp) =>
+    html`<dt>${keys.map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${effect}</dd>`;
+  return html`<dl class="keys">${rows.map(row)}</dl>`;
 }
 
-function pageLink(file: string, text: string): TemplateResult {
-  return html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
+function leftOutChapter({ chapter, points }: (typeof leftOut)[number]): TemplateResult {
+  return html`<h4>${chapter}</h4><dl>${points.map(({ title, text }) => html`<dt>${title}</dt><dd>${withCode(text)}</dd>`)}</dl>`;
 }

@@ -5,7 +5,7 @@ import type { State } from '../model/state';
 import { toolsButtonOf } from './controls';
 
 /** The keys that a presentation remote (a clicker) sends. */
-const CLICKER: Record<string, 'next' | 'back'> = {
+const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
   PageDown: 'next',
   ArrowRight: 'next',
   ArrowDown: 'next',
@@ -17,27 +17,27 @@ const CLICKER: Record<string, 'next' | 'back'> = {
 /** Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview, a broker's internals, popovers. */
 const KEY_USING_ELEMENTS = 'select, .side, .console, .ledger, .ov, .st-internals, [popover]';
 
-/** Moves the story to its next or previous step if `event` is a `CLICKER` key that the focused element does not use. */
+/** Moves the story to its next or previous step if `event` is a clicker's key that the focused element does not use. */
 export function handleClickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
-  const kind = CLICKER[event.key];
+  const kind = CLICKER_KEYS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
   // "Your cluster", or the "What if" form in which no change is chosen yet, is shown in place of the stage.
   const isStageReplaced = clusterOpen || whatIf?.change === null;
   if (kind === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
   // Inputs such as sliders use the arrows, but leave Page Up and Page Down to the remote.
-  const keyUsersSelector = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
-  if ((event.target as Element).closest(keyUsersSelector) !== null) return;
+  const excluded = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
+  if ((event.target as Element).closest(excluded) !== null) return;
   event.preventDefault();
   send({ kind });
 }
 
 export function handleShortcut(event: KeyboardEvent, state: State, send: Send): void {
   if (event.defaultPrevented || event.altKey) return;
-  // Escape closes the console even from its prompt, and the focus returns to the Tools button.
   const target = event.target as Element;
-  if (event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null) {
-    toolsButtonOf(target)?.focus();
-  } else if (isTyping(target)) return;
+  // Escape closes the console even while the user types at its prompt.
+  const closesConsole = event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null;
+  if (isTyping(target) && !closesConsole) return;
+  if (closesConsole) toolsButtonOf(event)?.focus();
   // The `fragment` attribute marks a playground that is the whole page, and so owns the URL's fragment.
   const isFullPage = (target.getRootNode() as ShadowRoot).host.hasAttribute('fragment');
   // In an embed the remote's keys belong to the host page, which scrolls or moves its slides with them.

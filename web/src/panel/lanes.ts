@@ -1,10 +1,10 @@
-// The lanes of the expanded time line: leader, ISR, offsets, clients and actions. The x axis is playback time, so a shortened
-// wait is as short here as in playback. Positions are percentages, so nothing is measured. The open partition gets all lanes, and
-// each other partition one line.
-// A lane is one horizontal row; a band is a stretch of it during which the leader or the ISR stays the same.
+// The lanes of the expanded time line. A lane is one horizontal row. The open partition has lanes for its leader, ISR, offsets
+// and clients; every other partition has one thin lane. A band is a stretch during which the leader or the ISR stays the same,
+// and a mark is the symbol of one event.
+// The x axis is playback time, so a wait that playback shortens is short here too. An x is a share of the width, from 0 to 1.
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
-import type { Band, Lane, LaneOffsets, Mark } from '../engine/view';
+import type { Band, Lane, Mark } from '../engine/view';
 import { isSameStory } from '../model/branch';
 import type { Send } from '../model/intent';
 import { drawnLanes, VISIBLE_LANES } from '../model/lanes';
@@ -12,230 +12,208 @@ import { type PlaybackSchedule, pointAt, wallMsAt } from '../model/schedule';
 import type { ShownRun, State } from '../model/state';
 import { remOf } from '../render/sheet';
 import { runName } from '../text/branch';
-import { idList, formatSeconds } from '../text/quantity';
-import {
-  actSaid,
-  clientSaid,
-  findingSaid,
-  forkSaid,
-  isrSaid,
-  laneSaid,
-  leaderBand,
-  leaderSaid,
-  lineWords,
-  offsetsSaid,
-} from '../text/time_line';
+import { formatSeconds, idList } from '../text/quantity';
+import { describe, leaderLabel, laneWords as words } from '../text/time_line';
 import { EPOCH_COLOUR_COUNT } from '../tokens/tokens';
-import { moveFocus } from './controls';
-import { type LineMark, marks, toolbar } from './marks';
+import { moveFocus, type StateWithRun } from './controls';
+import { type LaneMark, markRow, seekingToolbar } from './marks';
 
-/** Row heights in px at the default font size. They scale with the font. */
-export const heights = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 } as const;
-const BAND_HEIGHT = 14;
-/** Heights within a compact lane: leader above, ISR below. */
-const COMPACT_HEIGHTS = { leader: 6, isr: 2 } as const;
+/** All lengths in this file are px at the default font size. `remOf` scales them with the font. */
+const LANE_HEIGHTS = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 };
+const BAND = { height: 14, textX: 6, textY: 10.5 };
+const THIN_LANE = { leaderY: 3.5, leaderHeight: 6, isrY: 11.5 };
+const OFFSET_CHART_PADDING = 3;
 const AXIS_TICK_COUNT = 6;
 
-/** The data of all lanes. `at` maps a moment to its share of the width. */
 export interface LaneData {
+  /** The open partition, with its history in `lane`. */
   partition: string;
   lane: Lane | undefined;
-  clients: readonly LineMark[];
-  acts: readonly LineMark[];
-  others: readonly { partition: string; row: number; lane: Lane | undefined }[];
-  at: (mark: Mark) => number;
+  clients: readonly LaneMark[];
+  acts: readonly LaneMark[];
+  otherPartitions: readonly { partition: string; row: number; lane: Lane | undefined }[];
+  xOf: (moment: Mark) => number;
 }
 
-const cache = new WeakMap<ShownRun['lanes'], { of: readonly unknown[]; laneData: LaneData }>();
+const cache = new WeakMap<ShownRun['lanes'], { inputs: readonly unknown[]; laneData: LaneData }>();
 
-export function laneDataOf(shown: ShownRun, state: State): LaneData {
-  const of = [shown.timeline, shown.schedule, state.branches];
-  const known = cache.get(shown.lanes);
-  if (known?.of.every((one, i) => one === of[i])) return known.laneData;
-  const laneData = computeLaneData(shown, state);
-  cache.set(shown.lanes, { of, laneData });
+/** Returns the same object while its inputs stay the same, so that playback does not draw the lanes again. */
+export function laneDataOf(state: StateWithRun): LaneData {
+  const inputs = [state.shown.timeline, state.shown.schedule, state.branches];
+  const cached = cache.get(state.shown.lanes);
+  if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.laneData;
+  const laneData = computeLaneData(state);
+  cache.set(state.shown.lanes, { inputs, laneData });
   return laneData;
 }
 
-function computeLaneData({ schedule, timeline, lanes, laneRows: rows }: ShownRun, state: State): LaneData {
-  const at = (mark: Mark) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, mark) / schedule.durationMs);
-  const laneOf = (place: number) => lanes.lanes.find((lane) => lane.partition === place);
-  const name = (place: number | null) => (place === null ? '' : (timeline.partitions[place] ?? ''));
-  const placed = (mark: Mark, sign: string, says: string): LineMark => ({ ...mark, x: at(mark), sign, says });
-  const clients = lanes.clients.filter(({ partition }) => partition === null || partition === rows.open);
-  const shownActs = timeline.acts.filter(({ position }) => position >= timeline.begin.position);
+function computeLaneData(state: StateWithRun): LaneData {
+  const { schedule, timeline, lanes, laneRows } = state.shown;
+  const xOf = (moment: Mark) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, moment) / schedule.durationMs);
+  const partitionAt = (index: number | null) => ({
+    partition: timeline.partitions[index ?? -1] ?? '',
+    lane: lanes.lanes.find((lane) => lane.partition === index),
+  });
+  const mark = (moment: Mark, sign: string, description: string) => ({ ...moment, x: xOf(moment), sign, description });
+  const clientEvents = lanes.clients.filter(({ partition }) => partition === null || partition === laneRows.open);
+  const actsAfterSetup = timeline.acts.filter(({ position }) => position >= timeline.begin.position);
   return {
-    partition: name(rows.open),
-    lane: rows.open === null ? undefined : laneOf(rows.open),
-    clients: clients.map((mark) => placed(mark, mark.sign, clientSaid(mark))),
+    ...partitionAt(laneRows.open),
+    clients: clientEvents.map((event) => mark(event, event.sign, describe.clientEvent(event))),
     acts: [
-      ...shownActs.map((act) => placed(act, act.byHand ? 'by-hand' : 'told', actSaid(act.line, act.byHand, act.time))),
-      ...timeline.findings.map((finding) => placed(finding, 'finding', findingSaid(finding))),
-      ...forks(state).map(({ place, name }) => placed(place, 'fork', forkSaid(name, place.time))),
+      ...actsAfterSetup.map((act) => mark(act, act.byHand ? 'by-hand' : 'told', describe.act(act))),
+      ...timeline.findings.map((violation) => mark(violation, 'finding', describe.violation(violation))),
+      ...forks(state).map(({ point, name }) => mark(point, 'fork', describe.fork(name, point.time))),
     ].sort((a, b) => a.x - b.x || a.position - b.position),
-    others: drawnLanes(rows).map(({ place, row }) => ({ partition: name(place), row, lane: laneOf(place) })),
-    at,
+    otherPartitions: drawnLanes(laneRows).map(({ place, row }) => ({ ...partitionAt(place), row })),
+    xOf,
   };
 }
 
-/** The points where other branches fork from this one, and where this one forked. */
-function forks({ branches, currentBranch: branch, story }: State): { place: Mark; name: string }[] {
-  const ofThisStory = branches.filter((one) => isSameStory(one.story, story));
-  const current = ofThisStory.find(({ id }) => id === branch);
-  const parent = ofThisStory.find(({ id }) => id === current?.forkPoint?.from);
-  const children = ofThisStory.flatMap((one) =>
-    one.forkPoint?.from === branch ? [{ place: one.forkPoint, name: runName(one) }] : [],
+/** The points where other branches of the run fork from this one, and where this one forked. Each names the other branch. */
+function forks({ branches, currentBranch, story }: State): { point: Mark; name: string }[] {
+  const ofThisStory = branches.filter((branch) => isSameStory(branch.story, story));
+  const ownFork = ofThisStory.find(({ id }) => id === currentBranch)?.forkPoint;
+  const parent = ofThisStory.find(({ id }) => id === ownFork?.from);
+  const children = ofThisStory.flatMap((branch) =>
+    branch.forkPoint?.from === currentBranch ? [{ point: branch.forkPoint, name: runName(branch) }] : [],
   );
-  return current?.forkPoint == null || parent === undefined
-    ? children
-    : [...children, { place: current.forkPoint, name: runName(parent) }];
+  return ownFork && parent ? [...children, { point: ownFork, name: runName(parent) }] : children;
 }
 
-export function lanes({ schedule, timeline, laneRows: rows }: ShownRun, laneData: LaneData, send: Send): TemplateResult {
-  const { partition, lane, at } = laneData;
-  const row = (kind: keyof typeof heights, name: TemplateResult | string, inner: unknown, hidden = false) =>
+export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: LaneData, send: Send): TemplateResult {
+  const { partition, lane, clients, acts, xOf } = laneData;
+  // Screen readers skip a lane's name where its content has a fuller label.
+  const row = (kind: keyof typeof LANE_HEIGHTS, name: unknown, content: unknown) =>
     html`<div class="lane ${kind}" data-lane=${kind}>
-      <span class="lane-name" aria-hidden=${hidden ? 'true' : nothing}>${name}</span>
-      <svg class="lane-line" height=${remOf(heights[kind])}>${inner}</svg>
+      <span class="lane-name" aria-hidden=${kind === 'offsets' ? nothing : 'true'}>${name}</span>
+      <svg class="lane-line" height=${remOf(LANE_HEIGHTS[kind])}>${content}</svg>
     </div>`;
+  const openPartitionRows = lane && [
+    row('leader', partitionName(partition), bands('leader', laneData, send)),
+    row('isr', words.isr, bands('isr', laneData, send)),
+    row('offsets', words.offsets, offsetChart(lane, xOf)),
+    row('clients', words.clients, markRow(clients, words.clientLane(partition), LANE_HEIGHTS.clients, send)),
+  ];
   return html`<div class="lane-folds" aria-hidden="true"><svg width="100%" height="100%">${shortenedWaits(schedule)}</svg></div>
-    ${
-      lane === undefined
-        ? nothing
-        : html`${row('leader', partitionName(partition), bandLane('leader', laneData, send), true)}
-          ${row('isr', lineWords.isr, bandLane('isr', laneData, send), true)}
-          ${row('offsets', lineWords.offsets, offsets(lane, at))}
-          ${row('clients', lineWords.clients, marks(laneData.clients, lineWords.clientLane(partition), heights.clients, send), true)}`
-    }
-    ${rows.others.length === 0 ? nothing : others(rows.others.length, laneData, send)}
-    ${row('acts', timeline.findings.length > 0 ? lineWords.actsAndFindings : lineWords.acts, marks(laneData.acts, lineWords.actLane, heights.acts, send), true)}
-    ${row('axis', '', axis(schedule), true)}`;
+    ${openPartitionRows}
+    ${laneRows.others.length === 0 ? nothing : otherPartitionList(laneRows.others.length, laneData, send)}
+    ${row('acts', timeline.findings.length > 0 ? words.actsAndViolations : words.acts, markRow(acts, words.actLane, LANE_HEIGHTS.acts, send))}
+    ${row('axis', '', timeAxis(schedule))}`;
 }
 
-/**
- * Turns states into intervals on the x axis (0 to 1), each of which lasts until the next. Neighbours with the same `keyOf` are
- * merged, and intervals without width are dropped.
- */
-export function stretches<T extends Mark>(
-  states: readonly T[],
-  at: LaneData['at'],
-  keyOf: (state: T) => unknown = (one) => one,
-) {
+/** Gives each state the interval of x until the next. Neighbours with the same key are merged, and empty intervals dropped. */
+export function intervalsOf<T extends Mark>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
   const visible = states
-    .map((state) => ({ state, from: at(state) }))
+    .map((state) => ({ state, from: xOf(state), key: keyOf?.(state) ?? state }))
     .filter(({ from }, i, all) => (all[i + 1]?.from ?? 1) > from);
-  const changes = visible.filter(({ state }, i) => i === 0 || keyOf(state) !== keyOf(visible[i - 1]?.state as T));
-  return changes.map((one, i) => ({ ...one, to: changes[i + 1]?.from ?? 1 }));
+  const changes = visible.filter(({ key }, i) => key !== visible[i - 1]?.key);
+  return changes.map(({ state, from }, i) => ({ state, from, to: changes[i + 1]?.from ?? 1 }));
 }
 
-/** The text on a band of the lanes for the leader and the ISR. The order within an ISR has no meaning. */
-const bandLabel = {
-  leader: ({ leader, leaderEpoch }: Band) => leaderBand(leader, leaderEpoch),
-  isr: ({ isr }: Band) => idList(isr.toSorted((a, b) => a - b)),
-};
+/** The text on a band. The ISR is sorted, because its order has no meaning. */
+const bandLabel = { leader: leaderLabel, isr: ({ isr }: Band) => idList(isr.toSorted((a, b) => a - b)) };
 
-/** The CSS class that colours a band by its leader epoch. */
-export const tone = ({ leader, leaderEpoch }: Band) =>
+export const epochColourClass = ({ leader, leaderEpoch }: Band) =>
   leader === null ? 'nobody' : `epoch-${leaderEpoch % EPOCH_COLOUR_COUNT}`;
 
-/** The lane for the leader or the ISR. Its bands are focusable like marks, and seek to their start. */
-function bandLane(kind: 'leader' | 'isr', { lane, at, partition }: LaneData, send: Send): SVGTemplateResult {
-  const all = stretches(lane?.bands ?? [], at, bandLabel[kind]);
-  const states = all.map(({ state }) => state);
-  const nodes = all.map(({ state, from, to }, i) => {
-    const [label, interval] = [bandLabel[kind](state), { from: state.time, to: states[i + 1]?.time ?? null }];
-    const says = kind === 'isr' ? isrSaid(label, interval) : leaderSaid(state.leader, state.leaderEpoch, interval);
-    // A nested svg cuts off what does not fit.
-    return svg`<svg class="band ${kind === 'isr' ? kind : tone(state)}" role="button" aria-label=${says} tabindex=${i === 0 ? 0 : -1}
-      x=${percent(from)} width=${percent(to - from)} y=${remOf((heights.leader - BAND_HEIGHT) / 2)} height=${remOf(BAND_HEIGHT)}>
+/** The bands of the leader's or the ISR's lane. Each is a button that seeks to its start. */
+function bands(kind: 'leader' | 'isr', { lane, xOf, partition }: LaneData, send: Send): SVGTemplateResult {
+  const intervals = intervalsOf(lane?.bands ?? [], xOf, bandLabel[kind]);
+  const states = intervals.map(({ state }) => state);
+  const nodes = intervals.map(({ state, from, to }, i) => {
+    const [label, endTime] = [bandLabel[kind](state), states[i + 1]?.time];
+    const description = kind === 'isr' ? describe.isr(label, state.time, endTime) : describe.leader(state, endTime);
+    // A nested svg clips a label that does not fit.
+    return svg`<svg class="band ${kind === 'isr' ? kind : epochColourClass(state)}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1}
+      x=${percent(from)} width=${percent(to - from)} y=${remOf((LANE_HEIGHTS[kind] - BAND.height) / 2)} height=${remOf(BAND.height)}>
       <rect width="100%" height="100%" rx="2" />
-      <text x=${remOf(6)} y=${remOf(BAND_HEIGHT - 3.5)} aria-hidden="true">${label}</text>
-      <title>${says}</title>
+      <text x=${remOf(BAND.textX)} y=${remOf(BAND.textY)} aria-hidden="true">${label}</text>
+      <title>${description}</title>
     </svg>`;
   });
-  return toolbar('bands', lineWords[`${kind}Lane`](partition), states, nodes, send);
+  return seekingToolbar('bands', words.bandLane[kind](partition), states, nodes, send);
 }
 
-/** Step charts of the log end offset and the high watermark. */
-function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResult {
-  const all = stretches<LaneOffsets>(offsets, at);
-  const low = Math.min(...all.map(({ state }) => state.highWatermark));
-  const high = Math.max(...all.map(({ state }) => state.logEndOffset));
-  const [top, range] = [3, heights.offsets - 6];
-  const y = (offset: number) => remOf(top + (high === low ? range : (1 - (offset - low) / (high - low)) * range));
-  const line = (kind: string, of: (state: LaneOffsets) => number) =>
-    all.map(({ state, from, to }, i) => {
-      const level = y(of(state));
-      const before = all[i - 1];
-      const previousLevel = before === undefined ? level : y(of(before.state));
-      return svg`<line class=${kind} x1=${percent(from)} x2=${percent(to)} y1=${level} y2=${level} />
-        ${previousLevel === level ? '' : svg`<line class=${kind} x1=${percent(from)} x2=${percent(from)} y1=${previousLevel} y2=${level} />`}`;
+/** A step chart of the log end offset and the high watermark. */
+function offsetChart({ offsets }: Lane, xOf: LaneData['xOf']): SVGTemplateResult {
+  const intervals = intervalsOf(offsets, xOf);
+  const lowest = Math.min(...intervals.map(({ state }) => state.highWatermark));
+  const highest = Math.max(...intervals.map(({ state }) => state.logEndOffset));
+  const bottom = LANE_HEIGHTS.offsets - OFFSET_CHART_PADDING;
+  const yOf = (offset: number) =>
+    bottom - ((offset - lowest) / (highest - lowest || 1)) * (bottom - OFFSET_CHART_PADDING);
+  const steps = (className: string, field: 'logEndOffset' | 'highWatermark') =>
+    intervals.map(({ state, from, to }, i) => {
+      const [y, previousY] = [yOf(state[field]), yOf((intervals[i - 1]?.state ?? state)[field])];
+      return [line(className, from, to, y, y), previousY === y ? nothing : line(className, from, from, previousY, y)];
     });
-  return svg`<g role="img" aria-label=${offsetsSaid(offsets)}>
-    ${line('log-end', (state) => state.logEndOffset)}${line('high-watermark', (state) => state.highWatermark)}
-    <title>${offsetsSaid(offsets)}</title>
+  return svg`<g role="img" aria-label=${describe.offsets(offsets)}>
+    ${steps('log-end', 'logEndOffset')}${steps('high-watermark', 'highWatermark')}
+    <title>${describe.offsets(offsets)}</title>
   </g>`;
 }
 
-/** A compact lane for each other partition. Only visible ones are rendered. */
-function others(count: number, { others, at }: LaneData, send: Send): TemplateResult {
-  const scrolled = (event: Event) => {
-    const box = event.currentTarget as HTMLElement;
-    send({ kind: 'lane-rows', first: Math.floor(box.scrollTop / (box.scrollHeight / count)) });
+/** A scrolling list of `count` thin lanes, of which only those near the view are drawn. Half a row peeks out as a hint. */
+function otherPartitionList(count: number, { otherPartitions, xOf }: LaneData, send: Send): TemplateResult {
+  const onScroll = (event: Event) => {
+    const { scrollTop, scrollHeight } = event.currentTarget as HTMLElement;
+    send({ kind: 'lane-rows', first: Math.floor(scrollTop / (scrollHeight / count)) });
   };
-  const first = others[0]?.row ?? 0;
-  const row = ({ partition, row, lane }: LaneData['others'][number]) =>
-    html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * heights.other)}`}>
-      <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.showInFull(partition)} tabindex=${row === first ? 0 : -1}
-        @click=${() => send({ kind: 'open-partition', partition })}>${partitionName(partition)}</button>
-      <svg class="lane-line" height=${remOf(heights.other)} role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>${lane && compactLane(lane, at)}</svg>
-    </div>`;
-  return html`<div class="other-lanes" role="group" aria-label=${lineWords.otherPartitions} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`} @scroll=${scrolled}
-    @keydown=${(event: KeyboardEvent) => moveFocus(event, 'button', { ArrowUp: -1, ArrowDown: 1 })}>
-    <div .style=${`height: ${remOf(count * heights.other)}`}>${others.map(row)}</div>
+  const rows = otherPartitions.map(
+    ({ partition, row, lane }, i) =>
+      html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * LANE_HEIGHTS.other)}`}>
+        <button type="button" class="lane-name" title=${partition} aria-label=${words.showInFull(partition)} tabindex=${i === 0 ? 0 : -1}
+          @click=${() => send({ kind: 'open-partition', partition })}>${partitionName(partition)}</button>
+        <svg class="lane-line" height=${remOf(LANE_HEIGHTS.other)} role="img" aria-label=${describe.thinLane(partition, lane?.bands ?? [])}>${lane && thinLane(lane, xOf)}</svg>
+      </div>`,
+  );
+  return html`<div class="other-lanes" role="group" aria-label=${words.otherPartitions} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`}
+    @scroll=${onScroll} @keydown=${(event: KeyboardEvent) => moveFocus(event, 'button', { ArrowUp: -1, ArrowDown: 1 })}>
+    <div .style=${`height: ${remOf(count * LANE_HEIGHTS.other)}`}>${rows}</div>
   </div>`;
 }
 
-/** When the name is truncated, the partition's number stays visible. */
+/** The partition's number has its own span, so that it stays visible when the topic's name is truncated. */
 function partitionName(partition: string): TemplateResult {
   const dash = partition.lastIndexOf('-');
   return html`<span class="partition" title=${partition}><span>${partition.slice(0, dash)}</span><span>${partition.slice(dash)}</span></span>`;
 }
 
-/** A compact lane: the leader above, and the ISR below. The ISR line is dashed where the ISR is below its largest size. */
-function compactLane({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] {
+/** A bar for the leader, above a line for the ISR. The line is dashed where the ISR is below its largest size. */
+function thinLane({ bands }: Lane, xOf: LaneData['xOf']): SVGTemplateResult[] {
+  const { leaderY, leaderHeight, isrY } = THIN_LANE;
   const largestIsr = Math.max(...bands.map(({ isr }) => isr.length));
-  const top = (heights.other - COMPACT_HEIGHTS.leader - COMPACT_HEIGHTS.isr - 1) / 2;
-  const bar = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
-    svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(top)} height=${remOf(COMPACT_HEIGHTS.leader)} />`;
-  const isrLine = ({ state, from, to }: ReturnType<typeof stretches<Band>>[number]) =>
-    svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + COMPACT_HEIGHTS.leader + 2)} y2=${remOf(top + COMPACT_HEIGHTS.leader + 2)} />`;
-  return [...stretches(bands, at, bandLabel.leader).map(bar), ...stretches(bands, at, bandLabel.isr).map(isrLine)];
-}
-
-/** Shades the shortened waits across all lanes. */
-function shortenedWaits(schedule: PlaybackSchedule): SVGTemplateResult[] {
-  return schedule.segments
-    .filter(({ mode }) => mode === 'fold')
-    .map(({ startMs: starts, endMs: ends }) => {
-      const [x, width] = [percent(starts / schedule.durationMs), percent((ends - starts) / schedule.durationMs)];
-      return svg`<rect class="fold" x=${x} width=${width} height="100%" />`;
-    });
-}
-
-/** Evenly spaced time labels. Their values are uneven, because waits are shortened. */
-function axis(schedule: PlaybackSchedule): SVGTemplateResult[] {
-  const labels = Array.from({ length: AXIS_TICK_COUNT }, (_, i) =>
-    pointAt(schedule, (i / AXIS_TICK_COUNT) * schedule.durationMs),
-  ).map((place) => (place === undefined ? '' : `${formatSeconds(place.time)} s`));
-  return labels.flatMap((label, i) =>
-    label === labels[i - 1]
-      ? []
-      : svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / AXIS_TICK_COUNT)} overflow="visible">
-          <line y2=${remOf(12)} /><text x=${remOf(3)} y=${remOf(12)}>${label}</text></svg>`,
+  const leaderBars = intervalsOf(bands, xOf, bandLabel.leader).map(
+    ({ state, from, to }) =>
+      svg`<rect class="thin ${epochColourClass(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(leaderY)} height=${remOf(leaderHeight)} />`,
   );
+  const isrLines = intervalsOf(bands, xOf, bandLabel.isr).map(({ state, from, to }) =>
+    line(state.isr.length < largestIsr ? 'thin-isr shrunk' : 'thin-isr', from, to, isrY, isrY),
+  );
+  return [...leaderBars, ...isrLines];
 }
 
-function percent(share: number): string {
-  return `${Math.round(share * 100_000) / 1000}%`;
+/** Shades the waits that playback shortens, across all lanes. */
+function shortenedWaits({ segments, durationMs }: PlaybackSchedule): SVGTemplateResult[] {
+  const shade = ({ startMs, endMs }: (typeof segments)[number]) =>
+    svg`<rect class="fold" x=${percent(startMs / durationMs)} width=${percent((endMs - startMs) / durationMs)} height="100%" />`;
+  return segments.filter(({ mode }) => mode === 'fold').map(shade);
 }
+
+/** Evenly spaced labels of model time. A narrow window hides every second one, which has the class `roomy`. */
+function timeAxis(schedule: PlaybackSchedule): unknown[] {
+  const labels = Array.from({ length: AXIS_TICK_COUNT }, (_, i) => {
+    const point = pointAt(schedule, (i / AXIS_TICK_COUNT) * schedule.durationMs);
+    return point === undefined ? '' : `${formatSeconds(point.time)} s`;
+  });
+  const tick = (label: string, i: number) =>
+    svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / AXIS_TICK_COUNT)} overflow="visible">
+      <line y2=${remOf(12)} /><text x=${remOf(3)} y=${remOf(12)}>${label}</text></svg>`;
+  return labels.map((label, i) => (label === labels[i - 1] ? nothing : tick(label, i)));
+}
+
+const line = (className: string, x1: number, x2: number, y1: number, y2: number) =>
+  svg`<line class=${className} x1=${percent(x1)} x2=${percent(x2)} y1=${remOf(y1)} y2=${remOf(y2)} />`;
+
+const percent = (share: number) => `${Math.round(share * 100_000) / 1000}%`;

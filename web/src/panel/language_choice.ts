@@ -1,12 +1,16 @@
 // The full page's language switch, and a one-time offer to switch to the browser's language. index.html reads the stored choice.
 
 import { html, nothing, render } from 'lit/html.js';
+import { tryStorage } from '../model/tab_storage';
 import { language } from '../text/language';
 import { languageWords as words } from '../text/language_choice';
 import { translations } from '../text/languages';
 
 const LANGUAGE_STORAGE_KEY = 'highwater-language';
 const current = language ? language.code : 'en';
+
+const storedLanguage = () => tryStorage(() => localStorage.getItem(LANGUAGE_STORAGE_KEY));
+const storeLanguage = (code: string) => tryStorage(() => localStorage.setItem(LANGUAGE_STORAGE_KEY, code));
 
 /** An embed's language is its author's choice, so the style sheet hides the switch there. */
 export function languageChoice(): unknown {
@@ -23,16 +27,13 @@ export function languageChoice(): unknown {
 /** Offers the first of the browser's languages that the page has, unless that is English. */
 export function offerLanguage(root: ShadowRoot): void {
   const codes = navigator.languages.map((tag) => tag.slice(0, 2).toLowerCase());
-  const best = codes.find((code) => code === 'en' || translations.some((one) => one.code === code));
+  const best = codes.find((code) => code === 'en' || translations.some((translation) => translation.code === code));
   const offered = translations.find(({ code }) => code === best);
   if (offered === undefined || root.host.hasAttribute('lang')) return;
-  try {
-    if (localStorage.getItem(LANGUAGE_STORAGE_KEY) !== null) return;
-    localStorage.setItem(LANGUAGE_STORAGE_KEY, current);
-  } catch {
-    // Without storage the offer would come at every visit.
-    return;
-  }
+  if (storedLanguage() !== null) return;
+  storeLanguage(current);
+  // If the browser does not store it, the offer would come at every visit.
+  if (storedLanguage() !== current) return;
   const note = Object.assign(document.createElement('aside'), { className: 'language-offer', lang: offered.code });
   root.append(note);
   render(
@@ -43,13 +44,9 @@ export function offerLanguage(root: ShadowRoot): void {
   );
 }
 
-/** A reload keeps the user's work, and loads the scripts of the other language. */
+/** A reload keeps the user's work, and loads the scripts of the other language. Without storage, `lang` carries the choice. */
 function switchTo(code: string): void {
-  try {
-    if (window === window.top) localStorage.setItem(LANGUAGE_STORAGE_KEY, code);
-  } catch {
-    // Storage is forbidden. The `lang` parameter below still carries the choice.
-  }
+  if (window === window.top) storeLanguage(code);
   const address = new URL(location.href);
   address.searchParams.set('lang', code);
   history.replaceState(history.state, '', address);

@@ -1,7 +1,7 @@
-// The durability ledger. It has a row for each record, which expands to the record's history, and a tab with the run's costs.
+// The ledger panel. It has a row for each record that was sent, which expands to the record's history, and a second view with
+// the run's costs.
 
 import { guard } from 'lit/directives/guard.js';
-import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import type { ExplainedLedger, History, Problem } from '../engine/explain';
@@ -9,40 +9,33 @@ import type { LedgerCopy, LedgerRow } from '../engine/view';
 import type { Send } from '../model/intent';
 import { type OpenLedger, recordEntityOf } from '../model/ledger';
 import type { State } from '../model/state';
-import type { Entry } from '../text/glossary';
-import {
-  copyDescription,
-  type FateSign,
-  fateSign,
-  fateLabel,
-  recordLocation,
-  recordName,
-  producerResult,
-  ledgerWords as words,
-} from '../text/ledger';
+import type { Term } from '../text/glossary';
+import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells, ledgerWords as words } from '../text/ledger';
 import { say } from '../text/messages';
-import { choiceButtons, closeButton, toolsButtonOf } from './controls';
-import { costs } from './ledger_costs';
+import { choiceButtons, closeButton, optionsFromLabels, toolsButtonOf } from './controls';
+import { layerCheckbox } from './header';
+import { costTables } from './ledger_costs';
 import { withTerms } from './terms';
 
-export function ledgerPanel({ shown, ledger: open, diskLayer }: State, send: Send): TemplateResult {
-  const ledger = shown?.ledger ?? null;
-  if (open === null || ledger === null) return html``;
+export function ledgerPanel({ shown, ledger: view, diskLayer }: State, send: Send): unknown {
+  const content = shown?.ledger;
+  if (view === null || !content) return nothing;
+  const close = (event: Event) => {
+    const toolsButton = toolsButtonOf(event);
+    send({ kind: 'ledger', open: false });
+    toolsButton?.focus();
+  };
+  const body = () =>
+    view.part === 'costs' ? costTables(content.ledger.costs) : recordTable(content, view, diskLayer, send);
   return html`<section class="ledger" part="ledger" aria-labelledby="ledger-title">
-    ${head(ledger, open, send)}
-    <div class="ledger-scroll">
-      ${guard([ledger, open, diskLayer], () => (open.part === 'costs' ? costs(ledger.ledger.costs) : records(ledger, open, diskLayer, send)))}
+    <div class="ledger-head">
+      <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
+      <p class="quiet ledger-summary">${say(content.summary)}</p>
+      ${choiceButtons(words.viewSelector, optionsFromLabels(words.views), [view.part], (part) => send({ kind: 'ledger-part', part }))}
+      ${closeButton(close, words.close)}
     </div>
+    <div class="ledger-scroll">${guard([content, view, diskLayer], body)}</div>
   </section>`;
-}
-
-function head({ summary }: ExplainedLedger, open: OpenLedger, send: Send): TemplateResult {
-  return html`<div class="ledger-head">
-    <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
-    <p class="quiet ledger-summary">${say(summary)}</p>
-    ${choiceButtons(words.viewSelector, words.views, [open.part], (part) => send({ kind: 'ledger-part', part }))}
-    ${closeButton(words.close, (event) => close(event, send))}
-  </div>`;
 }
 
 /** Moves the focus into the ledger when it was opened from the Tools menu, or has hidden the focused control. */
@@ -55,106 +48,76 @@ function takeFocus(title: Element | undefined): void {
   });
 }
 
-function close(event: Event, send: Send): void {
-  const tools = toolsButtonOf(event.currentTarget);
-  send({ kind: 'ledger', open: false });
-  tools?.focus();
-}
-
-function records(
-  { ledger, omitted, history }: ExplainedLedger,
-  open: OpenLedger,
-  diskLayer: boolean,
-  send: Send,
-): TemplateResult {
+function recordTable(content: ExplainedLedger, view: OpenLedger, diskLayer: boolean, send: Send): TemplateResult {
+  const { ledger, omitted, history } = content;
   if (ledger.rows.length === 0) return html`<p class="quiet ledger-note">${words.noneYet}</p>`;
-  const head = (name: string, column: string) => html`<th scope="col" class=${column}>${name}</th>`;
+  const isExpanded = ({ producer, n }: LedgerRow) => producer === view.row?.producer && n === view.row.n;
+  const headings = Object.entries(words.columns).map(
+    ([column, label]) => html`<th scope="col" class=${column}>${label}</th>`,
+  );
   return html`<table class="ledger-table">
       <caption class="unseen">${words.caption}</caption>
-      <thead>
-        <tr>
-          ${head(words.record, 'record')}${head(words.producer, 'producer')}${head(words.acks, 'with')}
-          ${head(words.location, 'place')}${head(words.producerResult, 'told')}${head(words.copies, 'copies')}${head(words.fate, 'fate')}
-        </tr>
-      </thead>
-      <tbody>${ledger.rows.map((row) => record(row, row.producer === open.row?.producer && row.n === open.row.n ? history : null, send))}</tbody>
+      <thead><tr>${headings}</tr></thead>
+      <tbody>${ledger.rows.map((row) => recordRow(row, isExpanded(row) ? history : null, send))}</tbody>
     </table>
     ${omitted === null ? nothing : html`<p class="quiet ledger-note">${say(omitted)}</p>`}
-    ${legend(diskLayer, send)}`;
+    <div class="ledger-legend quiet">
+      ${Object.entries(COPY_SHAPES).map(([where, shape]) => html`<span class="sample">${symbol(shape)} ${words[where as CopyPlace]}</span>`)}
+      <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.processDown}</span>
+      ${layerCheckbox(words.showFlushed, 'disk-layer', diskLayer, send)}
+    </div>`;
 }
 
-/** The row is expanded if it has a history. */
-function record(row: LedgerRow, history: History | null, send: Send): TemplateResult {
+/** `history` is null unless the row is expanded. `n` numbers the records of one producer. */
+function recordRow(row: LedgerRow, history: History | null, send: Send): TemplateResult {
   const { producer, n } = row;
   const isOpen = history !== null;
   const toggle = () =>
     send({ kind: 'ledger-row', row: isOpen ? null : { producer, n }, record: isOpen ? null : recordEntityOf(row) });
   return html`<tr class="ledger-row ${row.fate} ${isOpen ? 'open' : ''}" @click=${toggle}>
-      <th scope="row" class="record"><button type="button" class="plain" aria-expanded=${isOpen}>${opener}${recordName(row)}</button></th>
-      <td class="producer">${row.producer}</td>
+      <th scope="row" class="record"><button type="button" class="plain" aria-expanded=${isOpen}>${symbol(CHEVRON, 'opener')}${ledgerCells.name(row)}</button></th>
+      <td class="producer">${producer}</td>
       <td class="with">${row.acks}</td>
-      <td class="place">${recordLocation(row)}</td>
-      <td class="told">${producerResult(row)}</td>
-      <td class="copies">${row.copies.map(copy)}</td>
-      <td class="fate">${sign(fateSign(row))} ${fateLabel(row)}</td>
+      <td class="place">${ledgerCells.location(row)}</td>
+      <td class="told">${ledgerCells.producerResult(row)}</td>
+      <td class="copies">${row.copies.map(copyOnBroker)}</td>
+      <td class="fate">${symbol(FATE_SHAPES[fateSign(row)])} ${ledgerCells.fate(row)}</td>
     </tr>
-    ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${chain(row, history)}</td></tr>` : nothing}`;
+    ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${recordHistory(row, history)}</td></tr>` : nothing}`;
 }
 
-/** One copy of a record: its broker's id, and whether it is absent, in the page cache or on disk. */
-function copy(one: LedgerCopy): TemplateResult {
-  const title = copyDescription(one);
-  return html`<span class="copy ${one.process === 'down' ? 'down' : ''}" title=${title}><span aria-hidden="true"><span class="broker">${one.broker}</span>${disk(one)}</span><span class="unseen">${title}; </span></span>`;
+function copyOnBroker(copy: LedgerCopy): TemplateResult {
+  const description = ledgerCells.copy(copy);
+  return html`<span class="copy ${copy.process === 'down' ? 'down' : ''}" title=${description}><span aria-hidden="true"><span class="broker">${copy.broker}</span>${symbol(COPY_SHAPES[copyPlace(copy)])}</span><span class="unseen">${description}; </span></span>`;
 }
 
-/** The cause of a problem comes first, then the record's history. */
-function chain(row: LedgerRow, { problems, steps }: History): TemplateResult {
-  const markedTerms = new Set<Entry>();
-  return html`<div class="became" role="group" aria-label=${words.historyLabel(recordName(row))}>
-    ${problems.map((problem) => verdict(problem, markedTerms))}
+/** Each problem, such as a loss, comes first with the settings that would have prevented it. Then follow the record's steps. */
+function recordHistory(row: LedgerRow, { problems, steps }: History): TemplateResult {
+  const markedTerms = new Set<Term>();
+  const remedy = ({ settings, reason }: Problem['prevention']['remedies'][number]) =>
+    html`<li>${settings.map((setting, i) => html`${i === 0 ? '' : ' '}<code>${say(setting)}</code>`)}: ${say(reason)}</li>`;
+  const problem = ({ message, prevention: { title, remedies } }: Problem) =>
+    html`<div class="verdict"><p>${withTerms(say(message), markedTerms)}</p><p class="kept-with">${say(title)}</p>
+      ${remedies.length === 0 ? nothing : html`<ul class="remedies">${remedies.map(remedy)}</ul>`}</div>`;
+  return html`<div class="became" role="group" aria-label=${words.historyLabel(ledgerCells.name(row))}>
+    ${problems.map(problem)}
     <ol class="chain">${steps.map((step) => html`<li>${withTerms(say(step), markedTerms)}</li>`)}</ol>
   </div>`;
 }
 
-function verdict({ message, prevention: { title, remedies } }: Problem, markedTerms: Set<Entry>): TemplateResult {
-  const items = remedies.map(
-    ({ settings, reason }) =>
-      html`<li>${settings.map((setting, n) => html`${n === 0 ? '' : ' '}<code>${say(setting)}</code>`)}: ${say(reason)}</li>`,
-  );
-  return html`<div class="verdict"><p>${withTerms(say(message), markedTerms)}</p><p class="kept-with">${say(title)}</p>
-    ${items.length === 0 ? nothing : html`<ul class="remedies">${items}</ul>`}</div>`;
-}
+const symbol = (shape: TemplateResult, className = '') =>
+  html`<svg class="sign ${className}" viewBox="0 0 12 12" aria-hidden="true">${shape}</svg>`;
 
-function legend(diskLayer: boolean, send: Send): TemplateResult {
-  const sample = (copy: Pick<LedgerCopy, 'offset' | 'flushed'>, name: string) =>
-    html`<span class="sample"><span aria-hidden="true">${disk(copy)}</span> ${name}</span>`;
-  return html`<div class="ledger-legend quiet">
-    ${sample({ offset: 0, flushed: true }, words.onDisk)}
-    ${sample({ offset: 0, flushed: false }, words.inPageCache)}
-    ${sample({ offset: null, flushed: false }, words.noCopy)}
-    <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.processDown}</span>
-    <label class="layer"><input type="checkbox" .checked=${live(diskLayer)} @change=${() => send({ kind: 'disk-layer', shown: !diskLayer })} />
-      ${words.showFlushed}</label>
-  </div>`;
-}
+const CHEVRON = svg`<path d="M4 2l4 4-4 4" />`;
 
-/** A filled disc if flushed, a ring if only in the page cache, a dash if absent. */
-function disk({ offset, flushed }: Pick<LedgerCopy, 'offset' | 'flushed'>): TemplateResult {
-  const shape =
-    offset === null
-      ? svg`<path d="M3 6h6" />`
-      : svg`<circle cx="6" cy="6" r="3.75" fill=${flushed ? 'currentColor' : 'none'} />`;
-  return html`<svg class="sign" viewBox="0 0 12 12">${shape}</svg>`;
-}
+const COPY_SHAPES: Record<CopyPlace, TemplateResult> = {
+  onDisk: svg`<circle cx="6" cy="6" r="3.75" fill="currentColor" />`,
+  inPageCache: svg`<circle cx="6" cy="6" r="3.75" fill="none" />`,
+  noCopy: svg`<path d="M3 6h6" />`,
+};
 
-/** The symbol for a record's state: filled if committed, outlined if not, a cross if lost. */
-function sign(fate: FateSign): TemplateResult {
-  return html`<svg class="sign" viewBox="0 0 12 12" aria-hidden="true">${shapes[fate]}</svg>`;
-}
-
-const opener = html`<svg class="sign opener" viewBox="0 0 12 12" aria-hidden="true"><path d="M4 2l4 4-4 4" /></svg>`;
-
-const shapes: Record<FateSign, TemplateResult<2>> = {
+/** A record's fate is what has become of it: filled if committed, outlined if not, a cross if lost. */
+const FATE_SHAPES: Record<FateSign, TemplateResult> = {
   committed: svg`<rect x="1.5" y="1.5" width="9" height="9" fill="currentColor" />`,
   twice: svg`<rect x="1.5" y="1.5" width="6.5" height="6.5" fill="currentColor" /><path d="M10.5 4.5v6h-6" />`,
   uncommitted: svg`<rect x="1.5" y="1.5" width="9" height="9" />`,

@@ -2,39 +2,24 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Costs } from '../engine/view';
-import { ledgerWords as words } from '../text/ledger';
+import { costWords as words } from '../text/ledger';
 import { formatDuration, plural, withThousandsSeparators } from '../text/quantity';
 import { collapsible } from './controls';
 
-export function costs({ waited, brokers, replicas, replicasFolded }: Costs): TemplateResult {
-  const latencies = table(
-    words.latencyTitle,
-    [words.acks, words.recordCount, words.shortest, words.median, words.longest],
-    waited.map((row) => [
-      html`<code>${row.acks}</code>`,
-      row.records,
-      ...[row.least, row.median, row.most].map(formatDuration),
-    ]),
-  );
-  const bytes = table(
-    words.bytesTitle,
-    [
-      words.broker,
-      words.stored,
-      words.flushed,
-      words.fromProducers,
-      words.fromLeaders,
-      words.toFollowers,
-      words.toConsumers,
-    ],
-    brokers.map((b) => [b.broker, b.onDisk, b.flushed, b.fromProducers, b.fromLeaders, b.toFollowers, b.toConsumers]),
-  );
-  const sizes = replicas.map(({ partition, broker, bytes, flushed }) => [partition, `${broker}`, bytes, flushed]);
-  const omitted = replicasFolded === 0 ? nothing : html`<p class="quiet">+ ${plural(replicasFolded, 'replica')}</p>`;
+export function costTables(costs: Costs): TemplateResult {
+  const { waited: latencies, brokers, replicas, replicasFolded: omittedCount } = costs;
+  const latencyRows = latencies.map(({ acks, records, least, median, most }) => {
+    return [html`<code>${acks}</code>`, records, ...[least, median, most].map(formatDuration)];
+  });
+  const byteColumns = Object.keys(words.byteColumns) as (keyof typeof words.byteColumns)[];
+  const byteRows = brokers.map((broker) => byteColumns.map((column) => broker[column]));
+  const sizeRows = replicas.map(({ partition, broker, bytes, flushed }) => [partition, `${broker}`, bytes, flushed]);
+  const noLatencies = html`<h4>${words.latencyTitle}</h4><p class="quiet">${words.noLatencies}</p>`;
+  const omitted = omittedCount === 0 ? nothing : html`<p class="quiet">+ ${plural(omittedCount, 'replica')}</p>`;
   return html`<div class="costs">
-    <div>${waited.length === 0 ? html`<h4>${words.latencyTitle}</h4><p class="quiet">${words.noLatencies}</p>` : html`${latencies}<p class="quiet">${words.latencyNote}</p>`}</div>
-    <div>${bytes}<p class="quiet">${words.bytesNote}</p></div>
-    ${sizes.length === 0 ? nothing : collapsible(words.replicaSizes, [table('', [words.partition, words.broker, words.size, words.flushed], sizes), omitted])}
+    <div>${latencies.length === 0 ? noLatencies : html`${table(words.latencyTitle, words.latencyColumns, latencyRows)}<p class="quiet">${words.latencyNote}</p>`}</div>
+    <div>${table(words.bytesTitle, Object.values(words.byteColumns), byteRows)}<p class="quiet">${words.bytesNote}</p></div>
+    ${replicas.length === 0 ? nothing : collapsible(words.replicaSizes, [table('', words.sizeColumns, sizeRows), omitted])}
   </div>`;
 }
 

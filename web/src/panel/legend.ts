@@ -1,36 +1,36 @@
-// The legend of the stage. Its samples are drawn with the stage's own styles.
+// The legend of the stage. Its samples are drawn with the stage's own CSS classes, which begin with `st-`.
 
 import { html, render, type TemplateResult } from 'lit/html.js';
 import { legendWords as words } from '../text/legend';
 import { stageText } from '../text/stage';
+import { optionsFromLabels } from './controls';
 import { icon } from './icon';
 
-const cell = (state: string, tone = 0, isDoomed = false) =>
-  html`<span class="st-record epoch-${tone}" data-state=${state} ?data-doomed=${isDoomed}><b>C</b><small>2</small></span>`;
+/** A record below or above the high watermark. */
+const record = (state: 'below' | 'above', { epoch = 0, isLost = false } = {}) =>
+  html`<span class="st-record epoch-${epoch}" data-state=${state} ?data-doomed=${isLost}><b>C</b><small>2</small></span>`;
 
-const samples: Record<keyof typeof words.signs, () => unknown> = {
-  safe: () => cell('below'),
-  unsafe: () => cell('above'),
-  epoch: () => cell('below', 1),
-  lost: () => cell('above', 0, true),
-  flag: () => html`<span class="st-flag"></span>`,
-  fetch: () => html`<span class="st-fetch">${stageText.fetch(3)}</span>`,
-  ring: () => '◎',
-  distance: () => html`<span class="st-span" data-span="behind"></span>`,
-  gauge: () => '▰▰▱',
-  split: () => '╍╍╍',
-  earlier: () => '…',
+const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
+  safe: record('below'),
+  unsafe: record('above'),
+  epoch: record('below', { epoch: 1 }),
+  lost: record('above', { isLost: true }),
+  flag: html`<span class="st-flag"></span>`,
+  fetch: html`<span class="st-fetch">${stageText.fetch(3)}</span>`,
+  ring: '◎',
+  distance: html`<span class="st-span" data-span="behind"></span>`,
+  gauge: '▰▰▱',
+  split: '╍╍╍',
+  earlier: '…',
 };
 
-const entries = () =>
-  Object.entries(samples).map(
-    ([name, sample]) =>
-      html`<dt aria-hidden="true">${sample()}</dt><dd>${words.signs[name as keyof typeof samples]}</dd>`,
-  );
+/** The popover has content only while it is open, so that its samples are not taken for parts of the stage. */
+function fillPopover({ target, newState }: ToggleEvent): void {
+  const entries = newState === 'open' ? optionsFromLabels(words.meanings) : [];
+  const rows = entries.map(([name, meaning]) => html`<dt aria-hidden="true">${SAMPLES[name]}</dt><dd>${meaning}</dd>`);
+  render(rows, target as HTMLElement);
+}
 
-/** The popover has content only while it is open. */
-const fill = ({ target, newState }: ToggleEvent) => render(newState === 'open' ? entries() : [], target as HTMLElement);
-
-export const legend = (): TemplateResult => html`
+export const stageLegend = (): TemplateResult => html`
   <button type="button" class="way" popovertarget="stage-legend" aria-label=${words.title}>${icon('question')}<span>${words.title}</span></button>
-  <dl id="stage-legend" class="stage-legend" popover aria-label=${words.title} @beforetoggle=${fill}></dl>`;
+  <dl id="stage-legend" class="stage-legend" popover aria-label=${words.title} @beforetoggle=${fillPopover}></dl>`;

@@ -1,21 +1,23 @@
-// The marks on the time line: client events, actions, forks and invariant violations. A row of marks is one tab stop, and the
-// arrow keys move within it.
+// The marks on a lane (a row) of the time line: symbols for client events, acts, forks of the run and invariant violations.
+// A row of marks is one tab stop, and the arrow keys move within it.
 
-import { type SVGTemplateResult, svg } from 'lit/html.js';
+import { nothing, type SVGTemplateResult, svg } from 'lit/html.js';
 import type { Mark } from '../engine/view';
 import type { Send } from '../model/intent';
 import { remOf } from '../render/sheet';
 import { moveFocus } from './controls';
 
-export interface LineMark extends Mark {
-  /** Its place as a share of the width. */
+/** The engine's `Mark` is a point in the run: a position and a time. */
+export interface LaneMark extends Mark {
+  /** A share of the lane's width, from 0 to 1. */
   x: number;
+  /** A key of `MARK_SHAPES`, and the mark's CSS class. */
   sign: string;
-  says: string;
+  description: string;
 }
 
-/** Shapes around the origin, in px of text at its usual size. */
-export const shapes: Record<string, SVGTemplateResult> = {
+/** Shapes around the origin, in px. `by-hand` is the user's act, `told` the story's act, and `finding` a violated invariant. */
+export const MARK_SHAPES: Record<string, SVGTemplateResult> = {
   sent: svg`<circle class="hollow" r="3.4" />`,
   acknowledged: svg`<circle r="4" />`,
   read: svg`<path class="hollow" d="M0-4.6 4.6 0 0 4.6-4.6 0z" />`,
@@ -27,21 +29,17 @@ export const shapes: Record<string, SVGTemplateResult> = {
   finding: svg`<path class="line" d="M-3.5 6V-6" /><path d="M-3.5-6 5-2.6-3.5.8z" />`,
 };
 
-/** A row of marks, with `name` as its accessible label. */
-export function marks(all: readonly LineMark[], name: string, height: number, send: Send): unknown {
-  const nodes = all.map((mark, i) => markNode(mark, i === 0, height));
-  return all.length === 0 ? '' : toolbar('marks', name, all, nodes, send);
-}
-
-function markNode({ x, sign, says }: LineMark, isFirst: boolean, height: number): SVGTemplateResult {
+export function markRow(marks: readonly LaneMark[], label: string, laneHeight: number, send: Send): unknown {
   // A nested svg can be positioned by a percentage while its shape stays in px.
-  return svg`<svg class="mark ${sign}" role="button" aria-label=${says} tabindex=${isFirst ? 0 : -1} x="${x * 100}%" y=${remOf(height / 2)} overflow="visible">
-    <circle class="ring" r="9" />${shapes[sign]}<title>${says}</title>
-  </svg>`;
+  const node = ({ x, sign, description }: LaneMark, i: number) =>
+    svg`<svg class="mark ${sign}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1} x="${x * 100}%" y=${remOf(laneHeight / 2)} overflow="visible">
+      <circle class="ring" r="9" />${MARK_SHAPES[sign]}<title>${description}</title>
+    </svg>`;
+  return marks.length === 0 ? nothing : seekingToolbar('marks', label, marks, marks.map(node), send);
 }
 
-/** A row of focusable `nodes`, one for each moment. Arrow keys move between them; Enter and Space seek to one. */
-export function toolbar(className: string, label: string, moments: readonly Mark[], nodes: unknown[], send: Send) {
+/** A row of focusable `nodes`, one for each of `points`. Arrow keys move between them; Enter and Space seek to the point. */
+export function seekingToolbar(className: string, label: string, points: readonly Mark[], nodes: unknown, send: Send) {
   const onKey = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
     const focused = event.target as SVGElement;
@@ -49,8 +47,8 @@ export function toolbar(className: string, label: string, moments: readonly Mark
     if (next === undefined) return;
     focused.tabIndex = -1;
     next.tabIndex = 0;
-    const moment = moments[[...(event.currentTarget as Element).children].indexOf(focused)];
-    if (!event.key.startsWith('Arrow') && moment) send({ kind: 'go', position: moment.position, time: moment.time });
+    const point = points[[...(event.currentTarget as Element).children].indexOf(focused)];
+    if (!event.key.startsWith('Arrow') && point) send({ kind: 'go', position: point.position, time: point.time });
   };
   return svg`<g class=${className} role="toolbar" aria-label=${label} @keydown=${onKey}>${nodes}</g>`;
 }

@@ -1,62 +1,43 @@
-// Loads the separately bundled panels, when one is first drawn or the page is idle. Until then, a notice
-// replaces each panel that is needed.
+// Loads the panels that the first picture does not need. They are one script, `panels.ts`, which is fetched when one of them
+// is first opened or the page is idle.
 
 import { html, nothing } from 'lit/html.js';
 import { withTimeout } from '../engine/download';
 import { panelMissing, partLoading } from '../text/problem';
 
-type Loaded = typeof import('./panels');
-type Panels = Omit<Loaded, 'style'>;
-
-/** Delay (ms) before a failed load is retried, as panels are drawn many times a second. */
+/** Panels are drawn many times a second, so a failed download waits this long before a draw may start it again. */
 const RETRY_MS = 3_000;
 
-let panels: Loaded | null = null;
+/** The script's exports; null until it has loaded. */
+export let lazyPanels: typeof import('./panels') | null = null;
+/** Dispatches `change` when the download succeeds, fails or may be retried. The page then draws again. */
+export const panelDownload = new EventTarget();
 let download: Promise<void> | null = null;
-/** Whether the last attempt to load them failed. */
-let hasLoadFailed = false;
-const redraws = new Set<() => void>();
+let hasDownloadFailed = false;
 
-function drawAgain(): void {
-  for (const redraw of redraws) redraw();
-}
+const announceChange = () => void panelDownload.dispatchEvent(new Event('change'));
 
 /** Starts the download unless it has started already. Never rejects: after a failure, a later call tries again. */
 export function fetchPanels(): Promise<void> {
-  download ??= withTimeout('the panels', import('./panels')).then(
-    (loaded) => {
-      panels = loaded;
-      drawAgain();
-    },
-    () => {
-      hasLoadFailed = true;
-      drawAgain();
-      setTimeout(() => {
-        download = null;
-        drawAgain();
-      }, RETRY_MS);
-    },
-  );
+  download ??= downloadPanels();
   return download;
 }
 
-/** Calls back when the panels have loaded. Returns a function that unsubscribes. */
-export function onPanelsLoaded(redraw: () => void): () => void {
-  redraws.add(redraw);
-  return () => redraws.delete(redraw);
+async function downloadPanels(): Promise<void> {
+  lazyPanels = await withTimeout('the panels', import('./panels')).catch(() => null);
+  hasDownloadFailed = lazyPanels === null;
+  announceChange();
+  if (!hasDownloadFailed) return;
+  setTimeout(() => {
+    download = null;
+    announceChange();
+  }, RETRY_MS);
 }
 
-/** The panels' style sheet, once they have loaded. */
-export function panelsStyle(): string | null {
-  return panels?.style ?? null;
-}
-
-/** Wraps a panel's render function. Calling it with `isNeeded` starts the download if the panels have not loaded yet. */
-export function onDemand<Name extends keyof Panels>(name: Name) {
-  return (isNeeded: boolean, ...args: Parameters<Panels[Name]>): unknown => {
-    if (panels !== null) return (panels[name] as (...args: unknown[]) => unknown)(...args);
-    if (!isNeeded) return nothing;
-    void fetchPanels();
-    return html`<p class="loading for-panel" role="status">${hasLoadFailed ? panelMissing : partLoading('panel')}</p>`;
-  };
+/** Draws one of those panels. If it is open before the script has loaded, this starts the download and draws a notice. */
+export function onDemand(isOpen: boolean, draw: (panels: typeof import('./panels')) => unknown): unknown {
+  if (lazyPanels !== null) return draw(lazyPanels);
+  if (!isOpen) return nothing;
+  void fetchPanels();
+  return html`<p class="loading for-panel" role="status">${hasDownloadFailed ? panelMissing : partLoading('panel')}</p>`;
 }

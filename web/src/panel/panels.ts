@@ -1,12 +1,11 @@
-// The entry point of the script that `on_demand.ts` loads.
+// The panels that the first picture does not need. `on_demand.ts` loads them as one script.
 
 export { branchControls } from './branches';
 export { consolePanel } from './console';
-export { help } from './help';
-export { inspector } from './inspector';
+export { helpDialog } from './help';
+export { inspectorPanel } from './inspector';
 export { languageChoice, offerLanguage } from './language_choice';
 export { ledgerPanel } from './ledger';
-export { menu } from './menu';
+export { menuDialog, selectionBar } from './menu';
 export { default as style } from './panels.css?inline';
 export { rulePopover } from './rule';
-export { selection } from './selection';

@@ -1,40 +1,37 @@
-// The table of each replica's log end offset, the leader's view of it, and its high watermark.
+// The table under the Why tab. For each replica it lists the log end offset, the leader's view of that, and the high watermark.
 
-import { html, type TemplateResult } from 'lit/html.js';
+import { html, nothing } from 'lit/html.js';
 import { partitionInView } from '../model/question';
-import type { State } from '../model/state';
 import { boardText } from '../text/board';
-import { define } from '../text/glossary';
-import { pageWords, positionWords } from '../text/page';
-import { term } from './terms';
+import { positionWords as words } from '../text/page';
+import { type OptionalTemplate, type StateWithRun, tabVisibilityClass } from './controls';
+import { termButton } from './terms';
 
-export function positions({ shown, selected, openPartition }: State, hiddenClass: string): TemplateResult {
-  if (shown === null) return html``;
-  const partition = partitionInView(shown.board, selected, openPartition, shown.focus);
-  if (partition === null) return html``;
-  return html`<section class="positions ${hiddenClass}" part="positions">
+export function positionsTable(state: StateWithRun): OptionalTemplate {
+  const partition = partitionInView(state.shown.board, state.selected, state.openPartition, state.shown.focus);
+  if (partition === null) return nothing;
+  const rows = partition.replicas.map(({ broker, role, logEndOffset, leaderKnows, highWatermark }) => {
+    // `leaderKnows` is null for the leader itself, and negative until a follower's first fetch.
+    const hasNotFetched = leaderKnows !== null && leaderKnows < 0;
+    const isLeaderBehind = role === 'follower' && leaderKnows !== logEndOffset;
+    return html`<tr class=${role}>
+      <th scope="row">${boardText.broker(broker)} <span class="quiet">${words.roles[role] ?? role}</span></th>
+      <td>${logEndOffset}</td>
+      <td class=${isLeaderBehind ? 'behind' : ''}>${hasNotFetched ? words.notYetKnown : (leaderKnows ?? '–')}</td>
+      <td>${highWatermark ?? '–'}</td>
+    </tr>`;
+  });
+  const columns = [
+    words.replica,
+    termButton('LEO', 'log end offset'),
+    words.leaderKnows,
+    termButton('HW', 'high watermark'),
+  ];
+  return html`<section class="positions ${tabVisibilityClass(state, 'why')}" part="positions">
     <table>
-      <caption>${pageWords.positions} <code>${partition.name}</code></caption>
-      <thead>
-        <tr>
-          <th scope="col">${positionWords.who}</th>
-          <th scope="col">${term(positionWords.leo, define('LEO'))}</th>
-          <th scope="col">${positionWords.leaderKnows}</th>
-          <th scope="col">${term(positionWords.hw, define('HW'))}</th>
-        </tr>
-      </thead>
-      <tbody>
-        ${partition.replicas.map(({ broker, role, logEndOffset, leaderKnows, highWatermark }) => {
-          const knows =
-            leaderKnows === null ? positionWords.itself : leaderKnows < 0 ? positionWords.unknown : leaderKnows;
-          return html`<tr class=${role}>
-            <th scope="row">${boardText.broker(broker)} <span class="quiet">${positionWords.roles[role] ?? role}</span></th>
-            <td>${logEndOffset}</td>
-            <td class=${role === 'follower' && leaderKnows !== logEndOffset ? 'behind' : ''}>${knows}</td>
-            <td>${highWatermark ?? positionWords.itself}</td>
-          </tr>`;
-        })}
-      </tbody>
+      <caption>${words.title} <code>${partition.name}</code></caption>
+      <thead><tr>${columns.map((column) => html`<th scope="col">${column}</th>`)}</tr></thead>
+      <tbody>${rows}</tbody>
     </table>
   </section>`;
 }

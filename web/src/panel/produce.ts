@@ -1,70 +1,69 @@
-// The form that produces a record.
+// The Produce tab: a form that sends one or many records. What has been entered is the state's `draft`.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Draft, Send } from '../model/intent';
+import type { Draft } from '../model/draft';
+import type { Send } from '../model/intent';
 import { MAX_CHOICES, partitionNumbersOf, topicsOf } from '../model/partition_name';
-import type { State } from '../model/state';
-import { define } from '../text/glossary';
 import { produceWords as words } from '../text/page';
-import { asOptions, choiceButtons, collapsible, inputValue, dropDown } from './controls';
-import { term } from './terms';
+import {
+  asOptions,
+  choiceButtons,
+  collapsible,
+  dropDown,
+  inputValue,
+  preventingDefault,
+  type StateWithRun,
+  tabVisibilityClass,
+} from './controls';
+import { termButton } from './terms';
 
-/** `hiddenClass` is the CSS class that hides the form while another tab is open. */
-export function produce({ shown, draft, draftError }: State, hiddenClass: string, send: Send): TemplateResult {
-  const change = (change: Partial<Draft>) => send({ kind: 'draft', change });
-  const partitions = shown?.timeline.partitions ?? [];
-  const topics = topicsOf(partitions);
-  if (topics.length === 0)
-    return html`<section class="produce ${hiddenClass}"><p class="quiet">${words.noTopic}</p></section>`;
-  const submit = (event: Event) => {
-    event.preventDefault();
-    send({ kind: 'produce' });
-  };
-  const field = (name: keyof Draft, control: unknown) =>
-    html`<label class="field ${name}"><span>${words[name]}</span>${control}</label>`;
-  const input = (
-    name: keyof Draft,
-    placeholder = '',
-    value = draft[name] ?? '',
-    enter = (text: string) => change({ [name]: text }),
-  ) =>
-    field(
-      name,
-      html`<input class="input" name=${name} .value=${live(String(value))} placeholder=${placeholder} spellcheck="false"
-      autocapitalize="off" enterkeyhint="send" @input=${(event: Event) => enter(inputValue(event))} />`,
-    );
-  const numbers = partitionNumbersOf(partitions, draft.topic);
-  const choosePartition = (chosen: string) =>
-    change({ partition: numbers.find((number) => String(number) === chosen) ?? (chosen || 'auto') });
-  const partition =
-    numbers.length > MAX_CHOICES
-      ? input('partition', words.partitionByKey, draft.partition === 'auto' ? '' : draft.partition, choosePartition)
-      : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
-          ${choiceButtons(words.partition, [['auto', words.partitionByKey], ...asOptions(numbers.map(String))], [String(draft.partition)], choosePartition)}</div>`;
-  return html`<section class="produce ${hiddenClass}" part="produce" aria-labelledby="produce-title">
+type ChangeDraft = (change: Partial<Draft>) => void;
+
+export function produceForm(state: StateWithRun, send: Send): TemplateResult {
+  const { shown, draft, draftError } = state;
+  const className = `produce ${tabVisibilityClass(state, 'produce')}`;
+  const topics = topicsOf(shown.timeline.partitions);
+  if (topics.length === 0) return html`<section class=${className}><p class="quiet">${words.noTopic}</p></section>`;
+  const change: ChangeDraft = (change) => send({ kind: 'draft', change });
+  const chooseTopic = (topic: string) => change({ topic, partition: 'auto' });
+  const topicList = dropDown(words.topic, asOptions(topics), draft.topic, chooseTopic);
+  const input = (name: keyof Draft, placeholder = '') =>
+    textField(name, draft[name] ?? '', placeholder, (text) => change({ [name]: text }));
+  const moreOptions = html`${input('count', '1')}${input('rate', words.rateHint)}${input('size', words.sizeHint)}
+    ${input('headers', words.headersHint)}<p class="quiet hint">${words.numberingHint}</p>`;
+  return html`<section class=${className} part="produce" aria-labelledby="produce-title">
     <h3 id="produce-title">${words.heading(draft.topic)}</h3>
-    <form @submit=${submit} autocomplete="off">
-      ${
-        topics.length > 1
-          ? field(
-              'topic',
-              dropDown(words.topic, asOptions(topics), draft.topic, (topic) => change({ topic, partition: 'auto' })),
-            )
-          : nothing
-      }
+    <form @submit=${preventingDefault(() => send({ kind: 'produce' }))} autocomplete="off">
+      ${topics.length > 1 ? html`<label class="field topic"><span>${words.topic}</span>${topicList}</label>` : nothing}
       ${input('key')}${input('value')}
-      <div class="field acks"><span>${term(words.acks, define('acks'))}</span>
-        ${choiceButtons(words.acks, asOptions<Draft['acks']>(['0', '1', 'all']), [draft.acks], (acks) => change({ acks }))}
+      <div class="field acks"><span>${termButton(words.acks, 'acks')}</span>
+        ${choiceButtons(words.acks, asOptions(['0', '1', 'all'] as const), [draft.acks], (acks) => change({ acks }))}
         <p class="quiet hint">${words.acksHint[draft.acks]}</p></div>
-      ${numbers.length > 1 ? partition : nothing}
-      ${numbers.length > 1 && draft.partition === 'auto' ? html`<p class="quiet hint">${words.partitionHint(draft.key, shown?.keyPartition ?? null)}</p>` : nothing}
-      ${collapsible(
-        words.moreOptions,
-        html`${input('count', '1')}${input('rate', words.rateHint)}${input('size', words.sizeHint)}${input('headers', words.headersHint)}<p class="quiet hint">${words.numberingHint}</p>`,
-      )}
+      ${partitionField(state, change)}
+      ${collapsible(words.moreOptions, moreOptions)}
       ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.reason}</p>`}
       <button type="submit" class="primary send">${words.send}</button>
     </form>
   </section>`;
+}
+
+/** A button for each partition, or a text field if there are many. With `auto` the producer chooses by the key. */
+function partitionField({ shown, draft }: StateWithRun, change: ChangeDraft): unknown {
+  const numbers = partitionNumbersOf(shown.timeline.partitions, draft.topic);
+  if (numbers.length < 2) return nothing;
+  const isAuto = draft.partition === 'auto';
+  const choose = (text: string) => change({ partition: numbers.find((n) => String(n) === text) ?? (text || 'auto') });
+  const options = [['auto', words.partitionByKey] as const, ...asOptions(numbers.map(String))];
+  const field =
+    numbers.length > MAX_CHOICES
+      ? textField('partition', isAuto ? '' : draft.partition, words.partitionByKey, choose)
+      : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
+          ${choiceButtons(words.partition, options, [String(draft.partition)], choose)}</div>`;
+  return html`${field}${isAuto ? html`<p class="quiet hint">${words.partitionHint(draft.key, shown.keyPartition)}</p>` : nothing}`;
+}
+
+function textField(name: keyof Draft, value: string | number, placeholder: string, onInput: (text: string) => void) {
+  return html`<label class="field ${name}"><span>${words[name]}</span><input class="input" name=${name} .value=${live(String(value))}
+    placeholder=${placeholder} spellcheck="false" autocapitalize="off" enterkeyhint="send" @input=${(event: Event) => onInput(inputValue(event))} /></label>`;
 }

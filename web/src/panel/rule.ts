@@ -4,42 +4,32 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
 import type { ScreenRect, Send } from '../model/intent';
 import type { State } from '../model/state';
-import { pageWords } from '../text/page';
-import { ruleWords } from '../text/rule';
+import { ruleWords as words } from '../text/rule';
 import { closeButton, placeNear, whenChanged } from './controls';
 
-/** The shared popover for rules. */
+/** All events share this one popover. */
 export function rulePopover(state: State, send: Send): TemplateResult {
-  const { rule: open, rules } = state;
-  const rule = open === null ? undefined : rules.statement.find(({ name }) => name === open.name);
-  const onToggle = (event: ToggleEvent) => {
-    if (event.newState === 'closed') send({ kind: 'rule', rule: null });
-  };
-  return html`<div class="definition rule" popover role="dialog" aria-label=${ruleWords.title} @toggle=${onToggle}
-    ${whenChanged([open], (popover) => open && show(popover, open.at))}>${rule === undefined ? nothing : content(rule, state)}</div>`;
+  const { rule: request, rules } = state;
+  const rule = rules.statement.find(({ name }) => name === request?.name);
+  const onToggle = ({ newState }: ToggleEvent) => newState === 'closed' && send({ kind: 'rule', rule: null });
+  return html`<div class="definition rule" popover role="dialog" aria-label=${words.title} @toggle=${onToggle}
+    ${whenChanged([request], (popover) => request && openAt(popover, request.at))}>${rule && ruleContent(rule, state)}</div>`;
 }
 
-function content(rule: EventRule, { rules, shown }: State): TemplateResult {
-  const parts = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
-  const close = (event: Event) => ((event.currentTarget as Element).closest('[popover]') as HTMLElement).hidePopover();
-  return html`<div class="rule-head"><strong>${ruleWords.title}</strong>
-      ${closeButton(pageWords.close, close)}</div>
+/** A rule's switches are the parts of it that the user can switch off. */
+function ruleContent(rule: EventRule, { rules, shown }: State): TemplateResult {
+  const switches = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
+  const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
+  const item = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) =>
+    html`<li><code>${name}</code> <span class="quiet">${words.since(since)}</span>
+      <p>${statement} ${effectWhenOff}${shown?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing}</p></li>`;
+  return html`<div class="rule-head"><strong>${words.title}</strong>${closeButton(close)}</div>
     <p>${rule.says}</p>
-    ${rule.source === '' ? nothing : html`<p class="quiet">${ruleWords.source} <code>${rule.source}</code></p>`}
-    ${
-      parts.length === 0
-        ? nothing
-        : html`<p class="quiet">${ruleWords.switchesHeading}</p>
-      <ul>${parts.map((part) => switchItem(part, shown?.board.rulesOff.includes(part.name) ?? false))}</ul>`
-    }`;
+    ${rule.source === '' ? nothing : html`<p class="quiet">${words.source} <code>${rule.source}</code></p>`}
+    ${switches.length === 0 ? nothing : html`<p class="quiet">${words.switchesHeading}</p><ul>${switches.map(item)}</ul>`}`;
 }
 
-function switchItem({ name, says, without, since }: RuleListing, isOff: boolean): TemplateResult {
-  return html`<li><code>${name}</code> <span class="quiet">${ruleWords.since(since)}</span>
-    <p>${says} ${without}${isOff ? html` <strong>${ruleWords.isOff}</strong>` : nothing}</p></li>`;
-}
-
-function show(popover: HTMLElement, anchor: ScreenRect): void {
+function openAt(popover: HTMLElement, anchor: ScreenRect): void {
   if (popover.matches(':popover-open')) return;
   popover.showPopover();
   placeNear(popover, anchor);

@@ -1,36 +1,34 @@
-// Underlines the glossary's terms in a text, and opens their definitions.
+// Marks up running text: it underlines glossary terms, which open their definitions, and renders inline code.
 
 import { html, type TemplateResult } from 'lit/html.js';
-import { type Entry, markTerms, termOf } from '../text/glossary';
-import { placeNear, controlRect } from './controls';
+import { definitions, headingOf, markTerms, type Term } from '../text/glossary';
+import { controlRect, placeNear } from './controls';
 
-export function withTerms(text: string, markedTerms?: Set<Entry>): (string | TemplateResult)[] {
-  const parts = markTerms(text, markedTerms).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
+/** Renders text between backticks as code. */
+export function withCode(text: string): (string | TemplateResult)[] {
+  return text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
+}
+
+/** Underlines each term once. `markedTerms` collects them, so that several texts can share it and not repeat a term. */
+export function withTerms(text: string, markedTerms?: Set<Term>): (string | TemplateResult)[] {
+  const parts = markTerms(text, markedTerms).map(({ text, term }) => (term ? termButton(text, term) : text));
   // Keep terms at odd indexes, so that Lit can reuse their nodes for the next sentence.
   return typeof parts[0] === 'object' ? ['', ...parts] : parts;
 }
 
-export function term(text: string, entry: Entry): TemplateResult {
-  const onActivate = (event: Event) => {
+export function termButton(label: string, term: Term): TemplateResult {
+  const showDefinition = (event: Event) => {
     if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    showDefinition(event, entry);
+    const popover = ((event.target as Node).getRootNode() as ShadowRoot).getElementById('definition') as HTMLElement;
+    (popover.querySelector('strong') as HTMLElement).textContent = headingOf(term);
+    (popover.querySelector('p') as HTMLElement).textContent = definitions[term];
+    popover.showPopover();
+    placeNear(popover, controlRect(event));
   };
   // A span, because a button cannot wrap across lines and would allow a line break before a following comma.
-  return html`<span class="term" role="button" tabindex="0" title=${entry.definition} @click=${onActivate} @keydown=${onActivate}>${text}</span>`;
+  return html`<span class="term" role="button" tabindex="0" title=${definitions[term]} @click=${showDefinition} @keydown=${showDefinition}>${label}</span>`;
 }
 
-/** The shared popover for definitions. */
-export function definitionPopover(): TemplateResult {
-  return html`<div id="definition" class="definition" popover role="note"><strong></strong><p></p></div>`;
-}
-
-function showDefinition(event: Event, entry: Entry): void {
-  const root = (event.currentTarget as HTMLElement).getRootNode() as ShadowRoot;
-  const popover = root.getElementById('definition');
-  if (popover === null) return;
-  (popover.querySelector('strong') as HTMLElement).textContent = termOf(entry);
-  (popover.querySelector('p') as HTMLElement).textContent = entry.definition;
-  popover.showPopover();
-  placeNear(popover, controlRect(event));
-}
+/** The one popover that all terms share. The page draws it once, and `termButton` fills it. */
+export const definitionPopover = html`<div id="definition" class="definition" popover role="note"><strong></strong><p></p></div>`;

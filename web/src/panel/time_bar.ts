@@ -1,79 +1,83 @@
-// The time bar: buttons to step and play, the pace, the time line and the view switches. Its keys work while it has the focus.
+// The time bar: playback buttons, the time line, and the buttons that change the view. Its keys work while it has the focus.
+// In the style sheet, `way` is a flat button, and a narrow window hides what is `roomy` or `wide-only`.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastUserAct } from '../model/branch';
 import type { Intent, Send } from '../model/intent';
-import { EVENT_SPEEDS, STEADY_RATES } from '../model/pacing';
+import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/pacing';
 import type { Direction } from '../model/playback';
-import type { ShownRun, State } from '../model/state';
-import { embeddedWords } from '../text/embedded';
-import { pageWords, paceName, timeWords } from '../text/page';
+import type { State } from '../model/state';
+import { pageWords, timeWords } from '../text/page';
+import { eventBurstNote, shortenedWaitNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';
-import { primaryButton } from './caption';
+import { nextButton } from './caption';
+import { button, iconButton, inputValue, type StateWithRun } from './controls';
+import { viewSwitches } from './header';
 import { type Icon, icon } from './icon';
-import { legend } from './legend';
-import { pictureSwitches } from './picture_switches';
-import { playbackNote } from './playback_notes';
+import { stageLegend } from './legend';
 import { timeLine } from './time_line';
 
-export function timeBar(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
-  const { shown, lanesOpen } = state;
-  if (shown === null) return html``;
-  const areDetailsOpen = lanesOpen || (state.sideOpen && !isMinimal);
+/** `isMinimal` is an embed without side panel and actions. `openInFull` opens its run on the full page. */
+export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
+  const { shown, playing, lanesOpen } = state;
   const hasActed = lastUserAct(shown.timeline) !== undefined;
-  const offersWhatIf = hasActed || (!shown.isFreePlay && shown.nextAction !== 'step');
-  return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
-    <div class="controls">${guard([state.playing, shown.isFreePlay, lanesOpen && state], () => controls(state, shown, send))}</div>
-    ${timeLine(shown, state, send)}
+  const isStoryOver = !shown.isFreePlay && shown.nextAction !== 'step';
+  const offersShortcuts = !isMinimal && !lanesOpen && !state.sideOpen;
+  const canStartOver = !isMinimal && shown.isFreePlay && (hasActed || state.branches.length > 1);
+  const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
+  const labelledIcon = (name: Icon, label: string, onClick: () => void) =>
+    html`<button type="button" class="way" aria-label=${label} title=${label} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
+  // Expanded, the controls show the clock, so they depend on the whole state.
+  const controlInputs = [playing, shown.isFreePlay, lanesOpen && state];
+  return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar} @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
+    <div class="controls">${guard(controlInputs, () => playbackControls(state, send))}</div>
+    ${timeLine(state, send)}
     <p class="fold-note">${playbackNote(state)}</p>
-    <div class="time-way">${primaryButton(state, send)}</div>
+    <div class="time-way">${nextButton(state, send)}</div>
     <div class="views">
-      ${isMinimal || areDetailsOpen || !offersWhatIf ? nothing : html`<button type="button" class="way wide-only what-if-button" @click=${() => send({ kind: 'what-if', whatIf: { change: null, time: null } })}>${pageWords.whatIf}</button>`}
-      ${isMinimal || areDetailsOpen || !hasActed ? nothing : html`<button type="button" class="way roomy undo-button" @click=${() => send({ kind: 'undo' })}>${pageWords.undo}</button>`}
-      ${shown.isFreePlay && !isMinimal && (hasActed || state.branches.length > 1) ? html`<button type="button" class="way" aria-label=${pageWords.startOver} @click=${() => send({ kind: 'free-play' })}>${icon('restart')}<span>${pageWords.startOver}</span></button>` : nothing}
-      ${pictureSwitches(state, 'way roomy', send)}
-      ${guard([], legend)}
+      ${offersShortcuts && (hasActed || isStoryOver) ? button(pageWords.whatIf, openWhatIf, 'way wide-only what-if-button') : nothing}
+      ${offersShortcuts && hasActed ? button(pageWords.undo, () => send({ kind: 'undo' }), 'way roomy undo-button') : nothing}
+      ${canStartOver ? labelledIcon('restart', pageWords.startOver, () => send({ kind: 'free-play' })) : nothing}
+      ${viewSwitches(state, 'way roomy', send)}
+      ${guard([], stageLegend)}
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${pageWords.details}
         @click=${() => send({ kind: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${pageWords.details}</span></button>
-      ${openInFull === null ? nothing : html`<button type="button" class="way" aria-label=${embeddedWords.openInFull} title=${embeddedWords.openInFull} @click=${openInFull}>${icon('full')}<span>${embeddedWords.openInFull}</span></button>`}
+      ${openInFull === null ? nothing : labelledIcon('full', pageWords.openInFull, openInFull)}
     </div>
   </section>`;
 }
 
-/** Back and Play. With the details open, it adds single steps, reverse play, the clock and the pace. */
-function controls(state: State, shown: ShownRun, send: Send): TemplateResult {
-  const button = (name: Icon, label: string, intent: Intent, more = '') =>
-    html`<button type="button" class="control ${more}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
-  const play = (direction: Direction, name: Icon, label: string) =>
-    state.playing === direction
-      ? button('pause', timeWords.pause, { kind: 'pause' }, name)
-      : button(name, label, { kind: 'play', direction }, name);
-  const forwards = play('forwards', 'play', timeWords.play);
-  if (!state.lanesOpen)
-    return html`${button('stepBack', pageWords.back, { kind: 'back' }, shown.isFreePlay ? 'roomy' : '')}${forwards}`;
-  return html`${button('start', timeWords.start, { kind: 'start' }, 'start')}
-    ${button('stepBack', timeWords.stepBack, { kind: 'step', by: -1 })}
-    ${play('backwards', 'backwards', timeWords.playBackwards)}
+/** Back and Play. With the time line expanded, there are also single steps, reverse play, the pace and the clock. */
+function playbackControls({ shown, playing, lanesOpen, pace }: StateWithRun, send: Send): TemplateResult {
+  const control = (name: Icon, label: string, intent: Intent, className = '') =>
+    iconButton(name, label, () => send(intent), `control ${className}`);
+  const playOrPause = (direction: Direction, name: Icon, label: string) =>
+    playing === direction
+      ? control('pause', timeWords.pause, { kind: 'pause' }, name)
+      : control(name, label, { kind: 'play', direction }, name);
+  const forwards = playOrPause('forwards', 'play', timeWords.play);
+  if (!lanesOpen)
+    return html`${control('stepBack', timeWords.back, { kind: 'back' }, shown.isFreePlay ? 'roomy' : '')}${forwards}`;
+  return html`${control('start', timeWords.start, { kind: 'start' }, 'start')}
+    ${control('stepBack', timeWords.stepBack, { kind: 'step', by: -1 })}
+    ${playOrPause('backwards', 'backwards', timeWords.playBackwards)}
     ${forwards}
-    ${button('step', timeWords.step, { kind: 'step', by: 1 })}
-    ${pace(state, send)}
+    ${control('step', timeWords.step, { kind: 'step', by: 1 })}
+    ${paceSelector(pace, send)}
     <output class="clock" aria-live="off">${formatSeconds(shown.time)} s<span class="quiet"> ${timeWords.stepNumber(shown.position - shown.timeline.begin.position)}</span></output>`;
 }
 
-/** One drop-down with the speeds of event pace and the rates of steady pace. */
-function pace({ pace }: State, send: Send): TemplateResult {
+/** Event pace gives each event time to be seen. Steady pace plays a fixed amount of model time per second. */
+function paceSelector(pace: Pace, send: Send): TemplateResult {
   const choose = (event: Event) => {
-    const [kind, number] = (event.target as HTMLSelectElement).value.split(' ');
-    send({
-      kind: 'pace',
-      pace: kind === 'event' ? { kind, speed: Number(number) } : { kind: 'steady', rate: Number(number) },
-    });
+    const [kind, value] = inputValue(event).split(' ');
+    const factor = Number(value);
+    send({ kind: 'pace', pace: kind === 'event' ? { kind, speed: factor } : { kind: 'steady', rate: factor } });
   };
-  const option = (kind: 'event' | 'steady', number: number) => {
-    const chosen = pace.kind === kind && number === (pace.kind === 'event' ? pace.speed : pace.rate);
-    return html`<option value="${kind} ${number}" .selected=${chosen}>${paceName(kind, number)}</option>`;
-  };
+  const currentFactor = pace.kind === 'event' ? pace.speed : pace.rate;
+  const option = (kind: Pace['kind'], factor: number) =>
+    html`<option value="${kind} ${factor}" .selected=${pace.kind === kind && factor === currentFactor}>${timeWords.paceOption(kind, factor)}</option>`;
   return html`<label class="pace"><span class="unseen">${timeWords.pace}</span>
     <select @change=${choose}>
       <optgroup label=${timeWords.eventPace}>${EVENT_SPEEDS.map((speed) => option('event', speed))}</optgroup>
@@ -81,29 +85,33 @@ function pace({ pace }: State, send: Send): TemplateResult {
     </select></label>`;
 }
 
-function timeKey(event: KeyboardEvent, { playing, comparedBranch: compared, lanesOpen }: State, send: Send): void {
-  const target = event.target as HTMLElement;
-  if (event.ctrlKey || event.metaKey || event.altKey) return;
-  // Leave arrow keys to a select, and Space to a button.
-  const isDropDown = target.localName === 'select';
-  // With the details closed, arrow keys on a button are left to `clickerKey`, which moves by story steps.
-  if (!lanesOpen && event.key.startsWith('Arrow') && target.localName === 'button') return;
-  const intent = intentOfKey(event, playing !== null, compared);
-  if (intent === null || isDropDown || (event.key === ' ' && target.localName === 'button')) return;
-  event.preventDefault();
-  send(intent);
+/** The note beside the time line: a shortened wait, a burst of similar events, or the number of the story's step. */
+function playbackNote({ skipping, playing, shown, pace }: StateWithRun): string {
+  if (skipping?.waitMicros != null) return shortenedWaitNote(skipping.waitMicros, playing === 'backwards');
+  if (skipping?.group != null) return eventBurstNote(skipping.group);
+  if (shown.isFreePlay) return pace.kind === 'event' ? timeWords.slowMotionNote : '';
+  const { captions } = shown.timeline;
+  const step = captions.findLastIndex(({ position }) => position <= shown.position) + 1;
+  return step === 0 || shown.narration !== null ? '' : timeWords.stepOf(step, captions.length);
 }
 
-function intentOfKey({ key, shiftKey }: KeyboardEvent, playing: boolean, compared: number | null): Intent | null {
+function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }: State, send: Send): void {
+  const { key, shiftKey } = event;
+  const { localName } = event.target as HTMLElement;
+  // Space presses a button. With the time line collapsed, arrow keys on a button move by story steps (`handleClickerKey`).
+  const isLeftToButton = localName === 'button' && (key === ' ' || (!lanesOpen && key.startsWith('Arrow')));
+  if (event.ctrlKey || event.metaKey || event.altKey || localName === 'select' || isLeftToButton) return;
   const intents: Record<string, Intent | null> = {
     ' ': playing ? { kind: 'pause' } : { kind: 'play', direction: 'forwards' },
     ArrowLeft: { kind: shiftKey ? 'moment' : 'step', by: -1 },
     ArrowRight: { kind: shiftKey ? 'moment' : 'step', by: 1 },
     '[': { kind: 'slower' },
     ']': { kind: 'faster' },
-    '\\': compared === null ? null : { kind: 'return-to', branch: compared },
+    '\\': comparedBranch === null ? null : { kind: 'return-to', branch: comparedBranch },
     Home: { kind: 'start' },
     End: { kind: 'end' },
   };
-  return intents[key] ?? null;
+  if (!intents[key]) return;
+  event.preventDefault();
+  send(intents[key]);
 }

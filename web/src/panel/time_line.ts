@@ -1,149 +1,150 @@
-// The interactive time line: lanes, playhead and a hover readout. A press seeks to the nearest mark or to the pointer, and
-// dragging scrubs. The slider serves keyboards and screen readers.
-// A lane is one row of the time line, and a mark is a symbol on it, such as an act. `.over` is the overlay across the time axis.
+// The interactive time line. Collapsed, it is one rail with a dot for each story step and each act of the user. Expanded, it is
+// the rows of `lanes.ts`. A press seeks to the nearest dot or mark, or else to the pointer, and dragging scrubs. The overlay
+// `.over` spans the time axis, and holds the playhead, a readout for the pointer, and a slider for keyboards and screen readers.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
+import { captionStop } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import type { Send } from '../model/intent';
 import { pointAt } from '../model/schedule';
-import type { ShownRun, State } from '../model/state';
+import type { ShownRun } from '../model/state';
 import { styled } from '../render/styled';
 import { timeWords } from '../text/page';
 import { formatSeconds } from '../text/quantity';
-import { legend, lineWords, readout } from '../text/time_line';
-import { type LaneData, laneDataOf, lanes } from './lanes';
-import { shapes } from './marks';
-import { pointsOf, rail, spanOf } from './rail';
+import { hoverReadout, laneLegend, laneWords } from '../text/time_line';
+import { inputValue, type StateWithRun } from './controls';
+import { epochColourClass, intervalsOf, type LaneData, laneDataOf, lanes } from './lanes';
+import { MARK_SHAPES } from './marks';
 
-/** The slider's resolution. */
 const SLIDER_STEPS = 10_000;
-/** A press within this many px snaps to a mark. */
-const SNAP_PX = 8;
-const TOUCH_SNAP_PX = 16;
+/** A press within this many px snaps to a dot or mark. */
+const SNAP_PX = { mouse: 8, touch: 16 };
+const MIN_FREE_PLAY_SPAN_MS = 12_000;
 
-export function timeLine(shown: ShownRun, state: State, send: Send): TemplateResult {
-  const laneData = laneDataOf(shown, state);
-  const span = state.lanesOpen ? 1 : spanOf(shown);
-  const length = shown.schedule.durationMs * span;
-  const x = length === 0 ? 0 : Math.min(1, shown.wallMs / length);
-  return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, laneData, span, send)}
-      @pointermove=${(event: PointerEvent) => showReadout(event, shown, laneData, span)} @pointerleave=${hideReadout}>
-    ${state.lanesOpen ? html`<div class="lanes">${guard([laneData], () => lanes(shown, laneData, send))}</div>` : rail(shown, laneData, x)}
+/** `spanMs` is the playback time that the line covers, and `spanShare` its share of the whole playback schedule. */
+type Track = { shown: ShownRun; laneData: LaneData; spanShare: number; spanMs: number };
+
+export function timeLine(state: StateWithRun, send: Send): TemplateResult {
+  const { shown, lanesOpen } = state;
+  const { durationMs } = shown.schedule;
+  // Free play is computed ahead, but its rail ends at the present.
+  const endsAtPresent = shown.isFreePlay && !lanesOpen && durationMs > 0;
+  const spanShare = endsAtPresent ? Math.min(1, Math.max(shown.furthestWallMs, MIN_FREE_PLAY_SPAN_MS) / durationMs) : 1;
+  const track = { shown, laneData: laneDataOf(state), spanShare, spanMs: durationMs * spanShare };
+  const playedShare = track.spanMs === 0 ? 0 : Math.min(1, shown.wallMs / track.spanMs);
+  const scrub = (event: Event) =>
+    send({ kind: 'scrub', wallMs: (Number(inputValue(event)) / SLIDER_STEPS) * track.spanMs });
+  const spokenValue = [`${formatSeconds(shown.time)} s`, shown.caption?.headline].filter(Boolean).join(', ');
+  return html`<div class="track ${lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => seekAndScrub(event, track, send)}
+      @pointermove=${(event: PointerEvent) => showReadout(event, track)} @pointerleave=${hideReadout}>
+    ${lanesOpen ? html`<div class="lanes">${guard([track.laneData], () => lanes(shown, track.laneData, send))}</div>` : rail(track, playedShare)}
     <div class="over">
-      ${slider(shown, length, send)}
-      <div class="playhead" ${styled(`transform: translateX(${x * 100}%)`)} aria-hidden="true"></div>
+      <input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1" .value=${live(String(Math.round(playedShare * SLIDER_STEPS)))}
+        aria-label=${timeWords.scrubber} aria-valuetext=${spokenValue} @input=${scrub} />
+      <div class="playhead" ${styled(`transform: translateX(${playedShare * 100}%)`)} aria-hidden="true"></div>
       <div class="peek" aria-hidden="true" hidden></div>
     </div>
-    ${
-      state.lanesOpen
-        ? html`<button type="button" class="legend-button" popovertarget="legend">${lineWords.legend}</button>
-    ${legendPopover()}`
-        : nothing
-    }
+    ${lanesOpen ? legend() : nothing}
   </div>`;
 }
 
-function slider({ wallMs: wall, time, caption }: ShownRun, length: number, send: Send): TemplateResult {
-  const scrub = (event: Event) =>
-    send({ kind: 'scrub', wallMs: (Number((event.target as HTMLInputElement).value) / SLIDER_STEPS) * length });
-  const at = length === 0 ? 0 : Math.round((wall / length) * SLIDER_STEPS);
-  const spoken = [`${formatSeconds(time)} s`, caption?.headline].filter(Boolean).join(', ');
-  return html`<input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1" .value=${live(String(at))}
-    aria-label=${timeWords.scrubber} aria-valuetext=${spoken} @input=${scrub} />`;
+/** The rail has the colours of the leader epochs. It is drawn for the whole schedule, and clipped to the span. */
+function rail(track: Track, playedShare: number): TemplateResult {
+  const { lane, xOf } = track.laneData;
+  const content = () => [
+    intervalsOf(lane?.bands ?? [], xOf).map(
+      ({ state, from, to }) =>
+        svg`<line class=${epochColourClass(state)} x1="${from * 100}%" x2="${to * 100}%" y1="50%" y2="50%" />`,
+    ),
+    railDots(track.shown).map((dot) => svg`<circle cx="${xOf(dot) * 100}%" cy="50%" r="0.22em" />`),
+  ];
+  return html`<div class="rail" aria-hidden="true">
+    <svg width="${(100 / track.spanShare).toFixed(1)}%" height="100%">${guard([track.laneData], content)}</svg>
+    <div class="rail-ahead" ${styled(`translate: ${playedShare * 100}%`)}></div>
+  </div>`;
 }
 
-/** The pointer's x as a share (0 to 1) of the time axis. */
-function pointerShare(event: PointerEvent, over: Element): number {
-  const { left, width } = over.getBoundingClientRect();
-  return width === 0 ? 0 : Math.min(1, Math.max(0, (event.clientX - left) / width));
+function railDots({ timeline }: ShownRun): Mark[] {
+  return [...timeline.captions.map(captionStop), ...timeline.acts.filter(({ byHand }) => byHand)];
 }
 
-/**
- * Seeks to the mark near the pointer, or else to the pointer, and scrubs until it is released. `span` is the share of the run
- * that the line shows.
- */
-function press(event: PointerEvent, shown: ShownRun, laneData: LaneData, span: number, send: Send): void {
-  const target = event.target as Element;
-  const track = event.currentTarget as HTMLElement;
-  const over = track.querySelector('.over');
-  if (event.button !== 0 || over === null || target.closest('button, .legend') !== null) return;
-  const { left, width } = over.getBoundingClientRect();
-  if (event.clientX < left - SNAP_PX) return;
-  const kind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
-  const snapPx = event.pointerType === 'touch' ? TOUCH_SNAP_PX : SNAP_PX;
-  const marks: readonly (Mark & { x: number })[] =
-    kind === undefined ? pointsOf(shown, laneData) : kind === 'clients' || kind === 'acts' ? laneData[kind] : [];
-  const distancePx = ({ x }: { x: number }) => Math.abs(x / span - pointerShare(event, over)) * width;
-  const [mark] = marks.filter((one) => distancePx(one) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));
-  (over.querySelector('.scrubber') as HTMLElement).focus({ preventScroll: true });
+const partOfTrack = (event: Event, selector: string) =>
+  (event.currentTarget as Element).querySelector(selector) as HTMLElement;
+
+/** Where the pointer is on the time axis, which is `width` px wide: as `x` px from its start, and as a `share` from 0 to 1. */
+function pointerOnAxis(event: PointerEvent): { x: number; share: number; width: number } {
+  const { left, width } = partOfTrack(event, '.over').getBoundingClientRect();
+  const x = event.clientX - left;
+  return { x, width, share: width === 0 ? 0 : Math.min(1, Math.max(0, x / width)) };
+}
+
+function seekAndScrub(event: PointerEvent, { shown, laneData, spanShare, spanMs }: Track, send: Send): void {
+  const [target, trackElement] = [event.target as Element, event.currentTarget as HTMLElement];
+  const { x, share, width } = pointerOnAxis(event);
+  const isOnAxis = x >= -SNAP_PX.mouse && target.closest('button, .legend') === null;
+  if (event.button !== 0 || !isOnAxis) return;
+  const marksByLane: Record<string, readonly Mark[]> = { clients: laneData.clients, acts: laneData.acts };
+  const laneKind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
+  const marks = laneKind === undefined ? railDots(shown) : (marksByLane[laneKind] ?? []);
+  const snapPx = event.pointerType === 'touch' ? SNAP_PX.touch : SNAP_PX.mouse;
+  const distancePx = (mark: Mark) => Math.abs(laneData.xOf(mark) / spanShare - share) * width;
+  const [nearest] = marks.filter((mark) => distancePx(mark) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));
+  partOfTrack(event, '.scrubber').focus({ preventScroll: true });
   // Keep the focus on the slider; a press on something unfocusable would clear it.
   event.preventDefault();
 
-  const scrub = (moved: PointerEvent) =>
-    send({ kind: 'scrub', wallMs: pointerShare(moved, over) * span * shown.schedule.durationMs });
-  if (mark === undefined) scrub(event);
-  else send({ kind: 'go', position: mark.position, time: mark.time });
-  track.setPointerCapture(event.pointerId);
-  track.addEventListener('pointermove', scrub);
-  track.addEventListener('lostpointercapture', () => track.removeEventListener('pointermove', scrub), { once: true });
+  const scrub = (moved: PointerEvent) => send({ kind: 'scrub', wallMs: pointerOnAxis(moved).share * spanMs });
+  if (nearest === undefined) scrub(event);
+  else send({ kind: 'go', position: nearest.position, time: nearest.time });
+  const stopScrubbing = () => trackElement.removeEventListener('pointermove', scrub);
+  trackElement.setPointerCapture(event.pointerId);
+  trackElement.addEventListener('pointermove', scrub);
+  trackElement.addEventListener('lostpointercapture', stopScrubbing, { once: true });
 }
 
-/** Updates the hover readout directly, to avoid a full render on every pointer move. */
-function showReadout(event: PointerEvent, { schedule }: ShownRun, { lane, others }: LaneData, span: number): void {
-  const track = event.currentTarget as HTMLElement;
-  const over = track.querySelector('.over');
-  const tip = track.querySelector<HTMLElement>('.peek');
-  if (event.pointerType === 'touch' || over === null || tip === null) return;
-  const row = (event.target as Element).closest<HTMLElement>('[data-lane]');
-  const at = pointerShare(event, over);
-  const place = pointAt(schedule, at * span * schedule.durationMs);
-  const { left } = over.getBoundingClientRect();
-  tip.hidden = place === undefined || event.clientX < left;
-  if (place === undefined) return;
-  const other = row?.dataset.partition;
-  const hoveredLane = other === undefined ? lane : others.find(({ partition }) => partition === other)?.lane;
-  const stateThere = <T extends Mark>(states: readonly T[] = []) =>
-    states.findLast(({ time, position }) => time < place.time || (time === place.time && position <= place.maxPosition)) ??
-    states[0];
-  const words = readout(place.time, stateThere(hoveredLane?.bands), stateThere(hoveredLane?.offsets));
-  tip.textContent = other === undefined ? words : `${other} · ${words}`;
-  tip.style.setProperty('left', `${at * 100}%`);
-  tip.style.setProperty('--back', `${-at * 100}%`);
+/** Writes the state under the pointer straight into the DOM, to avoid a full render on every move. */
+function showReadout(event: PointerEvent, { shown, laneData, spanMs }: Track): void {
+  if (event.pointerType === 'touch') return;
+  const readout = partOfTrack(event, '.peek');
+  const { x, share } = pointerOnAxis(event);
+  const point = pointAt(shown.schedule, share * spanMs);
+  readout.hidden = point === undefined || x < 0;
+  if (point === undefined) return;
+  const hoveredName = (event.target as Element).closest<HTMLElement>('[data-lane]')?.dataset.partition;
+  const { lane } = laneData.otherPartitions.find(({ partition }) => partition === hoveredName) ?? laneData;
+  const hasBegun = ({ time, position }: Mark) =>
+    time < point.time || (time === point.time && position <= point.maxPosition);
+  const current = <T extends Mark>(states: readonly T[] = []) => states.findLast(hasBegun) ?? states[0];
+  const text = hoverReadout(point.time, current(lane?.bands), current(lane?.offsets));
+  readout.textContent = hoveredName === undefined ? text : `${hoveredName} · ${text}`;
+  readout.style.setProperty('left', `${share * 100}%`);
+  // Shifting it back by the same share of its own width keeps it inside the axis.
+  readout.style.setProperty('--back', `${-share * 100}%`);
 }
 
-function hideReadout(event: PointerEvent): void {
-  const tip = (event.currentTarget as HTMLElement).querySelector<HTMLElement>('.peek');
-  if (tip !== null) tip.hidden = true;
-}
+const hideReadout = (event: Event) => partOfTrack(event, '.peek').toggleAttribute('hidden', true);
 
-function legendPopover(): TemplateResult {
-  return html`<div id="legend" class="legend" popover role="note" aria-label=${lineWords.legendTitle}>
-    <strong>${lineWords.legendTitle}</strong>
-    <ul>${legend.map(
-      ({ sign, says }) => html`<li>
-        <svg class="sample ${sign}" width="36" height="18" viewBox="0 0 36 18" aria-hidden="true">${sample(sign)}</svg>
-        <span>${says}</span>
-      </li>`,
-    )}</ul>
-  </div>`;
-}
+const bandSample = svg`<rect y="3" width="36" height="12" rx="2" />`;
+/** The legend's symbols for everything but marks. */
+const LEGEND_SAMPLES: Record<string, SVGTemplateResult> = {
+  leader: bandSample,
+  nobody: bandSample,
+  isr: bandSample,
+  offsets: svg`<path class="log-end" d="M10 13V4h26" /><path class="high-watermark" d="M0 13h22V4h14" />`,
+  shrunk: svg`<rect class="thin epoch-0" y="4" width="36" height="6" /><path class="thin-isr" d="M0 13h16" /><path class="thin-isr shrunk" d="M16 13h20" />`,
+  wait: svg`<rect x="12" width="12" height="18" />`,
+};
 
-/** A legend entry's symbol, as it looks in its lane. */
-function sample(sign: string): SVGTemplateResult {
-  switch (sign) {
-    case 'offsets':
-      return svg`<path class="log-end" d="M10 13V4h26" /><path class="high-watermark" d="M0 13h22V4h14" />`;
-    case 'shrunk':
-      return svg`<rect class="thin epoch-0" y="4" width="36" height="6" /><path class="thin-isr" d="M0 13h16" /><path class="thin-isr shrunk" d="M16 13h20" />`;
-    case 'wait':
-      return svg`<rect x="12" width="12" height="18" />`;
-    case 'leader':
-    case 'nobody':
-    case 'isr':
-      return svg`<rect y="3" width="36" height="12" rx="2" />`;
-    default:
-      return svg`<g class="mark ${sign}" transform="translate(18 9)">${shapes[sign]}</g>`;
-  }
+function legend(): TemplateResult {
+  const sample = (sign: string) =>
+    LEGEND_SAMPLES[sign] ?? svg`<g class="mark ${sign}" transform="translate(18 9)">${MARK_SHAPES[sign]}</g>`;
+  const item = ([sign, meaning]: [string, string]) =>
+    html`<li><svg class="sample ${sign}" width="36" height="18" viewBox="0 0 36 18" aria-hidden="true">${sample(sign)}</svg> <span>${meaning}</span></li>`;
+  return html`<button type="button" class="legend-button" popovertarget="legend">${laneWords.legend}</button>
+    <div id="legend" class="legend" popover role="note" aria-label=${laneWords.legendTitle}>
+      <strong>${laneWords.legendTitle}</strong>
+      <ul>${Object.entries(laneLegend).map(item)}</ul>
+    </div>`;
 }

@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { menuWords } from '../text/menu';
-import { asOptions, choiceButtons, inputValue, dropDown } from './controls';
+import { asOptions, choiceButtons, dropDown, inputValue } from './controls';
 
 export interface ValueField {
   label: string;
@@ -11,7 +11,7 @@ export interface ValueField {
   choices: readonly string[];
   /** Common values of a field that takes others too. */
   presets: readonly string[];
-  /** What applies while the field is empty. */
+  /** The default, which applies while the field is empty. */
   fallback: string;
   /** It may be left empty. A second press then clears a choice. */
   isOptional?: boolean;
@@ -20,21 +20,16 @@ export interface ValueField {
 /** With more choices than this, a field is a drop-down list. */
 const MAX_BUTTONS = 4;
 
-export function valueField(field: ValueField, value: string, enter: (value: string) => void): TemplateResult {
-  const { label, presets, fallback, isOptional } = field;
+export function valueField(field: ValueField, value: string, setValue: (value: string) => void): TemplateResult {
+  const { label, choices, presets, fallback, isOptional } = field;
   const chosen = value || fallback;
-  if (field.choices.length > MAX_BUTTONS)
-    return dropDown(
-      label,
-      asOptions([...new Set([...(isOptional ? [fallback] : []), chosen, ...field.choices])]),
-      chosen,
-      enter,
-    );
-  if (field.choices.length > 0)
-    return choiceButtons(label, asOptions(field.choices), [chosen], (one) => enter(isOptional && one === value ? '' : one));
+  const listed = new Set([...(isOptional ? [fallback] : []), chosen, ...choices]);
+  const toggle = (choice: string) => setValue(isOptional && choice === value ? '' : choice);
+  if (choices.length > MAX_BUTTONS) return dropDown(label, asOptions([...listed]), chosen, setValue);
+  if (choices.length > 0) return choiceButtons(label, asOptions(choices), [chosen], toggle);
   return html`<div class="value-field">
-    ${presets.length === 0 ? nothing : choiceButtons(menuWords.presets, asOptions(presets), [chosen], enter)}
+    ${presets.length === 0 ? nothing : choiceButtons(menuWords.presets, asOptions(presets), [chosen], setValue)}
     <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false" autocapitalize="off"
-      enterkeyhint="done" @input=${(event: Event) => enter(inputValue(event))} />
+      enterkeyhint="done" @input=${(event: Event) => setValue(inputValue(event))} />
   </div>`;
 }

@@ -1,86 +1,86 @@
-// The Why panel: a question, and the chain of causes down to the root.
+// The Why tab: a question, and its answer as a chain of causes down to the root cause. Where several causes apply at once,
+// the chain branches into one chain for each.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Step, SuggestedQuestion } from '../engine/explain';
+import type { Step as Cause, SuggestedQuestion } from '../engine/explain';
 import type { Question } from '../engine/question';
 import type { Send } from '../model/intent';
 import { sameQuestion } from '../model/question';
-import type { State } from '../model/state';
-import type { Entry } from '../text/glossary';
+import type { Term } from '../text/glossary';
 import { say } from '../text/messages';
-import { pageWords, whyWords } from '../text/page';
-import { whenChanged } from './controls';
+import { pageWords, whyWords as words } from '../text/page';
+import { button, type OptionalTemplate, type StateWithRun, tabVisibilityClass, whenChanged } from './controls';
 import { withTerms } from './terms';
 
-export function why({ shown, selected, userQuestion }: State, hiddenClass: string, send: Send): TemplateResult {
-  const { question = null, answer = null, inspectorContent: inspected, board } = shown ?? {};
+/** An answer with more causes than this is long: the middle of each chain and the later branches are collapsed. */
+const MAX_EXPANDED_CAUSES = 8;
+const MAX_EXPANDED_BRANCHES = 3;
+
+/** `markedTerms` are the glossary terms that are underlined already. */
+type AnswerStyle = { isLong: boolean; markedTerms: Set<Term> };
+
+export function whyPanel(state: StateWithRun, send: Send): TemplateResult {
+  const { selected, userQuestion } = state;
+  const { question, answer, inspectorContent, board } = state.shown;
   const chain = answer?.chain ?? [];
-  const others = (inspected?.questions ?? []).filter(
-    (other) => question === null || !sameQuestion(other.question, question),
-  );
-  const hasSeveralPartitions = (board?.partitions.length ?? 0) > 1;
-  const partition = question !== null && 'partition' in question && hasSeveralPartitions ? question.partition : null;
-  const offersDefaultQuestion =
-    (selected !== null || userQuestion !== null) &&
-    !isDefaultQuestion(question) &&
-    !others.some((one) => isDefaultQuestion(one.question));
-  return html`<section class="why ${hiddenClass}" part="why" aria-labelledby="why-title">
-    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], (title) => userQuestion !== null && title.focus())}>${answer === null ? pageWords.tabs.why : say(answer.title)}</h3>
+  const style = { isLong: countCauses(chain) > MAX_EXPANDED_CAUSES, markedTerms: new Set<Term>() };
+  const suggested = inspectorContent?.questions ?? [];
+  const otherQuestions = suggested.filter((other) => question === null || !sameQuestion(other.question, question));
+  const partition =
+    question !== null && 'partition' in question && board.partitions.length > 1 ? question.partition : null;
+  const isDefaultInSight = [question, ...otherQuestions.map((other) => other.question)].some(isDefaultQuestion);
+  const offersDefault = (selected !== null || userQuestion !== null) && !isDefaultInSight;
+  const focusIfAsked = (heading: HTMLElement) => userQuestion !== null && heading.focus();
+  return html`<section class="why ${tabVisibilityClass(state, 'why')}" part="why" aria-labelledby="why-title">
+    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], focusIfAsked)}>${say(answer?.title ?? pageWords.tabs.why)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
-    ${chain.length === 0 ? html`<p class="quiet">${pageWords.nothingToAsk}</p>` : causeList(chain, countCauses(chain) > MAX_EXPANDED_CAUSES, new Set())}
-    ${questionButtons(others, send)}
-    ${offersDefaultQuestion ? html`<button type="button" class="plain ask" @click=${() => send({ kind: 'select', entity: null })}>${pageWords.askAboutHighWatermark}</button>` : nothing}
+    ${chain.length === 0 ? html`<p class="quiet">${words.nothingToAsk}</p>` : causeList(chain, style)}
+    ${questionButtons(otherQuestions, send)}
+    ${offersDefault ? button(words.askAboutHighWatermark, () => send({ kind: 'select', entity: null }), 'plain ask') : nothing}
   </section>`;
 }
 
-/** Buttons for the questions that can be asked about the selected item. */
-export function questionButtons(questions: readonly SuggestedQuestion[], send: Send): TemplateResult | typeof nothing {
-  if (questions.length === 0) return nothing;
-  const one = ({ question, title }: SuggestedQuestion) =>
-    html`<li><button type="button" class="plain ask" @click=${() => send({ kind: 'ask', question })}>${say(title)}</button></li>`;
-  return html`<ul class="asks" aria-label=${pageWords.otherQuestions}>${questions.map(one)}</ul>`;
+export function questionButtons(questions: readonly SuggestedQuestion[], send: Send): OptionalTemplate {
+  const item = ({ question, title }: SuggestedQuestion) =>
+    html`<li>${button(say(title), () => send({ kind: 'ask', question }), 'plain ask')}</li>`;
+  return questions.length === 0
+    ? nothing
+    : html`<ul class="asks" aria-label=${words.otherQuestions}>${questions.map(item)}</ul>`;
 }
 
-/** The default question asks about a partition's high watermark, without naming a broker. */
-function isDefaultQuestion(question: Question | null): boolean {
-  return question?.kind === 'high-watermark' && question.broker === undefined;
+/** The question that is answered while nothing is selected: why a partition's high watermark is where it is. */
+const isDefaultQuestion = (question: Question | null) =>
+  question?.kind === 'high-watermark' && question.broker === undefined;
+
+function countCauses(chain: readonly Cause[]): number {
+  return chain.reduce((sum, { branches }) => sum + 1 + countCauses(branches.flat()), 0);
 }
 
-/** With more causes than this, the middle of each chain and the later branches are collapsed. */
-const MAX_EXPANDED_CAUSES = 8;
-/** How many branches stay expanded. */
-const MAX_EXPANDED_BRANCHES = 3;
+/** Terms that are underlined in collapsed text are out of sight, so they do not count for the text after it. */
+const forCollapsedText = (style: AnswerStyle) => ({ ...style, markedTerms: new Set(style.markedTerms) });
 
-function countCauses(chain: readonly Step[]): number {
-  return chain.reduce((sum, { branches }) => branches.reduce((sum, chain) => sum + countCauses(chain), sum + 1), 0);
+/** In a long answer, a chain shows only its first and last cause. A single cause between them is not worth collapsing. */
+function causeList(chain: readonly Cause[], style: AnswerStyle): TemplateResult {
+  const items = (causes: readonly Cause[], style: AnswerStyle) =>
+    causes.map((cause) => causeItem(cause, cause === chain.at(-1), style));
+  const middle = chain.slice(1, -1);
+  if (!style.isLong || middle.length < 2) return html`<ol class="chain">${items(chain, style)}</ol>`;
+  return html`<ol class="chain">${items(chain.slice(0, 1), style)}
+    <li class="between"><details><summary>${words.stepsBetween(middle.length)}</summary><ol class="chain">${items(middle, forCollapsedText(style))}</ol></details></li>
+    ${items(chain.slice(-1), style)}</ol>`;
 }
 
-/** One cause, with the chains that branch from it. `markedTerms` are the glossary terms that are underlined already. */
-function causeItem(
-  { message, branches }: Step,
-  isLast: boolean,
-  collapsesCauses: boolean,
-  markedTerms: Set<Entry>,
-): TemplateResult {
+function causeItem({ message, branches }: Cause, isLast: boolean, style: AnswerStyle): TemplateResult {
   const isRoot = isLast && branches.length === 0;
-  const expanded =
-    collapsesCauses && branches.length > MAX_EXPANDED_BRANCHES + 1 ? MAX_EXPANDED_BRANCHES : branches.length;
-  const branch = (markedTerms: Set<Entry>) => (chain: Step[]) =>
-    html`<li>${causeList(chain, collapsesCauses, markedTerms)}</li>`;
+  // A single branch is not worth collapsing.
+  const collapsed =
+    style.isLong && branches.length > MAX_EXPANDED_BRANCHES + 1 ? branches.slice(MAX_EXPANDED_BRANCHES) : [];
+  const expanded = branches.slice(0, branches.length - collapsed.length);
+  const items = (chains: Cause[][], style: AnswerStyle) =>
+    chains.map((chain) => html`<li>${causeList(chain, style)}</li>`);
   return html`<li class=${isRoot ? 'root' : ''}>
-    ${isRoot ? html`<span class="unseen">${whyWords.rootCause}: </span>` : nothing}${withTerms(say(message), markedTerms)}
-    ${branches.length === 0 ? nothing : html`<ul class="branching" aria-label=${whyWords.allCausesApply}>${branches.slice(0, expanded).map(branch(markedTerms))}</ul>`}
-    ${expanded === branches.length ? nothing : html`<details class="between"><summary>${whyWords.moreBranches(branches.length - expanded)}</summary><ul class="branching">${branches.slice(expanded).map(branch(new Set(markedTerms)))}</ul></details>`}
+    ${isRoot ? html`<span class="unseen">${words.rootCause}: </span>` : nothing}${withTerms(say(message), style.markedTerms)}
+    ${expanded.length === 0 ? nothing : html`<ul class="branching" aria-label=${words.allCausesApply}>${items(expanded, style)}</ul>`}
+    ${collapsed.length === 0 ? nothing : html`<details class="between"><summary>${words.moreBranches(collapsed.length)}</summary><ul class="branching">${items(collapsed, forCollapsedText(style))}</ul></details>`}
   </li>`;
-}
-
-/** A long chain shows its first cause and its root. A single step between them is not worth collapsing. */
-function causeList(chain: readonly Step[], collapsesCauses: boolean, markedTerms: Set<Entry>): TemplateResult {
-  const one = (markedTerms: Set<Entry>) => (cause: Step) =>
-    causeItem(cause, cause === chain.at(-1), collapsesCauses, markedTerms);
-  if (!collapsesCauses || chain.length < 4) return html`<ol class="chain">${chain.map(one(markedTerms))}</ol>`;
-  const between = chain.slice(1, -1);
-  return html`<ol class="chain">${chain.slice(0, 1).map(one(markedTerms))}
-    <li class="between"><details><summary>${whyWords.stepsBetween(between.length)}</summary><ol class="chain">${between.map(one(new Set(markedTerms)))}</ol></details></li>
-    ${chain.slice(-1).map(one(markedTerms))}</ol>`;
 }

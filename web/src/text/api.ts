@@ -3,7 +3,7 @@
 import type { MessageView } from '../engine/view';
 
 /** By API name: [label of the request, label of its response]. An empty string means no label. */
-const known: Readonly<Record<string, readonly [string, string]>> = {
+const labelsByApi: Readonly<Record<string, readonly [string, string]>> = {
   AlterPartition: ['change the ISR', 'ISR changed'],
   AlterPartitionReassignments: ['move the partition', 'accepted'],
   ApiVersions: ['hello', 'hello'],
@@ -20,7 +20,8 @@ const known: Readonly<Record<string, readonly [string, string]>> = {
 
 /** The names of most other requests read well as words: ElectLeaders is "elect leaders". */
 export function apiLabel(api: string, isAnswer: boolean): string {
-  return known[api]?.[Number(isAnswer)] ?? (isAnswer ? 'answer' : api.replace(/\B[A-Z]/g, ' $&').toLowerCase());
+  const [request, response] = labelsByApi[api] ?? [api.replace(/\B[A-Z]/g, ' $&').toLowerCase(), 'answer'];
+  return isAnswer ? response : request;
 }
 
 /** The error of an answer, whether it is about a partition or about the whole request. */

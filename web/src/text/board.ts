@@ -1,5 +1,4 @@
-// Texts for the state of the cluster, in Kafka's terms: visible labels, and descriptions for screen readers (the keys that end in
-// `Said`).
+// Texts for the state of the cluster, in Kafka's terms: visible labels, and descriptions for tooltips and screen readers.
 
 import type { ParkedKind, RecordView, ReplicaView } from '../engine/view';
 import { formatDuration, plural } from './quantity';
@@ -7,8 +6,8 @@ import { formatDuration, plural } from './quantity';
 const list = (items: readonly (string | number)[]): string => items.join(', ');
 const range = (first: number, count: number) => (count > 1 ? `${first}–${first + count - 1}` : first);
 
-/** How a record relates to a transaction. */
-const nature = {
+/** By a record's `nature`: how it relates to a transaction. */
+const transactionRoles = {
   open: 'in an open transaction',
   committed: 'in a committed transaction',
   aborted: 'in an aborted transaction',
@@ -36,6 +35,7 @@ export const boardText = {
   underMinIsr: 'under min ISR',
 
   leader: 'leader',
+  /** A replica that still acts as the leader, although the controller has named another. */
   believesToLead: (epoch: number) => `believes it leads, epoch ${epoch}`,
   notYetLeader: 'named leader, unaware',
   follower: 'follower',
@@ -46,6 +46,7 @@ export const boardText = {
   membership: { in: 'in ISR', out: 'out of ISR', joining: 'joining ISR', leaving: 'leaving ISR' },
   preferred: 'preferred',
   inElr: 'ELR',
+  /** This and `removing` mark the replicas of a reassignment. */
   adding: 'being added',
   removing: 'being removed',
   highWatermark: (offset: number) => `HW ${offset}`,
@@ -78,16 +79,17 @@ export const boardText = {
       : `It knows that broker ${broker} is at ${offset}.`,
   consumerDescription: (node: string, position: number) => `Consumer ${node} is at ${position}.`,
   /** One phrase for each fact. They are the lines of a tooltip, and together the record's label. */
-  recordFacts: (of: RecordView) =>
+  recordFacts: (record: RecordView) =>
     [
-      `Offset ${of.offset}, epoch ${of.epoch}`,
-      of.name && of.name !== of.key && `record ${of.name}`,
-      of.mark,
-      of.nature && nature[of.nature],
-      of.key === null ? 'no key' : `key ${of.key}`,
-      of.value === null ? 'no value' : `value ${of.value}`,
-      of.producer && `from ${of.producer}`,
-      of.committed === null ? '' : of.committed ? 'below the high watermark' : 'not below the high watermark',
+      `Offset ${record.offset}, epoch ${record.epoch}`,
+      record.name && record.name !== record.key && `record ${record.name}`,
+      // Such as lost or duplicate.
+      record.mark,
+      record.nature && transactionRoles[record.nature],
+      record.key === null ? 'no key' : `key ${record.key}`,
+      record.value === null ? 'no value' : `value ${record.value}`,
+      record.producer && `from ${record.producer}`,
+      record.committed === null ? '' : record.committed ? 'below the high watermark' : 'not below the high watermark',
     ].filter(Boolean),
 
   acks: (acks: string) => `acks=${acks}`,
@@ -105,6 +107,7 @@ export const boardText = {
   parkedRequest: (kind: ParkedKind, offset: number) =>
     kind === 'produce' ? `waits for HW ${offset}` : `fetch at ${offset} waits`,
   timeLeft: (micros: number) => `at most ${formatDuration(micros)} more`,
-  parkedDescription: (from: string, broker: number, what: string) => `Parked on broker ${broker}, from ${from}: ${what}`,
+  parkedDescription: (from: string, broker: number, what: string) =>
+    `Parked on broker ${broker}, from ${from}: ${what}`,
   messageDescription: (api: string, from: string, to: string, what: string) => `${api} from ${from} to ${to}: ${what}`,
 };

@@ -10,6 +10,7 @@ export const branchWords = {
   originalDescription: 'the story without your actions',
   /** Says at which time (µs) a run branches from the run named `from`. */
   forkedFrom: (from: string, time: number) => `branches from “${from}” at ${formatSeconds(time)} s`,
+  /** Follows `forkedFrom`, and counts the actions after the first. */
   laterActs: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
   fromOtherStory: (title: string) => `from another story: ${title}`,
   nameField: (name: string) => `Name of the run “${name}”`,
@@ -23,7 +24,13 @@ export const branchWords = {
 } as const;
 
 /** The name that the user gave, or else the action that started the branch. */
-export function runName({ title, firstAct }: { title: string | null; firstAct: { label: string; time: number } | null }): string {
+export function runName({
+  title,
+  firstAct,
+}: {
+  title: string | null;
+  firstAct: { label: string; time: number } | null;
+}): string {
   if (title !== null) return title;
   return firstAct === null ? branchWords.originalName : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`;
 }

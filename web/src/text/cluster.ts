@@ -3,14 +3,14 @@
 
 import type { Fault, NoteKind, Role } from '../engine/plan';
 import { pageWords } from './page';
-
 import { plural } from './quantity';
 
 export const clusterWords = {
   name: pageWords.yourCluster,
   headline: 'Bring your cluster, and ask what would happen.',
   /** The subtitle: examples of questions that the page answers. */
-  subtitle: 'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
+  subtitle:
+    'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
   /** Introduces a shell script that users run against their real cluster. */
   scriptIntroduction: 'This script collects what the answers need. It changes nothing in your cluster.',
   pasteLabel: 'Paste or drop cluster.txt, or just the output of kafka-topics --describe',
@@ -29,7 +29,7 @@ export const clusterWords = {
   tooLarge: (mebibytes: number) => `That is more than ${mebibytes} MiB. Highwater reads at most 64 MiB of text.`,
   failed: (detail: string) => `That did not work (${detail}). Your text is still here; try again.`,
   clusterReplaced: 'This replaced your previous cluster.',
-  /** Follows `replaced`: merges the new paste into the previous cluster. */
+  /** Follows `clusterReplaced`: merges the new paste into the previous cluster. */
   addInstead: 'Add it to that one instead',
   changePaste: 'Change the paste',
   editCluster: 'Edit the cluster',
@@ -59,7 +59,7 @@ export const clusterWords = {
   rack: (name: string) => `rack ${name}`,
   /** The label, for screen readers, of a button that belongs to one broker. */
   brokerButtonLabel: (action: string, id: number) => `${action} (broker ${id})`,
-  /** This and `isDown` correct a guess about a broker. A late broker or copy is running, but out of the ISR. */
+  /** This and `markDown` correct a guess about a broker. A late broker or copy is running, but out of the ISR. */
   markLate: 'Mark as late',
   markDown: 'Mark as down',
   markCaughtUp: 'Mark caught up',
@@ -90,7 +90,7 @@ export const clusterWords = {
   },
   nothingToDo: 'Nothing to do',
   noSteps: 'No steps to offer',
-  /** Ends a list of partitions that was cut short. The text is the file that `save` downloads. */
+  /** Ends a list of partitions that was cut short. The text is the file that `saveAsText` downloads. */
   restInSavedText: '… The saved text names all.',
   morePartitions: (count: number) => `and ${count} more`,
   copy: 'Copy',
@@ -113,7 +113,7 @@ export const clusterWords = {
     addBroker: 'Add a broker',
     addTopic: 'Add a topic',
     remove: (what: string) => `Remove ${what}`,
-    of: (field: string, what: string) => `${field} of ${what}`,
+    fieldLabel: (field: string, what: string) => `${field} of ${what}`,
     idTaken: 'Another broker has this id.',
     quorumSize: (count: number, combined: boolean) =>
       `${plural(count, 'controller')}${combined ? ' inside the brokers' : ''}`,

@@ -1,7 +1,7 @@
 // Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output fields.
 
 /**
- * The console's views, by the story line that prints them. `typed` is the terminal's transcript; `ran` lists all
+ * The console's views, by the story command that prints their output. In `typed` the user types commands, and `ran` lists all
  * administrative requests of the run.
  */
 export const toolNames = {
@@ -76,7 +76,8 @@ export const consoleWords = {
   } as Partial<Record<Tool, string>>,
   noOutput: 'No output.',
   waiting: 'waiting for the response …',
-  omittedLines: (lines: number) => (lines === 1 ? 'One earlier line is omitted.' : `${lines} earlier lines are omitted.`),
+  omittedLines: (lines: number) =>
+    lines === 1 ? 'One earlier line is omitted.' : `${lines} earlier lines are omitted.`,
   output: 'Output',
   close: 'Close the console',
 } as const;

@@ -22,17 +22,22 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
 
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
 
-/** A message's label (empty for idle, routine traffic), and in `refuses` whether it is an error or a rejected vote. */
-export function messageLabel({ api, kind, fields, idle }: MessageView): { label: string; isRefusal: boolean } {
-  const field = (name: string) => fields.find((one) => one.name === name)?.value;
-  const says = (words: string, refuses = false) => ({ words: idle ? '' : words, refuses });
-  const isAnswer = kind.endsWith('-answer');
-  const error = field('errorCode') ?? 'NONE';
-  if (error !== 'NONE') return says(error, true);
-  if (api === 'Vote' && isAnswer) return field('voteGranted') === 'true' ? says('yes') : says('no', true);
-  if (api === 'Vote') return says(field('preVote') === 'true' ? 'would you vote for me?' : 'vote for me');
-  if (kind === 'metadata-fetch') return says(`fetch ${field('fetchOffset')}`);
-  if (kind === 'metadata-fetch-answer')
-    return says(field('divergingEpoch') === undefined ? 'metadata' : 'cut your log');
-  return says(coordinatorApis[api]?.[Number(isAnswer)] ?? apiLabel(api, isAnswer));
+/** The label is empty for routine traffic. A refusal is an error or a rejected vote. */
+export function messageLabel(message: MessageView): { label: string; isRefusal: boolean } {
+  const error = fieldOf(message, 'errorCode') ?? 'NONE';
+  const isRejectedVote = isResponse(message) && message.api === 'Vote' && fieldOf(message, 'voteGranted') !== 'true';
+  const label = error === 'NONE' ? contentLabel(message) : error;
+  return { label: message.idle ? '' : label, isRefusal: error !== 'NONE' || isRejectedVote };
+}
+
+const fieldOf = ({ fields }: MessageView, name: string) => fields.find((field) => field.name === name)?.value;
+const isResponse = ({ kind }: MessageView) => kind.endsWith('-answer');
+
+function contentLabel(message: MessageView): string {
+  const { api, kind } = message;
+  if (api === 'Vote' && isResponse(message)) return fieldOf(message, 'voteGranted') === 'true' ? 'yes' : 'no';
+  if (api === 'Vote') return fieldOf(message, 'preVote') === 'true' ? 'would you vote for me?' : 'vote for me';
+  if (kind === 'metadata-fetch') return `fetch ${fieldOf(message, 'fetchOffset')}`;
+  if (kind === 'metadata-fetch-answer') return fieldOf(message, 'divergingEpoch') ? 'cut your log' : 'metadata';
+  return coordinatorApis[api]?.[isResponse(message) ? 1 : 0] ?? apiLabel(api, isResponse(message));
 }

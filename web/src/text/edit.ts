@@ -5,7 +5,6 @@ import { nodeName } from './quantity';
 
 export const editWords = {
   title: 'Change the run',
-  close: 'Close',
   tabs: { settings: 'Settings', rules: 'Rules of Kafka', story: 'Story text' },
 } as const;
 
@@ -34,7 +33,8 @@ export const settingWords = {
   applyFromHere: 'Apply from here on',
   applyFromHereHint: 'Only the model can do this. Kafka would need a restart or a new client.',
   resetToDefault: 'Reset to default',
-  applied: (name: string, value: string) => (value === '' ? `Reset ${name} to its default.` : `Set ${name} to ${value}.`),
+  applied: (name: string, value: string) =>
+    value === '' ? `Reset ${name} to its default.` : `Set ${name} to ${value}.`,
   pending: 'The change is on its way to the controller, and applies when the run continues.',
   /** `isChecked`: the `expect` lines of the story still hold, and were kept. */
   wasRerun: (name: string, isChecked: boolean) =>
@@ -57,7 +57,8 @@ export const ruleSwitchWords = {
 } as const;
 
 export const storyWords = {
-  introduction: 'This run as text, including your actions. When you run an edited version, this one is kept as a branch.',
+  introduction:
+    'This run as text, including your actions. When you run an edited version, this one is kept as a branch.',
   text: 'Story text',
   run: 'Run it',
   runKeys: 'Ctrl Enter',
@@ -85,8 +86,8 @@ export function rangeLabel({ least, most, kind }: ConfigListing): string {
   return most === '' ? `at least ${least}` : `${least} to ${most}`;
 }
 
-/** The drop-down label of the topic or process `of` whose settings are shown. An empty `of` means the whole cluster. */
-export function ownerName(scope: ConfigScope, of: string): string {
-  if (of !== '') return nodeName(of);
+/** The drop-down label of the topic or process whose settings are shown. An empty `owner` means the whole cluster. */
+export function ownerName(scope: ConfigScope, owner: string): string {
+  if (owner !== '') return nodeName(owner);
   return scope === 'topic' ? 'cluster default' : 'all brokers';
 }

@@ -1,22 +1,27 @@
 // Decodes a text file that is in UTF-8, UTF-16 or Windows-1252.
 
-/** Without a byte order mark, and with LF line ends as a text area has them. */
+/** The file's text, with LF line ends as a text area has them. */
 export function fileText(bytes: Uint8Array): string {
   return decodeText(bytes).text.replace(/\r\n?/g, '\n');
 }
 
+/** Reads several files as one text. */
+export async function readTextFiles(files: readonly Blob[]): Promise<string> {
+  const texts = await Promise.all(files.map(async (file) => fileText(new Uint8Array(await file.arrayBuffer()))));
+  return texts.join('\n');
+}
+
 /** The text without its byte order mark, and the encoding it was found to have. */
 export function decodeText(bytes: Uint8Array): { text: string; encoding: string } {
-  const as = (encoding: string, fatal = false) => ({
-    text: new TextDecoder(encoding, { fatal }).decode(bytes),
-    encoding,
-  });
+  const withEncoding = (encoding: string, options?: { fatal: boolean }) => {
+    return { text: new TextDecoder(encoding, options).decode(bytes), encoding };
+  };
   // UTF-16 begins with a byte order mark, or with an ASCII character of which one byte is zero.
-  if (bytes[0] === 0xff || bytes[1] === 0) return as('utf-16le');
-  if (bytes[0] === 0xfe || bytes[0] === 0) return as('utf-16be');
+  if (bytes[0] === 0xff || bytes[1] === 0) return withEncoding('utf-16le');
+  if (bytes[0] === 0xfe || bytes[0] === 0) return withEncoding('utf-16be');
   try {
-    return as('utf-8', true);
+    return withEncoding('utf-8', { fatal: true });
   } catch {
-    return as('windows-1252');
+    return withEncoding('windows-1252');
   }
 }

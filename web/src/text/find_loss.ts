@@ -4,14 +4,14 @@
 import type { FaultKind, InjectedFault, LossCase } from '../engine/plan';
 import { joinWithAnd, plural } from './quantity';
 
-const kinds: Record<FaultKind, string> = {
+const faultNames: Record<FaultKind, string> = {
   isolate: 'Network cut',
   crash: 'Crash',
   'power-loss': 'Power loss',
   'lose-disk': 'Lost disk',
 };
 
-const faults: Record<FaultKind, (broker: number) => string> = {
+const faultSentences: Record<FaultKind, (broker: number) => string> = {
   isolate: (broker) => `Broker ${broker} is cut off`,
   crash: (broker) => `Broker ${broker} crashes`,
   'power-loss': (broker) => `Broker ${broker} loses power`,
@@ -20,15 +20,15 @@ const faults: Record<FaultKind, (broker: number) => string> = {
 
 export const lossWords = {
   title: 'Can my settings lose a record?',
-  close: 'Close',
   tabs: { stage: 'The cluster on the stage', paste: 'My own settings' },
-  introduction: 'Highwater tries faults on copies of the cluster, and looks for the fewest that lose an acknowledged record.',
+  introduction:
+    'Highwater tries faults on copies of the cluster, and looks for the fewest that lose an acknowledged record.',
   pasteLabel: 'Broker, topic and producer properties, or the output of Kafka’s tools. The text stays in this browser.',
   openFile: 'Open files',
   acks: 'The producer’s acks',
   asConfigured: 'As configured',
   allowedFaults: 'Faults that may happen',
-  kinds,
+  kinds: faultNames,
   maxFaults: 'Faults at most',
   search: 'Search',
   stop: 'Stop',
@@ -36,7 +36,7 @@ export const lossWords = {
   stopped: (runs: number) => `Stopped after ${plural(runs, 'run')}. The search is incomplete, so it has no answer.`,
   failed: (detail: string) => `The search could not be loaded or has failed: ${detail}`,
   lossFound: (count: number) => `An acknowledged record is lost with ${plural(count, 'fault')}.`,
-  fault: ({ kind, broker }: InjectedFault) => faults[kind](broker),
+  fault: ({ kind, broker }: InjectedFault) => faultSentences[kind](broker),
   weakestCombination: (count: number) => `Of ${count} combinations of settings, none loses a record with fewer faults.`,
   play: 'Play it',
   storyTitle: 'A lost record',
@@ -46,7 +46,7 @@ export const lossWords = {
   neverAcknowledged: 'No run got its record acknowledged, so there was nothing to lose.',
   refusesWrites: 'With one broker down, writes are refused.',
   searchSummary: (runs: number, states: number, most: number, allowed: readonly FaultKind[]) =>
-    `Tried: ${plural(runs, 'run')} with up to ${plural(most, 'fault')} (${joinWithAnd(allowed.map((kind) => kinds[kind]))}), which reached ${plural(states, 'different state')}.`,
+    `Tried: ${plural(runs, 'run')} with up to ${plural(most, 'fault')} (${joinWithAnd(allowed.map((kind) => faultNames[kind]))}), which reached ${plural(states, 'different state')}.`,
   method:
     'Each run sends one record. Faults strike the brokers that hold a copy, in any order, before the send or after its acknowledgement. The cluster reacts to each, and brokers come back in any order.',
   notTried:
@@ -56,7 +56,6 @@ export const lossWords = {
 
 export const levelWords = {
   title: 'Settings that hold',
-  close: lossWords.close,
   tabs: { level: 'Your settings' },
   task: 'Choose settings for three brokers. The search then tries to lose an acknowledged record with up to three faults: any network cuts, and one lost disk. Writes must also go on while any one broker is down.',
   copies: 'Copies',

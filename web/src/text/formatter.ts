@@ -3,7 +3,7 @@
 
 import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue } from '@fluent/bundle';
 import type { Arg, Message } from '../engine/explain';
-import { formatSeconds, durationParts, sentenceCase } from './quantity.ts';
+import { durationParts, formatSeconds, sentenceCase } from './quantity.ts';
 
 /** Offsets and ids are printed as Kafka prints them, without digit grouping. */
 class PlainNumber extends FluentNumber {
@@ -12,6 +12,7 @@ class PlainNumber extends FluentNumber {
   }
 }
 
+/** A list argument. It prints as `text`, and functions such as AND read its items. */
 class List extends FluentType<string[]> {
   readonly #text: string;
 
@@ -44,30 +45,30 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
         const [first, count] = [numberOf(values[0]), numberOf(values[1])];
         return format({ id: 'format-offsets', args: { first, count, last: first + count - 1 } });
       },
-      NODE: ([names]) => nodes(names, false),
-      CAPITAL_NODE: ([names]) => nodes(names, true),
+      NODE: ([names]) => nodeNames(names, (name) => name),
+      CAPITAL_NODE: ([names]) => nodeNames(names, sentenceCase),
       CAPITALIZE: ([text]) => sentenceCase(String(text)),
       COUNT: ([list]) => new PlainNumber(itemsOf(list).length),
-      AND: ([list]) => and(itemsOf(list)),
+      AND: ([list]) => joinWithAnd(itemsOf(list)),
       JOIN: ([list], { separator }) => itemsOf(list).join(String(separator)),
     },
   });
   for (const source of sources) bundle.addResource(new FluentResource(source));
 
-  function and(items: string[]): string {
+  function joinWithAnd(items: string[]): string {
     const [others, last = ''] = [items.slice(0, -1), items.at(-1)];
     return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
   }
 
-  /** `value` is the name of a process, or a list of names. */
-  function nodes(value: FluentValue | undefined, startsSentence: boolean): string {
+  /** Spells out a process such as `b1`, or a list of them. `styleFirst` applies to the first, unless it is a client's name. */
+  function nodeNames(value: FluentValue | undefined, styleFirst: (name: string) => string): string {
     const words = (value instanceof List ? value.value : [String(value)]).map((name, index) => {
       const [, letter, id] = name.match(/^([bc])(\d+)$/) ?? [];
       if (id === undefined) return name;
       const words = format({ id: letter === 'b' ? 'format-broker' : 'format-controller', args: { id } });
-      return startsSentence && index === 0 ? sentenceCase(words) : words;
+      return index === 0 ? styleFirst(words) : words;
     });
-    return and(words);
+    return joinWithAnd(words);
   }
 
   function format({ id, args = {} }: Message): string {
@@ -80,14 +81,15 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
 
   function fluentValue(arg: Arg): FluentValue {
     if (typeof arg === 'number') return new PlainNumber(arg);
-    return Array.isArray(arg) ? new List(arg.map(text), text(arg)) : text(arg);
+    return Array.isArray(arg) ? new List(arg.map(textOf), textOf(arg)) : textOf(arg);
   }
 
-  function text(arg: Arg): string {
+  /** Any argument as text: a nested message is formatted, and a list is joined with commas. */
+  function textOf(arg: Arg): string {
     if (arg === null) return 'none';
-    if (Array.isArray(arg)) return arg.length === 0 ? format({ id: 'format-empty-list' }) : arg.map(text).join(', ');
+    if (Array.isArray(arg)) return arg.length === 0 ? format({ id: 'format-empty-list' }) : arg.map(textOf).join(', ');
     return typeof arg === 'object' ? format(arg) : String(arg);
   }
 
-  return text;
+  return textOf;
 }

@@ -1,4 +1,4 @@
-// Words for consumer groups and transactions on the stage.
+// Texts for consumer groups and transactions on the stage. A saved offset is what Kafka calls a committed offset.
 
 import type { ConsumerView, GroupView, HolderView, MemberView, RecordNature, TransactionView } from '../engine/view';
 import { boardText } from './board';
@@ -25,17 +25,18 @@ export const groupText = {
   pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
 };
 
+/** The lines on a member's box. `state` is undefined while it runs; `listed` means that the coordinator counts it as a member. */
 export function memberLines({ state, partitions }: ConsumerView, { listed, owns, polling }: MemberView): string[] {
-  const some = (names: readonly string[]) => (names.length === 1 ? names.join() : partitionList(names));
-  const held = owns.length === 0 ? [] : [`holds ${some(owns)}`];
+  const held = owns.length === 0 ? [] : [`holds ${partitionList(owns)}`];
   if (state !== undefined) return [boardText.state[state], ...held];
   if (!polling) return ['does not poll', ...held];
   if (partitions.length === 0) return [listed ? 'has no partition' : 'not a member'];
-  return [`reads ${some(partitions.map(({ partition }) => partition))}`];
+  return [`reads ${partitionList(partitions.map(({ partition }) => partition))}`];
 }
 
 /** Abbreviates up to three partitions of one topic as "orders-0, 1, 2", and counts them otherwise. */
 function partitionList(names: readonly string[]): string {
+  if (names.length === 1) return names.join();
   const prefix = names[0]?.replace(/\d+$/, '') ?? '';
   const numbers = names.map((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : ''));
   const fits = names.length <= 3 && numbers.every((number) => /^\d+$/.test(number));
@@ -70,7 +71,8 @@ export const transactionText = {
   },
 };
 
-const gists: Readonly<Record<string, string>> = {
+/** Words that equal their key are listed so that they are translated. */
+const recordKinds: Readonly<Record<string, string>> = {
   empty: 'empty',
   open: 'open',
   commit: 'commit',
@@ -81,6 +83,6 @@ const gists: Readonly<Record<string, string>> = {
 };
 
 /** The word on a coordinator's record. The engine writes a saved offset as `at 42`. */
-export function coordinatorRecordLabel(gist: string): string {
-  return gist.startsWith('at ') ? `at ${gist.slice(3)}` : (gists[gist] ?? gist);
+export function coordinatorRecordLabel(summary: string): string {
+  return summary.startsWith('at ') ? `at ${summary.slice(3)}` : (recordKinds[summary] ?? summary);
 }

@@ -1,4 +1,5 @@
-// Words of the course, its questions and its challenges.
+// Texts of the course. A level is a story with questions, in which the learner predicts an outcome, or a challenge, in which
+// the learner makes moves to reach a goal. In the last level the search for a lost record tests the learner's settings.
 
 import { formatDuration } from './quantity';
 
@@ -40,7 +41,8 @@ export const courseWords = {
 } as const;
 
 export const questionWords = {
-  title: (number: number, all: number) => (all === 1 ? 'Predict' : `Predict: question ${number} of ${all}`),
+  predict: 'Predict',
+  numbered: (number: number, all: number) => `Predict: question ${number} of ${all}`,
   beforeQuestion: 'The story stops before an outcome and asks what you expect.',
   chooseHint: 'Choose one, or go on without.',
   watchHint: 'Go on, and the run will show it.',
@@ -55,8 +57,10 @@ export const challengeWords = {
   goal: 'Goal',
   goalStates: { holds: 'Holds now:', open: 'Not yet:', broken: 'Broken:' },
   moves: 'Your moves',
-  moveCount: (moves: number) => (moves === 0 ? 'No move yet.' : moves === 1 ? '1 move so far.' : `${moves} moves so far.`),
+  moveCount: (moves: number) =>
+    moves === 0 ? 'No move yet.' : moves === 1 ? '1 move so far.' : `${moves} moves so far.`,
   solvedIn: (moves: number) => (moves === 1 ? 'Solved in 1 move.' : `Solved in ${moves} moves.`),
+  /** These three compare the learner's number of moves with the shortest solution. */
   fewest: (moves: number) => `It can be done in ${moves}.`,
   bestKnown: (moves: number) => `The best known is ${moves}.`,
   isFewest: 'A search found no shorter way.',

@@ -1,24 +1,25 @@
-// The labels and table cells of the ledger. The engine words its totals and each record's history.
+// The labels and table cells of the ledger. The engine words its totals and each record's history. A record's fate is what has
+// become of it.
 
-import type { Fate, LedgerCopy, LedgerRow, ProcessState } from '../engine/view';
+import type { Fate, LedgerCopy, LedgerRow } from '../engine/view';
 import { formatDuration } from './quantity';
 
 export const ledgerWords = {
   title: 'Durability ledger',
   close: 'Close the ledger',
   viewSelector: 'What to show',
-  views: [
-    ['records' as const, 'Records'],
-    ['costs' as const, 'Costs'],
-  ],
+  views: { records: 'Records', costs: 'Costs' },
   caption: 'One row per record that was handed to send(), the newest first',
-  record: 'Record',
-  producer: 'Producer',
-  acks: 'acks',
-  location: 'Partition @ offset',
-  producerResult: 'Producer was told',
-  copies: 'Copies, by broker',
-  fate: 'State',
+  /** The table's headings, by the CSS class of their column. */
+  columns: {
+    record: 'Record',
+    producer: 'Producer',
+    with: 'acks',
+    place: 'Partition @ offset',
+    told: 'Producer was told',
+    copies: 'Copies, by broker',
+    fate: 'State',
+  },
   noneYet: 'No record has been sent yet.',
   historyLabel: (record: string) => `What became of ${record}`,
   inPageCache: 'in the page cache',
@@ -26,34 +27,41 @@ export const ledgerWords = {
   noCopy: 'no copy',
   processDown: 'process down',
   showFlushed: 'Show flushed data on the stage',
-  latencyTitle: 'From send() to the answer',
-  latencyNote: 'Since the story began. With acks=0 a record counts as done once it is sent.',
-  noLatencies: 'No record has been acknowledged since the story began.',
-  shortest: 'shortest',
-  median: 'median',
-  longest: 'longest',
-  recordCount: 'records',
-  bytesTitle: 'Record batches, in bytes',
-  bytesNote:
-    'Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is not included.',
-  broker: 'broker',
-  stored: 'stored',
-  flushed: 'flushed',
-  fromProducers: 'produced',
-  fromLeaders: 'copied in',
-  toFollowers: 'copied out',
-  toConsumers: 'consumed',
-  replicaSizes: 'Size of each replica',
-  partition: 'partition',
-  size: 'bytes',
 } as const;
 
-/** Selects the symbol for a record's state; `twice` is a duplicate. The symbols differ in shape, so colour is not needed. */
-export type FateSign = Fate | 'twice';
+export const costWords = {
+  latencyTitle: 'From send() to the answer',
+  latencyColumns: ['acks', 'records', 'shortest', 'median', 'longest'],
+  latencyNote: 'Since the story began. With acks=0 a record counts as done once it is sent.',
+  noLatencies: 'No record has been acknowledged since the story began.',
+  bytesTitle: 'Record batches, in bytes',
+  /** By the field of the engine's costs that each column shows. */
+  byteColumns: {
+    broker: 'broker',
+    onDisk: 'stored',
+    flushed: 'flushed',
+    fromProducers: 'produced',
+    fromLeaders: 'copied in',
+    toFollowers: 'copied out',
+    toConsumers: 'consumed',
+  },
+  bytesNote:
+    'Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is not included.',
+  replicaSizes: 'Size of each replica',
+  sizeColumns: ['partition', 'broker', 'bytes', 'flushed'],
+};
 
-export function fateSign(row: LedgerRow): FateSign {
-  // `onceWith` (the settings that would have prevented a duplicate) is null unless the record is duplicated.
-  return row.onceWith === null ? row.fate : ('twice' as const);
+/** `onceWith` has the settings that would have prevented a duplicate, and is null for any other record. */
+const isDuplicated = (row: LedgerRow) => row.onceWith !== null;
+
+/** Selects the symbol for a record's fate. */
+export type FateSign = Fate | 'twice';
+export const fateSign = (row: LedgerRow): FateSign => (isDuplicated(row) ? ('twice' as const) : row.fate);
+
+export type CopyPlace = 'onDisk' | 'inPageCache' | 'noCopy';
+export function copyPlace({ offset, flushed }: LedgerCopy): CopyPlace {
+  if (offset === null) return 'noCopy';
+  return flushed ? 'onDisk' : 'inPageCache';
 }
 
 const fates: Record<Fate, string> = {
@@ -65,51 +73,30 @@ const fates: Record<Fate, string> = {
   lost: 'lost',
 };
 
-export function fateLabel(row: LedgerRow): string {
-  if (row.transaction === 'aborted') return 'stored, aborted';
-  if (row.transaction === 'open') return `${fates[row.fate]}, transaction open`;
-  return row.onceWith === null ? fates[row.fate] : `${fates[row.fate]}, twice`;
-}
-
-/** A record's whole key, or else the letter that it has on the stage. */
-export function recordName({ key, name }: LedgerRow): string {
-  return key || name;
-}
-
-/** A record's partition and offsets: "orders.placed-0 @ 4, 5". */
-export function recordLocation({ partition, places, fate }: LedgerRow): string {
-  const here = places.filter(({ holds }) => holds);
-  const offsets = (here.length > 0 ? here : places.slice(-1)).map(({ offset }) => offset);
-  if (partition === null) return '–';
-  if (offsets.length === 0) return partition;
-  return fate === 'lost' ? `${partition}, was @ ${offsets[0]}` : `${partition} @ ${offsets.join(', ')}`;
-}
-
-/** The result that the producer received, for a table cell. */
-export function producerResult({ told }: LedgerRow): string {
-  switch (told.kind) {
-    case 'nothing':
-      return 'nothing yet';
-    case 'acknowledged':
-      return `success, after ${formatDuration(told.after)}`;
-    case 'unasked':
-      return 'nothing (acks=0)';
-    case 'failed':
-      return `${told.error}, after ${formatDuration(told.after)}`;
-    case 'timed-out':
-      return `timeout, after ${formatDuration(told.after)}`;
-    case 'unknown':
-      return 'nothing: connection lost';
-  }
-}
-
-/** The tooltip of one copy of a record. */
-export function copyDescription({ broker, process, offset, flushed }: LedgerCopy): string {
-  const where = offset === null ? ledgerWords.noCopy : flushed ? ledgerWords.onDisk : ledgerWords.inPageCache;
-  return `broker ${broker}: ${where}${processNote(process)}`;
-}
-
-function processNote(process: ProcessState): string {
-  if (process === 'down') return `, ${ledgerWords.processDown}`;
-  return process === 'paused' ? ', process paused' : '';
-}
+export const ledgerCells = {
+  /** A record's whole key, or else the letter that it has on the stage. */
+  name: ({ key, name }: LedgerRow) => key || name,
+  /** For example "orders-0 @ 4, 5". A record that no log holds any more shows its last offset. */
+  location({ partition, places, fate }: LedgerRow): string {
+    const current = places.filter(({ holds }) => holds);
+    const offsets = (current.length > 0 ? current : places.slice(-1)).map(({ offset }) => offset);
+    if (partition === null || offsets.length === 0) return partition ?? '–';
+    return fate === 'lost' ? `${partition}, was @ ${offsets[0]}` : `${partition} @ ${offsets.join(', ')}`;
+  },
+  producerResult({ told: result }: LedgerRow): string {
+    if (result.kind === 'acknowledged') return `success, after ${formatDuration(result.after)}`;
+    if (result.kind === 'failed') return `${result.error}, after ${formatDuration(result.after)}`;
+    if (result.kind === 'timed-out') return `timeout, after ${formatDuration(result.after)}`;
+    return { nothing: 'nothing yet', unasked: 'nothing (acks=0)', unknown: 'nothing: connection lost' }[result.kind];
+  },
+  /** The tooltip of one broker's copy of a record. */
+  copy(copy: LedgerCopy): string {
+    const processNotes: Record<string, string> = { down: `, ${ledgerWords.processDown}`, paused: ', process paused' };
+    return `broker ${copy.broker}: ${ledgerWords[copyPlace(copy)]}${processNotes[copy.process] ?? ''}`;
+  },
+  fate(row: LedgerRow): string {
+    if (row.transaction === 'aborted') return 'stored, aborted';
+    if (row.transaction === 'open') return `${fates[row.fate]}, transaction open`;
+    return isDuplicated(row) ? `${fates[row.fate]}, twice` : fates[row.fate];
+  },
+};

@@ -1,8 +1,8 @@
-// What the signs of the stage mean.
+// The legend of the stage: what each symbol means.
 
 export const legendWords = {
   title: 'Legend',
-  signs: {
+  meanings: {
     safe: 'Record C at offset 2. Its name is its key, or a letter. Filled: this broker knows that it is safe.',
     unsafe: 'Outlined: stored here, but not known to be safe.',
     epoch: 'Each leader epoch has its own colour.',

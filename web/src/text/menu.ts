@@ -1,43 +1,41 @@
 // Texts of the action menus. The entries' labels come from the engine's command list.
 
-import { joinWithAnd, nodeName, sentenceCase, nodeTitle } from './quantity';
+import { joinWithAnd, nodeName, nodeTitle, sentenceCase } from './quantity';
+
+/** Capitalises only the first name: "Broker 1, broker 2 and broker 3". */
+const processList = (nodes: readonly string[]) =>
+  joinWithAnd(nodes.map((node, i) => (i === 0 ? nodeTitle : nodeName)(node)));
 
 export const menuWords = {
   actions: 'Actions',
   moreActions: 'More actions',
   connections: 'Connections',
-  allConnections: 'all its connections',
-  connectionWith: (node: string) => `with ${nodeName(node)}`,
+  connectionWith: (node: string | null) => (node === null ? 'all its connections' : `with ${nodeName(node)}`),
   connection: (from: string, to: string | null) =>
     to === null ? `All connections of ${nodeName(from)}` : `Between ${nodeName(from)} and ${nodeName(to)}`,
-  processList: (nodes: readonly string[]) => joinWithAnd(nodes.map(titleOrName)),
-  appliesOnlyTo: (nodes: readonly string[]) => `${joinWithAnd(nodes.map(titleOrName))} only`,
+  processList,
+  appliesOnlyTo: (nodes: readonly string[]) => `${processList(nodes)} only`,
+  /** This, `addMember` and `addTransactionalProducer` are menu entries: a label and a line of help. */
   selectMore: ['Select others as well', 'The next action then applies to all of them.'],
   chooseMore: 'Now choose the others.',
   actOnAll: 'Act on all of them',
   clearSelection: 'Clear selection',
   nothingToDo: 'No action is available for this.',
   back: 'Back',
-  close: 'Close',
   storyLine: 'Story line:',
   options: 'More options',
   optionsOf: (action: string) => `Options for “${action}”`,
   presets: 'Common values',
   brokers: 'Brokers',
   direction: 'Direction',
-  directions: (from: string, to: string) =>
-    [
-      ['both' as const, 'both ways'],
-      ['there' as const, `${from} → ${to}`],
-      ['back' as const, `${to} → ${from}`],
-    ] as const,
+  directions: (from: string, to: string) => ({ both: 'both ways', there: `${from} → ${to}`, back: `${to} → ${from}` }),
   traffic: 'Traffic',
   allTraffic: 'all traffic',
   addMember: ['Add a group member', 'Members of a group share the partitions.'],
   addTransactionalProducer: ['Add a transactional producer', 'Send records, then commit or abort.'],
   controllersLabel: 'Controllers (runs the story again)',
-  controllerChoice: (count: number, combined: boolean) => `${count}${combined ? ' in the brokers' : ''}`,
-  elections: {
+  quorum: ({ count, combined }: { count: number; combined: boolean }) => `${count}${combined ? ' in the brokers' : ''}`,
+  electionHelp: {
     preferred: 'The first replica of the assignment leads again.',
     unclean: 'If there is no leader, any live replica may lead. Records may be lost.',
   } as Readonly<Record<string, string>>,
@@ -81,16 +79,8 @@ const fieldLabels: Readonly<Record<string, string>> = {
 /** Kafka's settings keep their spelling. */
 export function fieldLabel(command: string, name: string): string {
   const isSetting = name.includes('.') || name === 'acks' || name === 'retries';
-  return (
-    fieldLabels[`${command} ${name}`] ??
-    fieldLabels[name] ??
-    (isSetting ? name : sentenceCase(name.replaceAll('-', ' ')))
-  );
-}
-
-/** Names the `i`th process of a list, capitalising only the first: "Broker 1, broker 2 and broker 3". */
-function titleOrName(node: string, i: number): string {
-  return i === 0 ? nodeTitle(node) : nodeName(node);
+  const fromName = isSetting ? name : sentenceCase(name.replaceAll('-', ' '));
+  return fieldLabels[`${command} ${name}`] ?? fieldLabels[name] ?? fromName;
 }
 
 const sectionNames: Readonly<Record<string, string>> = {
@@ -104,14 +94,16 @@ const sectionNames: Readonly<Record<string, string>> = {
 };
 
 /** The heading of a menu section: `Topic orders.placed`. */
-export function sectionTitle(of: string, name: string): string {
-  if (of === 'controller') return 'Quorum';
-  return of === 'broker' || of === 'connection' ? nodeTitle(name) : `${sectionNames[of] ?? sentenceCase(of)} ${name}`;
+export function sectionTitle(kind: string, name: string): string {
+  if (kind === 'controller') return 'Quorum';
+  return kind === 'broker' || kind === 'connection'
+    ? nodeTitle(name)
+    : `${sectionNames[kind] ?? sentenceCase(kind)} ${name}`;
 }
 
-export function offerLabel(label: string, choice: string): string {
-  return choice === '' ? label : `${label}: ${choice}`;
-}
+/** A command with variants has an entry for each: "Elect a leader: unclean". */
+export const entryLabel = ({ label, choice }: { label: string; choice: string }) =>
+  choice ? `${label}: ${choice}` : label;
 
 /** Capitalises an engine text and ends it with a full stop. A setting's name at the start keeps its lower case. */
 export function asSentence(text: string): string {

@@ -10,6 +10,7 @@ export async function loadMessages(): Promise<void> {
   format ??= (await import('./catalog')).format;
 }
 
+/** A message as text in the page's language. A string is returned as it is. */
 export function say(sentence: Arg): string {
   if (typeof sentence === 'string') return sentence;
   if (format === null) throw new Error('The engine answered before the message catalog had loaded.');

@@ -4,7 +4,6 @@ import { formatSeconds } from './quantity';
 
 export const chartWords = {
   title: 'Metrics over time',
-  close: 'Close',
   tabs: { alerts: 'Worth an alert', all: 'All metrics' },
   introduction:
     'Each chart is the sum over all running processes (MaxLag: the maximum). PerSec metrics are counts since the process started. The dashed line marks the moment on screen.',

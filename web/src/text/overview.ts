@@ -4,29 +4,25 @@ import type { TopicView } from '../engine/view';
 import { boardText } from './board';
 import { plural } from './quantity';
 
-type Troubles = 'noLeader' | 'underMinIsr' | 'underReplicated';
-
-function troubles(topics: readonly TopicView[]): string {
-  const words: [Troubles, string][] = [
-    ['noLeader', 'without a leader'],
-    ['underMinIsr', boardText.underMinIsr],
-    ['underReplicated', boardText.underReplicated],
-  ];
-  return words
-    .map(([trouble, said]) => [topics.reduce((sum, topic) => sum + topic[trouble], 0), said])
-    .map(([count, said]) => (count === 0 ? '' : ` · ${count} ${said}`))
-    .join('');
+/** For example " · 2 without a leader · 5 under-replicated". */
+function problemCounts(topics: readonly TopicView[]): string {
+  const note = (field: 'noLeader' | 'underMinIsr' | 'underReplicated', label: string = boardText[field]) => {
+    const count = topics.reduce((sum, topic) => sum + topic[field], 0);
+    return count === 0 ? '' : ` · ${count} ${label}`;
+  };
+  return note('noLeader', 'without a leader') + note('underMinIsr') + note('underReplicated');
 }
 
-const { tileSigns: signs } = boardText;
+const signs = boardText.tileSymbols;
 
 export const overviewText = {
   label: 'All partitions: a row for each broker, a column for each partition',
   find: 'find a partition',
   onlyTroubled: 'only those in trouble',
+  /** `found` counts the partitions that match the search, and is null without one. */
   summary: (all: number, found: number | null, topics: readonly TopicView[]) =>
-    `${found === null ? '' : `${found} of `}${plural(all, 'partition')}${troubles(topics)}`,
-  topicSummary: (topic: TopicView) => `${plural(topic.health.length, 'partition')}${troubles([topic])}`,
+    `${found === null ? '' : `${found} of `}${plural(all, 'partition')}${problemCounts(topics)}`,
+  topicSummary: (topic: TopicView) => `${plural(topic.health.length, 'partition')}${problemCounts([topic])}`,
   /** By the letter that the engine gives each partition in `TopicView.health`. */
   health: { w: 'all replicas in sync', u: boardText.underReplicated, m: boardText.underMinIsr, n: boardText.noLeader },
   pageRange: (first: number, last: number, total: number) => `${first}–${last} of ${total}`,

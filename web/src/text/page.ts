@@ -1,79 +1,80 @@
-// General texts of the page: controls, headings and empty states.
+// Texts of the header, the caption, the time bar and the side panel.
+
+/** The title of index.html, which a translation replaces. */
+export const documentTitle = 'Highwater: how Apache Kafka keeps copies of a partition';
 
 export const pageWords = {
   name: 'Highwater',
   playgroundLabel: (story: string) => `Highwater: ${story}`,
+  close: 'Close',
 
-  description: 'A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.',
+  navigation: 'Main navigation',
+  freePlay: 'Free play',
+  learn: 'Learn',
+  stories: 'Stories',
+  yourCluster: 'Your cluster',
+  share: 'Share',
+  tools: 'Tools',
+  produce: 'Produce',
+  cluster: 'Cluster',
+  clusterActions: 'Actions on the cluster',
+  settings: 'Settings',
+  console: 'Console',
+  ledger: 'Ledger',
+  whatIf: 'What if …?',
+  metrics: 'Metrics',
+  findLoss: 'Can my settings lose a record?',
+  storyText: 'Story text',
+  help: 'Help',
+  layers: 'Also on the stage',
+  idleMessages: 'heartbeats and idle fetches',
+  diskLayer: 'what is flushed to disk',
+
+  /** `acts` counts the user's actions that are queued until the engine has loaded. */
   loadingEngine: (acts = 0) =>
     `Loading the engine …${acts === 0 ? '' : acts === 1 ? ' Your action waits for it.' : ` ${acts} actions wait for it.`}`,
   computingRun: 'Computing the run …',
   stopComputing: 'Stop',
+  cannotPlayEmbed: 'This example cannot be played',
+  notKafka: 'This is not Kafka any more.',
+  rulesOff: (names: readonly string[]) =>
+    names.length === 1 ? `The rule ${names[0]} is switched off.` : `Rules switched off: ${names.join(', ')}.`,
+  openRules: 'Rules',
+
+  /** This and `untitled` stand in for a missing title: in the list of branches, and as a headline. */
   ownStory: 'A story of this page',
-  storyText: 'Story text',
-  idleMessages: 'heartbeats and idle fetches',
-  diskLayer: 'what is flushed to disk',
-  layers: 'Also on the stage',
-  help: 'Help',
-  share: 'Share',
-  cluster: 'Cluster',
-  clusterActions: 'Actions on the cluster',
-  console: 'Console',
-  ledger: 'Ledger',
-  metrics: 'Metrics',
-  tabs: { happened: 'Events', why: 'Why', inspector: 'Inspector', produce: 'Produce' },
+  untitled: 'A simulated Kafka cluster.',
   nextStep: 'Next step',
   next: (what: string) => `Next: ${what}`,
   skipTo: (what: string) => `Skip to: ${what}`,
+  tryThis: (what: string) => `Try: ${what}`,
   nextStory: 'Next story',
-  playOn: 'Play on',
-  sidePanel: 'Explanation and actions',
-  whatHappened: 'What happened',
-  goToEvent: 'Go to this moment (seconds since the start)',
-  noEventsYet: 'Nothing yet. The story begins here.',
-  whyRefused: 'Why was this refused?',
-  nothingToAsk: 'Select a record, a replica or a waiting request to ask about it.',
-  askAboutHighWatermark: 'Ask about the high watermark',
-  otherQuestions: 'Other questions',
-  positions: 'Positions',
-  produce: 'Produce',
-  close: 'Close',
-  navigation: 'Main navigation',
-  freePlay: 'Free play',
-  learn: 'Learn',
   nextLevel: 'Next level',
-  stories: 'Stories',
-  yourCluster: 'Your cluster',
-  untitled: 'A simulated Kafka cluster.',
-  tools: 'Tools',
-  settings: 'Settings',
-  findLoss: 'Can my settings lose a record?',
-  details: 'Details',
-  closeDetails: 'Close the details',
+  playOn: 'Play on',
+  /** Resumes free play after it has paused, while only the leader has a record. */
+  letItCopy: 'Let it copy',
+  changesButton: (count: number) => `What changed (${count})`,
+  changesTitle: 'What changed since your action, the most important first',
+
+  showAllBrokers: (count: number) => `Brokers without a copy are left out. Show all ${count}`,
   viewSwitches: { overview: 'All partitions', internals: 'Internals' },
   viewSwitchHints: {
     overview: 'Every replica on every broker, to pick what the stage shows',
     internals: 'What the leader knows of each follower, metadata lag, and every message',
   },
-  showAllBrokers: (count: number) => `Brokers without a copy are left out. Show all ${count}`,
   startOver: 'Start over',
   undo: 'Undo',
-  whatIf: 'What if …?',
-  back: 'Back',
-  slowMotionNote: 'slowed network in slow motion',
-  stepOf: (step: number, steps: number) => `${step} of ${steps}`,
-  tryThis: (what: string) => `Try: ${what}`,
-  /** The button that resumes free play after it has paused by itself. */
-  letItCopy: 'Let it copy',
-  changesButton: (count: number) => `What changed (${count})`,
-  changesTitle: 'What changed since your action, the most important first',
-  clusterAtRest: 'The cluster has come to rest. Play shows its heartbeats and idle fetches.',
-  nextTimer: 'Next timer:',
+  details: 'Details',
+  closeDetails: 'Close the details',
+  openInFull: 'Open in full',
+  sidePanel: 'Explanation and actions',
+  tabs: { happened: 'Events', why: 'Why', inspector: 'Inspector', produce: 'Produce' },
 } as const;
 
 export const timeWords = {
-  group: 'Time',
+  timeBar: 'Time',
   start: 'To the start',
+  back: 'Back',
   stepBack: 'Step back',
   playBackwards: 'Play backwards',
   play: 'Play',
@@ -81,9 +82,13 @@ export const timeWords = {
   step: 'Step',
   pace: 'Pace',
   eventPace: 'event pace',
-  scrubber: 'Place in the run',
   steadyPace: 'steady pace',
+  paceOption: (kind: 'event' | 'steady', number: number): string =>
+    kind === 'event' ? `${timeWords.eventPace} ${number}×` : `${number} s per second`,
+  scrubber: 'Place in the run',
   stepNumber: (steps: number) => `step ${steps}`,
+  stepOf: (step: number, steps: number) => `${step} of ${steps}`,
+  slowMotionNote: 'slowed network in slow motion',
 } as const;
 
 /** Restores case and punctuation in a title that the engine derived from a file name. */
@@ -95,10 +100,6 @@ export function storyTitle(title: string): string {
     .replace(/^Acks (?=\d)/, 'acks=');
 }
 
-export function paceName(kind: 'event' | 'steady', number: number): string {
-  return kind === 'event' ? `${timeWords.eventPace} ${number}×` : `${number} s per second`;
-}
-
 export const produceWords = {
   heading: (topic: string) => `Produce to ${topic}`,
   topic: 'Topic',
@@ -106,13 +107,11 @@ export const produceWords = {
   value: 'Value',
   partition: 'Partition',
   partitionByKey: 'by key',
-  /** Says where a record with this key goes. `aim` is the partition that the key hashes to, if known. */
-  partitionHint: (key: string, aim: number | null) =>
-    key === ''
-      ? "Without a key the producer stays with one partition for a batch's worth of bytes."
-      : aim === null
-        ? ''
-        : `Partition ${aim} by the key's murmur2 hash.`,
+  /** Says where a record with this key goes. `partition` is the one that the key hashes to, if known. */
+  partitionHint(key: string, partition: number | null): string {
+    if (key === '') return "Without a key the producer stays with one partition for a batch's worth of bytes.";
+    return partition === null ? '' : `Partition ${partition} by the key's murmur2 hash.`;
+  },
   moreOptions: 'Many records, size, headers',
   count: 'Number of records',
   rate: 'Per second',
@@ -134,16 +133,25 @@ export const produceWords = {
 
 /** The table of each replica's offsets. */
 export const positionWords = {
-  who: 'Replica',
+  title: 'Positions',
+  replica: 'Replica',
   roles: { leader: 'leader', follower: 'follower', offline: 'offline' } as Readonly<Record<string, string>>,
-  leo: 'LEO',
   leaderKnows: 'leader knows',
-  hw: 'HW',
-  unknown: 'not yet',
-  itself: '–',
+  notYetKnown: 'not yet',
 } as const;
 
+export const eventLogWords = {
+  title: 'What happened',
+  empty: 'Nothing yet. The story begins here.',
+  goToEvent: 'Go to this moment (seconds since the start)',
+  showRule: 'The rule behind this',
+  whyRefused: 'Why was this refused?',
+};
+
 export const whyWords = {
+  nothingToAsk: 'Select a record, a replica or a waiting request to ask about it.',
+  askAboutHighWatermark: 'Ask about the high watermark',
+  otherQuestions: 'Other questions',
   rootCause: 'Root cause',
   stepsBetween: (count: number) => `${count} steps between`,
   moreBranches: (count: number) => `${count} more`,

@@ -8,6 +8,7 @@ export type Problem =
   | { kind: 'story-unknown'; name: string; names: readonly string[] }
   | { kind: 'story-broken'; message: string }
   | { kind: 'opening-stopped' }
+  /** The engine panicked at step `position`, and the run was replayed up to step `rebuilt`. */
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
   | { kind: 'engine-stopped-for-good' }
   /** A bad link or a missing script. It carries its own text, because the texts about links are loaded on demand. */
@@ -61,10 +62,10 @@ export const partMissing = (part: LazyPart): Problem => ({
 export const panelMissing =
   'This part of the page could not be loaded. Your work is kept, and the page retries every few seconds.';
 
-export function problemText(trouble: Problem): ProblemText {
-  switch (trouble.kind) {
+export function problemText(problem: Problem): ProblemText {
+  switch (problem.kind) {
     case 'link':
-      return trouble.words;
+      return problem.words;
     case 'no-webassembly':
       return {
         title: 'This browser does not run WebAssembly.',
@@ -74,19 +75,19 @@ export function problemText(trouble: Problem): ProblemText {
     case 'engine-did-not-load':
       return {
         title: 'The engine could not be loaded.',
-        text: `Cause: ${trouble.detail}. Check the connection and try again. If this is your page: serve highwater-playground.wasm and the other files beside the script, or with a bundler import 'highwater-playground/inline'.`,
+        text: `Cause: ${problem.detail}. Check the connection and try again. If this is your page: serve highwater-playground.wasm and the other files beside the script, or with a bundler import 'highwater-playground/inline'.`,
         recovery: 'try-again',
       };
     case 'story-unknown':
       return {
-        title: `There is no story called ${trouble.name}.`,
-        text: `Available stories: ${trouble.names.join(', ')}.`,
+        title: `There is no story called ${problem.name}.`,
+        text: `Available stories: ${problem.names.join(', ')}.`,
         recovery: 'first-story',
       };
     case 'story-broken':
       return {
         title: 'This story cannot be played.',
-        text: trouble.message,
+        text: problem.message,
         recovery: 'first-story',
       };
     case 'opening-stopped':
@@ -98,8 +99,8 @@ export function problemText(trouble: Problem): ProblemText {
       };
     case 'engine-stopped':
       return {
-        title: `The engine stopped on an internal error at step ${withThousandsSeparators(trouble.position)}.`,
-        text: `Your run was rebuilt up to step ${withThousandsSeparators(trouble.rebuilt)}, with what you did before.`,
+        title: `The engine stopped on an internal error at step ${withThousandsSeparators(problem.position)}.`,
+        text: `Your run was rebuilt up to step ${withThousandsSeparators(problem.rebuilt)}, with what you did before.`,
         recovery: null,
       };
     case 'engine-stopped-for-good':
@@ -118,9 +119,9 @@ export const recoveryLabels = {
   'play-anyway': 'Play it anyway',
 } as const;
 
-/** Texts for a link that reproduces an engine panic. */
-export const faultWords = {
-  reproduces: 'This link reproduces it:',
+/** Texts beside a link that the user can copy. */
+export const copyLinkWords = {
+  reproducesPanic: 'This link reproduces it:',
   copy: 'Copy link',
   copied: 'Copied.',
   notCopied: 'The link is selected. Copy it with the keyboard.',

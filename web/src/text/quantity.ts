@@ -1,4 +1,4 @@
-// Formats values for people: durations with two or three digits, offset ranges, lists, and process names.
+// Formats values for people: durations with up to three digits, offset ranges, lists, and process names.
 
 /** 450 µs · 1.2 ms · 31.2 s · 4 min 12 s */
 export function formatDuration(micros: number): string {
@@ -12,12 +12,12 @@ const symbols = { microseconds: 'µs', milliseconds: 'ms', seconds: 's' };
 export function durationParts(
   micros: number,
 ): { unit: keyof typeof symbols; value: string } | { unit: 'minutes'; minutes: number; seconds: number } {
-  const of = Math.abs(micros);
-  if (of < 1000) return { unit: 'microseconds', value: String(Math.round(of)) };
+  const length = Math.abs(micros);
+  if (length < 1000) return { unit: 'microseconds', value: String(Math.round(length)) };
   // The limits lie just below 1 s and 2 min, where rounding to one decimal reaches them.
-  if (of < 999_950) return { unit: 'milliseconds', value: threeDigits(of / 1000) };
-  if (of < 119_950_000) return { unit: 'seconds', value: threeDigits(of / 1_000_000) };
-  const seconds = Math.round(of / 1_000_000);
+  if (length < 999_950) return { unit: 'milliseconds', value: threeDigits(length / 1000) };
+  if (length < 119_950_000) return { unit: 'seconds', value: threeDigits(length / 1_000_000) };
+  const seconds = Math.round(length / 1_000_000);
   return { unit: 'minutes', minutes: Math.floor(seconds / 60), seconds: seconds % 60 };
 }
 
@@ -26,7 +26,7 @@ function threeDigits(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-/** A time in seconds since the run's `begin`, such as 0.006 or 12.500. */
+/** A time in seconds with three decimals, such as 0.006 or 12.500. */
 export function formatSeconds(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }

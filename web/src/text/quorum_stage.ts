@@ -1,13 +1,10 @@
-// Words for the controller quorum, on the stage.
+// Texts for the controller quorum on the stage, where each batch of the metadata log is drawn as a cell.
 
 import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView } from '../engine/view';
 import { boardText } from './board';
 import { nodeName, offsetRange, plural } from './quantity';
 
-/**
- * For each kind of metadata change: the two lines on its cell, and a description in Kafka's terms. `%` is replaced by its
- * subject.
- */
+/** For each kind of metadata change: the two lines on its cell, and a description. `%` stands for its broker or topic. */
 const changes: Record<MetadataChange, [string, string, string]> = {
   elected: ['new', 'leader', '% leads the quorum'],
   voters: ['voters', '%', 'the voters are %'],
@@ -42,9 +39,8 @@ export const quorumText = {
     })[state],
   whyState: 'Why? The state of the controllers',
   cellLines: (batch: MetadataBatchView) => wordsFor(batch).slice(0, 2),
-  change: (batch: MetadataBatchView) => wordsFor(batch)[2],
   batchDescription: (batch: MetadataBatchView): string =>
-    `${offsetRange(batch.offset, batch.records)}, epoch ${batch.epoch}: ${quorumText.change(batch)}${fateOf(batch)}`,
+    `${offsetRange(batch.offset, batch.records)}, epoch ${batch.epoch}: ${wordsFor(batch)[2]}${commitNote(batch)}`,
   emptyBatch: 'empty',
   logEnd: (offset: number) => `log ends at ${offset}`,
   uncommitted: (count: number) => `${plural(count, 'record')} not committed`,
@@ -52,32 +48,22 @@ export const quorumText = {
   isolated: 'cut off',
 };
 
-function fateOf({ committed, diverges }: MetadataBatchView): string {
+function commitNote({ committed, diverges }: MetadataBatchView): string {
   if (diverges) return '; will be cut';
   return committed === null ? '' : committed ? '; committed' : '; not known to be committed';
 }
 
-/** A controller's part in the quorum, in two or three words. */
-export function controllerRoleLabel(
-  { state, active }: ControllerView,
-  member: QuorumMemberView,
-  { majority, state: ofQuorum }: QuorumView,
-): string {
-  if (state !== 'running' || member.role === null) return boardText.state[state];
-  switch (member.role) {
-    case 'leader':
-      return active && ofQuorum === 'active' ? '★ active' : '☆ acts as leader';
-    case 'follower':
-      return 'follows';
-    case 'observer':
-      return 'observer';
-    case 'prospective':
-      return 'seeks votes';
-    case 'candidate':
-      return `${member.votes} of ${majority} votes`;
-    case 'resigned':
-      return 'stepped down';
-    case 'unattached':
-      return member.votedFor === null ? 'has no leader' : 'has voted';
-  }
+/** A controller's role in the quorum, in two or three words. A leader that is cut off from the majority only acts as one. */
+export function controllerRoleLabel(controller: ControllerView, member: QuorumMemberView, quorum: QuorumView): string {
+  if (controller.state !== 'running' || member.role === null) return boardText.state[controller.state];
+  const labels = {
+    leader: controller.active && quorum.state === 'active' ? '★ active' : '☆ acts as leader',
+    follower: 'follows',
+    observer: 'observer',
+    prospective: 'seeks votes',
+    candidate: `${member.votes} of ${quorum.majority} votes`,
+    resigned: 'stepped down',
+    unattached: member.votedFor === null ? 'has no leader' : 'has voted',
+  };
+  return labels[member.role];
 }

@@ -1,8 +1,6 @@
-// Labels around a rule of Kafka. The rule's text comes from the engine.
+// Labels in the popover that shows the rule of Kafka behind an event. The rule's text comes from the engine.
 
 export const ruleWords = {
-  /** The label of the "§" button after an event. */
-  buttonLabel: 'The rule behind this',
   title: 'The rule',
   source: 'In Kafka’s source:',
   switchesHeading: 'Parts that you can switch off under Settings:',

@@ -1,60 +1,50 @@
 // Texts about links and of the Share dialog.
 
-import { sentenceCase } from './quantity';
 import type { ProblemText } from './problem';
+import { sentenceCase } from './quantity';
+
+/** An error in a link. The page then offers to play the first story instead. */
+const badLink = (title: string, text: string): ProblemText => ({ title, text, recovery: 'first-story' });
 
 /** What is wrong with a link, and what to do about it. */
 export const linkProblems = {
-  damaged: {
-    title: 'This link is damaged.',
-    text: 'It was cut off or altered, so it cannot be read. Copy the whole address, from #v1. to its last character.',
-    recovery: 'first-story',
-  },
-  tooLong: {
-    title: 'This link is too long.',
-    text: 'It exceeds the size limit for a story, and was not read.',
-    recovery: 'first-story',
-  },
-  newerFormat: (version: number) => ({
-    title: 'This link is newer than this page.',
-    text: `It has format ${version}, and this page reads format 1. Reload to get the newest page.`,
-    recovery: 'first-story',
-  }),
-  invalidField: (field: string) => ({
-    title: 'This link cannot be read.',
-    text: `Its field ${field} is invalid. The link was altered, or was not made by Highwater.`,
-    recovery: 'first-story',
-  }),
-  cannotDecompress: {
-    title: 'This browser cannot unpack links.',
-    text: 'Links are compressed, and this browser lacks DecompressionStream. Use a recent browser.',
-    recovery: 'first-story',
-  },
-  storyUnknown: (name: string) => ({
-    title: `There is no story called ${name} here.`,
-    text: 'The link was made with a version that has this story.',
-    recovery: 'first-story',
-  }),
-  storyBroken: (message: string) => ({
-    title: 'The story of this link cannot be played.',
-    text: message,
-    recovery: 'first-story',
-  }),
-  slowToPlay: (message: string) => ({
+  damaged: badLink(
+    'This link is damaged.',
+    'It was cut off or altered, so it cannot be read. Copy the whole address, from #v1. to its last character.',
+  ),
+  tooLong: badLink('This link is too long.', 'It exceeds the size limit for a story, and was not read.'),
+  newerFormat: (version: number) =>
+    badLink(
+      'This link is newer than this page.',
+      `It has format ${version}, and this page reads format 1. Reload to get the newest page.`,
+    ),
+  invalidField: (field: string) =>
+    badLink(
+      'This link cannot be read.',
+      `Its field ${field} is invalid. The link was altered, or was not made by Highwater.`,
+    ),
+  cannotDecompress: badLink(
+    'This browser cannot unpack links.',
+    'Links are compressed, and this browser lacks DecompressionStream. Use a recent browser.',
+  ),
+  storyUnknown: (name: string) =>
+    badLink(`There is no story called ${name} here.`, 'The link was made with a version that has this story.'),
+  storyBroken: (message: string) => badLink('The story of this link cannot be played.', message),
+  slowToPlay: (message: string): ProblemText => ({
     title: 'This link takes a long time to play.',
     text: `Its run is large or long. The page may not respond for seconds or minutes while it is computed. ${sentenceCase(message)}.`,
     recovery: 'play-anyway',
   }),
-} as const satisfies Record<string, ProblemText | ((...of: never[]) => ProblemText)>;
+};
 
-/** The notice for a link whose engine version, story or result differs. `made` is the link's version, `here` this page's. */
-export function linkDifferenceNotice(of: {
+/** The notice for a link whose engine version, story or result differs. `made` is the link's engine version, `here` this page's. */
+export function linkDifferenceNotice(link: {
   made: string;
   here: string;
   isSameStory: boolean;
   isSameOutcome: boolean;
 }): ProblemText | null {
-  const { made, here, isSameStory, isSameOutcome } = of;
+  const { made, here, isSameStory, isSameOutcome } = link;
   if (made === here && isSameStory && isSameOutcome) return null;
   const facts: string[] = [];
   if (made !== here) facts.push(`It was made with engine ${made}; this is ${here}.`);
@@ -62,17 +52,16 @@ export function linkDifferenceNotice(of: {
   const outcome = isSameOutcome
     ? 'The result at this moment matches the one stored in the link.'
     : 'The result at this moment differs from the one stored in the link, so its author saw something else.';
-  const title = isSameOutcome
-    ? 'This link is from another version, and gives the same result.'
-    : made === here
+  const differs =
+    made === here
       ? 'This link gives a different result than when it was made.'
       : 'This link is from another version, and gives a different result.';
+  const title = isSameOutcome ? 'This link is from another version, and gives the same result.' : differs;
   return { title, text: [...facts, outcome].join(' '), recovery: null, isNotice: isSameOutcome };
 }
 
 export const shareWords = {
   title: 'Share',
-  close: 'Close',
   tabs: {
     link: 'Link',
     embed: 'Embed',
@@ -106,7 +95,8 @@ export const shareWords = {
     text: 'Copy text',
     diagram: 'Copy diagram',
   },
-  localFileNote: 'This link names a file on your computer. The part that begins with # opens in any copy of the playground.',
+  localFileNote:
+    'This link names a file on your computer. The part that begins with # opens in any copy of the playground.',
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying. It is selected: press Ctrl+C, or ⌘C on a Mac.',
   preview: 'What it looks like',
@@ -123,6 +113,7 @@ export const shareWords = {
   characterCount: (letters: number) => `${letters} characters`,
 } as const;
 
+/** The Embed tab of the Share dialog. */
 export const embedFormWords = {
   format: 'Format',
   formats: { html: 'HTML', mdx: 'MDX', markdown: 'Markdown fence', iframe: 'iframe' },
@@ -135,6 +126,7 @@ export const embedFormWords = {
   withScript: 'With the script tag',
 } as const;
 
+/** Shown before a run with names from the user's real cluster is shared. */
 export const pastedNamesWords = {
   warning: 'This run has the names of your topics and racks. Whoever gets a link, an embed or an export can read them.',
   offer: 'They can be replaced with topic1, rack1 and so on. Broker ids, placement and settings stay.',

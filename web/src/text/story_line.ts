@@ -1,4 +1,4 @@
-// Builds story lines from the user's actions.
+// Writes lines of the story language: the `produce` line for the Produce form, and quoted values.
 
 /** The records to send, as typed into the Produce form. */
 export interface ProduceFields {
@@ -22,7 +22,7 @@ export function produceLine({ topic, key, value, acks, from, ...typed }: Produce
   const [headers, count, rate] = [typed.headers.trim(), typed.count.trim(), typed.rate.trim()];
   const partition = String(typed.partition).trim();
   const isSeveral = count !== '' && count !== '1';
-  const words = ['produce', topic, ...keyWords(key, isSeveral)];
+  const words = ['produce', topic, ...keyOptions(key, isSeveral)];
   words.push(`value=${quoted(value)}`);
   if (headers !== '') words.push(`headers=${quoted(headers)}`);
   if (isSeveral || rate !== '') words.push(`count=${quoted(count === '' ? '1' : count)}`);
@@ -35,7 +35,7 @@ export function produceLine({ topic, key, value, acks, from, ...typed }: Produce
 }
 
 /** For several records, a key's trailing number (up to 18 digits) becomes a counter: `order-7` gives `key="order-{n}" first=7`. */
-function keyWords(key: string, isSeveral: boolean): string[] {
+function keyOptions(key: string, isSeveral: boolean): string[] {
   const [, stem, digits] = (isSeveral && /^(.*?)(\d{1,18})$/.exec(key)) || [];
   if (digits === undefined) return key === '' ? [] : [`key=${quoted(key)}`];
   const padding = /^0\d/.test(digits) ? [`digits=${digits.length}`] : [];

@@ -1,50 +1,38 @@
-// Texts of the time line. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a mark one event
-// on a lane. Functions that end in `Said` describe these for screen readers. Times are in µs.
+// Texts of the expanded time line. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a mark one
+// event on a lane. Times are in µs.
 
 import type { Timeline } from '../engine/timeline';
-import type { Band, LaneOffsets } from '../engine/view';
-import { idList, formatSeconds, plural } from './quantity';
+import type { ActMark, Band, LaneOffsets } from '../engine/view';
+import { formatSeconds, idList, plural } from './quantity';
 
-export const lineWords = {
+export const laneWords = {
   isr: 'ISR',
   offsets: 'HW / LEO',
   clients: 'clients',
   acts: 'actions',
-  actsAndFindings: 'actions, alerts',
+  actsAndViolations: 'actions, alerts',
   legend: 'Lane signs',
   legendTitle: 'What the lanes show',
-  leaderLane: (partition: string) => `Who leads ${partition}`,
-  isrLane: (partition: string) => `Who is in the ISR of ${partition}`,
+  bandLane: {
+    leader: (partition: string) => `Who leads ${partition}`,
+    isr: (partition: string) => `Who is in the ISR of ${partition}`,
+  },
   clientLane: (partition: string) => `What clients did and were told in ${partition}`,
   actLane: 'Actions, branches and violated invariants',
   otherPartitions: 'Other partitions',
   showInFull: (partition: string) => `Show ${partition} in full`,
 } as const;
 
-export interface Interval {
-  from: number;
-  /** Null if it lasts to the end. */
-  to: number | null;
-}
-
-function fromTo({ from, to }: Interval): string {
-  return `from ${formatSeconds(from)} s ${to === null ? 'on' : `to ${formatSeconds(to)} s`}`;
-}
-
-/** On a band: broker 2, epoch 1 */
-export function leaderBand(leader: number | null, epoch: number): string {
+/** The label of a leader's band: "broker 2, epoch 1". */
+export function leaderLabel({ leader, leaderEpoch: epoch }: Band): string {
   return leader === null ? `no leader, epoch ${epoch}` : `broker ${leader}, epoch ${epoch}`;
 }
 
-export function leaderSaid(leader: number | null, epoch: number, interval: Interval): string {
-  return `${leaderBand(leader, epoch)}${leader === null ? '' : ', leads'} ${fromTo(interval)}.`;
-}
+/** Without `to`, the interval lasts to the end of the run. */
+const interval = (from: number, to?: number) =>
+  `from ${formatSeconds(from)} s ${to === undefined ? 'on' : `to ${formatSeconds(to)} s`}`;
 
-export function isrSaid(isr: string, interval: Interval): string {
-  return `ISR ${isr}, ${fromTo(interval)}.`;
-}
-
-const signs: Record<string, (records: string, count: number) => string> = {
+const clientEvents: Record<string, (records: string, count: number) => string> = {
   sent: (records) => `A producer sent ${records}`,
   acknowledged: (records, count) =>
     count === 1 ? 'A producer was told that 1 record is stored' : `A producer was told that ${records} are stored`,
@@ -53,64 +41,64 @@ const signs: Record<string, (records: string, count: number) => string> = {
   read: (records) => `A consumer read ${records}`,
 };
 
-export function clientSaid(mark: { sign: string; count: number; records: number; time: number }): string {
-  const { sign, count, records, time } = mark;
-  const said = signs[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
-  const often = count === 1 ? '' : `, ${count} times from here on`;
-  return `${said}${often}, ${formatSeconds(time)} s.`;
-}
+const MAX_SPOKEN_LEADER_CHANGES = 3;
 
-export function actSaid(line: string, byHand: boolean, time: number): string {
-  return `${byHand ? 'Your command' : 'Story command'} at ${formatSeconds(time)} s: ${line}`;
-}
+/** Descriptions of bands, marks and lanes, for tooltips and screen readers. */
+export const describe = {
+  leader: (band: Band, end?: number) =>
+    `${leaderLabel(band)}${band.leader === null ? '' : ', leads'} ${interval(band.time, end)}.`,
+  isr: (isr: string, start: number, end?: number) => `ISR ${isr}, ${interval(start, end)}.`,
+  /** One mark may stand for `count` events of the kind `sign`. */
+  clientEvent({ sign, count, records, time }: { sign: string; count: number; records: number; time: number }) {
+    const event = clientEvents[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
+    return `${event}${count === 1 ? '' : `, ${count} times from here on`}, ${formatSeconds(time)} s.`;
+  },
+  act: ({ line, byHand, time }: ActMark) =>
+    `${byHand ? 'Your command' : 'Story command'} at ${formatSeconds(time)} s: ${line}`,
+  violation: ({ invariant, partition, statement, time }: Timeline['findings'][number]) =>
+    `${invariant} does not hold in ${partition}: ${statement}, ${formatSeconds(time)} s.`,
+  fork: (name: string, time: number) => `The run “${name}” branches off at ${formatSeconds(time)} s.`,
+  /** For example "orders-1, led by broker 2, from 9.204 s by broker 3". */
+  thinLane(partition: string, bands: readonly Band[]) {
+    const who = (leader: number | null) => (leader === null ? 'nobody' : `broker ${leader}`);
+    const first = bands[0] === undefined ? '' : `, led by ${who(bands[0].leader)}`;
+    const changes = bands
+      .filter((band, i) => i > 0 && band.leader !== bands[i - 1]?.leader)
+      .map(({ leader, time }) => `, from ${formatSeconds(time)} s by ${who(leader)}`);
+    const omitted = changes.length - MAX_SPOKEN_LEADER_CHANGES;
+    const more = omitted > 0 ? `, and ${plural(omitted, 'change')} more` : '';
+    return `${partition}${first}${changes.slice(0, MAX_SPOKEN_LEADER_CHANGES).join('')}${more}`;
+  },
+  offsets(points: readonly LaneOffsets[]) {
+    const [first, last] = [points[0], points.at(-1)];
+    if (first === undefined || last === undefined) return 'No offsets.';
+    return `High watermark ${first.highWatermark} to ${last.highWatermark}, log end offset ${first.logEndOffset} to ${last.logEndOffset}.`;
+  },
+};
 
-export function findingSaid(finding: Timeline['findings'][number]): string {
-  return `${finding.invariant} does not hold in ${finding.partition}: ${finding.statement}, ${formatSeconds(finding.time)} s.`;
-}
-
-export function forkSaid(name: string, time: number): string {
-  return `The run “${name}” branches off at ${formatSeconds(time)} s.`;
-}
-
-/** A partition's lane in one sentence, for screen readers. */
-export function laneSaid(partition: string, bands: readonly { leader: number | null; time: number }[]): string {
-  const changes = bands.filter((band, i) => i > 0 && band.leader !== bands[i - 1]?.leader);
-  const who = (leader: number | null) => (leader === null ? 'nobody' : `broker ${leader}`);
-  const first = bands[0] === undefined ? '' : `, led by ${who(bands[0].leader)}`;
-  const told = changes.slice(0, 3).map(({ leader, time }) => `, from ${formatSeconds(time)} s by ${who(leader)}`);
-  const more = changes.length > 3 ? `, and ${plural(changes.length - 3, 'change')} more` : '';
-  return `${partition}${first}${told.join('')}${more}`;
-}
-
-export function offsetsSaid(points: readonly { highWatermark: number; logEndOffset: number }[]): string {
-  const [first, last] = [points[0], points.at(-1)];
-  if (first === undefined || last === undefined) return 'No offsets.';
-  return `High watermark ${first.highWatermark} to ${last.highWatermark}, log end offset ${first.logEndOffset} to ${last.logEndOffset}.`;
-}
-
-/** Under the pointer: 9.204 s · broker 2 leads, epoch 1 · ISR 2, 3 · HW 45 · LEO 46 */
-export function readout(time: number, band: Band | undefined, offsets: LaneOffsets | undefined): string {
+/** Under the pointer: 9.204 s · broker 2, epoch 1 · ISR 2, 3 · HW 45 · LEO 46 */
+export function hoverReadout(time: number, band: Band | undefined, offsets: LaneOffsets | undefined): string {
   const parts = [`${formatSeconds(time)} s`];
-  if (band !== undefined) parts.push(leaderBand(band.leader, band.leaderEpoch), `ISR ${idList(band.isr)}`);
+  if (band !== undefined) parts.push(leaderLabel(band), `ISR ${idList(band.isr)}`);
   if (offsets !== undefined) parts.push(`HW ${offsets.highWatermark}`, `LEO ${offsets.logEndOffset}`);
   return parts.join(' · ');
 }
 
-/** The legend's entries. `sign` selects the symbol beside each. */
-export const legend: readonly { sign: string; says: string }[] = [
-  { sign: 'leader', says: 'who leads, in the color of its leader epoch' },
-  { sign: 'nobody', says: 'no leader' },
-  { sign: 'isr', says: 'the in-sync replicas' },
-  { sign: 'offsets', says: 'high watermark, and log end offset (dotted) where it is ahead' },
-  { sign: 'sent', says: 'records sent' },
-  { sign: 'acknowledged', says: 'acknowledged to the producer' },
-  { sign: 'read', says: 'records read by a consumer' },
-  { sign: 'refused', says: 'refused by a broker' },
-  { sign: 'failed', says: 'failed permanently' },
-  { sign: 'by-hand', says: 'what you did' },
-  { sign: 'told', says: 'what the story did' },
-  { sign: 'fork', says: 'another run branches off' },
-  { sign: 'finding', says: 'an invariant was violated' },
-  { sign: 'shrunk', says: 'another partition, whose ISR has shrunk' },
-  { sign: 'wait', says: 'a long wait, which playback shortens' },
-];
+/** What each symbol means, by the symbol's CSS class. */
+export const laneLegend = {
+  leader: 'who leads, in the color of its leader epoch',
+  nobody: 'no leader',
+  isr: 'the in-sync replicas',
+  offsets: 'high watermark, and log end offset (dotted) where it is ahead',
+  sent: 'records sent',
+  acknowledged: 'acknowledged to the producer',
+  read: 'records read by a consumer',
+  refused: 'refused by a broker',
+  failed: 'failed permanently',
+  'by-hand': 'what you did',
+  told: 'what the story did',
+  fork: 'another run branches off',
+  finding: 'an invariant was violated',
+  shrunk: 'another partition, whose ISR has shrunk',
+  wait: 'a long wait, which playback shortens',
+};

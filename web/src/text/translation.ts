@@ -6,13 +6,13 @@ import type { Engine, Session } from '../engine/engine';
 import type { ReelFiles } from '../engine/reel_files';
 import type { Ask, Caption, Challenge, TimelinePart } from '../engine/view';
 
-/** Translations by `keyOf` their English. */
+/** Translations, by the `dictionaryKey` of their English text. */
 export type Dictionary = Readonly<Record<string, string>>;
 
-/** The fields of the engine's lists that are shown as text. */
-const LISTED_TEXT = ['label', 'summary', 'help', 'meaning', 'says', 'without'];
-const ASKED_TEXT = ['question', 'text', 'explanation'];
-const CHALLENGE_TEXT = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
+/** The fields that are shown as text: in the engine's lists of commands, settings and rules, in questions, and in challenges. */
+const LISTING_FIELDS = ['label', 'summary', 'help', 'meaning', 'says', 'without'];
+const QUESTION_FIELDS = ['question', 'text', 'explanation'];
+const CHALLENGE_FIELDS = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
 
 /**
  * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the text is
@@ -31,32 +31,28 @@ export function setEngineDictionary(dictionary: Dictionary): void {
   engineDictionary = dictionary;
 }
 
-type Words = Pick<Caption, 'headline' | 'text'> & { english?: string };
+/** A translated caption keeps its original in `english`. */
+type CaptionText = Pick<Caption, 'headline' | 'text'> & { english?: string };
 
-export function translatedCaption(caption: Caption, dictionary: Dictionary): Caption & Words {
-  const [headline, text] = [caption.headline, caption.text].map((one) => one && dictionary[dictionaryKey(caption.id, one)]);
+export function translatedCaption(caption: Caption, dictionary: Dictionary): Caption & CaptionText {
+  const [headline, text] = [caption.headline, caption.text].map(
+    (english) => english && dictionary[dictionaryKey(caption.id, english)],
+  );
   if (headline === undefined || text === undefined) return caption;
   return { ...caption, headline, text, english: englishTextOf(caption) };
 }
 
 /** A caption's original English text. Record names and the reading time are taken from it. */
-export function englishTextOf(caption: Words | null): string {
+export function englishTextOf(caption: CaptionText | null): string {
   return caption?.english ?? `${caption?.headline} ${caption?.text}`;
 }
 
-/** Translates fetched files into language `code`; one without a dictionary counts as missing. `started` is a reel already requested. */
-export function withTranslatedFiles(
-  stored: ReelFiles,
-  code: string,
-  started: { story: string; reel: Promise<string | null> } | null,
-): ReelFiles {
-  const requests = new Map(started === null ? [] : [[`${started.story}.reel`, started.reel]]);
+/** Translates fetched files into language `code`; one without a dictionary counts as missing. */
+export function withTranslatedFiles(stored: ReelFiles, code: string): ReelFiles {
   return {
     ...stored,
     async fetch(file) {
-      const english = requests.get(file) ?? stored.fetch(file);
-      requests.delete(file);
-      const [text, dictionary] = await Promise.all([english, stored.fetch(dictionaryFile(file, code))]);
+      const [text, dictionary] = await Promise.all([stored.fetch(file), stored.fetch(dictionaryFile(file, code))]);
       return text === null || dictionary === null ? null : translatedJson(text, JSON.parse(dictionary));
     },
   };
@@ -84,18 +80,19 @@ export function translatedEngine(engine: Engine): Engine {
       captions: part.captions.map((caption) => translatedCaption(caption, engineDictionary)),
     }));
     translateResult<Ask[]>(prototype, 'asks', (asks) =>
-      asks.map((ask) => withTranslatedFields(ask, ASKED_TEXT, ask.question)),
+      asks.map((ask) => withTranslatedFields(ask, QUESTION_FIELDS, ask.question)),
     );
     translateResult<Challenge | null>(prototype, 'challenge', (challenge) =>
-      challenge ? withTranslatedFields(challenge, CHALLENGE_TEXT, challenge.title) : challenge,
+      challenge ? withTranslatedFields(challenge, CHALLENGE_FIELDS, challenge.title) : challenge,
     );
   }
   const translated = { ...engine };
   for (const list of ['commands', 'configs', 'rules', 'eventRules'] as const)
-    translateResult(translated, list, (listings) => withTranslatedFields(listings, LISTED_TEXT, ''));
+    translateResult(translated, list, (listings) => withTranslatedFields(listings, LISTING_FIELDS, ''));
   return translated;
 }
 
+/** Replaces a method by one that passes the result through `translate`. */
 function translateResult<Result>(owner: object, method: string, translate: (result: Result) => Result): void {
   const original = Reflect.get(owner, method);
   Reflect.set(owner, method, function (this: unknown, ...args: unknown[]) {

@@ -1,10 +1,11 @@
-// The texts in the ledger's table, for rows written by hand.
+// The texts in the ledger's table, for rows that the test writes. A row's `fate` is what became of the record, `told` the
+// producer's result, `places` the offsets at which it was appended, and `onceWith` is set for a duplicate. Times are in µs.
 
 import { describe, expect, it } from 'vitest';
 import type { LedgerCopy, LedgerRow } from '../../src/engine/view';
-import { recordOf } from '../../src/model/ledger';
-import { copyTitle, fateWord, placeOf, recordName, toldWord } from '../../src/text/ledger';
-import { thousands } from '../../src/text/quantity';
+import { recordEntityOf } from '../../src/model/ledger';
+import { ledgerCells as cells } from '../../src/text/ledger';
+import { withThousandsSeparators } from '../../src/text/quantity';
 
 const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> = {}): LedgerCopy => ({
   broker,
@@ -15,7 +16,7 @@ const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> =
   ...more,
 });
 
-/** m1 of order-service: acknowledged by broker 1 at offset 1, and not yet copied. */
+/** Record m1 of the producer order-service: acknowledged by broker 1 at offset 1, and not yet copied. */
 const onOneBroker: LedgerRow = {
   producer: 'order-service',
   n: 1,
@@ -56,27 +57,31 @@ const lost: LedgerRow = {
 };
 
 describe('a row of the ledger', () => {
-  it('says what its producer was told, where it lies and that it is not committed', () => {
-    expect([recordName(onOneBroker), toldWord(onOneBroker), fateWord(onOneBroker), placeOf(onOneBroker)]).toEqual([
-      'm1',
-      'success, after 5.7 ms',
-      'not committed',
-      'orders.placed-0 @ 1',
-    ]);
+  it('says what its producer was told, where it is stored and that it is not committed', () => {
+    expect([
+      cells.name(onOneBroker),
+      cells.producerResult(onOneBroker),
+      cells.fate(onOneBroker),
+      cells.location(onOneBroker),
+    ]).toEqual(['m1', 'success, after 5.7 ms', 'not committed', 'orders.placed-0 @ 1']);
   });
 
   it('says where a lost record was', () => {
-    expect([fateWord(lost), placeOf(lost), recordOf(lost)]).toEqual(['lost', 'orders.placed-0, was @ 1', null]);
+    expect([cells.fate(lost), cells.location(lost), recordEntityOf(lost)]).toEqual([
+      'lost',
+      'orders.placed-0, was @ 1',
+      null,
+    ]);
   });
 
   it('keeps disk, page cache and brokers that are down apart', () => {
     const copies = [copy(1, 1, { flushed: true }), copy(2, 1, { leads: true }), copy(3, 1, { process: 'down' })];
-    expect(copies.map(copyTitle)).toEqual([
+    expect(copies.map(cells.copy)).toEqual([
       'broker 1: flushed to disk',
       'broker 2: in the page cache',
       'broker 3: in the page cache, process down',
     ]);
-    expect(recordOf({ ...onOneBroker, copies })).toEqual({
+    expect(recordEntityOf({ ...onOneBroker, copies })).toEqual({
       kind: 'record',
       partition: 'orders.placed-0',
       broker: 2,
@@ -86,21 +91,23 @@ describe('a row of the ledger', () => {
 
   it('names an error, and says with acks=0 that nobody told the producer anything', () => {
     const failed = { kind: 'failed', error: 'NETWORK_EXCEPTION', at: 0, after: 6_724 } as const;
-    expect(toldWord({ ...onOneBroker, told: failed })).toBe('NETWORK_EXCEPTION, after 6.7 ms');
-    expect(toldWord({ ...onOneBroker, told: { kind: 'unasked', at: 625_000, after: 5_000 } })).toBe('nothing (acks=0)');
+    expect(cells.producerResult({ ...onOneBroker, told: failed })).toBe('NETWORK_EXCEPTION, after 6.7 ms');
+    expect(cells.producerResult({ ...onOneBroker, told: { kind: 'unasked', at: 625_000, after: 5_000 } })).toBe(
+      'nothing (acks=0)',
+    );
   });
 
-  it('says that a record is there twice', () => {
+  it('says that a record is stored twice', () => {
     const places = [4, 5].map((offset) => ({ offset, epoch: 0, broker: 1, at: 0, holds: true }));
     const row: LedgerRow = { ...onOneBroker, fate: 'committed', places, onceWith: [] };
-    expect([fateWord(row), placeOf(row)]).toEqual(['committed, twice', 'orders.placed-0 @ 4, 5']);
+    expect([cells.fate(row), cells.location(row)]).toEqual(['committed, twice', 'orders.placed-0 @ 4, 5']);
   });
 
   it('calls an aborted record stored, not committed', () => {
-    expect(fateWord({ ...onOneBroker, fate: 'committed', transaction: 'aborted' })).toBe('stored, aborted');
+    expect(cells.fate({ ...onOneBroker, fate: 'committed', transaction: 'aborted' })).toBe('stored, aborted');
   });
 });
 
 it('byte counts are grouped', () => {
-  expect([0, 999, 1_000, 1_234_567].map(thousands)).toEqual(['0', '999', '1,000', '1,234,567']);
+  expect([0, 999, 1_000, 1_234_567].map(withThousandsSeparators)).toEqual(['0', '999', '1,000', '1,234,567']);
 });

@@ -2,12 +2,12 @@
 
 import { describe, expect, it } from 'vitest';
 import replicaFields from '../../../crates/explain/src/inspector/partition.rs?raw';
-import { define, definitionOf, glossary, markTerms } from '../../src/text/glossary';
+import { allTerms, definitions, findTerm, markTerms } from '../../src/text/glossary';
 import { leftOut } from '../../src/text/left_out';
 import { storyTitle } from '../../src/text/page';
-import { duration, offsets } from '../../src/text/quantity';
+import { problemText } from '../../src/text/problem';
+import { formatDuration, offsetRange } from '../../src/text/quantity';
 import { produceLine } from '../../src/text/story_line';
-import { troubleText } from '../../src/text/trouble';
 
 const sources: Record<string, string> = import.meta.glob('../../src/{text,panel}/*.ts', {
   query: '?raw',
@@ -29,12 +29,12 @@ describe('durations', () => {
     [8_600_000, '8.6 s'],
     [252_000_000, '4 min 12 s'],
     [360_000_000, '6 min'],
-  ])('%d µs is %s', (micros, said) => {
-    expect(duration(micros)).toBe(said);
+  ])('%d µs is %s', (micros, expected) => {
+    expect(formatDuration(micros)).toBe(expected);
   });
 
   it('a range of one offset is one offset', () => {
-    expect([offsets(44, 1), offsets(42, 3)]).toEqual(['offset 44', 'offsets 42–44']);
+    expect([offsetRange(44, 1), offsetRange(42, 3)]).toEqual(['offset 44', 'offsets 42–44']);
   });
 });
 
@@ -44,14 +44,14 @@ it.each([
   ['Acks 0 1 and all wait for different things', 'acks=0, 1 and all wait for different things'],
   ['Acks 1 record is lost when its leader dies', 'acks=1 record is lost when its leader dies'],
   ['High watermark waits for the slowest in sync replica', 'High watermark waits for the slowest in-sync replica'],
-])('the title %s is written as Kafka writes it', (made, shown) => {
-  expect(storyTitle(made)).toBe(shown);
+])('the title %s is written as Kafka writes it', (fromFileName, expected) => {
+  expect(storyTitle(fromFileName)).toBe(expected);
 });
 
-describe('terms', () => {
-  it('are marked where they first stand, whole and by their longest form', () => {
+describe('glossary terms', () => {
+  it('are marked at their first occurrence, as whole words and in their longest form', () => {
     const spans = markTerms('The high watermark is 42. ISR: high watermark, watermarks, min.insync.replicas');
-    expect(spans.filter(({ entry }) => entry).map(({ text, entry }) => [text, entry?.term])).toEqual([
+    expect(spans.filter(({ term }) => term).map(({ text, term }) => [text, term])).toEqual([
       ['high watermark', 'high watermark'],
       ['ISR', 'ISR'],
       ['min.insync.replicas', 'min.insync.replicas'],
@@ -61,51 +61,52 @@ describe('terms', () => {
     );
   });
 
-  it('do not take a part of a name', () => {
-    expect(markTerms('leader.imbalance.check and partition-0').some(({ entry }) => entry)).toBe(false);
+  it('are not marked inside a longer name', () => {
+    expect(markTerms('leader.imbalance.check and partition-0').some(({ term }) => term)).toBe(false);
   });
 
   it('have one definition each, one or two sentences long', () => {
-    expect(new Set(glossary.map(({ term }) => term)).size).toBe(glossary.length);
-    for (const { term, definition } of glossary) {
-      expect(define(term).definition).toBe(definition);
+    expect(new Set(allTerms.map((term) => term.toLowerCase())).size).toBe(allTerms.length);
+    for (const [term, definition] of Object.entries(definitions)) {
+      expect(findTerm(term)).toBe(term);
       expect(definition, term).toMatch(/\.$/);
       expect(definition.length, term).toBeLessThan(200);
     }
   });
 
   it('tell the epoch of a leader from that of a producer, and leave alone that of a coordinator', () => {
-    const marked = (text: string) => markTerms(text).find(({ text }) => /^epochs?$/.test(text))?.entry?.term;
+    const marked = (text: string) => markTerms(text).find(({ text }) => /^epochs?$/.test(text))?.term;
     expect(marked('Broker 2 became the leader in epoch 3.')).toBe('leader epoch');
     expect(marked('The batch had sequence number 4 in epoch 1 of producer 1000.')).toBe('producer epoch');
     expect(marked('web raised its epoch to 2. It numbers from 0 again.')).toBe('producer epoch');
     expect(marked('The marker came from an earlier coordinator than the one before, of epoch 3.')).toBeUndefined();
   });
 
-  it('that a panel asks for by name are defined', () => {
-    const asked = Object.values(sources).flatMap((source) => [...source.matchAll(/\bdefine\('([^']+)'\)/g)]);
+  it('that a panel names directly are defined', () => {
+    const asked = Object.values(sources).flatMap((source) => [...source.matchAll(/\btermButton\([^,]+, '([^']+)'\)/g)]);
     expect(asked.length).toBeGreaterThan(2);
-    for (const [, name] of asked) expect(() => define(name as string), name).not.toThrow();
+    for (const [, name] of asked) expect(allTerms).toContain(name);
   });
 
-  it('that the page is to explain are defined', () => {
+  it('that learners need are defined', () => {
     const terms = ['producer id', 'producer epoch', 'sequence number', 'session', 'linger.ms', 'last stable offset'];
     for (const name of [...terms, 'ELR', 'last known ELR', 'unclean election', 'broker epoch', 'partition epoch'])
-      expect(definitionOf(name)?.term).toBe(name);
+      expect(findTerm(name)).toBe(name);
   });
 
-  it('each stand somewhere in what the page says, so that every definition is reached', () => {
-    const said = Object.entries(sources).filter(([file]) => !file.endsWith('/glossary.ts'));
+  it('each occur in some text of the page, so that every definition can be opened', () => {
+    const otherSources = Object.entries(sources).filter(([file]) => !file.endsWith('/glossary.ts'));
     // Only string literals count, since users do not see identifiers.
-    const texts = said.flatMap(([, source]) => source.match(/'[^'\n]*'|`[^`]*`/g) ?? []);
+    const texts = otherSources.flatMap(([, source]) => source.match(/'[^'\n]*'|`[^`]*`/g) ?? []);
+    // So do the Fluent messages, without comments and ids, and the field names that the inspector shows.
     texts.push(...Object.values(messages).flatMap((source) => source.replace(/^#.*|^[\w-]+ =/gm, '').split('\n')));
     texts.push(...(replicaFields.match(/(?<=field\(&")[^"]+/g) ?? []));
-    const found = new Set(texts.flatMap((text) => markTerms(text).flatMap(({ entry }) => entry?.term ?? [])));
-    expect(glossary.map(({ term }) => term).filter((term) => !found.has(term))).toEqual([]);
+    const found = new Set(texts.flatMap((text) => markTerms(text).flatMap(({ term }) => term ?? [])));
+    expect(allTerms.filter((term) => !found.has(term))).toEqual([]);
   });
 });
 
-describe('a story line', () => {
+describe('the story line for the Produce form', () => {
   it.each([
     [
       { topic: 't', key: 'k1', value: 'v1', partition: 'auto', acks: '1', from: null } as const,
@@ -129,7 +130,7 @@ describe('a story line', () => {
     [{ key: 'k1', rate: '5' }, 'produce t key=k1 value=v count=1 rate=5 acks=1'],
     [{ key: 'k1', headers: 'source:a b' }, 'produce t key=k1 value=v headers="source:a b" acks=1'],
     [{ key: 'k1', count: 'many' }, 'produce t key="k{n}" first=1 value=v count=many acks=1'],
-  ])('of several, at a rate, with headers: %j', (change, line) => {
+  ])('with a count, a rate or headers: %j', (change, line) => {
     const draft = {
       topic: 't',
       value: 'v',
@@ -144,15 +145,15 @@ describe('a story line', () => {
   });
 });
 
-it('an internal error is told in the same tone, with the numbers', () => {
-  const { title, text } = troubleText({ kind: 'engine-stopped', position: 1204, rebuilt: 1203 });
+it('the message for an internal error gives both step numbers', () => {
+  const { title, text } = problemText({ kind: 'engine-stopped', position: 1204, rebuilt: 1203 });
   expect(`${title} ${text}`).toBe(
     'The engine stopped on an internal error at step 1,204. Your run was rebuilt up to step 1,203, with what you did before.',
   );
 });
 
 describe('what the model leaves out', () => {
-  it('is all of the list in the repository, without the files that a test of the engine looks for', () => {
+  it('has every chapter and point of docs/not-modelled.md, without the names of source files', () => {
     expect(leftOut.map(({ chapter }) => chapter)).toEqual([
       'Logs and disks',
       'Brokers',

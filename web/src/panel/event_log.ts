@@ -1,0 +1,41 @@
+// The Events tab: the log of what has happened. The newest events are emphasised, and those of other partitions name them.
+
+import { guard } from 'lit/directives/guard.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { LogLine } from '../engine/explain';
+import type { Send } from '../model/intent';
+import { partitionInView } from '../model/question';
+import type { ShownRun } from '../model/state';
+import type { Term } from '../text/glossary';
+import { say } from '../text/messages';
+import { pageWords, eventLogWords as words } from '../text/page';
+import { formatSeconds } from '../text/quantity';
+import { controlRect, type StateWithRun, tabVisibilityClass } from './controls';
+import { withTerms } from './terms';
+
+export function eventLog(state: StateWithRun, send: Send): TemplateResult {
+  const { shown } = state;
+  const currentPartition = partitionInView(shown.board, state.selected, state.openPartition, shown.focus)?.name;
+  const isAtNewestEvent = shown.log.at(-1)?.lastPosition === shown.position;
+  return html`<section class="happened ${tabVisibilityClass(state, 'happened')}" part="what-happened" aria-labelledby="happened-title">
+    <h3 id="happened-title">${words.title}</h3>
+    <div class="log">${guard([shown.log, isAtNewestEvent, currentPartition], () => logLines(shown, currentPartition, send))}</div>
+  </section>`;
+}
+
+function logLines(shown: ShownRun, currentPartition: string | undefined, send: Send): TemplateResult {
+  if (shown.log.length === 0) return html`<p class="quiet">${words.empty}</p>`;
+  const markedTerms = new Set<Term>();
+  const item = ({ position, lastPosition, time, message, rule, refused, partition }: LogLine) => {
+    const ruleButton = html`<button type="button" class="plain rule-sign" aria-haspopup="dialog" aria-label=${words.showRule} title=${words.showRule}
+      @click=${(event: Event) => send({ kind: 'rule', rule: { name: rule, at: controlRect(event) } })}>§</button>`;
+    const whyButton = html`<button type="button" class="plain ask-here" aria-label=${words.whyRefused}
+      @click=${() => send({ kind: 'ask', question: { kind: 'refusal', position } })}>${pageWords.tabs.why}?</button>`;
+    const isOfOtherPartition = partition !== null && partition !== currentPartition;
+    return html`<li class=${lastPosition === shown.position ? 'newest' : ''}>
+      <button type="button" class="plain at" title=${words.goToEvent} @click=${() => send({ kind: 'go', position, time })}>${formatSeconds(time)}</button>
+      <span>${withTerms(say(message), markedTerms)}${ruleButton}${refused ? whyButton : nothing}${isOfOtherPartition ? html` <code>${partition}</code>` : nothing}</span>
+    </li>`;
+  };
+  return html`<ol class="log-lines">${shown.log.map(item)}</ol>`;
+}

@@ -1,0 +1,82 @@
+// Modal dialogs that their owners draw and close, apart from the page's main template.
+
+import { keyed } from 'lit/directives/keyed.js';
+import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import { sharedStyleSheet } from '../render/sheet';
+import { closeButton, optionsFromLabels, tabList } from './controls';
+import frameStyle from './modal.css?inline';
+
+interface ModalOptions {
+  /** The dialog's CSS class. Its heading must have the id `NAME-title`. */
+  name: string;
+  /** The owner's style sheet, which overrides that of the frame. */
+  style: string;
+  /** Called when the user dismisses the dialog. */
+  onClose(): void;
+}
+
+export class Modal {
+  protected readonly element = document.createElement('dialog');
+  /** From `show` until `close`, or until `onClose` is called. */
+  isShown = false;
+
+  /** A `large-dialog` fills most of the window, and a click beside it dismisses it. */
+  constructor(root: ShadowRoot, frame: 'large-dialog' | 'tabbed', { name, style, onClose }: ModalOptions) {
+    const dialog = root.appendChild(this.element);
+    dialog.className = `${frame} ${name}`;
+    dialog.setAttribute('aria-labelledby', `${name}-title`);
+    if (frame === 'large-dialog') dialog.setAttribute('closedby', 'any');
+    dialog.addEventListener('close', () => {
+      // The event also follows `close()`, and comes a frame late, when the dialog may be open again.
+      if (!this.isShown || dialog.open) return;
+      this.isShown = false;
+      onClose();
+    });
+    const sheets = [frameStyle, style].map(sharedStyleSheet);
+    root.adoptedStyleSheets.push(...sheets.filter((sheet) => !root.adoptedStyleSheets.includes(sheet)));
+  }
+
+  protected show(content: TemplateResult): void {
+    render(content, this.element);
+    if (!this.isShown) this.element.showModal();
+    this.isShown = true;
+  }
+
+  close(): void {
+    this.isShown = false;
+    this.element.close();
+    render(nothing, this.element);
+  }
+
+  /** Removes the dialog from the page for good. */
+  end(): void {
+    this.close();
+    this.element.remove();
+  }
+}
+
+interface TabbedOptions<Tab extends string> extends ModalOptions {
+  /** The tabs appear in the order of their labels. */
+  words: { title: string; tabs: Readonly<Record<Tab, string>> };
+  onTabChange(tab: Tab): void;
+  panel(tab: Tab): TemplateResult;
+}
+
+export class TabbedDialog<Tab extends string> extends Modal {
+  readonly #options: TabbedOptions<Tab>;
+
+  constructor(root: ShadowRoot, options: TabbedOptions<Tab>) {
+    super(root, 'tabbed', options);
+    this.#options = options;
+  }
+
+  /** Shows the dialog with this tab; null closes it. A new tab gets a new element, and so starts scrolled to its top. */
+  draw(tab: Tab | null): void {
+    const { name, words, panel, onTabChange, onClose } = this.#options;
+    if (tab === null) this.close();
+    else
+      this.show(html`<div class="tabbed-head"><h2 id="${name}-title">${words.title}</h2>${closeButton(() => onClose())}</div>
+        ${tabList(words.title, optionsFromLabels(words.tabs), tab, onTabChange)}
+        ${keyed(tab, html`<div class="${name}-panel ${tab}" role="tabpanel" aria-label=${words.tabs[tab]}>${panel(tab)}</div>`)}`);
+  }
+}
