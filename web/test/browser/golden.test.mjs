@@ -5,12 +5,12 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { PNG } from 'pngjs';
-import { difference, kept, tolerance } from '../golden/picture.mjs';
+import { difference, reduced, tolerance } from '../golden/picture.mjs';
 import { takeAll } from '../golden/shots.mjs';
 import { openSite } from './site.mjs';
 
 const folder = 'web/test/golden/pictures';
-const golden = (name) => readFileSync(`${folder}/${name}.png`);
+const golden = (name) => PNG.sync.read(readFileSync(`${folder}/${name}.png`));
 let site;
 
 before(async () => {
@@ -23,7 +23,7 @@ test('every picture is as it was kept, and every kept one is taken', async () =>
   const taken = [];
   await takeAll(site, (name, bytes) => {
     taken.push(`${name}.png`);
-    const share = difference(golden(name), kept(bytes));
+    const share = difference(golden(name), reduced(bytes));
     if (share > tolerance) different.push(`${name}: ${(share * 100).toFixed(1)} % of it differs`);
   });
   assert.deepEqual(different, [], 'look at what changed; `npm run bless` keeps it');
@@ -32,7 +32,7 @@ test('every picture is as it was kept, and every kept one is taken', async () =>
 
 /** A golden picture with one region, given as fractions of its size, painted over with the background. */
 function without(name, [left, top, right, bottom]) {
-  const picture = PNG.sync.read(golden(name));
+  const picture = golden(name);
   const { width, height, data } = picture;
   const ground = (Math.floor(top * height) * width + Math.floor(left * width)) * 4;
   for (let y = Math.floor(top * height); y < bottom * height; y++) {
@@ -40,7 +40,7 @@ function without(name, [left, top, right, bottom]) {
       data.copyWithin((y * width + x) * 4, ground, ground + 4);
     }
   }
-  return PNG.sync.write(picture);
+  return picture;
 }
 
 test('a picture without its caption, a log or its producer, of another moment, or in the other theme is another picture', () => {

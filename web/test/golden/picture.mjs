@@ -1,4 +1,4 @@
-// Pictures as they are kept and compared. Kept at half the size, with 16 shades of each colour: enough to look at, and small.
+// Stores and compares screenshots. They are stored at half the size, with 16 shades of each colour.
 // Compared by blocks of 16 by 16 pixels of the screen, so that another machine's anti-aliasing makes no difference, but what
 // is missing, moved or in another colour does.
 
@@ -11,16 +11,19 @@ export const tolerance = 0.015;
 /** How much a block's colour may differ, as pixelmatch counts: 0 to 1. */
 const threshold = 0.06;
 
-/** A screenshot as it is kept. */
-export function kept(screenshot) {
+/** Decodes a screenshot, and reduces it to the size and the colours of the stored pictures. */
+export function reduced(screenshot) {
   const small = smaller(PNG.sync.read(screenshot), 2);
   for (let i = 0; i < small.data.length; i++) small.data[i] = Math.round(small.data[i] / 17) * 17;
-  return PNG.sync.write(small, { deflateLevel: 9, colorType: 2 });
+  return small;
 }
 
-/** The share of blocks in which two kept pictures differ; all of them when their sizes do. */
+/** The file in which a screenshot is stored. */
+export const storedFile = (screenshot) => PNG.sync.write(reduced(screenshot), { deflateLevel: 9, colorType: 2 });
+
+/** The share of blocks in which two reduced pictures differ; all of them when their sizes do. */
 export function difference(one, other) {
-  const [a, b] = [one, other].map((bytes) => smaller(PNG.sync.read(bytes), 8));
+  const [a, b] = [one, other].map((picture) => smaller(picture, 8));
   if (a.width !== b.width || a.height !== b.height) return 1;
   return pixelmatch(a.data, b.data, null, a.width, a.height, { threshold, includeAA: true }) / (a.width * a.height);
 }
