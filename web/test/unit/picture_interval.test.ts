@@ -44,7 +44,7 @@ it('draws a controller that is not running', () => {
   const camera = cameraOf('cluster brokers=1\ntopic t assignment=1\nbegin\npause c1\nrun 1s');
   const { svg } = renderPicture([camera.shot(camera.run.timeline.end)], 'light');
   expect(svg).not.toContain('NaN');
-  expect(textsOf(parse(svg))).toContainEqual(expect.stringMatching(/^controller\spaused$/));
+  expect(textsOf(parseXml(svg))).toContainEqual(expect.stringMatching(/^controller\spaused$/));
 });
 
 describe('a storyboard', () => {
