@@ -223,8 +223,9 @@ function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
 
 /** A client that sends bare requests. Each has its own acks, which are shown while the caption is about that setting. */
 function rawProducerOf(client: RawClientView, frame: Frame): Client[] {
+  // A record has the position before its act, and the time line the one after it.
   const acksOf = ({ act }: SentRecordView) =>
-    frame.timeline.acts.findLast(({ position }) => position <= act)?.line.match(/ acks=(\w+)/)?.[1];
+    frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(/ acks=(\w+)/)?.[1];
   const records = lists.sentRecords(sentSinceBegin(client), namesSetting(frame, 'acks=') ? acksOf : undefined);
   return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];
 }

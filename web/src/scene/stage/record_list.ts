@@ -40,7 +40,8 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
   const oldestFirst = sent.toSorted((a, b) => a.sentAt - b.sentAt || a.act - b.act);
   return oldestFirst.map((record): ListedRecord => {
     const { name, epoch, result, error, mark } = record;
-    const acks = acksOf?.(record);
+    // After a mark's longer label, the acks would push other records out of the list.
+    const acks = mark === null && acksOf?.(record);
     const label = resultLabel(record) + (acks ? ` (${boardText.acks(acks)})` : '');
     const [isWarning, isDone] = [mark !== null || result === 'failed', result === 'written'];
     return { name, epochColor: epoch === null ? null : epochColorOf(epoch), mark, label, error, isWarning, isDone };

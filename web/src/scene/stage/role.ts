@@ -20,12 +20,14 @@ export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
   return labelWidth(role, em, { bold: true }) * 1.15 + PADDING * em < rect.width ? role : role.replace(/,.*/, '');
 }
 
-function membershipLabel({ partition, replica: { inElr, named, role, membership, broker } }: PlacedReplica): string {
-  if (inElr) return text.eligible;
-  if (named) return '';
-  if (membership === 'in' && role === 'offline') return text.stillInIsr;
+function membershipDetails({ partition, replica }: PlacedReplica): string[] {
+  const { inElr, named, role, membership, broker } = replica;
+  if (inElr) return [text.eligible];
+  if (named) return [];
+  if (membership === 'in' && role === 'offline') return [text.stillInIsr];
   // For the leader it is joining until the controller's answer arrives.
-  return membership === 'joining' && partition.isr.includes(broker) ? text.joinedUnheard : text.membership[membership];
+  if (membership === 'joining' && partition.isr.includes(broker)) return [text.joined, text.leaderUnaware];
+  return [text.membership[membership]];
 }
 
 /** The most important first. */
@@ -35,7 +37,7 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
   return [
     replica.adding && boardText.adding,
     replica.removing && boardText.removing,
-    membershipLabel(placed),
+    ...membershipDetails(placed),
     partition.leader === null && partition.lastKnownElr.includes(broker.id) && text.ledLast,
     ['leads', 'follows'].includes(replica.standing) && hasSign(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
     replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
@@ -43,7 +45,7 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
     broker.slowDisk > 0 && text.writeDelay(broker.slowDisk),
     !frame.isFreePlay && slowLink?.delay !== undefined && text.linkDelay(slowLink.delay),
     replica.logStartOffset > 0 && text.logStart(replica.logStartOffset),
-  ].filter((detail): detail is string => Boolean(detail));
+  ].filter((detail) => detail !== false);
 }
 
 /** Joins as many of `details` as fit after the role. Earlier ones have priority. */
