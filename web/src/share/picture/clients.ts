@@ -32,11 +32,12 @@ export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean):
   drawContent(pen, { x: box.x + pen.gap, y: middle(box).y - content.height / 2 });
 }
 
-/** The scene gives a controller `lines` only if it is not running. They may extend beyond its `rect`. */
+/** The scene gives a controller `lines` only if it is not running. It then extends beyond its `rect` on both sides. */
 export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: ClientScene): void {
   const nameLine = { text: name, size: pen.small, suffix: { text: ` ${lines.join(' ')}`, colour: 'warning' } };
   const process = { name: nameLine, isRunning: lines.length === 0, isHighlighted, outline: 'wire' };
-  drawProcessLabel(pen, { ...rect, width: 2 * rect.width }, process);
+  const x = process.isRunning ? rect.x : rect.x - pen.em;
+  drawProcessLabel(pen, { ...rect, x, width: 2 * rect.width }, process);
 }
 
 /** Draws a chip for each record, then their common result. An ellipsis marks records that are left out. */
