@@ -9,7 +9,7 @@ import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
 const crates = order(
-  '{replication paste} < simulation < tools < scenario < {explorer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
+  '{replication paste allocator} < simulation < tools < scenario < {explorer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
 );
 const replication = order(
   'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',

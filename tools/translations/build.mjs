@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import { gzip } from 'pako';
 import { build } from 'vite';
 import { createFormatter } from '../../web/src/text/formatter.ts';
-import { dictionaryFile, keyOf } from '../../web/src/text/translation.ts';
+import { dictionaryFile, dictionaryKey } from '../../web/src/text/translation.ts';
 import { root } from '../command.mjs';
 import { messagesOfReels, reels } from '../reels/reels.mjs';
 import * as english from './english.mjs';
@@ -88,7 +88,7 @@ export function translationOf(language) {
 
 function dictionaryOf(entries) {
   return Object.fromEntries(
-    entries.map(({ scope = '', english, translation }) => [keyOf(scope, english), translation]),
+    entries.map(({ scope = '', english, translation }) => [dictionaryKey(scope, english), translation]),
   );
 }
 

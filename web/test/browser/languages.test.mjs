@@ -136,7 +136,7 @@ async function stepsIn(code) {
   await provideChecks(page);
   await page.evaluate(`void (globalThis.lookAtStep = ${lookAtStep})`);
   const steps = new Map();
-  const nextLevel = translated(code, 'page', 'frame.ts frameWords', 'Next level');
+  const nextLevel = translated(code, 'page', 'frame.ts pageWords', 'Next level');
   for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
     await page.setViewportSize(viewport);
     for (const name of storyNames) {

@@ -36,5 +36,5 @@ export async function loadShare() {
 
 /** Wraps an engine without restarts, so that a test sees any panic. */
 export function hostWithoutRestart(engine) {
-  return { engine, restart() {}, onRestart: () => () => {}, isDead: () => false };
+  return { engine, restart() {}, onRestart: () => () => {}, isPanic: () => false };
 }

@@ -1,7 +1,7 @@
 // Times and offsets are written the same everywhere on the page.
 
 import { expect, test } from 'vitest';
-import { duration, offsets } from '../../src/text/quantity';
+import { formatDuration, offsetRange } from '../../src/text/quantity';
 
 test.each([
   [0, '0 µs'],
@@ -11,9 +11,9 @@ test.each([
   [31_200_000, '31.2 s'],
   [252_000_000, '4 min 12 s'],
 ])('%i µs is written %s', (micros, written) => {
-  expect(duration(micros)).toBe(written);
+  expect(formatDuration(micros)).toBe(written);
 });
 
 test('one record has an offset, several have a range', () => {
-  expect([offsets(42, 1), offsets(42, 3)]).toEqual(['offset 42', 'offsets 42–44']);
+  expect([offsetRange(42, 1), offsetRange(42, 3)]).toEqual(['offset 42', 'offsets 42–44']);
 });
