@@ -41,6 +41,15 @@ const UNUSED_FEATURES = [
 /** For Playwright's `chromium.launch`. */
 export const launchOptions = () => ({ executablePath: chromium(), args: [`--disable-features=${UNUSED_FEATURES}`] });
 
+/** Chromium takes these separated by commas. With blanks, one flag that V8 does not know would void all that follow it. */
+const V8_FLAGS_FOR_TESTS = [
+  // A test's page does not live long enough to repay optimising its code.
+  ...['--liftoff-only', '--no-maglev', '--no-turbofan'],
+  // Collect garbage seldom, and keep compiled scripts for the next page.
+  ...['--min-semi-space-size=16', '--initial-old-space-size=256', '--single-threaded-gc'],
+  ...['--no-memory-reducer', '--no-flush-bytecode'],
+];
+
 /**
  * For tests. Chromium's headless shell has the same web engine without the browser around it, and without a GPU to emulate
  * it paints directly. Together they save a fifth of the processor time.
@@ -48,12 +57,12 @@ export const launchOptions = () => ({ executablePath: chromium(), args: [`--disa
 export const testLaunchOptions = () => ({
   executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium() ?? 'chromium',
   args: [
-    ...launchOptions().args,
+    // A script that is compiled while it arrives bypasses the cache of compiled scripts.
+    `--disable-features=${[...UNUSED_FEATURES, 'ScriptStreaming']}`,
     '--disable-gpu',
     // Fewer processes. Only the last `--enable-features` counts, and the first of these is Playwright's.
     ...['--process-per-site', '--in-process-gpu', '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2'],
-    // A test's page does not live long enough to repay optimising its WebAssembly.
-    '--js-flags=--liftoff-only --wasm-lazy-validation --min-semi-space-size=16',
+    `--js-flags=${V8_FLAGS_FOR_TESTS}`,
   ],
 });
 

@@ -4,6 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { setViewport } from './chromium.mjs';
 import { faultsOfStep, find, goToStep, illegibleTexts, openStory, provideChecks } from './legibility.mjs';
 import { openPage, openSite, waitForEngine } from './site.mjs';
 
@@ -30,7 +31,7 @@ after(async () => {
  */
 async function surround({ width = 1280, height = 800, text = '100%', ...media }) {
   const { page } = opened;
-  await page.setViewportSize({ width, height });
+  await setViewport(page, { width, height });
   await page.emulateMedia({ media: 'screen', forcedColors: 'none', colorScheme: 'light', ...media });
   await page.evaluate((text) => document.documentElement.style.setProperty('font-size', text), text);
 }

@@ -1,11 +1,10 @@
 // No rule of axe is broken: in both themes, in three sizes, with every panel and dialog open.
 
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { openSite, waitForEngine, withPage } from './site.mjs';
+import { loadAxe } from './accessibility.mjs';
+import { openSite, withBorrowedPage } from './site.mjs';
 
-const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 let site;
 
 before(async () => {
@@ -113,13 +112,13 @@ const openings = [
 for (const colorScheme of ['light', 'dark']) {
   for (const [name, [width, height]] of Object.entries(sizes)) {
     test(`axe finds nothing, whatever is open, ${colorScheme}, ${name}`, async () => {
-      await withPage(
+      await withBorrowedPage(
         site,
         { viewport: { width, height }, colorScheme, reducedMotion: 'reduce', driven: true },
+        site.firstStory,
         async (page) => {
-          await waitForEngine(page);
           await page.getByLabel('Place in the run').press('Shift+ArrowRight');
-          await page.addScriptTag({ path: axe });
+          await loadAxe(page);
           assert.deepEqual(await faults(page), []);
           for (const { name, open, place, close } of openings) {
             await open(page);

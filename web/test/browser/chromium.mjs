@@ -2,12 +2,16 @@
 // One Chromium for all test files of a process, and contexts whose pages start quickly.
 //
 // A page in a new context starts a renderer process, which then compiles the page's scripts and Playwright's. Pages of one
-// context share a renderer while any of them is open (`--process-per-site`), so an idle page keeps one ready.
+// context share a renderer while any of them is open (`--process-per-site`), so an idle page keeps one ready. That page also
+// holds the WebAssembly modules, so that the functions compiled for one test are there for the next.
 
 import { chromium } from 'playwright-core';
 import { testLaunchOptions } from '../../../tools/browser.mjs';
 
-/** @import { Browser, BrowserContextOptions } from 'playwright-core' */
+/** @import { Browser, BrowserContextOptions, Page, ViewportSize } from 'playwright-core' */
+
+/** Playwright's. */
+const DEFAULT_VIEWPORT = { width: 1280, height: 720 };
 
 /** @type {Promise<Browser> | undefined} */
 let launched;
@@ -42,11 +46,11 @@ const warmContexts = new WeakMap();
  * @param {BrowserContextOptions} options
  */
 export async function newPage(browser, address, options) {
-  const { viewport, colorScheme = 'light', reducedMotion = 'no-preference', ...others } = options;
+  const { viewport = DEFAULT_VIEWPORT, colorScheme = 'light', reducedMotion = 'no-preference', ...others } = options;
   const { hasTouch = false, permissions, ...contextOptions } = others;
   if (Object.keys(contextOptions).length > 0) return browser.newPage(options);
   const contexts = warmContexts.get(browser) ?? [];
-  const starting = contexts[Number(hasTouch)] ?? warmContext(browser, hasTouch);
+  const starting = contexts[Number(hasTouch)] ?? warmContext(browser, address, hasTouch);
   contexts[Number(hasTouch)] = starting;
   warmContexts.set(browser, contexts);
   const warm = await starting;
@@ -54,8 +58,6 @@ export async function newPage(browser, address, options) {
 
   warm.isTaken = true;
   const { context, idle } = warm;
-  const idleAddress = new URL('idle.html', address).href;
-  if (idle.url() !== idleAddress) await idle.goto(idleAddress);
   const popups = context.pages().filter((page) => page !== idle);
   await Promise.all([
     idle.evaluate(() => localStorage.clear()),
@@ -65,14 +67,33 @@ export async function newPage(browser, address, options) {
   if (permissions) await context.grantPermissions(permissions);
   const page = await context.newPage();
   page.once('close', () => Object.assign(warm, { isTaken: false }));
-  await Promise.all([viewport && page.setViewportSize(viewport), page.emulateMedia({ colorScheme, reducedMotion })]);
+  await Promise.all([viewport && setViewport(page, viewport), page.emulateMedia({ colorScheme, reducedMotion })]);
   return page;
 }
 
-/** @param {Browser} browser @param {boolean} hasTouch */
-async function warmContext(browser, hasTouch) {
-  const context = await browser.newContext({ hasTouch });
+/**
+ * Like `page.setViewportSize`, but Chromium then rasterises only one pixel of each frame. Layout, hit testing and screenshots
+ * have the whole viewport.
+ * @param {Page} page @param {ViewportSize} viewport
+ */
+export async function setViewport(page, viewport) {
+  const [session] = await Promise.all([page.context().newCDPSession(page), page.setViewportSize(viewport)]);
+  // The command is deprecated. Without it the tests are only slower.
+  await session.send('Emulation.setVisibleSize', { width: 1, height: 1 }).catch(() => {});
+}
+
+/** @param {Browser} browser @param {string} address @param {boolean} hasTouch */
+async function warmContext(browser, address, hasTouch) {
+  // Most pages have this size, and need not be resized.
+  const viewport = hasTouch ? { width: 390, height: 844 } : { width: 1280, height: 800 };
+  const context = await browser.newContext({ hasTouch, viewport });
   const idle = await context.newPage();
   await idle.route('**/idle.html', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html>' }));
+  await idle.goto(`${address}idle.html`);
+  await idle.evaluate(async () => {
+    const files = ['wasm', 'planner.wasm', 'loss.wasm'].map((ending) => `highwater-playground.${ending}`);
+    const modules = await Promise.all(files.map((file) => WebAssembly.compileStreaming(fetch(file))));
+    Object.assign(globalThis, { modules });
+  });
   return { context, idle, isTaken: false };
 }

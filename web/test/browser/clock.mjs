@@ -8,32 +8,48 @@ import assert from 'node:assert/strict';
 
 /** The longest step that the page takes in one frame. */
 const FRAME_MS = 100;
-/** Of playing, before `playUntil` gives up. */
-const LONGEST_PLAY_MS = 600_000;
+/** How often `playUntil` looks for its goal before it gives up. */
+const MOST_LOOKS = 2000;
 
 /**
- * Call it before the page is loaded. Frames still come, but all with the same time.
+ * Call it before the page is loaded. Frames still come, but all with the same time. An animation asks for each frame during the
+ * one before, and would draw the same picture sixty times a second, so after its first frames it gets only two a second.
  * @param {Page} page
  */
 export function driveClock(page) {
   return page.addInitScript(() => {
+    const [PROMPT_FRAMES, LATE_FRAME_MS] = [3, 500];
     const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame];
+    /** @type {Map<number, { callback: FrameRequestCallback, framesBefore: number, frame?: number, timer?: number }>} */
     const pending = new Map();
-    let now = 0;
+    let [now, lastId] = [0, 0];
+    /** During a callback, how many frames its animation has had. Otherwise 0. */
+    let framesSoFar = 0;
     /** @param {number} id */
     const call = (id) => {
-      const callback = pending.get(id);
+      const entry = pending.get(id);
+      if (entry === undefined) return;
       cancelAnimationFrame(id);
-      callback?.(now);
+      framesSoFar = entry.framesBefore + 1;
+      try {
+        entry.callback(now);
+      } finally {
+        framesSoFar = 0;
+      }
     };
     globalThis.requestAnimationFrame = (callback) => {
-      const id = request(() => call(id));
-      pending.set(id, callback);
+      const id = ++lastId;
+      const entry = { callback, framesBefore: framesSoFar };
+      const requestFrame = () => Object.assign(entry, { frame: request(() => call(id)) });
+      if (framesSoFar < PROMPT_FRAMES) requestFrame();
+      else Object.assign(entry, { timer: setTimeout(requestFrame, LATE_FRAME_MS) });
+      pending.set(id, entry);
       return id;
     };
     globalThis.cancelAnimationFrame = (id) => {
+      cancel(pending.get(id)?.frame ?? 0);
+      clearTimeout(pending.get(id)?.timer);
       pending.delete(id);
-      cancel(id);
     };
     /** @param {number} ms */
     const nextFrame = (ms) => {
@@ -60,15 +76,51 @@ export function playFor(page, ms) {
 }
 
 /**
- * Lets the page play until a locator is visible, or until a function gives true.
+ * Plays in strides until one of them changes more than the clock, the scrubber and the messages on their way, or until `mostMs`
+ * have passed. It saves looking at the page after each stride, which costs ten times as much as playing it.
+ * @param {Page} page
+ * @param {{ strideMs: number, mostMs: number }} times
+ * @returns {Promise<number>} the milliseconds played
+ */
+export function playToNextChange(page, times) {
+  return page.evaluate(
+    async ({ strideMs, mostMs, frameMs }) => {
+      /** @param {MutationRecord} record */
+      const isChange = ({ target, attributeName, oldValue }) => {
+        const element = target instanceof Element ? target : target.parentElement;
+        if (element?.closest('.st-motion, .clock')) return false;
+        if (attributeName === null) return true;
+        return !element?.closest('.playhead, .rail, .scrubber') && element?.getAttribute(attributeName) !== oldValue;
+      };
+      let hasChanged = false;
+      const observer = new MutationObserver((records) => {
+        hasChanged ||= records.some(isChange);
+      });
+      const everything = { subtree: true, childList: true, characterData: true, attributeOldValue: true };
+      for (const { shadowRoot } of document.querySelectorAll('highwater-playground'))
+        if (shadowRoot) observer.observe(shadowRoot, everything);
+      let played = 0;
+      for (; !hasChanged && played < mostMs; played += strideMs)
+        for (let ms = 0; ms < strideMs; ms += frameMs) await nextFrame(frameMs);
+      observer.disconnect();
+      return played;
+    },
+    { ...times, frameMs: FRAME_MS },
+  );
+}
+
+/**
+ * Lets the page play until a locator is visible, or until a function gives true. To wait for a message on its way, pass a
+ * function: it is called after every stride.
  * @param {Page} page
  * @param {Locator | (() => Promise<boolean>)} goal
  */
 export async function playUntil(page, goal) {
   const isReached = typeof goal === 'function' ? goal : () => goal.first().isVisible();
-  const stride = 3 * FRAME_MS;
-  for (let played = 0; !(await isReached()); played += stride) {
-    assert.ok(played < LONGEST_PLAY_MS, `playing never led to ${goal}`);
-    await playFor(page, stride);
+  const strideMs = 3 * FRAME_MS;
+  const mostMs = typeof goal === 'function' ? strideMs : 10 * strideMs;
+  for (let looks = 0; !(await isReached()); looks++) {
+    assert.ok(looks < MOST_LOOKS, `playing never led to ${goal}`);
+    await playToNextChange(page, { strideMs, mostMs });
   }
 }

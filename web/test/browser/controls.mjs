@@ -2,7 +2,7 @@
 // The controls of the page, used as a person uses them.
 
 import { playFor, playUntil } from './clock.mjs';
-import { of, waitForEngine, withPage } from './site.mjs';
+import { of, waitForEngine, withBorrowedPage } from './site.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
 
@@ -82,15 +82,14 @@ export async function sendFromForm(within, key) {
 export const unfold = (within, name = 'More actions') => menu(within).locator('summary').getByText(name).click();
 
 /**
- * Like `withPage`, with the engine loaded and the details open.
- * @param {object} site
+ * The first story in a borrowed page, with the engine loaded and the details open.
+ * @param {Awaited<ReturnType<typeof import('./site.mjs').openSite>>} site
  * @param {object} options
  * @param {(page: Page) => Promise<void>} work
  */
 export function withDetails(site, options, work) {
-  return withPage(site, options, async (page) => {
+  return withBorrowedPage(site, options, site.firstStory, async (page) => {
     await openDetails(page);
-    await waitForEngine(page);
     await work(page);
   });
 }

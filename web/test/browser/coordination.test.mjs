@@ -6,7 +6,7 @@ import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playFor, playUntil } from './clock.mjs';
 import { control, desktop, entry, headline, openTool, phone } from './controls.mjs';
-import { openPage, openSite, shown, waitForEngine } from './site.mjs';
+import { openSite, withBorrowedPage } from './site.mjs';
 import { collisions, isInViewport, recordOn } from './visibility.mjs';
 
 /** @import { Page } from 'playwright-core' */
@@ -22,21 +22,12 @@ after(() => site.close());
  * @param {string} query
  * @param {(page: Page) => Promise<void>} work
  */
-async function visit(query, work, options = desktop) {
-  const { page, problems } = await openPage(site, options);
-  try {
-    await page.goto(site.address + query);
-    await shown(page);
-    await work(page);
-    assert.deepEqual(problems, []);
-  } finally {
-    await page.close();
-  }
+function visit(query, work, options = desktop) {
+  return withBorrowedPage(site, options, site.address + query, work);
 }
 
 /** @param {Page} page @param {string | RegExp} name */
 async function fromClusterMenu(page, name) {
-  await waitForEngine(page);
   await openTool(page, 'Cluster');
   await entry(page, name).click();
 }
@@ -53,12 +44,14 @@ const mark = (page, words) => page.locator('.st-mark').getByText(words);
 
 test('free play gets three controllers, which vote, go on without one and stop without two', () =>
   visit('', async (page) => {
-    await waitForEngine(page);
+    // This is the file's first test, so its page is new.
     const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
     assert.doesNotMatch(scripts.join(), /extension/);
     await fromClusterMenu(page, /^3$/);
     await control(page, 'Crash: controller 1').click();
-    await playUntil(page, page.locator('.st-label').getByText('vote for me', { exact: true }));
+    await playUntil(page, () =>
+      page.locator('.st-label').getByText('vote for me', { exact: true }).first().isVisible(),
+    );
     await playUntil(page, headline(page, /Controller [23] is active/));
     await control(page, 'Crash: controller 2').click();
     await playUntil(page, headline(page, 'no majority'));
@@ -91,7 +84,6 @@ test('a member waits for a transaction, and 100 internal partitions leave the st
 
 test('the keyboard reaches a group, whose member can crash and return', () =>
   visit('?story=a_commit_marker_leaves_a_lag_of_1&at=stuck', async (page) => {
-    await waitForEngine(page);
     const member = page.locator('[data-look~="member"] > div');
     await member.press('ArrowUp');
     await page.keyboard.press('Enter');
@@ -112,13 +104,13 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
   }));
 
 test('at their key moments, stories show every log and nothing covers anything', async () => {
-  for (const [story, sign = ''] of [
-    ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch[data-doomed]'],
-    ['combined_nodes_lose_two_of_three&at=stuck', '.st-voter[data-state="down"]'],
-    ['a_group_reads_again_what_it_could_not_commit&at=unnoticed', '.st-mark[data-mark="saved"]'],
-    ['an_abandoned_transaction_blocks_read_committed&at=blocked', '.st-mark[data-mark="stable"]'],
-  ])
-    for (const options of [desktop, { ...phone, colorScheme: 'dark' }]) {
+  for (const options of [desktop, { ...phone, colorScheme: 'dark' }])
+    for (const [story, sign = ''] of [
+      ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch[data-doomed]'],
+      ['combined_nodes_lose_two_of_three&at=stuck', '.st-voter[data-state="down"]'],
+      ['a_group_reads_again_what_it_could_not_commit&at=unnoticed', '.st-mark[data-mark="saved"]'],
+      ['an_abandoned_transaction_blocks_read_committed&at=blocked', '.st-mark[data-mark="stable"]'],
+    ]) {
       const check = async (/** @type {Page} */ page) => {
         await page.locator(sign).first().waitFor();
         await playFor(page, 100);

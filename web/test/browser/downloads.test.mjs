@@ -120,12 +120,11 @@ const failureNotice = (page) => page.getByText(/could not be loaded|did not work
 
 /** Polls until one of the conditions holds, and gives its index. @param {(() => Promise<unknown>)[]} conditions */
 async function firstOf(...conditions) {
-  for (
-    const deadline = Date.now() + Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
-    Date.now() < deadline;
-    await sleep(50)
-  ) {
+  const deadline = Date.now() + Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
+  // Each look at the page costs processor time, so the pauses grow.
+  for (let pauseMs = 100; Date.now() < deadline; pauseMs = Math.min(2 * pauseMs, 400)) {
     for (const [index, holds] of conditions.entries()) if (await holds().catch(() => false)) return index;
+    await sleep(pauseMs);
   }
   throw new Error(`none of these came true: ${conditions.join(', ')}`);
 }

@@ -2,25 +2,15 @@
 // highwater.html and the one-file script, opened from file:// with the network switched off.
 
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
-import { chromium } from 'playwright-core';
-import { testLaunchOptions } from '../../../tools/browser.mjs';
+import { after, test } from 'node:test';
 import { pasted, writeOneFileForms } from '../fixtures/one_file_forms.mjs';
+import { useChromium } from './chromium.mjs';
 import { playUntil } from './clock.mjs';
 import { chooseStory, control, desktop, headline, openTool, playToRest } from './controls.mjs';
 import { of, openPage, shown, waitForEngine } from './site.mjs';
 
-/** @type {Awaited<ReturnType<typeof writeOneFileForms>>} */
-let files;
-/** @type {import('playwright-core').Browser} */
-let browser;
-before(async () => {
-  [browser, files] = await Promise.all([
-    chromium.launch(/** @type {import('playwright-core').LaunchOptions} */ (testLaunchOptions())),
-    writeOneFileForms(),
-  ]);
-});
-after(() => browser.close());
+const [{ browser, release }, files] = await Promise.all([useChromium(), writeOneFileForms()]);
+after(release);
 
 /**
  * The work must cause no error, and no request but for `allowed` and what the page makes itself.

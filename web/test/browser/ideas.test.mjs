@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { control, desktop, headline, openTool } from './controls.mjs';
-import { openPage, openSite, waitForEngine } from './site.mjs';
+import { openSite, withBorrowedPage } from './site.mjs';
 
 let site;
 
@@ -29,13 +29,7 @@ const rows = readFileSync('web/test/fixtures/ideas.md', 'utf8')
     words,
   }));
 
-async function withStoryAt(name, at, work) {
-  const { page, problems } = await openPage(site, desktop);
-  await page.goto(`${site.address}?story=${name}&at=${at}`);
-  await work(page);
-  assert.deepEqual(problems, []);
-  await page.close();
-}
+const withStoryAt = (name, at, work) => withBorrowedPage(site, desktop, `${site.address}?story=${name}&at=${at}`, work);
 
 test('the table has all 24 ideas', () => {
   assert.deepEqual(
@@ -77,7 +71,6 @@ test('the metrics of an outage rise in the order of its severity, and a peak lea
 
 test('the first story explains its refused fetches, and ends without any', () =>
   withStoryAt('the_life_of_a_batch', 'fenced', async (page) => {
-    await waitForEngine(page);
     const marks = page.locator('.board').getByText('FENCED_LEADER_EPOCH').filter({ visible: true });
     await marks.first().waitFor();
     await page.locator('.caption').getByText('FENCED_LEADER_EPOCH').waitFor();

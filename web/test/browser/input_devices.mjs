@@ -16,15 +16,19 @@ export const tap = (target) => target.tap();
  */
 export async function type(target) {
   const { keyboard } = target.page();
+  // Finding a control by its role costs more than a key press, so it is found again only if the page has replaced it.
+  let element = await target.elementHandle();
   for (let presses = 0; presses < 60; presses++) {
-    const key = await target.evaluate((wanted) => {
+    const key = await element?.evaluate((wanted) => {
+      if (!wanted.isConnected) return undefined;
       if (wanted.matches(':focus')) return 'Enter';
       if (wanted.closest('[role=radiogroup]:focus-within')) return 'ArrowDown';
       const focused = /** @type {ShadowRoot} */ (wanted.getRootNode()).activeElement;
       const isPast = focused !== null && focused.compareDocumentPosition(wanted) & Node.DOCUMENT_POSITION_PRECEDING;
       return isPast ? 'Shift+Tab' : 'Tab';
     });
-    await keyboard.press(key);
+    if (key === undefined) element = await target.elementHandle();
+    else await keyboard.press(key);
     if (key === 'Enter') return;
   }
   assert.fail(`the keyboard never reaches ${target}`);

@@ -7,6 +7,7 @@ import { course as chapters } from '../../../tools/course.mjs';
 import { course, page, stories } from '../../../tools/translations/english.mjs';
 import { fluentEntries } from '../../../tools/translations/fluent.mjs';
 import { entriesOf, languages, messages, readJson } from '../../../tools/translations/languages.mjs';
+import { setViewport } from './chromium.mjs';
 import { desktop } from './controls.mjs';
 import { find, illegibleTexts, openStory, provideChecks } from './legibility.mjs';
 import { of, openEmbed, openPage, openSite, shown, waitForEngine } from './site.mjs';
@@ -138,7 +139,7 @@ async function stepsIn(code) {
   const steps = new Map();
   const nextLevel = translated(code, 'page', 'frame.ts pageWords', 'Next level');
   for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
-    await page.setViewportSize(viewport);
+    await setViewport(page, viewport);
     for (const name of storyNames) {
       const text = storyText(name);
       const ids = [...text.matchAll(/^say (\S+)/gm)].map(([, id]) => id);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { playFor } from './clock.mjs';
+import { playFor, playToNextChange } from './clock.mjs';
 import { click, tap, type } from './input_devices.mjs';
 import { of, openPage, openSite, waitForEngine } from './site.mjs';
 import { headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
@@ -40,9 +40,9 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       await use(target);
     };
     const within = async (seconds, locator) => {
-      for (let ms = 0; !(await isInViewport(locator)); ms += 200) {
+      for (let ms = 0; !(await isInViewport(locator)); ) {
         assert.ok(ms < seconds * 1000, `not seen within ${seconds} s: ${locator}`);
-        await playFor(page, 200);
+        ms += await playToNextChange(page, { strideMs: 200, mostMs: seconds * 1000 - ms });
       }
     };
     const told = (words) => page.locator('.st-told .st-list', { hasText: words });

@@ -1,5 +1,6 @@
 // @ts-check
 // The page takes the engine from its xz copy, and from the plain file if a server does not have that.
+// The tests' server has an xz file of its own, so the one that ships is given here.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -12,7 +13,7 @@ after(() => site.close());
 const packed = readFileSync('dist/highwater-playground.wasm.xz');
 
 for (const { name, answer, fetched } of [
-  { name: 'is served', answer: null, fetched: ['xz'] },
+  { name: 'is served', answer: { body: packed }, fetched: ['xz'] },
   { name: 'is missing', answer: { status: 404 }, fetched: ['xz', 'wasm'] },
   { name: 'is answered with a page', answer: { contentType: 'text/html', body: 'Home' }, fetched: ['xz', 'wasm'] },
   { name: 'is cut off', answer: { body: packed.subarray(0, packed.length >> 1) }, fetched: ['xz', 'wasm'] },
@@ -22,7 +23,7 @@ for (const { name, answer, fetched } of [
     /** @type {string[]} */
     const endings = [];
     page.on('request', (request) => endings.push(...(request.url().match(/(?<=\.)xz$|(?<=playground\.)wasm$/) ?? [])));
-    if (answer !== null) await page.route('**/*.xz', (route) => route.fulfill(answer));
+    await page.route('**/*.xz', (route) => route.fulfill(answer));
     await page.goto(site.firstStory);
     await waitForEngine(page);
     assert.deepEqual(endings, fetched);

@@ -28,7 +28,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
   await shown(page);
   await page.getByRole('button', { name: 'Details', exact: true }).click();
   await page.getByRole('tab', { name: 'Why' }).click();
-  const slider = page.getByLabel('Place in the run');
+  await page.getByLabel('Place in the run').focus();
   const tops = new Set();
   let [moments, before] = [0, -1];
   while ((await of(page, 'position')) !== before) {
@@ -39,7 +39,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
     assert.ok(top >= from && bottom <= to, `${where}: ${top} to ${bottom}, seen from ${from} to ${to}`);
     tops.add(Math.round(to - top));
     moments += 1;
-    await slider.press('Shift+ArrowRight');
+    await page.keyboard.press('Shift+ArrowRight');
   }
   assert.ok(moments > 15, `${moments} moments`);
   assert.equal(tops.size, 1, [...tops].join(', '));
@@ -56,8 +56,8 @@ test('on a phone it follows the answer, and can be scrolled to above the control
   await page.goto(`${site.address}?story=every_replica_down_then_back`);
   await shown(page);
   await page.getByRole('button', { name: 'Details', exact: true }).click();
-  const slider = page.getByLabel('Place in the run');
-  for (let i = 0; i < 30; i++) await slider.press('Shift+ArrowRight');
+  await page.getByLabel('Place in the run').focus();
+  for (let i = 0; i < 30; i++) await page.keyboard.press('Shift+ArrowRight');
   await page.getByRole('tab', { name: 'Why' }).tap();
   const answer = await page.locator('.why').boundingBox();
   const table = await page.locator('.positions').boundingBox();

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor } from './clock.mjs';
 import { control, desktop, openTool, playUntilLogged, runText } from './controls.mjs';
-import { of, openSite, waitForEngine, withPage } from './site.mjs';
+import { of, openSite, withBorrowedPage } from './site.mjs';
 
 let site;
 
@@ -20,8 +20,7 @@ const send = (page) => control(form(page), 'Send').click();
 const storyWith = (topics) => `cluster brokers=3\n${topics}\nproducer shop\nbegin\nrun 1s\n`;
 
 function withForm(work) {
-  return withPage(site, desktop, async (page) => {
-    await waitForEngine(page);
+  return withBorrowedPage(site, desktop, site.firstStory, async (page) => {
     await openTool(page, 'Produce');
     await page.getByText('Many records, size, headers').click();
     await work(page);

@@ -1,10 +1,14 @@
 // @ts-check
 // Serves dist on loopback under a sub-path, as a plain static host does. Vite's preview server would do, but importing it
 // and compressing each response take a tenth of the browser tests' time.
+//
+// One file differs from dist. Decompressing the engine would take a fifth of each page load, so its xz file is served with the
+// same module stored uncompressed. `packed_engine.test.mjs` loads the file that ships.
 
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
+import { storedXz } from './stored_xz.mjs';
 
 const BASE = '/some/where/';
 /** @type {Record<string, string>} */
@@ -18,22 +22,51 @@ const TYPES = {
   '.wasm': 'application/wasm',
 };
 
-export async function serveDist() {
+/** @type {ReturnType<typeof startServer> | undefined} */
+let started;
+
+/**
+ * The one server of this process, which ends with it. With one address for all test files, the browser keeps their scripts
+ * cached and compiled.
+ */
+export function serveDist() {
+  started ??= startServer();
+  return started;
+}
+
+async function startServer() {
+  /** @type {Map<string, { headers: Record<string, string>, body: string }>} */
+  const ownPages = new Map();
+  const engine = storedXz(await readFile('dist/highwater-playground.wasm'));
+  /** @param {string} file */
+  const read = (file) =>
+    file === 'highwater-playground.wasm.xz' ? engine : readFile(join('dist', file)).catch(() => null);
+
   const server = createServer(async ({ url = '' }, response) => {
     // Parsing resolves any `..` in the path.
     const { pathname } = new URL(url, 'http://127.0.0.1');
     const file = pathname.slice(BASE.length) || 'index.html';
-    const body = pathname.startsWith(BASE) ? await readFile(join('dist', file)).catch(() => null) : null;
+    const ownPage = ownPages.get(file);
+    const body = pathname.startsWith(BASE) ? (ownPage?.body ?? (await read(file))) : null;
+    const headers = {
+      'content-type': TYPES[extname(file)] ?? 'application/octet-stream',
+      ...(ownPage?.headers ?? { 'cache-control': 'max-age=3600' }),
+    };
     if (body === null) response.writeHead(404).end();
-    else response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'application/octet-stream' }).end(body);
+    else response.writeHead(200, headers).end(body);
   });
   await new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(null)));
+  server.unref();
   const { port } = /** @type {import('node:net').AddressInfo} */ (server.address());
   return {
     address: `http://127.0.0.1:${port}${BASE}`,
-    close() {
-      server.close();
-      server.closeAllConnections();
+    /**
+     * Adds a page beside the files of dist, or replaces the one of that name. Playwright's `route` would do, but it slows every
+     * request of the page and switches the cache off.
+     * @param {string} file @param {string} body @param {Record<string, string>} [headers]
+     */
+    servePage(file, body, headers = {}) {
+      ownPages.set(file, { body, headers });
     },
   };
 }

@@ -1,26 +1,35 @@
 // Serves the built page on loopback under a sub-path, and starts Chromium.
 
 import assert from 'node:assert/strict';
-import { newPage, useChromium } from './chromium.mjs';
+import { isDeepStrictEqual } from 'node:util';
+import { newPage, setViewport, useChromium } from './chromium.mjs';
 import { driveClock } from './clock.mjs';
 import { serveDist } from './server.mjs';
 
 /** Only a test that fails waits this long; a busy machine must not. */
 const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
 
-/** Serves dist and opens a browser; `close` ends both. */
+/** Serves dist and opens a browser; `close` closes the pages and releases the browser. */
 export async function openSite() {
-  const server = await serveDist();
+  const { address, servePage } = await serveDist();
   const { browser, release } = await useChromium();
   /** @type {import('playwright-core').Page[]} */
   const pages = [];
-  const { address } = server;
   return {
     address,
     firstStory: `${address}?story=the_life_of_a_batch`,
     browser,
+    servePage,
+    /**
+     * The borrowed page that was given back last.
+     * @type {{ key: string, opened: Awaited<ReturnType<typeof openPage>> } | null}
+     */
+    spare: null,
     /** @param {import('playwright-core').BrowserContextOptions} options */
     async newPage(options) {
+      // The spare page would keep the warm context taken.
+      await this.spare?.opened.page.close();
+      this.spare = null;
       const page = await newPage(browser, address, options);
       pages.push(page);
       return page;
@@ -28,7 +37,6 @@ export async function openSite() {
     async close() {
       await Promise.all(pages.map((page) => page.close()));
       await release();
-      server.close();
     },
   };
 }
@@ -51,19 +59,25 @@ export async function openPage(site, { driven = false, prepare, ...options } = {
   return { page, problems };
 }
 
+/**
+ * Serves an embedding page with this body in place of the one before, and returns its address.
+ * @param {string} [policy] A content security policy.
+ */
+export function serveEmbed(site, body, policy) {
+  site.servePage(
+    'embed.html',
+    `<!doctype html><html lang="en"><title>Embed</title><link rel="icon" href="data:," /><script type="module" src="highwater-playground.js"></script>${body}</html>`,
+    policy === undefined ? {} : { 'content-security-policy': policy },
+  );
+  return `${site.address}embed.html`;
+}
+
 /** Opens an embedding page with this body and records the files that it requests. */
 export async function openEmbed(site, body, { policy, ...options } = {}) {
   const { page, problems } = await openPage(site, options);
   const asked = [];
   page.on('request', (request) => asked.push(new URL(request.url()).pathname.split('/').pop()));
-  await page.route('**/embed.html*', (route) =>
-    route.fulfill({
-      contentType: 'text/html; charset=utf-8',
-      headers: policy === undefined ? {} : { 'content-security-policy': policy },
-      body: `<!doctype html><html lang="en"><title>Embed</title><link rel="icon" href="data:," /><script type="module" src="highwater-playground.js"></script>${body}</html>`,
-    }),
-  );
-  await page.goto(`${site.address}embed.html`);
+  await page.goto(serveEmbed(site, body, policy));
   return { page, problems, asked };
 }
 
@@ -78,6 +92,61 @@ export async function withPage(site, options, work) {
   } finally {
     await page.close();
   }
+}
+
+/**
+ * For tests that are not about loading: a page that shows this address. If the page that was given back last has the same
+ * options, it is not loaded again but gets a new body, and so a new element. A test must therefore leave no routes, listeners or
+ * replaced globals behind. `giveBack` fails if there was an error in the console.
+ */
+export async function borrowPage(site, options, address) {
+  const { viewport, colorScheme = 'light', ...fixedOptions } = options;
+  const key = JSON.stringify([new URL(address).pathname, fixedOptions]);
+  const spare = site.spare?.key === key ? site.spare.opened : null;
+  const opened = spare ?? (await openPage(site, options));
+  const { page, problems } = opened;
+  site.spare = null;
+  if (spare === null) await page.goto(address);
+  else {
+    if (!isDeepStrictEqual(viewport, page.viewportSize())) await setViewport(page, viewport);
+    await page.emulateMedia({ media: null, colorScheme });
+    await page.evaluate(replaceBody, address);
+  }
+  const giveBack = async () => {
+    await page.evaluate(emptyPage);
+    await page.mouse.move(0, 0);
+    site.spare = { key, opened };
+    assert.deepEqual(problems.splice(0), []);
+  };
+  return { page, giveBack };
+}
+
+/** Runs in the page: removes the element, and what it or a test has stored or set. */
+function emptyPage() {
+  document.body.replaceChildren();
+  document.documentElement.removeAttribute('style');
+  localStorage.clear();
+  sessionStorage.clear();
+}
+
+/** Runs in the page: takes the address and the body of another page, and keeps the scripts. */
+async function replaceBody(address) {
+  const source = new DOMParser().parseFromString(await (await fetch(address)).text(), 'text/html');
+  history.replaceState(null, '', address);
+  document.body = source.body;
+}
+
+/** Does `work` in a borrowed page, once the engine has taken over. */
+export async function withBorrowedPage(site, options, address, work) {
+  const { page, giveBack } = await borrowPage(site, options, address);
+  try {
+    await waitForEngine(page);
+    await work(page);
+  } catch (error) {
+    await page.close();
+    throw error;
+  }
+  await giveBack();
 }
 
 /** Reads a property of the page's element. */

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
-import { of, openEmbed, openPage, openSite, shown, waitForEngine, withPage } from './site.mjs';
+import { borrowPage, of, openPage, openSite, serveEmbed, shown, waitForEngine, withPage } from './site.mjs';
 import { collisions, headline, isInViewport, recordOn, rowOf, visibleTexts } from './visibility.mjs';
 
 let site;
@@ -23,11 +23,9 @@ const THREE =
 async function embed(t, { story, attributes = 'style="height:100vh"', width = 1280, height = 800 }) {
   const script = story === undefined ? '' : `<script type="text/x-highwater">${story}\nbegin\nrun 1ms</script>`;
   const body = `<body style="margin:0"><highwater-playground ${attributes}>${script}</highwater-playground>`;
-  const { page, problems } = await openEmbed(site, body, { viewport: { width, height }, driven: true });
-  t.after(async () => {
-    await page.close();
-    assert.deepEqual(problems, []);
-  });
+  const options = { viewport: { width, height }, driven: true };
+  const { page, giveBack } = await borrowPage(site, options, serveEmbed(site, body));
+  t.after(giveBack);
   await shown(page);
   return page;
 }

@@ -7,6 +7,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import groups from '../../../crates/scenario/stories.json' with { type: 'json' };
+import { setViewport } from './chromium.mjs';
 import {
   faultsOfStep,
   find,
@@ -42,11 +43,15 @@ const stories = groups
  */
 async function walk({ name, text, andBack }) {
   const element = /** @type {any} */ (document.querySelector('highwater-playground'));
-  // The markup without what an eye would miss, such as labels for screen readers and how far a timer has run.
+  // The markup without what an eye would miss, such as labels for screen readers and how far a timer has run,
+  // and without the label for the time that has passed.
   const looks = () =>
     find('.st-stage')
       .outerHTML.replace(/<!--.*?-->/g, '')
-      .replace(/<span class="unseen">.*?<\/span>| (aria-\w+|title|tabindex|stroke-dasharray)="[^"]*"/g, '');
+      .replace(
+        /<span class="(unseen|st-elapsed)">.*?<\/span>| (aria-\w+|title|tabindex|stroke-dasharray)="[^"]*"/g,
+        '',
+      );
 
   await openStory(name);
   const faults = [];
@@ -77,7 +82,7 @@ async function walk({ name, text, andBack }) {
 
 /** @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) => Promise<void>} */
 const withStage = async (width, height, work) => {
-  await opened.page.setViewportSize({ width, height });
+  await setViewport(opened.page, { width, height });
   await work(opened.page);
   assert.deepEqual(opened.problems, []);
 };

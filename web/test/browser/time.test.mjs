@@ -16,7 +16,7 @@ import {
   withDetails,
 } from './controls.mjs';
 import { openStory } from './legibility.mjs';
-import { of, openEmbed, openSite, withPage } from './site.mjs';
+import { of, openSite, serveEmbed, withBorrowedPage, withPage } from './site.mjs';
 
 let site;
 
@@ -31,11 +31,10 @@ const seconds = async (page) => Number.parseFloat(await page.locator('.clock').t
 async function withStory(lines, work, options = desktop) {
   const story = `# A story of this test.\n# Source: none.\ncluster brokers=3\ntopic t assignment=1,2,3/2,3,1 min.insync.replicas=2\nproducer p acks=all enable.idempotence=false retries=0\nbegin\n${lines}`;
   const body = `<highwater-playground style="display:block;height:780px"><script type="text/x-highwater">${story}</script></highwater-playground>`;
-  const { page, problems } = await openEmbed(site, body, options);
-  await openDetails(page);
-  await work(page);
-  assert.deepEqual(problems, []);
-  await page.close();
+  await withBorrowedPage(site, options, serveEmbed(site, body), async (page) => {
+    await openDetails(page);
+    await work(page);
+  });
 }
 
 test('where nothing happens for six minutes playing stops, says what is scheduled next, and leads there', async () => {

@@ -22,7 +22,7 @@ async function goTo(page, words) {
   await slider(page).press('End');
   for (let i = 0; i < 80; i++) {
     if ((await lines.textContent()).match(words)) return;
-    await slider(page).press('Shift+ArrowLeft');
+    await page.keyboard.press('Shift+ArrowLeft');
   }
   assert.fail(`no line says ${words}`);
 }
