@@ -97,6 +97,8 @@ async function playLevel({ name, text, nextLevel }) {
   const all = (selector) => /** @type {HTMLElement[]} */ ([...find('.playground').querySelectorAll(selector)]);
   const press = async (button) => {
     button.click();
+    // A press may start playing. What its first frames do must not depend on whether the browser has had time for them.
+    for (const _ of [1, 2, 3]) await nextFrame(0);
     await new Promise((resolve) => setTimeout(resolve));
   };
   element?.setAttribute('learn', name);

@@ -7,7 +7,7 @@ import { GifReader } from 'omggif';
 import { PNG } from 'pngjs';
 import { seriousViolations } from './accessibility.mjs';
 import { control, crashBroker, desktop, slider } from './controls.mjs';
-import { of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
+import { of, openEmbed, openPage, openSite, shown, withBorrowedPage, withPage } from './site.mjs';
 
 const clipboard = { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] };
 let site;
@@ -221,7 +221,7 @@ test('a part that cannot be loaded is said to be missing, and the run goes on', 
 });
 
 test('by keyboard: tabs by arrows, Escape closes and gives the focus back', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withBorrowedPage(site, desktop, site.firstStory, async (page) => {
     await control(page, 'Share').focus();
     await page.keyboard.press('Enter');
     await dialog(page).waitFor();
@@ -245,7 +245,7 @@ for (const [name, options] of [
   ['dark, on a phone', { ...desktop, viewport: { width: 390, height: 844 }, colorScheme: 'dark' }],
 ]) {
   test(`axe has nothing serious to say of any tab, ${name}; and nothing is cut off`, async () => {
-    await withPage(site, options, async (page) => {
+    await withBorrowedPage(site, options, site.firstStory, async (page) => {
       for (const name of ['Link', 'Embed', 'Story', 'Picture', 'Text', 'Sequence']) {
         await share(page, name);
         assert.equal(await seriousViolations(page), '', name);
