@@ -110,7 +110,7 @@ fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryErr
     let Some(attempt) = runner.attempt.take() else { return Ok(()) };
     for line in attempt.challenge.ending.iter().chain(&rest) {
         let from = runner.mark();
-        match runner.line(line, false) {
+        match runner.shared_line(line.clone(), false) {
             Err(error) if exceeds_limit(&error) => return Err(error),
             // A failed line that advanced the run is kept, so that the replay plays it too.
             Err(_) if runner.mark() != from => {

@@ -97,7 +97,7 @@ impl Attempt {
         if self.ending.is_some() {
             return refuse("the ending has been played; go back to try something else".into());
         }
-        if line.command == Command::Finish {
+        if matches!(line.command, Command::Finish) {
             if self.challenge.ending.is_empty() {
                 return refuse("it has no ending; let time run instead".into());
             }

@@ -136,12 +136,13 @@ impl Runner {
         Mark { position: self.history.position(), time: self.history.world().cluster.now.0 }
     }
 
-    /// Carries out one line.
+    /// Carries out a copy of one line.
     pub fn line(&mut self, line: &Line, is_user_action: bool) -> Outcome {
         self.shared_line(Arc::new(line.clone()), is_user_action)
     }
 
-    fn shared_line(&mut self, line: Arc<Line>, is_user_action: bool) -> Outcome {
+    /// Carries out one line. The page's engine uses only this form, which keeps `Command::clone` out of its module.
+    pub fn shared_line(&mut self, line: Arc<Line>, is_user_action: bool) -> Outcome {
         self.start_line(line, is_user_action)?;
         self.resume(u64::MAX).map(drop)
     }

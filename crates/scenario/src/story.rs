@@ -70,7 +70,7 @@ impl Story {
 
     /// Whether the story has a `trace all` line, which makes its output list every step.
     pub fn traces_all(&self) -> bool {
-        self.lines.iter().any(|line| line.command == Command::TraceAll)
+        self.lines.iter().any(|line| matches!(line.command, Command::TraceAll))
     }
 }
 

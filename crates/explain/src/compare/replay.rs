@@ -244,9 +244,10 @@ impl<'a> Replay<'a> {
         if let Command::RunUntil { max, .. } | Command::Settle { max } = &mut line.command {
             *max = deadline.saturating_sub(before.time).min(*max);
         }
-        let mut result = self.runner.line(&line, false);
+        let at = line.at;
+        let mut result = self.runner.shared_line(line.into(), false);
         if result.is_ok() && self.now() > deadline {
-            result = Err(StoryError::new(Code::NeverHappened, line.at, text, "it ends too late"));
+            result = Err(StoryError::new(Code::NeverHappened, at, text, "it ends too late"));
         }
         if result.is_ok() {
             self.declared = declared;
@@ -321,8 +322,10 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
         let mut either_undecided = false;
         for run in [&mut *first, &mut *second] {
             let command = Command::RunTo { time, steps: None };
-            let line = Line { command, group: Group::Time, ..(*run.executed[0].line).clone() };
-            run.line(&line, false).ok()?;
+            // The wait is in no story, so it borrows the place and text of the run's first line.
+            let Line { at, ref text, lab, .. } = *run.executed[0].line;
+            let line = Line { at, text: text.clone(), group: Group::Time, lab, command, tool: None, racks: Vec::new() };
+            run.shared_line(line.into(), false).ok()?;
             either_undecided |= is_undecided(run);
         }
         Some(either_undecided)

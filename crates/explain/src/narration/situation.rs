@@ -55,7 +55,7 @@ impl<'a> Situation<'a> {
         let caption = session.captions().iter().rfind(|caption| caption.at.position <= position);
         // On the page, a story caption after this position replaces the narration. `finish`, which ends a challenge, plays
         // lines with captions, so for it even a caption after its first step counts.
-        let first_narrated = act.from.position + u64::from(act.line.command != Command::Finish);
+        let first_narrated = act.from.position + u64::from(!matches!(act.line.command, Command::Finish));
         if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
         }

@@ -47,7 +47,7 @@ fn mistakes_say_what_is_expected() {
     for (lines, expected) in mistakes {
         let outcome =
             Story::parse(&format!("cluster brokers=2\n{lines}")).and_then(|story| scenario::runner::run(&story));
-        assert_eq!(outcome.err().map(|error| error.expected).as_deref(), Some(expected));
+        assert_eq!(outcome.err().map(|error| error.expected.clone()).as_deref(), Some(expected));
     }
 }
 

@@ -67,7 +67,7 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
     let other = Story::parse(&texts.join("\n")).map_err(fails)?;
     let mut runner = Runner::for_story(&other);
     for line in &other.lines {
-        match runner.line(line, false) {
+        match runner.shared_line(line.clone(), false) {
             // What the story waits for may not happen in this run.
             Err(error) if !matches!(error.code, Code::NeverHappened | Code::NotSettled) => return Err(fails(error)),
             _ => {}
@@ -85,7 +85,7 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
 pub fn start_of_challenge(story: &Story) -> Result<Option<Runner>, StoryError> {
     let Some(last) = story.lines.iter().rposition(|line| line.group == Group::Challenges) else { return Ok(None) };
     let mut runner = Runner::for_story(story);
-    story.lines[..=last].iter().try_for_each(|line| runner.line(line, false))?;
+    story.lines[..=last].iter().try_for_each(|line| runner.shared_line(line.clone(), false))?;
     Ok(Some(runner))
 }
 
@@ -104,12 +104,12 @@ fn run_generated_line(runner: &mut Runner, text: &str) -> Result<(), StoryError>
     declared.declare_despite_error("cluster");
     declared.declare_despite_error("challenge");
     let line = line(challenge_of(runner).at.0, text, &mut declared)?.expect("it is not empty");
-    runner.line(&line, true)
+    runner.shared_line(line.into(), true)
 }
 
 fn play(start: &Runner, lines: &Lines) -> Result<Runner, StoryError> {
     let mut runner = start.clone();
-    lines.iter().try_for_each(|line| runner.line(line, true))?;
+    lines.iter().try_for_each(|line| runner.shared_line(line.clone(), true))?;
     Ok(runner)
 }
 
@@ -191,7 +191,7 @@ impl Search {
         let challenge = challenge_of(from);
         for allowed in challenge.moves.iter().filter(|_| max_moves > 0) {
             let mut runner = from.clone();
-            if runner.line(&allowed.line, true).is_err() {
+            if runner.shared_line(allowed.line.clone(), true).is_err() {
                 continue;
             }
             let length = self.path.len();

@@ -4,6 +4,7 @@
 //! translated. Stories are untrusted input: an error is a `Result`, never a panic.
 
 use std::fmt;
+use std::ops::Deref;
 
 macro_rules! codes {
     ($($(#[$doc:meta])* $variant:ident = $id:literal $phrase:literal),* $(,)?) => {
@@ -80,9 +81,12 @@ codes! {
     TooMuchWork = "too-much-work" "this story exceeds the work limit for automatic playback: {}",
 }
 
-/// An error and its location.
+/// An error and its location. It is boxed, so that each `?` passes on a pointer and does not copy the fields.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct StoryError {
+pub struct StoryError(Box<ErrorDetails>);
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct ErrorDetails {
     pub code: Code,
     /// Counted from 1.
     pub line: u32,
@@ -97,13 +101,52 @@ pub struct StoryError {
 impl StoryError {
     /// `at` is the line and the column.
     pub fn new(code: Code, at: (u32, u32), found: impl Into<String>, expected: impl Into<String>) -> Self {
-        StoryError { code, line: at.0, column: at.1, found: found.into(), expected: expected.into() }
+        StoryError(Box::new(ErrorDetails {
+            code,
+            line: at.0,
+            column: at.1,
+            found: found.into(),
+            expected: expected.into(),
+        }))
+    }
+
+    #[must_use]
+    pub fn with_code(mut self, code: Code) -> Self {
+        self.0.code = code;
+        self
+    }
+
+    #[must_use]
+    pub fn with_column(mut self, column: u32) -> Self {
+        self.0.column = column;
+        self
+    }
+
+    /// Moves the error to the right, for a text that was read apart from its line.
+    #[must_use]
+    pub fn shifted_by(mut self, columns: u32) -> Self {
+        self.0.column += columns;
+        self
+    }
+
+    #[must_use]
+    pub fn with_expected(mut self, expected: String) -> Self {
+        self.0.expected = expected;
+        self
     }
 
     /// The message without line and column.
     pub fn message(&self) -> String {
         let separator = if self.code == Code::NotPossible { ':' } else { ';' };
         format!("{}{separator} {}", self.code.phrase().replacen("{}", &self.found, 1), self.expected)
+    }
+}
+
+impl Deref for StoryError {
+    type Target = ErrorDetails;
+
+    fn deref(&self) -> &ErrorDetails {
+        &self.0
     }
 }
 

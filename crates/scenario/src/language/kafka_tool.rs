@@ -50,7 +50,7 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
     let has_throttles = declared.has_throttles;
     let mut parse = |equivalent: &str| match plain_line(at.0, equivalent, declared) {
         Ok(line) => Ok(line.expect("a tool writes no empty line")),
-        Err(error) => Err(StoryError { column: at.1, ..error }),
+        Err(error) => Err(error.with_column(at.1)),
     };
     let (group, lab, command) = match effect {
         Effect::Query(Some(Tool::ReassignmentVerify(plan))) if has_throttles => {

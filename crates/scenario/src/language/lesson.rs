@@ -99,7 +99,7 @@ fn quoted_text(args: &mut Args<'_>, name: &str) -> (String, At) {
 pub(super) fn quoted_formula(args: &mut Args<'_>, name: &str) -> Result<Formula, StoryError> {
     let (text, at) = quoted_text(args, name);
     let formula = tokens(at.0, &text).and_then(|words| Formula::read(&words, (at.0, 0), args.declared));
-    formula.map_err(|error| StoryError { column: at.1 + error.column, ..error })
+    formula.map_err(|error| error.shifted_by(at.1))
 }
 
 /// Reads the lines that an argument holds, separated by `;`. A line that fails `is_allowed` is an error with the text
@@ -117,7 +117,7 @@ pub(super) fn quoted_lines(
     let (mut lines, mut column) = (Vec::new(), at.1);
     for piece in text.split(';') {
         let read = line(at.0, piece, &mut declared);
-        if let Some(mut read) = read.map_err(|error| StoryError { column: column + error.column, ..error })? {
+        if let Some(mut read) = read.map_err(|error| error.shifted_by(column))? {
             read.at.1 += column;
             if !is_allowed(&read) {
                 return Err(StoryError::new(Code::NotPossible, read.at, format!("use {} here", read.text), allowed));

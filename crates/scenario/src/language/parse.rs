@@ -59,7 +59,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
         read_arguments(&mut args, number, list).map_err(|error| match suggest_second_word(&words) {
             // `run untill …` was taken for `run` with a wrong time.
             Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
-                StoryError { expected: meant, ..error }
+                error.with_expected(meant)
             }
             _ => error,
         })?;

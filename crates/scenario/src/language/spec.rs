@@ -186,7 +186,7 @@ macro_rules! accessors {
             $(pub fn $accessor(&mut self, name: &str) -> Option<$type> {
                 match self.take(name) {
                     Some((Value::$variant(value), _)) => Some(value),
-                    Some((other, _)) => unreachable!("{} of {} was read as {other:?}", name, self.command.name),
+                    Some(_) => unreachable!("{} of {} was read as another kind of value", name, self.command.name),
                     None => None,
                 }
             })*

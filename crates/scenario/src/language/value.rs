@@ -253,7 +253,7 @@ impl Kind {
             Kind::Focus if text.contains('@') => read_record(text, at, declared),
             Kind::Focus => read_entity(text, at, declared).or_else(|error| {
                 let expected = || format!("expected {}", self.describe());
-                Sign::named(text).map(Value::Sign).ok_or_else(|| StoryError { expected: expected(), ..error })
+                Sign::named(text).map(Value::Sign).ok_or_else(|| error.with_expected(expected()))
             }),
             Kind::Duration => duration(text).map(Value::Duration).ok_or_else(bad),
             Kind::Count { least, most } => read_count(text, at, least, most),
@@ -276,7 +276,7 @@ impl Kind {
             Kind::Replicas | Kind::Ids => read_replicas(text, self, at, declared).map(Value::Replicas),
             Kind::Amount(amount) => amount.read(text, at),
             Kind::Side => read_side(text, at, declared),
-            Kind::Rack if text.contains(',') => Err(StoryError { expected: "expected one rack".into(), ..bad() }),
+            Kind::Rack if text.contains(',') => Err(bad().with_expected("expected one rack".into())),
             Kind::Rack | Kind::Racks => {
                 let racks: Vec<String> = text.split(',').map(String::from).collect();
                 match racks
@@ -304,7 +304,7 @@ impl Kind {
             Kind::Word(words) => match words.contains(&text) {
                 true => Ok(Value::Text(text.into())),
                 false => Err(did_you_mean(text, words.iter().copied())
-                    .map_or_else(bad, |expected| StoryError { expected, ..bad() })),
+                    .map_or_else(bad, |expected| bad().with_expected(expected))),
             },
         }
     }
@@ -398,7 +398,7 @@ fn read_server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, 
         None if declared.is_role(text) => Ok(NodeName::Role(text.into())),
         None => read_broker(text, at, declared).map_err(|error| {
             match declared.quorum.as_ref().and_then(|quorum| did_you_mean(text, quorum.names())) {
-                Some(expected) => StoryError { code: Code::UnknownNode, expected, ..error },
+                Some(expected) => error.with_code(Code::UnknownNode).with_expected(expected),
                 None => error,
             }
         }),

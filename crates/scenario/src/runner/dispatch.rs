@@ -20,8 +20,13 @@ impl Runner {
         if let Some(tool) = &line.tool {
             return self.tool_line(line, tool).map(Some);
         }
+        self.dispatch(&line.command, line)
+    }
+
+    /// `command` is that of `line`, or one of the commands that it stands for.
+    pub(super) fn dispatch(&mut self, command: &Command, line: &Line) -> Result<Option<String>, StoryError> {
         let at = line.at;
-        match &line.command {
+        match command {
             Command::Cluster(cluster) => self.cluster(cluster, at),
             Command::AddBroker { id, config } => self.add_broker(*id, config, at),
             Command::Quorum(command) => self.quorum_command(command, at),
@@ -111,14 +116,14 @@ impl Runner {
             Command::Capacity { brokers, bytes } => {
                 brokers.iter().try_for_each(|&broker| self.operate(Operation::Capacity { broker, bytes: *bytes }, at))
             }
-            Command::Crash(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Crash),
-            Command::Stop(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Stop),
+            Command::Crash(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Crash),
+            Command::Stop(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Stop),
             Command::Start(names) => {
-                self.on_nodes(&self.targets(names, line), at, &Operation::Start)?;
+                self.on_nodes(&self.targets(names, command, line), at, &Operation::Start)?;
                 names.iter().try_for_each(|name| self.resume_reading(name, at))
             }
-            Command::Pause(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Pause),
-            Command::Resume(names) => self.on_nodes(&self.targets(names, line), at, &Operation::Resume),
+            Command::Pause(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Pause),
+            Command::Resume(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Resume),
             Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::PowerLoss)),
             Command::LoseDisk(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::Lost)),
             Command::SlowDisk { brokers, per_append } => {
@@ -130,7 +135,7 @@ impl Runner {
                 self.operate(Operation::Retention { broker, partition, below: Offset(*below) }, at)
             }
             Command::Roll { brokers, wait, max } => {
-                self.targets(brokers, line).iter().try_for_each(|name| self.restart(name, *wait, *max, at))
+                self.targets(brokers, command, line).iter().try_for_each(|name| self.restart(name, *wait, *max, at))
             }
             Command::Configure { process, settings } => self.configure(process, settings, at),
             Command::Rule { rule, on } => self.operate(Operation::SwitchRule { rule: *rule, on: *on }, at),

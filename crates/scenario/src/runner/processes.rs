@@ -48,8 +48,8 @@ impl Runner {
 
     /// The processes that a line acts on. For a rack, brokers that are already in the wanted state are skipped,
     /// unless all of them are: then the line should fail and say why.
-    pub(super) fn targets(&self, names: &[NodeName], line: &Line) -> Vec<NodeName> {
-        let applies = |name: &&NodeName| can_apply(&line.command, name, &self.history.world().cluster);
+    pub(super) fn targets(&self, names: &[NodeName], command: &Command, line: &Line) -> Vec<NodeName> {
+        let applies = |name: &&NodeName| can_apply(command, name, &self.history.world().cluster);
         match !line.racks.is_empty() && names.iter().any(|name| applies(&name)) {
             true => names.iter().filter(applies).cloned().collect(),
             false => names.to_vec(),
@@ -60,11 +60,8 @@ impl Runner {
     /// It fails only if none of them is possible.
     pub(super) fn for_each_member(&mut self, commands: &[Command], line: &Line) -> Outcome {
         let mut errors = Vec::new();
-        // `Command::Given` is a placeholder that the loop replaces.
-        let mut member = Line { command: Command::Given, ..line.clone() };
         for command in commands {
-            member.command = command.clone();
-            match self.command(&member) {
+            match self.dispatch(command, line) {
                 Err(error) if error.code != Code::NotPossible => return Err(error),
                 result => errors.extend(result.err()),
             }

@@ -78,7 +78,10 @@ fn every_solution_wins_with_ten_seeds() {
         for_each("challenge", |name, text| {
             assert!(!text.contains("seed=") && text.contains("\ncluster "), "{name}");
             let outcome = check_solution(&start(&text.replace("\ncluster ", &format!("\ncluster seed={seed} ")))?);
-            outcome.map_err(|error| StoryError { found: format!("seed {seed}: {}", error.found), ..error })
+            outcome.map_err(|error| {
+                let found = format!("seed {seed}: {}", error.found);
+                StoryError::new(error.code, (error.line, error.column), found, &error.expected)
+            })
         });
     }
 }

@@ -7,7 +7,7 @@ use scenario::story::Story;
 const CLUSTER: &str = "cluster brokers=3 offsets.topic.num.partitions=1";
 
 fn play(lines: &str) -> Result<Runner, String> {
-    Story::parse(&format!("{CLUSTER}{lines}")).and_then(|story| run(&story)).map_err(|error| error.expected)
+    Story::parse(&format!("{CLUSTER}{lines}")).and_then(|story| run(&story)).map_err(|error| error.expected.clone())
 }
 
 #[test]

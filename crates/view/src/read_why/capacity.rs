@@ -67,7 +67,9 @@ impl WhyContext<'_> {
             return fact(CapacityFact::NoBacklog { broker: broker.0, partition: self.partition_name(id) });
         };
         let fetching = self.fetching(id, leader, broker);
-        if fetching.starts_with(&backlog) { fetching } else { [backlog, fetching].concat() }
+        let first = fetching.first().map(|cause| &cause.because);
+        let starts_with_backlog = matches!(first, Some(Because::Capacity { fact: CapacityFact::Backlog { .. } }));
+        if starts_with_backlog { fetching } else { [backlog, fetching].concat() }
     }
 
     fn backlog_fact(

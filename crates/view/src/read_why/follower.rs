@@ -1,6 +1,8 @@
 //! Explains why a follower is behind its leader (its process, its metadata, or its current fetch), and predicts when it
 //! will leave the ISR.
 
+use std::mem::discriminant;
+
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::{Micros, SimTime};
@@ -110,7 +112,8 @@ impl WhyContext<'_> {
         let partition = self.partition_name(id);
         if let Some(obstacle) = self.proposal_obstacle(leader.id) {
             let needs = Because::IsrNeedsController { leader: leader.id.0, partition };
-            chain.retain(|cause| cause.because != obstacle);
+            // A quorum without a leader may be both why the session does not end and the obstacle. It is told once.
+            chain.retain(|cause| discriminant(&cause.because) != discriminant(&obstacle));
             chain.extend([needs, obstacle].map(Into::into));
             return chain;
         }

@@ -75,7 +75,7 @@ fn request_produce(args: &mut Args<'_>) -> BuildResult {
                 StoryError::new(Code::BadValue, at, quoted(&text), "expected 0, 1, all or another small number")
             })?),
         },
-        Some((other, _)) => unreachable!("acks was read as {other:?}"),
+        Some(_) => unreachable!("acks was read as another kind of value"),
     };
     let timeout = args.duration("timeout").map_or(DEFAULT_TIMEOUT_MS, |micros| (micros / 1_000) as i64);
     let records = records(args)?;
