@@ -23,6 +23,12 @@ const codeSize = [
   '-unroll-partial-threshold=0',
 ].map((option) => `-Cllvm-args=${option}`);
 
+/**
+ * LLVM inlines a function with one caller whatever its size. The large stack frames that result have many different offsets
+ * and locals, and compress badly. So a function whose frame has more bytes than this is not inlined.
+ */
+const smallFrames = '-Cllvm-args=-inline-max-stacksize=32';
+
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
@@ -31,7 +37,7 @@ export function buildEngine() {
   const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
-    CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : [...remapped(), ...simd]), ...codeSize].join('\x1f'),
+    CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : [...remapped(), ...simd, smallFrames]), ...codeSize].join('\x1f'),
   });
   buildWasmTools();
   must(node, ['tools/finish_modules.mjs', profile]);

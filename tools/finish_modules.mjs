@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from './command.mjs';
+import { withFixedFramePointer } from './frame_pointer.mjs';
 import { wasmTools } from './wasm_tools.mjs';
 
 const profile = process.argv[2];
@@ -21,8 +22,9 @@ const modules = [
     crate: 'bindings',
     // The page starts a fresh instance of the engine when one has panicked.
     glue: ['--experimental-reset-state-function'],
-    // Sorting by name brings similar functions together, which compresses better.
-    passes: ['--reorder-functions-by-name'],
+    // All three make the module compress better. Sorting by name brings similar functions together. The alignment of a load or
+    // store is only a hint. Runs of zeros cost less than the addresses of the many data segments that would leave them out.
+    passes: ['--reorder-functions-by-name', '--dealign', '--skip-pass=memory-packing'],
   },
   // These two load on demand. wasm-opt would add half a minute to the build, and make their downloads only 1 % smaller.
   { name: 'planner', crate: 'planner_bindings', glue: withoutNames, passes: null },
@@ -46,7 +48,8 @@ const run = (program, args) => promisify(execFile)(program, args, { cwd: root })
 /** @param {typeof modules[number]} module */
 async function finish({ name, crate, glue, passes }) {
   const compiled = join(root, `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`);
-  const inputs = [compiled, join(root, 'package-lock.json'), new URL(import.meta.url)];
+  const scripts = [import.meta.url, './frame_pointer.mjs'].map((script) => new URL(script, import.meta.url));
+  const inputs = [compiled, join(root, 'package-lock.json'), ...scripts];
   const hash = inputs.reduce((sum, file) => sum.update(readFileSync(file)), createHash('sha256')).digest('hex');
   const stamp = join(folder, `.${name}-built-from`);
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return;
@@ -59,6 +62,7 @@ async function finish({ name, crate, glue, passes }) {
     // Higher levels take longer, and the packed module gets hardly smaller.
     const options = ['--low-memory-unused', '-O1', ...passes, ...features];
     await run(process.execPath, ['node_modules/binaryen/bin/wasm-opt', ...options, file, '-o', file]);
+    writeFileSync(file, withFixedFramePointer(readFileSync(file)));
   }
   writeFileSync(stamp, hash);
 }

@@ -14,6 +14,8 @@ mod narration;
 mod opening;
 mod request;
 
+// Linking this crate installs its allocator.
+use allocator as _;
 pub use opening::{open, start_opening};
 use replication::base::time::Micros;
 use serde::Serialize;
@@ -22,10 +24,6 @@ use view::lane::Columns;
 use view::session_view::{self, SessionView};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
 
 /// Runs once, when the module is instantiated: a panic then says where it happened in the browser's console.
 #[wasm_bindgen(start)]
