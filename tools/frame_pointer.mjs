@@ -17,7 +17,7 @@ const OP = { localGet: 0x20, localTee: 0x22, globalGet: 0x23, i32Const: 0x41, i3
 /** Subtracts the frame's size from the stack pointer, and keeps the result in a local. */
 const PROLOGUE = [OP.globalGet, OP.i32Const, OP.i32Sub, OP.localTee];
 
-/** @typedef {{ opcode: number, bytes: Uint8Array, local?: number }} Instruction */
+/** @typedef {{ opcode: number, bytes: Uint8Array, local: number | undefined }} Instruction */
 
 /** @param {Uint8Array} module @returns {Uint8Array} */
 export function withFixedFramePointer(module) {
