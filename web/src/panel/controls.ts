@@ -1,8 +1,9 @@
 // Small controls and DOM helpers that all panels share.
 
+import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, type nothing, type TemplateResult } from 'lit/html.js';
-import type { ScreenRect, Tab } from '../model/intent';
+import type { ScreenRect, Send, Tab } from '../model/intent';
 import type { ShownRun, State } from '../model/state';
 import { pageWords } from '../text/page';
 import { type Icon, icon } from './icon';
@@ -136,4 +137,9 @@ export async function copyText(text: string): Promise<boolean> {
   } catch {
     return false;
   }
+}
+
+/** Switches an optional layer of the stage on or off. */
+export function layerCheckbox(label: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean, send: Send) {
+  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, shown: !isShown })} /> ${label}</label>`;
 }

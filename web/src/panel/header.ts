@@ -1,14 +1,13 @@
 // The header: the main navigation, the Tools menu and Share. The CSS class `way` gives a button the header's flat look.
 
 import { guard } from 'lit/directives/guard.js';
-import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { initialConsole } from '../model/console';
 import type { Intent, Send } from '../model/intent';
 import { hasOverview, offersOverview } from '../model/picture';
 import type { State } from '../model/state';
 import { pageWords as words } from '../text/page';
-import { button, toolsButtonOf } from './controls';
+import { button, layerCheckbox, toolsButtonOf } from './controls';
 import { lazyPanels } from './on_demand';
 
 type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
@@ -82,11 +81,6 @@ export function viewSwitches(state: State, className: string, send: Send): Templ
   const toggle = (kind: 'overview' | 'internals', isOn: boolean) =>
     html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]} @click=${() => send({ kind, shown: !isOn })}>${words.viewSwitches[kind]}</button>`;
   return html`${offersOverview(state) ? toggle('overview', hasOverview(state)) : nothing}${toggle('internals', state.internals)}`;
-}
-
-/** Switches an optional layer of the stage on or off. */
-export function layerCheckbox(label: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean, send: Send) {
-  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, shown: !isShown })} /> ${label}</label>`;
 }
 
 /** Puts the menu below its button. */

@@ -12,8 +12,7 @@ import type { State } from '../model/state';
 import type { Term } from '../text/glossary';
 import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells, ledgerWords as words } from '../text/ledger';
 import { say } from '../text/messages';
-import { choiceButtons, closeButton, optionsFromLabels, toolsButtonOf } from './controls';
-import { layerCheckbox } from './header';
+import { choiceButtons, closeButton, layerCheckbox, optionsFromLabels, toolsButtonOf } from './controls';
 import { costTables } from './ledger_costs';
 import { withTerms } from './terms';
 
