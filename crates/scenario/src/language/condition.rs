@@ -444,7 +444,7 @@ impl Subject {
         if matches!(declared.clients.get(text), Some(Client::Producer(_))) {
             return Ok(Subject::Producer(text.into()));
         }
-        if declared.consumer(text, at).is_ok() {
+        if matches!(declared.clients.get(text), Some(Client::Consumer)) {
             return Ok(Subject::Consumer(text.into()));
         }
         if declared.requests.contains(text) {

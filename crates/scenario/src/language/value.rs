@@ -407,9 +407,12 @@ fn read_server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, 
 
 /// Any process by its name.
 pub fn node(text: &str, declared: &Declarations) -> Option<NodeName> {
-    read_server(text, (0, 0), declared)
-        .ok()
-        .or_else(|| declared.clients.contains_key(text).then(|| NodeName::Client(text.into())))
+    // Most words name no server, and for those `read_server` would spend its time on an error message.
+    let may_be_server = text.strip_prefix(['b', 'c']).and_then(parse_unsigned).is_some() || declared.is_role(text);
+    if may_be_server && let Ok(server) = read_server(text, (0, 0), declared) {
+        return Some(server);
+    }
+    declared.clients.contains_key(text).then(|| NodeName::Client(text.into()))
 }
 
 /// Reads a name such as `orders-0`. Fails unless the story has declared this partition.
