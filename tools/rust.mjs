@@ -1,5 +1,5 @@
 // @ts-check
-// The native Rust steps of `npm test`. Clippy's driver is the compiler, so one compilation serves the lints and the tests.
+// The native Rust steps of `npm test`. One compilation serves the lints and the tests: see rustc_for_tests.sh.
 //
 //   node tools/rust.mjs compile    builds the tests, and fails on any warning
 //   node tools/rust.mjs test       runs them; further arguments go to `cargo test`
@@ -13,8 +13,10 @@ const env = {
   // Cargo locks its folder. With a folder of their own, these steps run beside the WebAssembly build.
   CARGO_TARGET_DIR: join(root, 'target/tests'),
 };
+// tools/wasm_pack.mjs lints and tests `bindings`. Its tests need a browser, so a native build of it would run nothing.
+const packages = ['--workspace', '--exclude', 'bindings', '--features', 'cli/lab'];
 // Without `--tests`, rustdoc would parse every crate once more to find that it has no doc tests.
-const cargoTest = ['test', '--locked', '--workspace', '--features', 'cli/lab', '--tests', '--no-fail-fast'];
+const cargoTest = ['test', '--locked', ...packages, '--tests', '--no-fail-fast'];
 
 /** Warnings are read from Cargo's report and not denied, so that the tests can still run. */
 function compile() {
@@ -29,7 +31,7 @@ function compile() {
     .split('\n')
     .filter((line) => line.startsWith('{"reason":"compiler-message"'))
     .map((line) => JSON.parse(line).message.rendered);
-  // A crate is compiled with and without its tests, and each time gets the same warnings.
+  // A crate is compiled with and without its tests, and each time gets the compiler's own warnings.
   for (const diagnostic of new Set(diagnostics)) console.error(diagnostic);
   if (status !== 0) throw new Stop('The Rust code does not compile.');
   if (diagnostics.length > 0) throw new Stop('The Rust code has warnings.');

@@ -1,9 +1,10 @@
 // @ts-check
 // `wasm-pack test --headless BROWSER crates/bindings` with the pinned wasm-pack of tools/wasm, which it builds if needed.
+// It also fails on a Clippy warning in that crate.
 
-import { delimiter, dirname } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { chromedriver } from './browser.mjs';
-import { must, script } from './command.mjs';
+import { must, root, script } from './command.mjs';
 import { buildWasmTools, wasmTools } from './wasm_tools.mjs';
 
 await script(() => {
@@ -13,5 +14,6 @@ await script(() => {
   const PATH = [wasmTools, ...drivers, process.env.PATH].join(delimiter);
   must('wasm-pack', ['test', '--headless', ...process.argv.slice(2), '--mode', 'no-install', 'crates/bindings'], {
     PATH,
+    RUSTC_WORKSPACE_WRAPPER: join(root, 'tools/rustc_for_tests.sh'),
   });
 });

@@ -1,4 +1,4 @@
-//! The exports, called in a real browser. Natively these tests are compiled and linted, but not run.
+//! The exports, called in a real browser.
 //!
 //! No test here may fetch several files at once. The test runner's server (tiny_http 0.12) gives each connection a
 //! thread for its lifetime, and in a burst it queues more connections than it has idle threads. The last ones then wait

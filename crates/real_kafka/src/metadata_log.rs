@@ -137,7 +137,7 @@ impl MetadataLog {
         let (leader, leader_epoch, partition_epoch) = (int(fields)?, int(fields)?, int(fields)?);
         if version >= 1 {
             let directories = array(fields, uuid)?;
-            debug_assert_eq!(directories.len(), replicas.len());
+            assert_eq!(directories.len(), replicas.len());
         }
         let tags = tags(fields)?;
         let list = |tag: u32| tags.get(&tag).and_then(|bytes| ints(&mut bytes.clone())).unwrap_or_default();

@@ -163,7 +163,7 @@ impl Replay {
     pub(super) fn client(&mut self) -> ClientId {
         let name = format!("lab-{}", self.next_tag + 1);
         let added = self.operate(Operation::AddClient { name: name.as_str().into(), kind: ClientKind::Admin });
-        debug_assert!(added.is_ok());
+        assert!(added.is_ok());
         self.cluster().client_named(&name).expect("it was just added")
     }
 
