@@ -55,9 +55,19 @@ fn with_seed(seed: u64) -> WorkloadConfig {
     WorkloadConfig { seed, ..WorkloadConfig::default() }
 }
 
+/// With a rule switched off, an ordinary history would compare whole logs after every step. `violations` replays such a
+/// run with checks of its own, so the quicker check-only mode is enough.
+fn start(config: WorkloadConfig) -> Workload {
+    let mut run = Workload::start(config);
+    if run.config.without.is_some() {
+        run.history.check_every_step();
+    }
+    run
+}
+
 /// Every kind of fault in turn, with records in between.
 fn run_with_every_fault(config: WorkloadConfig) -> Workload {
-    let mut run = Workload::start(WorkloadConfig { consumer: true, ..config });
+    let mut run = start(WorkloadConfig { consumer: true, ..config });
     run.produce_for(SECOND);
     run.operate(Operation::Crash(NodeId::Broker(BrokerId(1))));
     run.produce_for(Micros(12_000_000));
@@ -175,7 +185,7 @@ fn the_scoped_diff_equals_the_full_diff() {
 /// A leader is cut off from everything except its producer and keeps accepting acks=1 writes while another leader is
 /// elected. It then returns with records that no other replica has.
 fn divergent_run(config: WorkloadConfig) -> Workload {
-    let mut run = Workload::start(WorkloadConfig { partitions: 1, acks: Acks::Leader, ..config });
+    let mut run = start(WorkloadConfig { partitions: 1, acks: Acks::Leader, ..config });
     run.produce_for(SECOND);
     let cluster = &run.history.world().cluster;
     let partition = cluster.partitions()[0];
@@ -270,7 +280,7 @@ fn refused_run(config: WorkloadConfig) -> Workload {
 
 /// While a transaction is open, responses to the idempotent producer are lost and then the leader crashes.
 fn retried_batches_run(config: WorkloadConfig) -> Workload {
-    let mut run = Workload::start(WorkloadConfig { partitions: 1, consumer: true, ..config });
+    let mut run = start(WorkloadConfig { partitions: 1, consumer: true, ..config });
     run.produce_for(SECOND);
     let (partition, leader) = first_partition_and_leader(&run);
     let producer = ProducerIdAndEpoch { id: 4_000, epoch: 0 };
