@@ -85,10 +85,10 @@ function recordedAct(engine, story, line) {
   const start = { ...frameAt(session, at.position, session.timeline(0).partitions), narration: null };
   const end = session.act(at.position, `run to ${FIRST_ACT_AT}us\n${line}`);
   const ahead = session.fork();
-  ahead.runOn(FIRST_ACT_HORIZON);
+  ahead.extendBy(FIRST_ACT_HORIZON);
   const lastMoment = Math.max(end.time, ahead.timeline(0).moments.at(-3));
   ahead.free();
-  session.runOn(lastMoment + FREE_PLAY_MARGINS.after - end.time);
+  session.extendBy(lastMoment + FREE_PLAY_MARGINS.after - end.time);
   const afterAct = (_, timeline) => positions(session, timeline, FREE_PLAY_MARGINS).filter((one) => one > at.position);
   const reel = recording(
     session,
@@ -96,7 +96,7 @@ function recordedAct(engine, story, line) {
     (position) => ({ narration: narrationWithText(session.narration(position)) }),
     start,
   );
-  const byHand = session.byHand();
+  const byHand = session.userActsText();
   session.free();
   return { line, at, end, reel: { ...reel, byHand, text: reel.text.slice(story.length) } };
 }
@@ -129,7 +129,7 @@ function recording(session, positionsOf, more = () => ({}), start = { board: nul
     return [position, clock.now, frame, ...(isLast ? [] : [session.board(position + 1, wholeBoard([])).time])];
   });
   // Asking for one event gives all of its instant.
-  const happened = recorded.flatMap((at) => session.happened(at, 1).filter(({ position }) => position === at));
+  const happened = recorded.flatMap((at) => session.latestEvents(at, 1).filter(({ position }) => position === at));
   return {
     text: session.text(),
     times,

@@ -117,7 +117,7 @@ class Checker {
     this.#result.stories += 1;
     let errors: unknown[];
     try {
-      errors = this.#engine.mistakes(story.text);
+      errors = this.#engine.findErrors(story.text);
       if (errors.length === 0) {
         const output = this.#engine.checkStory(story.text);
         if (addsOutput || separatorIndex(story) >= 0) this.#compareOutput(file, story, output);

@@ -52,9 +52,9 @@ impl Shell {
     }
 
     /// Whether the input is unfinished and continues on another line.
-    #[wasm_bindgen(js_name = needsMore)]
+    #[wasm_bindgen(js_name = isIncomplete)]
     #[must_use]
-    pub fn needs_more(&self, text: &str) -> bool {
+    pub fn is_incomplete(&self, text: &str) -> bool {
         console::needs_more(text)
     }
 

@@ -9,7 +9,7 @@ use crate::{Session, request, to_js, to_u64};
 
 #[wasm_bindgen]
 impl Session {
-    /// The events of `Session::happened`, as lines of the event log.
+    /// The events of `Session::latest_events`, as lines of the event log.
     pub fn log(&mut self, position: f64, count: u32) -> JsValue {
         to_js(&explain::event::log(&self.view.latest_events(to_u64(position), count as usize)))
     }

@@ -8,8 +8,9 @@ use crate::{Session, to_js, to_u64};
 
 #[wasm_bindgen]
 impl Session {
+    #[wasm_bindgen(js_name = predictionQuestions)]
     #[must_use]
-    pub fn asks(&self) -> JsValue {
+    pub fn prediction_questions(&self) -> JsValue {
         to_js(&lesson::asks(&self.view))
     }
 

@@ -12,6 +12,7 @@ mod in_browser;
 mod lesson;
 mod narration;
 mod opening;
+mod released_names;
 mod request;
 
 // Linking this crate installs its allocator.
@@ -67,9 +68,9 @@ pub fn configs() -> JsValue {
 }
 
 /// Every error in a story that can be found without running it.
-#[wasm_bindgen]
+#[wasm_bindgen(js_name = findErrors)]
 #[must_use]
-pub fn mistakes(text: &str) -> JsValue {
+pub fn find_errors(text: &str) -> JsValue {
     to_js(&session_view::mistakes(text))
 }
 
@@ -101,9 +102,9 @@ pub fn moment_kinds() -> JsValue {
 }
 
 /// The kinds of traffic that can follow the colon in `b2>b1:fetch`.
-#[wasm_bindgen]
+#[wasm_bindgen(js_name = trafficKinds)]
 #[must_use]
-pub fn purposes() -> JsValue {
+pub fn traffic_kinds() -> JsValue {
     to_js(&view::command::purposes())
 }
 
@@ -172,7 +173,8 @@ impl Session {
     }
 
     /// The last `count` events up to a position.
-    pub fn happened(&mut self, position: f64, count: u32) -> JsValue {
+    #[wasm_bindgen(js_name = latestEvents)]
+    pub fn latest_events(&mut self, position: f64, count: u32) -> JsValue {
         to_js(&self.view.latest_events(to_u64(position), count as usize))
     }
 
@@ -218,13 +220,14 @@ impl Session {
     }
 
     /// Extends the run by at most this much model time.
-    #[wasm_bindgen(js_name = runOn)]
-    pub fn run_on(&mut self, micros: f64) -> JsValue {
+    #[wasm_bindgen(js_name = extendBy)]
+    pub fn extend_by(&mut self, micros: f64) -> JsValue {
         to_js(&self.view.run_on(to_u64(micros)))
     }
 
     /// Extends the run towards a position, by a bounded number of steps. Returns the new end.
-    pub fn reach(&mut self, position: f64) -> JsValue {
+    #[wasm_bindgen(js_name = extendToPosition)]
+    pub fn extend_to_position(&mut self, position: f64) -> JsValue {
         to_js(&self.view.reach(to_u64(position)))
     }
 
@@ -234,8 +237,8 @@ impl Session {
     }
 
     /// The user's actions as text, for a link.
-    #[wasm_bindgen(js_name = byHand)]
-    pub fn by_hand(&mut self) -> String {
+    #[wasm_bindgen(js_name = userActsText)]
+    pub fn user_acts_text(&mut self) -> String {
         self.view.by_hand()
     }
 

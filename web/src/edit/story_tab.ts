@@ -152,7 +152,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
   function checkText(): void {
     hasRunFailed = false;
-    errors = store.read(() => store.engine.mistakes(text)) ?? [];
+    errors = store.read(() => store.engine.findErrors(text)) ?? [];
   }
 
   /** Shows an error that only running the text could find. */

@@ -53,7 +53,7 @@ export interface Engine {
   /** Every setting of the model, by Kafka's name. */
   configs(): ConfigListing[];
   /** Parses a story's text and returns all errors that can be found without running it. Empty if there are none. */
-  mistakes(text: string): StoryError[];
+  findErrors(text: string): StoryError[];
   /**
    * Changes a setting in the story's setup: for the process `processName`, or for all brokers and the controller if that is empty.
    * An empty value restores the default. Throws a `StoryError`.
@@ -86,11 +86,11 @@ export interface Engine {
   /** Every kind of moment. A time line refers to them by index. */
   momentKinds(): MomentKindView[];
   /** The kinds of traffic that a network fault can be limited to: `fetch`, `heartbeat`, … */
-  purposes(): string[];
+  trafficKinds(): string[];
   /** Throws when no story has that name. */
   storyText(name: string): string;
   /**
-   * Runs the story, then the user's actions as `Session.byHand` wrote them, then on to `until` (µs since `begin`). Throws a
+   * Runs the story, then the user's actions as `Session.userActsText` wrote them, then on to `until` (µs since `begin`). Throws a
    * `StoryError` for a wrong story, or when the run needs more than `maxWorkUnits`. A unit of work is one step of a
    * small cluster. The work of a story that `isShipped` does not count.
    */
@@ -144,7 +144,7 @@ export interface Session {
   /** The last position whose time is not after `time` (µs), within what has been played. */
   positionAt(time: number): Mark;
   /** The run's `count` most recent events as of `position`, including those of that step. Oldest first. */
-  happened(position: number, count: number): TimedEvent[];
+  latestEvents(position: number, count: number): TimedEvent[];
   /** The `count` most recent events as lines of the event log. */
   log(position: number, count: number): LogLine[];
   /** The lines of the text export for the steps after `from` and up to `to`. */
@@ -156,7 +156,7 @@ export interface Session {
   /** What the user could try next. The engine has tested the suggestion on a copy of the run. */
   suggestion(position: number): Suggestion | null;
   /** The questions in which the story asks the user to predict an outcome, if the run has reached that outcome. A reel has none. */
-  asks(): Ask[];
+  predictionQuestions(): Ask[];
   /** Null if the story is no challenge. */
   challenge(): Challenge | null;
   /** Seeks to a position and evaluates the challenge there. Null if the story is no challenge. */
@@ -187,13 +187,13 @@ export interface Session {
   /** Drops everything after a position. Returns the new end. */
   undoTo(position: number): Mark;
   /** Computes up to `micros` more model time at the run's end. One call takes a limited number of steps, so it may stop short. */
-  runOn(micros: number): RunExtension;
-  /** Computes the run up to `position`. May stop short like `runOn`; the result says where the run now ends. */
-  reach(position: number): RunExtension;
+  extendBy(micros: number): RunExtension;
+  /** Computes the run up to `position`. May stop short like `extendBy`; the result says where the run now ends. */
+  extendToPosition(position: number): RunExtension;
   /** The run as story text, including the user's actions. */
   text(): string;
   /** The user's actions as text, or ''. Opening the story with it reproduces this run. */
-  byHand(): string;
+  userActsText(): string;
   /** Digest of the outcome up to the position last passed to `board`, comparable across versions. 16 hex digits. */
   outcomeDigest(): string;
   /** The digest of the whole state at the position last passed to `board`: 16 hex digits. */
@@ -223,7 +223,7 @@ export interface Shell {
   /** Tab completions for the text before the cursor. If that is undefined, suggests whole commands to start with. */
   complete(session: Session, position: number, beforeCursor: string | undefined): Completion;
   /** Whether Enter should add a line instead of running the text. */
-  needsMore(text: string): boolean;
+  isIncomplete(text: string): boolean;
   /** Splits a tool's output into pieces, each with its explanation if it has one. */
   annotate(output: string): OutputSpan[];
   files(): [name: string, text: string][];

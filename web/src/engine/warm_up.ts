@@ -19,11 +19,11 @@ function* typicalCalls(engine: Engine): Generator<void> {
     while (!started.advance(200));
     const acted = session.finishAct(position, started);
     yield;
-    position = session.runOn(RUN_AFTER_ACT_MICROS).end.position;
+    position = session.extendBy(RUN_AFTER_ACT_MICROS).end.position;
     yield;
     const soonAfterAct = session.positionAt(acted.time + 6000).position;
     session.board(soonAfterAct, { ...emptyViewport, records: 4, whole: 1, idle: true });
-    session.happened(position, 40);
+    session.latestEvents(position, 40);
     session.log(position, 40);
     yield;
     session.explainLedger(1);

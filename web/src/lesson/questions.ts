@@ -28,7 +28,8 @@ export class Questions {
   /** Stops the story when it reaches an unanswered question. Continuing from there skips the question. */
   update(shown: ShownRun): void {
     const { store } = this.#context;
-    if (shown.timeline !== this.#timeline) this.#questions = store.read((run) => run.session.asks()) ?? [];
+    if (shown.timeline !== this.#timeline)
+      this.#questions = store.read((run) => run.session.predictionQuestions()) ?? [];
     this.#timeline = shown.timeline;
     const passed = this.#questions.filter(
       ({ at }) => this.#lastPosition < at.position && at.position <= shown.position,

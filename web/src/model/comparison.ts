@@ -88,7 +88,7 @@ export class Comparison {
     // The stage draws anew whenever the board is another object.
     const board = this.#filteredBoards.get(fullBoard) ?? { ...fullBoard, producers };
     this.#filteredBoards.set(fullBoard, board);
-    const recentEvents = run.session.happened(position, eventsNeeded(timeline, board));
+    const recentEvents = run.session.latestEvents(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
     return { ...original, timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
   }

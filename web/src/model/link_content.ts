@@ -13,7 +13,7 @@ export interface LinkContent {
   outcome: string;
   /** A shipped story with its hash, or a story's text. */
   story: { name: string; hash: string } | { text: string };
-  /** The user's acts, as `Session.byHand` writes them. */
+  /** The user's acts, as `Session.userActsText` writes them. */
   byHand: string;
   /**
    * The moment: `time` in µs since the story's begin, and `back` positions before the last one that has this time. `caption` begins

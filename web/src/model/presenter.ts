@@ -116,7 +116,7 @@ export class Presenter {
     const focus = narration?.partition ? [narration.partition] : focusAt(timeline, position);
     const partition = this.partitionInView({ board, focus });
     const lanes = this.#lanes(run, plan, partition);
-    const recentEvents = reusable?.recentEvents ?? run.session.happened(position, eventsNeeded(timeline, board));
+    const recentEvents = reusable?.recentEvents ?? run.session.latestEvents(position, eventsNeeded(timeline, board));
     this.#cachedSidePanel ??= this.#sidePanel(run, board, partition);
     const { draft, console, ledger } = this.state;
     const readLedger = () => run.session.explainLedger(MAX_LEDGER_ROWS, ledger?.row?.producer, ledger?.row?.n);
@@ -206,7 +206,7 @@ export class Presenter {
     const { selected, userQuestion, sideOpen, shown } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };
     // Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again.
-    const lastEventPosition = session.happened(board.position, 1).at(-1)?.position;
+    const lastEventPosition = session.latestEvents(board.position, 1).at(-1)?.position;
     const isLogUnchanged = shown?.timeline === timeline && shown.log.at(-1)?.lastPosition === lastEventPosition;
     const log = isLogUnchanged ? shown.log : session.log(board.position, LOG_LINES);
     const inspectorContent = selected && session.inspect(board.position, this.viewport, selected);

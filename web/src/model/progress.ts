@@ -3,7 +3,7 @@
 // Progress only grows, and every save merges with what is stored. Two tabs or two browsers therefore never undo each other.
 
 interface Solution {
-  /** The player's lines, as `Session.byHand` writes them. */
+  /** The player's lines, as `Session.userActsText` writes them. */
   text: string;
   moves: number;
 }

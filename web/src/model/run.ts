@@ -9,7 +9,7 @@ import { emptyViewport, type Viewport } from '../engine/viewport';
 import { lastUserAct, userActsAfter } from './branch';
 import { computeUpTo, freeOnFailure, openSession, playOnCopy, runToEnd, UNITS_PER_YIELD, type Work } from './work';
 
-/** What a run can be opened from: its story, and the user's acts as `Session.byHand` writes them. */
+/** What a run can be opened from: its story, and the user's acts as `Session.userActsText` writes them. */
 export interface RunSource {
   text: string;
   userActsText: string;
@@ -153,7 +153,7 @@ export class Run {
 
   /** All the user's acts, including those that came with a link. */
   userActsText(): string {
-    return this.session.byHand();
+    return this.session.userActsText();
   }
 
   /** The user's acts, followed by a line that cannot be run because the engine panics on it. */
@@ -161,7 +161,7 @@ export class Run {
     const fork = this.session.fork();
     // Run a harmless line instead, to get the `run to` line that leads to the position.
     fork.act(position, 'label tried-here');
-    const lines = fork.byHand().split('\n');
+    const lines = fork.userActsText().split('\n');
     fork.free();
     return [...lines.slice(0, -1), line].join('\n');
   }
@@ -220,7 +220,7 @@ export class Run {
 
   /** Plays from the run's end towards the time `until`, for a bounded number of steps. */
   #extend(end: Mark, until: number): RunExtension {
-    const extension = this.#callEngine({ until }, () => this.session.runOn(Math.max(0, until - end.time)));
+    const extension = this.#callEngine({ until }, () => this.session.extendBy(Math.max(0, until - end.time)));
     this.#invalidateFrom(end.position, extension.over);
     return extension;
   }
@@ -250,8 +250,8 @@ export class Run {
   extendToPosition(position: number): void {
     const oldEnd = this.timeline.end.position;
     if (position <= oldEnd) return;
-    let progress = this.session.reach(position);
-    while (progress.end.position < position && !progress.over) progress = this.session.reach(position);
+    let progress = this.session.extendToPosition(position);
+    while (progress.end.position < position && !progress.over) progress = this.session.extendToPosition(position);
     this.#invalidateFrom(oldEnd, progress.over);
   }
 
@@ -267,8 +267,8 @@ export class Run {
     }
     const sliceMicros = Math.min(MAX_SLICE_MICROS, Math.max(MIN_SLICE_MICROS, searchedMicros));
     const until = end.time + Math.min(MAX_SEARCH_MICROS, searchedMicros + sliceMicros);
-    // `runOn` counts from the last step, which may lie before the time that was played.
-    this.#search.progress = this.#callEngine({ until }, () => session.runOn(until - progress.end.time));
+    // `extendBy` counts from the last step, which may lie before the time that was played.
+    this.#search.progress = this.#callEngine({ until }, () => session.extendBy(until - progress.end.time));
     if (!hasNewMoment(this.#readTimeline(session, end.position))) return 'not-yet';
     // After this swap, cancelling the search frees the old session.
     [this.#loadedSession, this.#search.session] = [session, this.session];

@@ -12,7 +12,7 @@ import { initialState, type State } from './state';
 /** The fields of the state that come from the engine and do not depend on the story. */
 export function engineLists(engine: Engine): Partial<State> {
   const rules = { statement: engine.eventRules(), switches: engine.rules() };
-  return { stories: engine.stories(), commands: engine.commands(), trafficKinds: engine.purposes(), rules };
+  return { stories: engine.stories(), commands: engine.commands(), trafficKinds: engine.trafficKinds(), rules };
 }
 
 export class StorePart {

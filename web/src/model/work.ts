@@ -56,9 +56,9 @@ function* advance(pending: PendingRun): Work {
 export function* computeUpTo(session: Session, position: number): Work {
   if (position === 0) return;
   // Reaching position 0 computes nothing, and tells where the run ends.
-  let played = session.reach(0);
+  let played = session.extendToPosition(0);
   while (played.end.position < position && !played.over) {
-    played = session.reach(Math.min(position, played.end.position + UNITS_PER_YIELD));
+    played = session.extendToPosition(Math.min(position, played.end.position + UNITS_PER_YIELD));
     yield Math.floor((100 * played.end.position) / position);
   }
 }

@@ -72,7 +72,7 @@ export class Terminal {
 
   /** Whether Enter should add a line instead of running the text. */
   isIncomplete(text: string): boolean {
-    return !this.isProducing && this.#withShell((shell) => shell.needsMore(text)) === true;
+    return !this.isProducing && this.#withShell((shell) => shell.isIncomplete(text)) === true;
   }
 
   complete(beforeCursor: string | undefined): Completion {
@@ -231,7 +231,7 @@ export class Terminal {
 /** Probes the shell with a harmless call, which throws if any element of the page has restarted the engine since. */
 function isAlive(shell: Shell | undefined): shell is Shell {
   try {
-    return shell?.needsMore('') === false;
+    return shell?.isIncomplete('') === false;
   } catch {
     return false;
   }

@@ -79,7 +79,7 @@ export function translatedEngine(engine: Engine): Engine {
       ...part,
       captions: part.captions.map((caption) => translatedCaption(caption, engineDictionary)),
     }));
-    translateResult<Ask[]>(prototype, 'asks', (asks) =>
+    translateResult<Ask[]>(prototype, 'predictionQuestions', (asks) =>
       asks.map((ask) => withTranslatedFields(ask, QUESTION_FIELDS, ask.question)),
     );
     translateResult<Challenge | null>(prototype, 'challenge', (challenge) =>

@@ -425,10 +425,10 @@ test('when the engine stops on an internal error, every element of the page is b
       const instance = await instantiate(...args);
       // The xz decoder is a module too.
       if (!(instance instanceof WebAssembly.Instance)) return instance;
-      const session_runOn = () => {
+      const session_extendBy = () => {
         throw new WebAssembly.RuntimeError('unreachable');
       };
-      return { module: args[0], instance: { exports: { ...instance.exports, session_runOn } } };
+      return { module: args[0], instance: { exports: { ...instance.exports, session_extendBy } } };
     };
   });
   await page.route('**/embed.html', (route) =>

@@ -14,7 +14,7 @@ before(async () => {
 after(() => site.close());
 
 /** Once armed, the first engine instance traps on this call like a panic. The next instance works. */
-async function trapWhenArmed(page, what = 'session_runOn') {
+async function trapWhenArmed(page, what = 'session_extendBy') {
   await page.addInitScript((what) => {
     // Without it there is no warm-up, which could meet the trap first.
     delete globalThis.requestIdleCallback;
@@ -169,11 +169,11 @@ test('a panic during the warm-up restarts the engine without a word', async () =
       const instance = await instantiate(...args);
       // The xz decoder is a module too.
       if (!(instance instanceof WebAssembly.Instance)) return instance;
-      const session_runOn = () => {
+      const session_extendBy = () => {
         performance.mark('trapped');
         throw new WebAssembly.RuntimeError('unreachable');
       };
-      return { module: args[0], instance: { exports: { ...instance.exports, session_runOn } } };
+      return { module: args[0], instance: { exports: { ...instance.exports, session_extendBy } } };
     };
   });
   await page.goto(site.firstStory);

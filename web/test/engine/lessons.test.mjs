@@ -16,7 +16,7 @@ before(() => {
 });
 
 test('a question comes with its answers and the place that proves the right one', () => {
-  const [ask, ...others] = engine.open(question).asks();
+  const [ask, ...others] = engine.open(question).predictionQuestions();
   assert.deepEqual([ask.at.time, ask.reveal.time, others], [0, 12_000_000, []]);
   assert.deepEqual(
     ask.answers.filter(({ isRight }) => isRight).map(({ text }) => text),

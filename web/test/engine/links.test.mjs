@@ -127,9 +127,9 @@ function play({ content: linked, text, noticeForError }, work, counts, link) {
     const { end } = session.timeline(0);
     assert.ok(end.position <= 1_000_000);
     session.board(end.position, { ...emptyViewport, records: 8, whole: 40, count: 40, fields: 8, idle: true });
-    session.happened(end.position, 12);
+    session.latestEvents(end.position, 12);
     session.outcomeDigest();
-    session.byHand();
+    session.userActsText();
     session.text();
     session.free();
     counts.opened += 1;

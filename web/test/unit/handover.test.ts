@@ -36,7 +36,7 @@ function reelWithout(missing: number | null): Reel {
       content: () => ({ board, why, lines }),
     });
   }
-  const happened = session.happened(timeline.end.position, 1000);
+  const happened = session.latestEvents(timeline.end.position, 1000);
   const lanes = session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array());
   const [kinds, text] = [engine.momentKinds(), session.text()];
   return {

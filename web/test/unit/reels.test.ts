@@ -72,7 +72,7 @@ it('a reel shows what the engine shows, at every position that it has and at eve
         const question = { kind: 'high-watermark', partition } as const;
         expectEqual(recorded.answer(question), withFormattedMessages(played.answer(question)), where);
       }
-      expectEqual(recorded.happened(position, 12), played.happened(position, 12), where);
+      expectEqual(recorded.latestEvents(position, 12), played.latestEvents(position, 12), where);
       expectEqual(recorded.log(position, 12), withFormattedMessages(played.log(position, 12)), where);
     }
     const { position } = timeline.end;
