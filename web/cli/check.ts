@@ -1,5 +1,6 @@
-// `highwater-playground/check`: runs the stories in a site's documentation with the packaged engine. An example is an element
-// or a code block with a story. Line numbers count from 0 in this folder, and from 1 in the result.
+// `highwater-playground/check`: runs the stories in a site's documentation with the packaged engine. An example is a
+// <highwater-playground> element or a code block with a story. A story may end with a `---` line and the recorded output of its
+// run, which is compared too. Line numbers count from 0 here, except in the engine's errors and in the result.
 
 import { relative } from 'node:path';
 import type { CheckOptions, CheckResult, Problem } from '../package/check';
@@ -37,7 +38,7 @@ export async function check(
 class Checker {
   readonly #engine = startEngine();
   readonly #result: CheckResult = { files: 0, stories: 0, problems: [], skipped: [], updated: [] };
-  /** By path, the text of each story file that runs; null for one that does not. Many pages may name the same file. */
+  /** By path, each checked story file's text, or null if its story fails. Many pages may name the same file. */
   readonly #storyFiles = new Map<string, string | null>();
   readonly #edits = new Map<SourceFile, Edit[]>();
 
@@ -71,13 +72,13 @@ class Checker {
     return { ...this.#result, updated: [...this.#edits.keys()].map(({ path }) => relative(this.cwd, path)) };
   }
 
-  /** Picks the story as the element does: the first of `link`, `src`, the element's content and `story`. */
+  /** Picks the story as the element does: from `link`, else `src`, else the element's content, else the attribute `story`. */
   async #checkExample(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
-    const { link, src, at, story: name } = attributes;
+    const { link, src, at, story: shippedName } = attributes;
     // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.
     const isBound = [':link', ':src', ':story'].some((bound) => bound in attributes);
-    const isComputed = isBound || [link, src || name].some((value) => value?.includes('{'));
-    const isRemote = /^(\w+:)?\/\//.test(src || name || '');
+    const isComputed = isBound || [link, src || shippedName].some((value) => value?.includes('{'));
+    const isRemote = /^(\w+:)?\/\//.test(src || shippedName || '');
     if (isComputed || isRemote) {
       this.#result.skipped.push(this.#problem(file, line, 'not checked: the story is remote or computed'));
       return;
@@ -89,9 +90,9 @@ class Checker {
       if (path === undefined) throw new Error(`src="${src}": no such file beside the page, in static/ or in public/`);
       text = this.checkStoryFile(path);
     } else if (story !== null) text = this.#runStory(file, story, { addsOutput: false });
-    else if (name) {
+    else if (shippedName) {
       this.#result.stories += 1;
-      text = this.#engine.storyText(name);
+      text = this.#engine.storyText(shippedName);
     }
     if (text !== null && at) this.#checkAtAttribute(text, at);
   }
@@ -100,7 +101,9 @@ class Checker {
     this.#result.stories += 1;
     const opened = await openLink(link, this.#engine);
     if ('trouble' in opened) throw new Error(`${opened.trouble.title} ${opened.trouble.text}`);
-    this.#engine.open(opened.text, opened.content.byHand).free();
+    // Opening the story runs it, and throws if it fails.
+    const { byHand: userActsText } = opened.content;
+    this.#engine.open(opened.text, userActsText).free();
   }
 
   #checkAtAttribute(text: string, at: string): void {
@@ -112,7 +115,7 @@ class Checker {
     if (!ids.includes(at)) throw new Error(`found at="${at}"; expected ${[...ids, 'a time such as 3.2s'].join(', ')}`);
   }
 
-  /** Returns the story's text if it runs. With `addsOutput`, a story without recorded output (below a `---` line) gets it. */
+  /** Returns the story's text if it runs. With `addsOutput`, the output is recorded even if the story has none yet. */
   #runStory(file: SourceFile, story: WrittenStory, { addsOutput = false }): string | null {
     this.#result.stories += 1;
     let errors: unknown[];
@@ -120,7 +123,8 @@ class Checker {
       errors = this.#engine.findErrors(story.text);
       if (errors.length === 0) {
         const output = this.#engine.checkStory(story.text);
-        if (addsOutput || separatorIndex(story) >= 0) this.#compareOutput(file, story, output);
+        const hasRecordedOutput = separatorIndex(story) >= 0;
+        if (addsOutput || hasRecordedOutput) this.#compareOutput(file, story, output);
         return story.text;
       }
     } catch (error) {
@@ -129,7 +133,7 @@ class Checker {
     for (const error of errors) {
       const { line, column } = isStoryError(error) ? error : { line: 1, column: 1 };
       const lineIndex = story.line + line - 1;
-      // The story's text has lost the indentation that it has in the file.
+      // The story's text is unindented, so add the line's indentation in the file to the column.
       const indent = file.lines[lineIndex]?.indexOf(story.text.split('\n')[line - 1] ?? '') ?? 0;
       this.#reportProblem(file, lineIndex, recoverAndDescribe(error), column + Math.max(0, indent));
     }
@@ -170,7 +174,7 @@ class Checker {
   }
 }
 
-/** The error's text without line and column, which the caller reports for the file. Restarts the engine after a panic. */
+/** The error's text, without the line and column within the story. Restarts the engine if the error is a panic. */
 function recoverAndDescribe(error: unknown): string {
   if (isStoryError(error)) return error.reason;
   if (!(error instanceof WebAssembly.RuntimeError)) return error instanceof Error ? error.message : String(error);

@@ -4,7 +4,7 @@
 import { fromMarkdown } from 'mdast-util-from-markdown';
 
 export interface CodeSpan {
-  /** Offsets in the page, with the delimiters. */
+  /** `start` and `end` are offsets in the page. The span includes the code's delimiters. */
   start: number;
   end: number;
   /** Missing for code inside a sentence. */
@@ -25,7 +25,7 @@ export function findCode(path: string, text: string): CodeSpan[] {
   return markdownCode(text);
 }
 
-/** Blanks of the same length, so that offsets and line numbers stay as they are. */
+/** Replaces everything but line ends with spaces, so that offsets and line numbers stay as they are. */
 export function blankOut(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
@@ -47,8 +47,11 @@ function blocksMatching(text: string, pattern: RegExp): CodeSpan[] {
 
 type MarkdownNode = ReturnType<typeof fromMarkdown>['children'][number];
 
-/** As in MDX, a fence counts inside HTML and at any depth of indentation, where MkDocs has its tabs and admonitions. */
-const syntax = { extensions: [{ disable: { null: ['codeIndented', 'htmlFlow', 'htmlText'] } }] };
+/**
+ * Switches off Markdown's rules for indented code and HTML, so that fences are also found inside HTML (as in MDX) and when
+ * indented (as in MkDocs' tabs). The key `null` is the parser's convention for "everywhere".
+ */
+const PARSER_OPTIONS = { extensions: [{ disable: { null: ['codeIndented', 'htmlFlow', 'htmlText'] } }] };
 
 /** `offset` is where `text` begins in the page. */
 function markdownCode(text: string, offset = 0): CodeSpan[] {
@@ -62,7 +65,8 @@ function markdownCode(text: string, offset = 0): CodeSpan[] {
     const info = `${node.lang ?? ''} ${node.meta ?? ''}`.replace(/^\{(code-block|code|sourcecode)\} */, '');
     // Other MyST directives and Quarto's raw blocks contain Markdown: blank out their fence lines and parse the inside.
     if (/^\{(?!highwater)=?[\w-]+\}/.test(info)) {
-      return markdownCode(text.slice(from, to).replace(/^.*|\n.*$/g, blankOut), span.start);
+      const firstAndLastLine = /^.*|\n.*$/g;
+      return markdownCode(text.slice(from, to).replace(firstAndLastLine, blankOut), span.start);
     }
     // MyST's `:option:` lines come before the code.
     const options = /^(:[\w-]+:.*\n)*/.exec(node.value)?.[0] ?? '';
@@ -74,5 +78,5 @@ function markdownCode(text: string, offset = 0): CodeSpan[] {
     };
     return [{ ...span, block }];
   };
-  return fromMarkdown(text, syntax).children.flatMap(visit);
+  return fromMarkdown(text, PARSER_OPTIONS).children.flatMap(visit);
 }

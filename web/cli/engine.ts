@@ -6,11 +6,12 @@ import type { Engine } from '../src/engine/engine';
 import { packageUrl } from '../src/engine/package_url';
 import { withStories } from '../src/engine/stories';
 import { shippedStories } from '../src/engine/story_texts';
-// Sets what Node 20 needs to run the module.
+// Imported for its side effect: it sets what Node 20 needs to run the WebAssembly module.
 import '../../tools/node20.mjs';
 
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 
+/** The WebAssembly module has no story texts, so `withStories` adds the shipped stories to it. */
 export function startEngine(): CheckingEngine {
   glue.initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.wasm'))) });
   return withStories(glue as unknown as CheckingEngine, () => shippedStories);

@@ -5,7 +5,7 @@ import { inlineStory, type MarkupNode, unindented } from '../src/element/inline_
 import { blankOut, type CodeSpan, findCode } from './code_blocks';
 import type { SourceFile } from './source_file';
 
-/** Line `n` of the text is line `line + n` of the file. Lines count from 0. */
+/** A story as it is written in a file. `line` is the file's line on which the text begins, counted from 0. */
 export interface WrittenStory {
   text: string;
   line: number;
@@ -31,6 +31,7 @@ export function findExamples({ path, text }: SourceFile): Example[] {
   // By offset, the code blocks that are not commented out. `takeBlock` removes those that belong to an element.
   const blocks = new Map<number | null, { story: WrittenStory; isStory: boolean; isSkipped: boolean }>();
   for (const { start, block } of code) {
+    // `maskCode` puts the tag `<c/>` at the start of each block, and then blanks out comments with any such tag in them.
     const isCommentedOut = markup[start] !== '<';
     if (block === undefined || isCommentedOut) continue;
     blocks.set(start, {
@@ -39,12 +40,12 @@ export function findExamples({ path, text }: SourceFile): Example[] {
       isSkipped: /\bnocheck\b/.test(block.info),
     });
   }
-  // Removes and returns the code block that an element plays. `maskCode` has marked each block with `<c/>`.
+  // Removes and returns the code block that an element plays: its first `highwater` block, or else its first block.
   const takeBlock = (element: Element) => {
     const starts = DomUtils.getElementsByTagName('c', element).map(({ startIndex }) => startIndex);
-    // Beside the attribute `story`, a block in another language is only fallback content.
-    const unmarkedStart = element.attribs.story ? undefined : starts[0];
-    const start = starts.find((start) => blocks.get(start)?.isStory) ?? unmarkedStart ?? null;
+    // If the element has the attribute `story`, a block in another language is only fallback content.
+    const anyLanguageStart = element.attribs.story ? undefined : starts[0];
+    const start = starts.find((start) => blocks.get(start)?.isStory) ?? anyLanguageStart ?? null;
     const block = blocks.get(start);
     blocks.delete(start);
     return block;
@@ -77,6 +78,7 @@ function storyInMarkup(element: Element, page: string, lineAt: (offset: number) 
   const leadIn = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
   const line = lineAt(start + leadIn.length);
   if (inline === null) {
+    // A blank line, then an indented line that begins like a story: with a comment or with `cluster`.
     const isIndentedCode = !element.attribs.story && /^\n\n+( {4}|\t)\s*(#|cluster )/.test(source);
     return isIndentedCode ? { text: unindented(source), line } : null;
   }
@@ -93,10 +95,11 @@ function maskCode(text: string, code: CodeSpan[]): string {
     return text.slice(code[i - 1]?.end ?? 0, start) + mask;
   });
   const comment = /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g;
-  // In prose, `a<b` or an unclosed `<title>` would make the parser swallow what follows. Slides keep Markdown in a textarea.
-  const notATag = /<!--|<(?=\w[^<>]*<)|<(title|style|xmp|script)>(?![^<]*<\/)|<\/?textarea\b/gi;
+  // Also blanked out is whatever would make the parser skip the tags that follow: an unclosed comment, `a<b` or an unclosed
+  // `<title>` in prose, and the `<textarea>` tags in which slide decks keep their Markdown.
+  const misleadingMarkup = /<!--|<(?=\w[^<>]*<)|<(title|style|xmp|script)>(?![^<]*<\/)|<\/?textarea\b/gi;
   const withoutCode = parts.join('') + text.slice(code.at(-1)?.end ?? 0);
-  return withoutCode.replace(comment, blankOut).replace(notATag, blankOut);
+  return withoutCode.replace(comment, blankOut).replace(misleadingMarkup, blankOut);
 }
 
 /** Returns a function from an offset in the text to its line. */

@@ -19,11 +19,12 @@ ${PLAN_HELP}
 
 Exit status of check, copy and picture: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
 
+/** Resolves to the exit status. `plan` and `picture` parse their own options. */
 async function main(): Promise<number> {
   const argv = process.argv.slice(2);
   const asksForHelp = argv.includes('--help') || argv.includes('-h');
   if (argv[0] === 'plan' && !asksForHelp) return plan(argv.slice(1));
-  // The rasteriser and the stage load only for this command.
+  // Imported on demand, because only this command needs the drawing code.
   if (argv[0] === 'picture' && !asksForHelp) return (await import('./picture')).pictureCommand(argv.slice(1));
   const { values, positionals } = parseArgs({
     args: asksForHelp ? ['--help'] : argv,
@@ -53,7 +54,7 @@ async function main(): Promise<number> {
 
 async function checkAndReport(patterns: string[], update: boolean): Promise<number> {
   const { files, stories, problems, skipped, updated } = await check(patterns, { update });
-  const count = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`;
+  const count = (n: number, singular: string, plural = `${singular}s`) => `${n} ${n === 1 ? singular : plural}`;
   for (const { file, line, column, message } of [...skipped, ...problems])
     console.log(`${file}:${line}:${column}: ${message}`);
   for (const file of updated) console.log(`${file}: updated`);

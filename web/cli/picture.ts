@@ -1,5 +1,6 @@
-// `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the page's own export.
+// `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the same code as in the page.
 // A camera plays the run and takes shots; a shot is the stage with its caption at one moment.
+// A place is a point in the run as the user types it (see `PICTURE_HELP`); a `Mark` is such a point's position and time.
 
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
@@ -49,7 +50,14 @@ function parseRequest(args: string[]) {
       '--at names one moment, for an SVG or PNG. A GIF or an interval takes --from and --to in its place.',
     );
   return {
-    ...{ story, at, from, to, out, font, format, isInterval },
+    story,
+    at,
+    from,
+    to,
+    out,
+    font,
+    format,
+    isInterval,
     theme: oneOf('--theme', values.theme ?? 'light', ['light', 'dark']),
     speed: numberIn('--speed', values.speed?.replace(/[x×]$/i, '') ?? '1', 0.25, 100),
     width:
@@ -70,7 +78,7 @@ function numberIn(name: string, found: string, min: number, max: number): number
   throw new Error(`${name} is "${found}"; expected a number from ${min} to ${max}.`);
 }
 
-/** A file wins over a shipped story of the same name. */
+/** `story` is a path or a shipped story's name. If it is both, the file is used. */
 function loadStory(engine: Engine, story: string): { text: string; title: string } {
   const stats = statSync(story, { throwIfNoEntry: false });
   if (stats !== undefined && !stats.isDirectory()) {
@@ -86,7 +94,7 @@ function loadStory(engine: Engine, story: string): { text: string; title: string
   throw new Error(`${story} is neither a file nor the name of a shipped story, such as ${nearest.join(', ')}.`);
 }
 
-/** Resolves a typed PLACE. A caption's id means where playback stops for that caption, when what it says can be seen. */
+/** A caption's id resolves to the point at which playback pauses for that caption. A time counts from the story's begin. */
 function resolvePlace(run: Run, typed: string): Mark {
   const { begin, end, captions } = run.timeline;
   const wanted = typed.trim().toLowerCase();
@@ -95,10 +103,9 @@ function resolvePlace(run: Run, typed: string): Mark {
   if (wanted === 'begin') return firstPlace(run);
   if (wanted === 'end') return end;
   const [, number, unit = ''] = wanted.match(/^(\d*\.?\d+) ?(µs|us|ms|s)$/) ?? [];
-  const micros = Math.round(Number(number) * ({ ms: 1e3, s: 1e6 }[unit] ?? 1));
-  // Text that is no time gives NaN, which fails this comparison.
-  if (begin.time + micros <= end.time)
-    return { position: run.positionAtTime(begin.time + micros), time: begin.time + micros };
+  const microsPerUnit = { ms: 1e3, s: 1e6 }[unit] ?? 1;
+  const time = begin.time + Math.round(Number(number) * microsPerUnit);
+  if (number !== undefined && time <= end.time) return { position: run.positionAtTime(time), time };
   const places = [...new Set([...captions.map(({ id }) => id), 'begin', 'end'])].join(', ');
   throw new Error(
     `There is no place "${typed}". Expected ${places}, or a time up to ${(end.time - begin.time) / 1e6}s.`,
@@ -133,25 +140,26 @@ async function drawFile(camera: RunCamera, request: ReturnType<typeof parseReque
   if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
   const frames = format === '.gif' ? captureAnimation(camera, { from, to }, request.speed) : null;
   const renderStill = (): Picture => {
+    const atCaptionStop = true;
     const shots = request.isInterval
       ? captureStoryboard(camera, { from, to })
-      : [camera.shot(at === undefined ? firstPlace(run, true) : resolvePlace(run, at))];
+      : [camera.shot(at === undefined ? firstPlace(run, atCaptionStop) : resolvePlace(run, at))];
     return renderPicture(shots, theme, commonSizes(shots, width));
   };
   if (format === '.svg') return Buffer.from(renderStill().svg);
 
   const rasteriser = await Rasteriser.start(request.font);
   const drawnCharacters = new Set<string>();
-  const render = (drawn: Picture, scale: number, as: 'png' | 'rgba') => {
-    // The title and description are not drawn.
-    for (const character of drawn.svg.replace(/<title>.*<\/desc>/, '')) drawnCharacters.add(character);
-    return rasteriser.render(drawn.svg, scale, as);
+  const render = ({ svg }: Picture, scale: number, pixelFormat: 'png' | 'rgba') => {
+    // Collect the characters, to warn about any that no font has. The SVG's title and description are not drawn.
+    for (const character of svg.replace(/<title>.*<\/desc>/, '')) drawnCharacters.add(character);
+    return rasteriser.render(svg, scale, pixelFormat);
   };
-  const png = (drawn: Picture) => render(drawn, pngScale(drawn), 'png');
-  const rasterise = async (drawn: Picture) => render(drawn, 1, 'rgba');
+  const renderPng = (picture: Picture) => render(picture, pngScale(picture), 'png');
+  const rasterise = async (picture: Picture) => render(picture, 1, 'rgba');
   const file =
     frames === null
-      ? png(renderStill())
+      ? renderPng(renderStill())
       : await encodeGif(frames, { theme, width, rasterise, onProgress: printProgress });
   const missing = rasteriser.findMissingCharacters(drawnCharacters);
   if (missing.length > 0)
@@ -159,6 +167,7 @@ async function drawFile(camera: RunCamera, request: ReturnType<typeof parseReque
   return file;
 }
 
-function printProgress(done: number): void {
-  if (process.stderr.isTTY) process.stderr.write(done < 1 ? `\r${Math.floor(100 * done)} %` : '\r    \r');
+function printProgress(fractionDone: number): void {
+  if (process.stderr.isTTY)
+    process.stderr.write(fractionDone < 1 ? `\r${Math.floor(100 * fractionDone)} %` : '\r    \r');
 }

@@ -1,4 +1,5 @@
-// `highwater-playground plan`. The planner's module writes the output and decides the exit status, as in `highwater plan`.
+// `highwater-playground plan`: passes the output of Kafka's tools to the planner, the WebAssembly module that answers questions
+// about a real cluster. The planner composes the output and decides the exit status, as it does for the native `highwater plan`.
 
 import { createReadStream, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
@@ -16,6 +17,7 @@ export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ig
 
 /** The planner's own limit. It keeps a wrong file, or an endless pipe, from filling the memory. */
 const MAX_MEBIBYTES = 64;
+const STANDARD_INPUT = '-';
 
 const flag = { type: 'boolean' } as const;
 const list = { type: 'string', multiple: true } as const;
@@ -40,8 +42,9 @@ const options = {
 
 export async function plan(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  const paths = positionals.length > 0 ? positionals : [STANDARD_INPUT];
   // If a file cannot be read, the planner gets the error message in place of the text.
-  const [text, isReadable] = await Promise.all((positionals.length > 0 ? positionals : ['-']).map(readText)).then(
+  const [text, isReadable] = await Promise.all(paths.map(readText)).then(
     (texts) => [texts.join('\n'), true] as const,
     (error: Error) => [error.message, false] as const,
   );
@@ -50,7 +53,7 @@ export async function plan(args: string[]): Promise<number> {
     runPlanner(JSON.stringify(values), text, isReadable),
   );
   process.stderr.write(report.stderr);
-  // A reader such as `head` may leave early. The exit status still gives the verdict.
+  // A command such as `head` may close the pipe early. That is ignored, so that the exit status still gives the answer.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
   });
@@ -62,7 +65,7 @@ async function readText(path: string): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {
-    for await (const chunk of path === '-' ? process.stdin : createReadStream(path)) {
+    for await (const chunk of path === STANDARD_INPUT ? process.stdin : createReadStream(path)) {
       size += chunk.length;
       if (size > MAX_MEBIBYTES * 2 ** 20) throw new Error(`too large; expected at most ${MAX_MEBIBYTES} MiB of text`);
       chunks.push(chunk);

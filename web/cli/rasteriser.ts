@@ -1,4 +1,4 @@
-// Draws an SVG without a browser. It never reads the system's fonts, so the pixels are the same on every machine.
+// Turns an SVG into pixels without a browser. The system's fonts are never read, so the pixels are the same on every machine.
 
 import { readFileSync } from 'node:fs';
 import { initWasm, Resvg, type ResvgRenderOptions } from '@resvg/resvg-wasm';
@@ -14,10 +14,10 @@ const MAX_LOOKUPS = 500;
 export class Rasteriser {
   readonly #font: NonNullable<ResvgRenderOptions['font']>;
 
-  /** `moreFonts` are files with the characters that DejaVu lacks. */
-  static async start(moreFonts: readonly string[]): Promise<Rasteriser> {
+  /** `extraFontFiles` are files with the characters that DejaVu lacks. */
+  static async start(extraFontFiles: readonly string[]): Promise<Rasteriser> {
     await initWasm(readFileSync(new URL(packageUrl('resvg.wasm'))));
-    return new Rasteriser([...FONTS.map((name) => new URL(packageUrl(`${name}.ttf`))), ...moreFonts]);
+    return new Rasteriser([...FONTS.map((name) => new URL(packageUrl(`${name}.ttf`))), ...extraFontFiles]);
   }
 
   constructor(files: readonly (string | URL)[]) {

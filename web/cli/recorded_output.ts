@@ -12,7 +12,7 @@ export function separatorIndex(story: WrittenStory): number {
   );
 }
 
-/** The first line at which the recorded output is not what the run gives. */
+/** The first line of the file at which the recorded output (`expected`) differs from the run's (`found`), or null. */
 export function firstDifference(story: WrittenStory, output: string) {
   const outputStart = separatorIndex(story) + 1;
   const [recorded, actual] = [linesOf(story.text).slice(outputStart), linesOf(output)];
@@ -33,19 +33,19 @@ const escapes = {
 /** The edit that records the output. Null where the story's lines are not plain lines of the file, as in highlighted HTML. */
 export function recordingEdit(file: SourceFile, story: WrittenStory, output: string): Edit | null {
   const lines = linesOf(story.text);
-  const last = story.line + lines.length - 1;
-  const lastLine = file.lines[last] ?? '';
+  const lastIndex = story.line + lines.length - 1;
+  const lastLine = file.lines[lastIndex] ?? '';
   const separator = separatorIndex(story);
-  // Only a .story file gets output that it did not have before, so nothing needs indenting or escaping.
-  if (separator < 0) return { from: last, count: 1, lines: [lastLine, '---', ...linesOf(output)] };
+  // Without a `---` line the output is appended. That happens only in a .story file, which needs no indenting or escaping.
+  if (separator < 0) return { from: lastIndex, count: 1, lines: [lastLine, '---', ...linesOf(output)] };
 
   const from = story.line + separator;
-  // What precedes the dashes, a list's indentation or a quote's `>`, is repeated on every line.
+  // The text before the dashes (a list's indentation, or a quote's `>`) is repeated on every line.
   const prefix = /^[\s>]*(?=[\p{Pd}\u2212])/u.exec(file.lines[from] ?? '')?.[0];
   if (prefix === undefined) return null;
   // The end of a JSX template, or a closing tag, on the last line is kept.
   const closing = /(`\}\s*$|(`\})?<\/(script|code|pre)>.*)/i.exec(lastLine)?.[0] ?? '';
   const escaped = story.escaping === undefined ? linesOf(output) : linesOf(output).map(escapes[story.escaping]);
-  const written = ['---', ...escaped].map((line) => prefix + line).join('\n') + closing;
-  return { from, count: last - from + 1, lines: written.split('\n') };
+  const newText = ['---', ...escaped].map((line) => prefix + line).join('\n') + closing;
+  return { from, count: lastIndex - from + 1, lines: newText.split('\n') };
 }

@@ -11,7 +11,7 @@ export interface Edit {
 }
 
 export class SourceFile {
-  /** With `\n` as its only line end. */
+  /** The file's text, with every line end changed to `\n`. */
   readonly text: string;
   readonly lines: string[];
   readonly isUtf8: boolean;
@@ -28,14 +28,14 @@ export class SourceFile {
     this.text = this.lines.join('\n');
   }
 
-  /** Edits refer to the original line numbers. Replaced lines are emptied rather than removed, so those stay valid. */
+  /** Edits refer to the original line numbers. To keep those numbers valid, replaced lines are emptied, not removed. */
   write(edits: Edit[]): void {
     const defaultLineEnd = this.#lineEnds[0] ?? '\n';
-    const written = this.lines.map((line, i) => line + (this.#lineEnds[i] ?? ''));
+    const linesWithEnds = this.lines.map((line, i) => line + (this.#lineEnds[i] ?? ''));
     for (const { from, count, lines } of edits) {
-      written.fill('', from, from + count);
-      written[from] = lines.join(defaultLineEnd) + (this.#lineEnds[from + count - 1] ?? defaultLineEnd);
+      linesWithEnds.fill('', from, from + count);
+      linesWithEnds[from] = lines.join(defaultLineEnd) + (this.#lineEnds[from + count - 1] ?? defaultLineEnd);
     }
-    writeFileSync(this.path, this.#byteOrderMark + written.join(''));
+    writeFileSync(this.path, this.#byteOrderMark + linesWithEnds.join(''));
   }
 }

@@ -1,4 +1,4 @@
-// Makes the gallery when the page is built: static HTML with one element for each shipped story.
+// Makes the gallery when the page is built: static HTML with one <highwater-playground> for each shipped story.
 
 import { readFileSync } from 'node:fs';
 import type { ListedStory } from '../src/engine/story_card';
@@ -12,17 +12,17 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
   const groups = [...new Set(stories.map(groupOf))].map((group) => ({
     id: group.toLowerCase().replace(/\W+/g, '-'),
     heading: escapeMarkup(group),
-    entries: stories.filter((story) => groupOf(story) === group).map(entry),
+    articles: stories.filter((story) => groupOf(story) === group).map(storyArticle),
   }));
   // Each key replaces the comment of that name in gallery.html.
   const parts: Record<string, string[]> = {
-    script: [copyable('<script type="module" src="/highwater/highwater-playground.js"></script>')],
+    script: [copyableCode('<script type="module" src="/highwater/highwater-playground.js"></script>')],
     groups: groups.map(({ id, heading }) => `<a href="#${id}">${heading}</a>`),
-    stories: groups.flatMap(({ id, heading, entries }) => [`<h2 id="${id}">${heading}</h2>`, ...entries]),
+    stories: groups.flatMap(({ id, heading, articles }) => [`<h2 id="${id}">${heading}</h2>`, ...articles]),
   };
   return {
     'gallery.html': read('gallery.html').replace(/<!-- (\w+) -->/g, (_, part) => parts[part]?.join('\n') ?? ''),
-    // The design tokens are written for a shadow root, so `:host` becomes `:root`.
+    // `tokens` is the CSS with the shared design values. It is written for a shadow root, so `:host` becomes `:root`.
     'gallery.css':
       tokens.replace(/:host(\(.*?\))?/g, (_, filter) => (filter ? `:root:is${filter}` : ':root')) + read('gallery.css'),
     'gallery.js': read('gallery.js'),
@@ -30,7 +30,7 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
 }
 
 /** One story's article. Its embed code appears twice: as text to copy, and as the live element. */
-function entry({ name, title, question = title, minutes, picture = '' }: ListedStory): string {
+function storyArticle({ name, title, question = title, minutes, picture = '' }: ListedStory): string {
   const fallback = title.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   const code = `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n</highwater-playground>`;
   return `<article id="${name}">
@@ -38,13 +38,13 @@ function entry({ name, title, question = title, minutes, picture = '' }: ListedS
 <h3><a href="#${name}">${escapeMarkup(question)}</a></h3>
 <p>${escapeMarkup(title)}${minutes === undefined ? '' : ` · ${minutes}&nbsp;min`}<br><code>${name}</code></p>
 ${picture}
-${copyable(code)}
+${copyableCode(code)}
 </div>
 ${code}
 </article>`;
 }
 
 /** A block of code with a copy button. */
-function copyable(code: string): string {
+function copyableCode(code: string): string {
   return `<div class="code"><pre>${code.split('\n').map(escapeMarkup).join('\n')}</pre><button type="button" aria-live="polite">Copy code</button></div>`;
 }

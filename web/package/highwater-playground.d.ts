@@ -1,9 +1,10 @@
 // Types of <highwater-playground>. README.md says what everything does.
 
+/** The detail of the event `highwater-position`. */
 export interface HighwaterPosition {
   /** Steps applied since the run began. */
   position: number;
-  /** µs of model time since the story's begin. */
+  /** Microseconds of simulated time since the story's `begin` line. */
   time: number;
   /** The id of the latest caption at this position; null before the first one. */
   caption: string | null;
@@ -23,6 +24,7 @@ export interface HighwaterTrouble {
   message: string;
 }
 
+/** The user has answered a question that a story asks. */
 export interface HighwaterAnswer {
   /** The name of the course's level; null for a story of your own. */
   level: string | null;
@@ -34,6 +36,7 @@ export interface HighwaterAnswer {
   isRight: boolean;
 }
 
+/** The user has solved a challenge: a story with a goal, which is reached by acts called moves. */
 export interface HighwaterSolved {
   /** The name of the course's level; null for a challenge of your own. */
   level: string | null;
@@ -54,20 +57,28 @@ export interface HighwaterPlaygroundEventMap extends HTMLElementEventMap {
 }
 
 export class HighwaterPlayground extends HTMLElement {
+  /** The name of a shipped story. */
   story: string | null;
+  /** The address of a story file. */
   src: string | null;
+  /** Where the story opens: a caption's id, or a time such as `3.2s`. */
   at: string | null;
   controls: string | null;
   theme: string | null;
+  /** The level or page of the course to open. */
   learn: string | null;
+  /** A shared link, whose run is replayed. */
   link: string | null;
   readonly position: number | undefined;
   readonly playing: 'forwards' | 'backwards' | undefined;
+  /** A hash of the whole state at the position shown; undefined until the engine has loaded. */
   readonly digest: string | undefined;
+  /** The run as story text, including the user's acts. */
   readonly text: string | undefined;
   play(direction?: 'forwards' | 'backwards'): void;
   pause(): void;
   step(by?: 1 | -1): void;
+  /** Goes to a position, or to a place written as in `at`. */
   seek(place: number | string): void;
   addEventListener<Name extends keyof HighwaterPlaygroundEventMap>(
     type: Name,
@@ -106,8 +117,10 @@ export interface HighwaterAttributes {
   theme?: 'light' | 'dark' | undefined;
   learn?: string | undefined;
   link?: string | undefined;
+  /** A changed setting, such as `acks=all`, whose run is shown beside the original. */
   'what-if'?: string | undefined;
   lang?: string | undefined;
+  /** Makes the element the full page, which reads and writes the browser's address. */
   fragment?: boolean | '' | undefined;
 }
 

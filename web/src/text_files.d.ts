@@ -1,4 +1,4 @@
-// Files that Vite hands over as text.
+// Types for Vite's special imports: files as text, and a worker that is bundled inline.
 
 declare module '*.css?inline' {
   const text: string;

@@ -1,5 +1,6 @@
 // The results on the page "Your cluster": the answer as a headline, the question buttons, the recommended steps and the grid of
-// replicas. A result has two story texts: `setup` builds its cluster, and `play`, which may be empty, acts out the answer.
+// replicas. A result has the `overview` of the pasted cluster (its brokers, racks and groups) and two story texts: `setup` builds
+// that cluster, and `play`, which may be empty, acts out the answer. A `tone` is a CSS class that says how bad something is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
@@ -14,6 +15,7 @@ import type { ClusterModel, Result } from './model';
 export interface PageActions {
   /** With `thenShare`, the Share dialog opens too. */
   openOnStage(story: string, options?: { thenShare: boolean }): void;
+  /** Opens the search for the fewest faults that lose a record. */
   findLoss(): void;
 }
 
@@ -66,15 +68,15 @@ function questionButtons(model: ClusterModel, { overview, question }: Result): T
     button(words.rackFails(target), () => model.ask({ kind: 'what-if', target, fault: 'crash' }), {
       pressed: question.kind === 'what-if' && question.target === target,
     });
-  const group = overview.groups[0]?.name;
-  return html`${group === undefined ? nothing : button(words.lag.name, () => model.ask({ kind: 'lag', group }), { pressed: question.kind === 'lag' })}
+  const firstGroup = overview.groups[0]?.name;
+  return html`${firstGroup === undefined ? nothing : button(words.lag.name, () => model.ask({ kind: 'lag', group: firstGroup }), { pressed: question.kind === 'lag' })}
     ${questionButton(words.health, 'health')} ${questionButton(words.weakSpots, 'weak-spots')}
     ${questionButton(words.rollingRestart, 'rolling-restart')}
     ${overview.controllers.length > 0 ? questionButton(words.controllers, 'controllers') : nothing}
     ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(rackFailureButton)}`;
 }
 
-/** The fault buttons for the selected broker or rack. If it is down, the planner takes the fault `stop` to mean starting it. */
+/** The fault buttons for the selected broker or rack. For a target that is down, the fault `stop` asks what starting it does. */
 function faultButtons(model: ClusterModel, { overview, question }: Result): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;

@@ -1,5 +1,6 @@
 // The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. Edits are kept as `Choices` beside the
-// pasted text. Each applies at once, if the planner, the module that answers questions about the cluster, accepts it.
+// pasted text. Each edit applies once the planner (the module that analyses the cluster) has accepted it. `overview` describes
+// the cluster with all accepted edits, and a topic's `copies` is its replication factor.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -42,7 +43,7 @@ export function builderForm(model: ClusterModel, result: Result): TemplateResult
         <h3>${words.topics}</h3>
         <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, rowKey, (name) => topicRow(model, result, name))}</table>
         ${pastedTopics.length > MAX_TOPIC_ROWS ? html`<p class="quiet">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>` : nothing}
-        ${button(words.addTopic, () => model.changeChoices((choices) => withTopic(choices, overview)))}
+        ${button(words.addTopic, () => model.changeChoices((choices) => withNewTopic(choices, overview)))}
       </section>
     </div>
     <div class="closing">
@@ -51,22 +52,22 @@ export function builderForm(model: ClusterModel, result: Result): TemplateResult
     </div>`;
 }
 
-/** Null keeps the pasted quorum. A combined node is both broker and controller. */
+/** The controller quorums on offer. Null keeps the pasted quorum. A combined node is both broker and controller. */
 const QUORUMS = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((count) => ({ count, combined })))];
 
-function quorumDropDown(model: ClusterModel, { controllers: chosen }: Choices): TemplateResult {
+function quorumDropDown(model: ClusterModel, { controllers: chosenQuorum }: Choices): TemplateResult {
   const labels = QUORUMS.map((quorum) => (quorum ? words.quorumSize(quorum.count, quorum.combined) : words.asPasted));
-  const current = QUORUMS.findIndex(
-    (quorum) => quorum?.count === chosen?.count && quorum?.combined === chosen?.combined,
+  const chosenIndex = QUORUMS.findIndex(
+    (quorum) => quorum?.count === chosenQuorum?.count && quorum?.combined === chosenQuorum?.combined,
   );
   const choose = (index: number) => model.changeChoices(() => ({ controllers: QUORUMS[index] ?? null }));
-  return titledDropDown(clusterWords.controllers, labels, current, choose);
+  return titledDropDown(clusterWords.controllers, labels, chosenIndex, choose);
 }
 
-function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
-  const taken = new Set([...overview.topics, ...addedTopics].map(({ name }) => name));
-  let number = taken.size + 1;
-  while (taken.has(`topic${number}`)) number += 1;
+function withNewTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
+  const takenNames = new Set([...overview.topics, ...addedTopics].map(({ name }) => name));
+  let number = takenNames.size + 1;
+  while (takenNames.has(`topic${number}`)) number += 1;
   const name = `topic${number}`;
   const copies = Math.min(3, overview.brokers.filter(({ broker }) => !broker.down).length);
   return {
@@ -80,28 +81,28 @@ function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack 
   const name = clusterWords.broker(id);
   const index = input.choices.addedBrokers.indexOf(id);
   const isPasted = index < 0;
-  const renumber = (to: number) => {
-    if (overview.brokers.some(({ broker }) => broker.id === to)) return model.showRejection(words.idTaken);
+  const renumber = (newId: number) => {
+    if (overview.brokers.some(({ broker }) => broker.id === newId)) return model.showRejection(words.idTaken);
     model.changeChoices(({ addedBrokers, racks }) => ({
-      addedBrokers: addedBrokers.map((other, i) => (i === index ? to : other)),
-      racks: { ...racks, [to]: rack ?? '' },
+      addedBrokers: addedBrokers.map((addedId, i) => (i === index ? newId : addedId)),
+      racks: { ...racks, [newId]: rack ?? '' },
     }));
   };
   const setRack = (to: string) =>
     model.changeChoices(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[index] ?? id]: to } }));
   const remove = () =>
-    model.changeChoices(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((other) => other !== id) }));
+    model.changeChoices(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((addedId) => addedId !== id) }));
   return html`<tr>
-    <td>${isPasted ? id : numberField(words.fieldLabel(words.id, name), id, renumber, 0)}</td>
+    <td>${isPasted ? id : numberField(words.fieldLabel(words.id, name), id, renumber, { min: 0 })}</td>
     <td>${textField(words.fieldLabel(words.rack, name), rack ?? '', setRack)}</td>
     <td>${isPasted || overview.brokers.length === 1 ? nothing : button('×', remove, { label: words.remove(name) })}</td>
   </tr>`;
 }
 
-/** Changes find an added topic by its index, because a pending change may have renamed it. */
+/** An edit looks up an added topic by index, not by name, because an earlier edit that is still pending may rename it. */
 function topicRow(model: ClusterModel, { input, overview }: Result, name: string): TemplateResult {
   const index = input.choices.addedTopics.findIndex((topic) => topic.name === name);
-  const added = input.choices.addedTopics[index];
+  const newTopic = input.choices.addedTopics[index];
   const { partitions = 0, copies = 0, minIsr = 1 } = overview.topics.find((topic) => topic.name === name) ?? {};
   const change = (to: Partial<NewTopic>) =>
     model.changeChoices(({ addedTopics, topicMinIsr }) => ({
@@ -117,11 +118,13 @@ function topicRow(model: ClusterModel, { input, overview }: Result, name: string
       addedTopics: addedTopics.filter((topic) => topic.name !== name),
       removedTopics: [...removedTopics, name],
     }));
-  const cells = added
+  const cells = newTopic
     ? [
         textField(words.fieldLabel(words.name, name), name, (to) => change({ name: to })),
-        numberField(words.fieldLabel(words.partitions, name), added.partitions, (partitions) => change({ partitions })),
-        numberField(words.fieldLabel(words.copies, name), added.copies, (copies) => change({ copies })),
+        numberField(words.fieldLabel(words.partitions, name), newTopic.partitions, (partitions) =>
+          change({ partitions }),
+        ),
+        numberField(words.fieldLabel(words.copies, name), newTopic.copies, (copies) => change({ copies })),
       ]
     : [name, partitions, copies];
   return html`<tr>
@@ -136,10 +139,10 @@ function textField(label: string, value: string, set: (value: string) => void): 
     @change=${({ target }: Event) => set((target as HTMLInputElement).value.trim())} />`;
 }
 
-function numberField(label: string, value: number, set: (value: number) => void, min = 1): TemplateResult {
-  const changed = ({ target }: Event) => {
+function numberField(label: string, value: number, set: (value: number) => void, { min = 1 } = {}): TemplateResult {
+  const onChange = ({ target }: Event) => {
     const field = target as HTMLInputElement;
     if (field.reportValidity()) set(field.valueAsNumber);
   };
-  return html`<input type="number" required min=${min} max=${MAX_INT32} aria-label=${label} .value=${String(value)} @change=${changed} />`;
+  return html`<input type="number" required min=${min} max=${MAX_INT32} aria-label=${label} .value=${String(value)} @change=${onChange} />`;
 }

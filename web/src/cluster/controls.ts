@@ -1,4 +1,4 @@
-// Small controls that the views of the page "Your cluster" share. That page has its own style sheet.
+// Small controls that the views of the page "Your cluster" share. Their CSS classes are in cluster.css.
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -16,10 +16,10 @@ export function button(text: string, onClick: () => void, { variant, pressed, la
 export const linkButton = (text: string, onClick: () => void) => button(text, onClick, { variant: 'link' });
 
 /** A drop-down list under a title. `choose` gets the index of the chosen option. */
-export function titledDropDown(title: string, options: string[], chosen: number, choose: (index: number) => void) {
+export function titledDropDown(title: string, options: string[], chosenIndex: number, choose: (i: number) => void) {
   return html`<label class="row choice"><strong>${title}</strong>
     <select @change=${({ target }: Event) => choose((target as HTMLSelectElement).selectedIndex)}>
-      ${options.map((option, index) => html`<option .selected=${index === chosen}>${option}</option>`)}</select></label>`;
+      ${options.map((option, index) => html`<option .selected=${index === chosenIndex}>${option}</option>`)}</select></label>`;
 }
 
 export function errorNote(error: string | null): TemplateResult | typeof nothing {
@@ -27,7 +27,7 @@ export function errorNote(error: string | null): TemplateResult | typeof nothing
 }
 
 /** A longer command is truncated on screen, but copied in full. */
-const SHOWN_CHARACTERS = 4_000;
+const MAX_VISIBLE_CHARACTERS = 4_000;
 
 /** A shell command with a Copy button. If the clipboard is not available, the button selects the text instead. */
 export function copyableCommand(text: string): unknown {
@@ -40,8 +40,8 @@ export function copyableCommand(text: string): unknown {
     code.textContent = text;
     getSelection()?.selectAllChildren(code);
   };
-  const shown = text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)} …` : text;
-  const row = html`<div class="command"><code tabindex="0" .textContent=${shown}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`;
+  const visibleText = text.length > MAX_VISIBLE_CHARACTERS ? `${text.slice(0, MAX_VISIBLE_CHARACTERS)} …` : text;
+  const row = html`<div class="command"><code tabindex="0" .textContent=${visibleText}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`;
   // Another command gets new elements, so that its button does not still say "Copied".
   return keyed(text, row);
 }

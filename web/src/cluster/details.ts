@@ -3,7 +3,7 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Choices, Finding, Note } from '../engine/plan';
+import type { Choices, Finding, Note, Step } from '../engine/plan';
 import { inputValue, preventingDefault } from '../panel/controls';
 import { saveFile } from '../panel/download';
 import { clusterWords as words } from '../text/cluster';
@@ -16,24 +16,25 @@ const COLLAPSED_PARTITIONS = 6;
 const EXPANDED_PARTITIONS = 200;
 
 export function answerDetails(model: ClusterModel, result: Result): TemplateResult {
-  const { overview, answer, text: plainText, copies: movesData, input } = result;
+  const { overview, answer, text: plainText, copies: waitsForCopying, input } = result;
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
   const harmless = answer.findings.filter(({ tone }) => tone === 'good');
+  const canLoseRecords = ({ loses: partitionsAtRisk }: Step) => partitionsAtRisk.length > 0;
   const noStepsTitle = answer.outcome === 'ok' ? words.nothingToDo : words.noSteps;
   return html`<div class="details">
     <div class="row steps-title">
       <h3>${answer.steps.length > 0 ? words.whatToDo : noStepsTitle}</h3>
       ${linkButton(words.saveAsText, () => saveFile(words.fileName, plainText, 'text/plain'))}
     </div>
-    ${movesData ? rateFields(model, input.choices) : nothing}
+    ${waitsForCopying ? rateFields(model, input.choices) : nothing}
     <ol class="steps">
-      ${answer.steps.map((step) => html`<li class=${step.loses.length > 0 ? 'loses' : nothing}>${step.text} ${step.command === null ? nothing : copyableCommand(step.command)}</li>`)}
+      ${answer.steps.map((step) => html`<li class=${canLoseRecords(step) ? 'loses' : nothing}>${step.text} ${step.command === null ? nothing : copyableCommand(step.command)}</li>`)}
     </ol>
     ${findingList(harmful)} ${pasteNotes(model, overview.notes)} ${findingList(harmless)}
   </div>`;
 }
 
-/** Fields for the rates that decide how long copying takes. The planner parses what is typed. */
+/** Fields for the rates that decide how long copying takes. Their text, such as `50MB/s`, is passed on unparsed. */
 function rateFields(model: ClusterModel, choices: Choices): TemplateResult {
   const field = (name: keyof typeof words.rates) => html`<label><span class="quiet">${words.rates[name].label}</span>
     <input spellcheck="false" autocapitalize="off" placeholder=${words.rates[name].example} .value=${choices[name]}
@@ -41,28 +42,28 @@ function rateFields(model: ClusterModel, choices: Choices): TemplateResult {
   return html`<div class="rates">${field('bandwidth')} ${field('writeRate')} ${field('throttle')}</div>`;
 }
 
-function findingList(all: Finding[]): TemplateResult | typeof nothing {
-  return all.length === 0 ? nothing : html`<dl class="findings">${all.map(findingItem)}</dl>`;
+function findingList(findings: Finding[]): TemplateResult | typeof nothing {
+  return findings.length === 0 ? nothing : html`<dl class="findings">${findings.map(findingItem)}</dl>`;
 }
 
-function pasteNotes(model: ClusterModel, all: Note[]): TemplateResult {
+function pasteNotes(model: ClusterModel, notes: Note[]): TemplateResult {
   const warningCounts = Object.entries(words.noteWarnings).flatMap(([kind, word]) => {
-    const count = all.filter((note) => note.kind === kind).length;
+    const count = notes.filter((note) => note.kind === kind).length;
     return count === 0 ? [] : `${count} ${word}`;
   });
   const toggle = preventingDefault(() => model.set({ notesOpen: !model.state.notesOpen }));
   return html`<details class="notes" .open=${live(model.state.notesOpen)}>
     <summary @click=${toggle}><strong>${words.whatWasRead}</strong> <span class="warning">${warningCounts.join(', ')}</span></summary>
-    ${all.map(({ kind, text }) => html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'quiet'}>${kind}:</strong> ${text}</p>`)}
+    ${notes.map(({ kind, text }) => html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'quiet'}>${kind}:</strong> ${text}</p>`)}
   </details>`;
 }
 
 function findingItem({ label, tone, partitions }: Finding): TemplateResult {
-  const rest = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
+  const foldedPartitions = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
   const truncationNote = partitions.length > EXPANDED_PARTITIONS ? ` ${words.restInSavedText}` : '';
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>
     <dd>
       ${partitions.slice(0, COLLAPSED_PARTITIONS).join(', ')}
-      ${rest.length === 0 ? nothing : html`<details><summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>${rest.join(', ')}${truncationNote}</details>`}
+      ${foldedPartitions.length === 0 ? nothing : html`<details><summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>${foldedPartitions.join(', ')}${truncationNote}</details>`}
     </dd>`;
 }

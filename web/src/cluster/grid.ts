@@ -12,15 +12,16 @@ import { type ClusterModel, PARTITIONS_PER_PAGE, type Result } from './model';
 const SEARCH_THRESHOLD = 10;
 /** With more brokers than this, the grid is dense: each broker's row is one line high. */
 const DENSE_THRESHOLD = 6;
+const NO_FINDING = -1;
 
-/** A partition with the most severe finding about it, in place of that finding's index. */
+/** One partition's column. `Column` has the index of the most severe finding about it; this has the finding itself. */
 type GridColumn = Omit<Column, 'finding'> & { finding: Finding | undefined };
 
 export function replicaGrid(model: ClusterModel, result: Result): TemplateResult {
   const { brokers, partitionCount, controllers } = result.overview;
-  const { shown, matching } = result.columns;
+  const { shown: visibleColumns, matching: matchCount } = result.columns;
   const { findings } = result.answer;
-  const columns = shown.map((column) => ({ ...column, finding: findings[column.finding ?? -1] }));
+  const columns = visibleColumns.map((column) => ({ ...column, finding: findings[column.finding ?? NO_FINDING] }));
   const hasReplicaBehind = columns.some(({ roles }) => Object.values(roles).some(isBehind));
   const hint = hasReplicaBehind ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
@@ -34,7 +35,7 @@ export function replicaGrid(model: ClusterModel, result: Result): TemplateResult
         <tbody>${brokers.map((row) => brokerRow(model, result, row, columns))}</tbody>
       </table>
     </div>
-    ${partitionCount > SEARCH_THRESHOLD ? searchField(model, columns.length, matching) : hint}
+    ${partitionCount > SEARCH_THRESHOLD ? searchField(model, columns.length, matchCount) : hint}
   </div>`;
 }
 
@@ -43,21 +44,21 @@ function controllerBadge({ id, state }: ControllerRow): TemplateResult {
   return html`<span data-state=${state}><strong class="id ${variant}">${id}</strong> ${words.controllerStates[state]}</span>`;
 }
 
-function searchField(model: ClusterModel, shown: number, all: number): TemplateResult {
+function searchField(model: ClusterModel, visibleCount: number, matchCount: number): TemplateResult {
   return html`<p class="row quiet">
     <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${model.state.filter}
       @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
-    ${words.partitionsShown(shown, all)}
-    ${shown < all ? linkButton(words.showMore, () => model.showColumns({ partitionLimit: shown + PARTITIONS_PER_PAGE })) : nothing}
+    ${words.partitionsShown(visibleCount, matchCount)}
+    ${visibleCount < matchCount ? linkButton(words.showMore, () => model.showColumns({ partitionLimit: visibleCount + PARTITIONS_PER_PAGE })) : nothing}
   </p>`;
 }
 
-/** One header over each run of columns of the same topic. */
+/** One header over each group of adjacent columns of the same topic. */
 function topicHeaders(columns: GridColumn[]): TemplateResult[] {
-  const runs = columns.flatMap(({ topic }, start) => (topic === columns[start - 1]?.topic ? [] : { topic, start }));
-  return runs.map(
+  const groups = columns.flatMap(({ topic }, start) => (topic === columns[start - 1]?.topic ? [] : { topic, start }));
+  return groups.map(
     ({ topic, start }, i) =>
-      html`<th class="topic" scope="col" colspan=${(runs[i + 1]?.start ?? columns.length) - start} title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
+      html`<th class="topic" scope="col" colspan=${(groups[i + 1]?.start ?? columns.length) - start} title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
   );
 }
 
@@ -72,13 +73,14 @@ function partitionHeader({ name, number, description, finding }: GridColumn): Te
 /** A `new` replica is one that a reassignment is adding. */
 const isBehind = (role: Role | undefined) => role === 'late' || role === 'new';
 
-/** `verdict` says what restarting the broker would do. If the paste does not say whether it is down, that is `guessed`. */
+/** `verdict` says what restarting the broker would do. `isInvented` marks a broker that must exist, but is not in the paste. */
 function brokerRow(model: ClusterModel, { question }: Result, row: BrokerRow, columns: GridColumn[]): TemplateResult {
   const { broker, verdict, tone, isLate } = row;
-  const { id, rack, down, guessed, madeUp: isInvented } = broker;
+  const { id, rack, down, guessed: isDownGuessed, madeUp: isInvented } = broker;
   const isChosen = question.kind === 'what-if' && [id, rack].includes(question.target);
   const brokerLink = (text: string, onClick: () => void) =>
     button(text, onClick, { variant: 'link', label: words.brokerButtonLabel(text, id) });
+  // A null partition means all of the broker's replicas.
   const catchUp = (partition: string | null) =>
     model.changeChoices(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
   const correctGuess = () => model.changeChoices((choices) => ({ down: { ...choices.down, [id]: !down } }));
@@ -94,7 +96,7 @@ function brokerRow(model: ClusterModel, { question }: Result, row: BrokerRow, co
       <div>
         <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="quiet">${rack === null ? nothing : words.rack(rack)}</span>
         <p class=${tone}>${verdict}</p>
-        ${guessed && !isInvented ? brokerLink(down ? words.markLate : words.markDown, correctGuess) : nothing}
+        ${isDownGuessed && !isInvented ? brokerLink(down ? words.markLate : words.markDown, correctGuess) : nothing}
         ${isLate ? brokerLink(words.markCaughtUp, () => catchUp(null)) : nothing}
       </div>
       ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.brokerButtonLabel(words.whatIf, id) })}

@@ -1,11 +1,11 @@
-// Inputs of the page "Your cluster" other than a paste: the example, the cluster that editing by hand starts with, and the input
-// saved in session storage. An input is a pasted text with `Choices`: what the user has added to it or corrected.
+// The ready-made inputs of the page "Your cluster", and the saving of the current input in session storage.
+// An input is a pasted text with `Choices`: what the user has added to it or corrected.
 
 import type { Choices } from '../engine/plan';
 import type { PlannerInput } from '../engine/planner_service';
 import { tryStorage } from '../model/tab_storage';
 
-const KEY = 'highwater.cluster';
+const STORAGE_KEY = 'highwater.cluster';
 /** Browsers store about five million characters for an origin. */
 const MAX_STORED_CHARACTERS = 5_000_000;
 
@@ -25,6 +25,7 @@ export const NO_CHOICES: Choices = {
   throttle: '',
 };
 
+/** What the dialog for building a cluster by hand starts with. `copies` is the replication factor. */
 export const BUILDER_START: PlannerInput = {
   text: '',
   choices: {
@@ -57,12 +58,12 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
 /** Saves the input until the tab is closed. If storage is forbidden or full, the cluster lasts only until a reload. */
 export function saveInput(input: PlannerInput): void {
   tryStorage(() => {
-    sessionStorage.removeItem(KEY);
-    if (input.text.length < MAX_STORED_CHARACTERS) sessionStorage.setItem(KEY, JSON.stringify(input));
+    sessionStorage.removeItem(STORAGE_KEY);
+    if (input.text.length < MAX_STORED_CHARACTERS) sessionStorage.setItem(STORAGE_KEY, JSON.stringify(input));
   });
 }
 
 export function loadSavedInput(): PlannerInput | null {
-  const input = tryStorage(() => JSON.parse(sessionStorage.getItem(KEY) ?? 'null'));
+  const input = tryStorage(() => JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null'));
   return typeof input?.text === 'string' ? { text: input.text, choices: { ...NO_CHOICES, ...input.choices } } : null;
 }

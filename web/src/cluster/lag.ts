@@ -2,13 +2,16 @@
 // each of which lists partitions and has a `tone` that says how bad it is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Finding } from '../engine/plan';
+import type { Finding, LagRow } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
 import { linkButton, titledDropDown } from './controls';
 import { type ClusterModel, PARTITIONS_PER_PAGE, type Result } from './model';
 
 /** A full bar stands for at least this many records, so that a lag of 1 does not look large. */
 const MIN_FULL_BAR_LAG = 20;
+
+/** The offsets and the lag are text. A lag that is not a number gets an empty bar. */
+type Row = LagRow & Pick<Finding, 'tone'>;
 
 export function lagTable(model: ClusterModel, { overview: { groups }, answer }: Result, group: string): TemplateResult {
   const rowByPartition = new Map(groups.find(({ name }) => name === group)?.rows.map((row) => [row.partition, row]));
@@ -20,8 +23,8 @@ export function lagTable(model: ClusterModel, { overview: { groups }, answer }: 
   const chooseGroup = (index: number) => model.ask({ kind: 'lag', group: names[index] ?? group });
   const showMore = html`<p class="row quiet">${words.partitionsShown(rows.length, rowByPartition.size)}
     ${linkButton(words.showMore, () => model.set({ partitionLimit: rows.length + PARTITIONS_PER_PAGE }))}</p>`;
-  const tableRow = ({ partition, saved, end, lag, member, tone }: (typeof rows)[number]) => html`<tr>
-    <th scope="row"><strong>${partition}</strong></th><td>${saved}</td><td>${end}</td>
+  const tableRow = ({ partition, saved: committedOffset, end: endOffset, lag, member, tone }: Row) => html`<tr>
+    <th scope="row"><strong>${partition}</strong></th><td>${committedOffset}</td><td>${endOffset}</td>
     <td class="lag-bar ${tone}" .style=${`--share:${(Number(lag) || 0) / fullBarLag}`}>${lag}</td>
     <td class="member quiet" title=${member}>${member}</td>
   </tr>`;

@@ -10,13 +10,14 @@ import { clusterWords as words } from '../text/cluster';
 import { readTextFiles } from '../text/file_text';
 import { NO_CHOICES } from './inputs';
 
-/** Twice the planner's limit, because UTF-16 files are twice as large. */
+/** The limit for files. It is twice the planner's limit for text, because UTF-16 files are twice as large. */
 const MAX_MEBIBYTES = 128;
 /** A text area with more than this stalls the page. */
-const EDITABLE_CHARACTERS = 300_000;
+const MAX_EDITABLE_CHARACTERS = 300_000;
 /** The grid shows this many partitions at first, and this many more on request. */
 export const PARTITIONS_PER_PAGE = 40;
 
+/** An answer with what it was made from. `overview` lists the brokers, topics and groups; `columns` are the grid's partitions. */
 export interface Result extends AnswerView {
   input: PlannerInput;
   overview: Overview;
@@ -30,7 +31,6 @@ export class ClusterState {
   draft: string | null = '';
   /** The paste is too long for the field, so the field holds only what is to be added. */
   isAppending = false;
-  /** Earlier inputs, for Undo. */
   undoStack: readonly PlannerInput[] = [];
   /** The latest paste has replaced another cluster. */
   hasReplaced = false;
@@ -53,7 +53,7 @@ export class ClusterModel {
   readonly #onChange: () => void;
   /** The latest paste, which may turn out to be a story. */
   #latestPaste: PlannerInput | null = null;
-  /** A newer request aborts it, so that its result is dropped. */
+  /** Aborted when a newer request starts, so that the older one's result is dropped. */
   #latestRequest = new AbortController();
   #isLoadingColumns = false;
 
@@ -85,11 +85,11 @@ export class ClusterModel {
 
   editPaste(): void {
     const text = this.state.result?.input.text ?? '';
-    const isAppending = text.length > EDITABLE_CHARACTERS;
+    const isAppending = text.length > MAX_EDITABLE_CHARACTERS;
     this.set({ draft: isAppending ? '' : text, isAppending, error: null });
   }
 
-  /** Reads the paste field. Choices are kept if the text was only added to. */
+  /** Submits the text of the paste field. The choices are kept if the new text contains all of the old one. */
   readDraft(draft: string): void {
     const input = this.state.result?.input;
     const text = this.state.isAppending ? `${input?.text}\n${draft}` : draft;
@@ -103,15 +103,15 @@ export class ClusterModel {
     if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.result?.input.text}` });
   }
 
-  /** Shows the suggested answer for an input. `onSuccess` is merged into the state if the planner accepts it. */
-  open(input: PlannerInput, onSuccess: Partial<ClusterState> = {}): void {
+  /** Answers the question that the planner suggests. `stateOnSuccess` is merged into the state if the planner accepts the input. */
+  open(input: PlannerInput, stateOnSuccess: Partial<ClusterState> = {}): void {
     // If the planner rejects the text, it stays in the field so that the user can correct it.
-    const isEditable = input.text.length <= EDITABLE_CHARACTERS;
-    const onFailure = isEditable ? { draft: input.text, isAppending: false } : {};
-    void this.#request(input, null, { notesOpen: true, filter: '', ...onSuccess }, onFailure);
+    const isEditable = input.text.length <= MAX_EDITABLE_CHARACTERS;
+    const stateOnFailure = isEditable ? { draft: input.text, isAppending: false } : {};
+    void this.#request(input, null, { notesOpen: true, filter: '', ...stateOnSuccess }, stateOnFailure);
   }
 
-  /** Changes which partitions the grid shows. Changes made while a request is pending are coalesced. */
+  /** Changes which partitions the grid shows. If a request is pending, the columns are fetched again after it, if need be. */
   async showColumns(change: Partial<Pick<ClusterState, 'filter' | 'partitionLimit'>>): Promise<void> {
     this.set(change);
     const { result, filter, partitionLimit, pendingInput } = this.state;
@@ -151,12 +151,12 @@ export class ClusterModel {
     if (previous) void this.#request(previous, result?.question ?? null, { undoStack: undoStack.slice(0, -1) });
   }
 
-  /** Shows the planner's answer, unless a newer request has started. The planner suggests a question if none applies. */
+  /** Shows the planner's answer, unless a newer request starts. If `requested` is null or does not apply, the planner picks the question. */
   async #request(
     input: PlannerInput,
     requested: Question | null,
-    onSuccess: Partial<ClusterState>,
-    onFailure: Partial<ClusterState> = {},
+    stateOnSuccess: Partial<ClusterState>,
+    stateOnFailure: Partial<ClusterState> = {},
   ): Promise<void> {
     this.#latestRequest.abort();
     this.#latestRequest = new AbortController();
@@ -172,11 +172,11 @@ export class ClusterModel {
         return this.#openStory(input.text);
       }
       const overview = before?.input === input ? before.overview : await this.#planner.ask(input, { kind: 'overview' });
-      const question = requested && hasSubjectOf(requested, overview) ? requested : overview.suggested;
+      const question = requested && canBeAsked(requested, overview) ? requested : overview.suggested;
       signal.throwIfAborted();
       const answer = await this.#planner.ask(input, { kind: 'answer', question });
       signal.throwIfAborted();
-      const filter = onSuccess.filter ?? this.state.filter;
+      const filter = stateOnSuccess.filter ?? this.state.filter;
       const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: PARTITIONS_PER_PAGE });
       signal.throwIfAborted();
       this.set({
@@ -187,11 +187,11 @@ export class ClusterModel {
         hasReplaced: false,
         pendingInput: null,
         partitionLimit: PARTITIONS_PER_PAGE,
-        ...onSuccess,
+        ...stateOnSuccess,
       });
       if (this.state.filter !== filter) await this.showColumns({});
     } catch (error) {
-      if (!signal.aborted) this.#fail(error, onFailure);
+      if (!signal.aborted) this.#fail(error, stateOnFailure);
     }
   }
 
@@ -209,7 +209,7 @@ async function readWithinLimit(files: readonly Blob[]): Promise<string> {
 }
 
 /** Whether the cluster has what the question is about. */
-function hasSubjectOf(question: Question, { brokers, groups, controllers, hasReassignment }: Overview): boolean {
+function canBeAsked(question: Question, { brokers, groups, controllers, hasReassignment }: Overview): boolean {
   if (question.kind === 'reassignment') return hasReassignment;
   if (question.kind === 'controllers') return controllers.length > 0;
   if (question.kind === 'lag') return groups.some(({ name }) => name === question.group);

@@ -28,7 +28,7 @@ export class ClusterPage {
   readonly #store: Store;
   #wasOpened = false;
   #savedInput: PlannerInput | null = null;
-  /** Open the Share dialog once the story has opened, which closes this page. */
+  /** Whether `close` opens the Share dialog. This page is closed as soon as a story has opened on the stage. */
   #shareAfterOpening = false;
   #lastDrawnQuestion: Question | undefined;
 
@@ -42,7 +42,7 @@ export class ClusterPage {
     void loadPlanner();
   }
 
-  /** `true` opens the page without a paste. The first call restores this tab's saved cluster, or lets Undo return to it. */
+  /** `true` means that nothing was pasted. The first call shows this tab's saved cluster, or with a paste offers it to Undo. */
   open(pasted: PastedContent | true): void {
     const restored = !this.#wasOpened && this.#canUseStorage ? loadSavedInput() : null;
     this.#wasOpened = true;
@@ -70,7 +70,7 @@ export class ClusterPage {
     this.#store.send({ kind: 'own-story', text, title: words.name });
   };
 
-  /** An embed leaves nothing in its host's storage. */
+  /** False when the playground is embedded in another site, whose storage it must not use. */
   get #canUseStorage(): boolean {
     return this.#store.storage !== noStorage;
   }
@@ -87,17 +87,17 @@ export class ClusterPage {
 
   #draw(): void {
     const model = this.#model;
-    const { result, draft, builderOpen } = model.state;
+    const { result, draft: pasteFieldText, builderOpen } = model.state;
     const isBusy = model.state.pendingInput !== null;
-    const stageStory = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null)) ?? null;
-    const shown = draft === null ? result : null;
-    // A cluster that was built by clicking has no pasted text, so its story's setup is searched instead.
-    const findLoss = () =>
-      this.#store.send({ kind: 'find-loss', request: { paste: shown?.input.text || shown?.setup || '' } });
+    const storyOnStage = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null)) ?? null;
+    const visibleResult = pasteFieldText === null ? result : null;
+    // A cluster that was built by clicking has no pasted text, so the search for a loss gets the story that builds it.
+    const paste = visibleResult?.input.text || visibleResult?.setup || '';
+    const findLoss = () => this.#store.send({ kind: 'find-loss', request: { paste } });
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
-          ${shown === null ? pasteForm(model, stageStory) : resultView(model, shown, { openOnStage: this.#openOnStage, findLoss })}
+          ${visibleResult === null ? pasteForm(model, storyOnStage) : resultView(model, visibleResult, { openOnStage: this.#openOnStage, findLoss })}
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
         <dialog aria-label=${words.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>
@@ -106,11 +106,11 @@ export class ClusterPage {
       this.#root,
     );
     setModal(this.#root.querySelector('dialog') as HTMLDialogElement, builderOpen);
-    // The control that had the focus may be gone.
+    // If rendering has removed the focused control, focus the paste field or the headline.
     if (hadFocus && this.#root.activeElement === null)
       this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
-    if (shown?.question !== this.#lastDrawnQuestion) this.#scrollToAnswer();
-    this.#lastDrawnQuestion = shown?.question;
+    if (visibleResult?.question !== this.#lastDrawnQuestion) this.#scrollToAnswer();
+    this.#lastDrawnQuestion = visibleResult?.question;
     if (this.#canUseStorage && result !== null && result.input !== this.#savedInput) {
       this.#savedInput = result.input;
       saveInput(result.input);

@@ -7,8 +7,9 @@ import { button, copyableCommand, errorNote, linkButton } from './controls';
 import { BUILDER_START, EXAMPLE_PASTE } from './inputs';
 import type { ClusterModel } from './model';
 
-/** `stageStory` is the text of the story on the stage if that describes an existing cluster, and null otherwise. */
-export function pasteForm(model: ClusterModel, stageStory: string | null): TemplateResult {
+/** `importedStory` is the text of the story on the stage if that story describes an existing cluster, and null otherwise. */
+export function pasteForm(model: ClusterModel, importedStory: string | null): TemplateResult {
+  // `draft` is the field's text. With `isAppending`, that text is added to an earlier paste that is too long to edit.
   const { draft, error, result, isAppending } = model.state;
   // A paste that replaces all of the field is read at once. Any other paste is an ordinary edit.
   const onPaste = (event: ClipboardEvent) => {
@@ -38,7 +39,7 @@ export function pasteForm(model: ClusterModel, stageStory: string | null): Templ
       <label class="file">${words.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
       ${button(words.tryExample, () => model.importText(EXAMPLE_PASTE))}
       ${button(words.buildByClicking, () => model.open(BUILDER_START, { builderOpen: true, notesOpen: false }))}
-      ${stageStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(stageStory))}
+      ${importedStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(importedStory))}
       ${result === null ? nothing : linkButton(words.back, () => model.set({ draft: null, error: null }))}
     </div>
     <p class="quiet"><strong>${words.privacyNote}</strong> ${words.otherFormats}</p>

@@ -1,5 +1,6 @@
 // The What-if panel: the user picks a change, then sees the original and the changed run side by side, on one time line.
 // While it is open, it replaces the caption, the stage and the time bar. `element/dialogs.ts` opens and closes it.
+// `state.shown` is the original run at the position on screen. An intent is a request to the store.
 
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
@@ -41,7 +42,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
     previousState = store.state;
     const isSameComparison = before?.shown?.timeline === shown.timeline && before.whatIf?.change === whatIf.change;
     if (!isSameComparison) compare(whatIf, shown);
-    // The element's `seek` method has moved the original run.
+    // The original run's time changes if the embedding page calls the element's `seek`. The comparison follows.
     else if (before.shown?.time !== shown.time) store.comparison?.seek(shown.time);
     else draw();
   }
@@ -70,7 +71,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
     render(nothing, panel);
   }
 
-  /** Shows both runs at the requested time, or at their end. Without a valid change, shows the list of changes instead. */
+  /** Shows both runs at `time`: 'shown' is the time on screen, null their end. Without a valid change, lists the changes. */
   function compare({ change, time }: WhatIfRequest, shown: ShownRun): void {
     const focused = root.activeElement;
     if (!panel.isConnected) {
@@ -84,12 +85,12 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
       if (whatIf.report) store.comparison = new Comparison(store.engine, whatIf.report, shown.isFreePlay, onMoved);
       return whatIf;
     });
-    // The engine has panicked, and the page reports that.
+    // `store.read` gives null if the engine has panicked. The page reports that itself.
     if (result === null) return void requestClose();
     store.comparison?.seek(time === 'shown' ? shown.time : (time ?? store.comparison.end));
     draw();
     panel.parentElement?.scrollTo(0, 0);
-    // An embed that opens by itself must not take the focus from its page.
+    // Move the focus only if it was inside the playground, so that an embed does not take it from the page around it.
     if (focused !== null) panel.querySelector('h2')?.focus({ preventScroll: true });
   }
 
@@ -117,6 +118,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
 
 /** A read-only stage for one run of the comparison. Side 0 is the original run, 1 the changed one. */
 function createStage(store: Store, side: number, element: HTMLElement) {
+  /** The part of the board that the stage has asked for. */
   let viewport = emptyViewport;
   const stage = new StageView(element, {
     select() {},
@@ -136,9 +138,9 @@ function createStage(store: Store, side: number, element: HTMLElement) {
       if (comparison === null || state.shown === null) return null;
       const shown = comparison.shownAt(side, comparison.time, viewport, state.shown);
       const { playing, partition: openPartition } = comparison;
-      const noExtras = { selected: null, alsoSelected: [], internals: false, skipping: null, isOpenedAtSetup: false };
+      const plainView = { selected: null, alsoSelected: [], internals: false, skipping: null, isOpenedAtSetup: false };
       const canAct = false;
-      return frameOf({ ...state, ...noExtras, playing, openPartition }, shown, canAct);
+      return frameOf({ ...state, ...plainView, playing, openPartition }, shown, canAct);
     });
     if (frame !== null) stage.update(frame);
   }

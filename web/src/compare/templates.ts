@@ -1,4 +1,5 @@
-// The templates of the What-if panel: the list of changes to pick from, and the comparison of the two runs.
+// The templates of the What-if panel: the list of changes to pick from, and the comparison of the original and the changed run.
+// `send` passes an intent, which is a request, to the store. `say` turns a message of the engine into text.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -46,22 +47,22 @@ export function changeList({ settings, problem }: WhatIf, state: State, send: Se
 
 /** Both runs with their outcomes, above one time bar. The panel draws a stage into each `.what-if-stage`. */
 export function comparisonView(comparison: Comparison, send: Send): TemplateResult {
-  return html`${guard([comparison.partition], () => results(comparison, send))}${timeBar(comparison, send)}`;
+  return html`${guard([comparison.partition], () => bothRuns(comparison, send))}${timeBar(comparison, send)}`;
 }
 
-function results({ report, runs, partition }: Comparison, send: Send): TemplateResult {
+function bothRuns({ report, runs, partition }: Comparison, send: Send): TemplateResult {
   const partitions = runs[0].timeline.partitions.filter((name) => !isInternal(name) || name === partition);
-  const open = (partition: string) => send({ kind: 'open-partition', partition });
+  const openPartition = (partition: string) => send({ kind: 'open-partition', partition });
   return html`<div class="what-if-title">
       <h2 tabindex="-1">${say(report.headline)}</h2>
-      ${partitions.length > 1 ? dropDown(words.partitionSelector, asOptions(partitions), partition ?? '', open) : nothing}
+      ${partitions.length > 1 ? dropDown(words.partitionSelector, asOptions(partitions), partition ?? '', openPartition) : nothing}
     </div>
     <p class="caption-text">${say(report.summary)}</p>
-    <div class="what-if-sides">${report.sides.map((side, index) => runColumn(side, index > 0, send))}</div>
+    <div class="what-if-sides">${report.sides.map((side, index) => runColumn(side, { isChanged: index > 0 }, send))}</div>
     ${report.notes.length === 0 ? nothing : html`<div class="what-if-notes"><h3>${words.notesHeading}</h3><ul>${report.notes.map((note) => html`<li>${say(note)}</li>`)}</ul></div>`}`;
 }
 
-function runColumn({ label, outcome, harmed, facts }: WhatIfSide, isChanged: boolean, send: Send): TemplateResult {
+function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = false }, send: Send): TemplateResult {
   const setting = isChanged
     ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange(say(label))} @click=${() => send(compareWith(null))}>${say(label)}</button>`
     : html`<span class="what-if-setting">${say(label)}</span>`;
@@ -72,11 +73,11 @@ function runColumn({ label, outcome, harmed, facts }: WhatIfSide, isChanged: boo
   </div>`;
 }
 
-/** The slider counts wall time, which is ms of playback. A mark on it shows where the two runs first differ. */
+/** The slider counts ms of playback, into which `wallAt` converts model time. A tick shows where the runs first differ. */
 function timeBar(comparison: Comparison, send: Send): TemplateResult {
   const { time, playing, schedule, report } = comparison;
   const { differenceTime } = report;
-  const control = (name: Icon, label: string, intent: Intent, className = '') =>
+  const iconButton = (name: Icon, label: string, intent: Intent, className = '') =>
     html`<button type="button" class="control ${className}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
   const scrub = (event: Event) => send({ kind: 'scrub', wallMs: (event.target as HTMLInputElement).valueAsNumber });
   const stepByArrowKey = (event: KeyboardEvent) => {
@@ -86,9 +87,9 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
   };
   const timeText = words.seconds(formatSeconds(time));
   return html`<div class="what-if-time" role="group" aria-label=${timeWords.timeBar}>
-    ${control('stepBack', timeWords.back, { kind: 'back' })}
-    ${playing ? control('pause', timeWords.pause, { kind: 'pause' }, 'play') : control('play', timeWords.play, { kind: 'play', direction: 'forwards' }, 'play')}
-    ${control('step', words.next, { kind: 'next' })}
+    ${iconButton('stepBack', timeWords.back, { kind: 'back' })}
+    ${playing ? iconButton('pause', timeWords.pause, { kind: 'pause' }, 'play') : iconButton('play', timeWords.play, { kind: 'play', direction: 'forwards' }, 'play')}
+    ${iconButton('step', words.next, { kind: 'next' })}
     <div class="what-if-track">
       <input type="range" aria-label=${words.timeSlider} aria-valuetext=${timeText} max=${Math.ceil(schedule.durationMs)}
         .value=${live(String(Math.ceil(comparison.wallAt(time))))} @input=${scrub} @keydown=${stepByArrowKey} />

@@ -18,7 +18,7 @@ type Tab = Editing['tab'];
 export function createEditDialog(root: ShadowRoot, store: Store) {
   /** Null while the dialog is closed. */
   let currentTab: Tab | null = null;
-  let drawnProgress: number | null = null;
+  let drawnProgressPercent: number | null = null;
   const draw = () => dialog.draw(currentTab);
   const onClose = () => store.send({ kind: 'edit', editing: null });
   const showTab = (tab: Tab | null) => {
@@ -38,10 +38,11 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
   const dialog = new TabbedDialog<Tab>(root, {
     ...{ name: 'edit', words, style, onClose },
     onTabChange: showTab,
-    panel: (tab) => html`${progressBar(drawnProgress, (intent) => store.send(intent))}${tabs[tab].template()}`,
+    panel: (tab) => html`${progressBar(drawnProgressPercent, (intent) => store.send(intent))}${tabs[tab].template()}`,
   });
 
   return {
+    /** `owner` is the topic or process whose settings are to be shown. Each tab marks its first field with `data-first`. */
     open({ tab, owner }: Editing): void {
       if (owner !== null) tabs.settings.showOwner(owner);
       showTab(tab);
@@ -49,8 +50,8 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
     },
     /** The dialog covers the page, so it shows the progress of a long run itself. */
     update({ progressPercent }: State): void {
-      if (progressPercent === drawnProgress) return;
-      drawnProgress = progressPercent;
+      if (progressPercent === drawnProgressPercent) return;
+      drawnProgressPercent = progressPercent;
       draw();
     },
     close: () => showTab(null),

@@ -1,4 +1,4 @@
-// The tab that lists Kafka's safety rules as switches. Toggling one runs a `rule` line at the current moment.
+// The tab that lists Kafka's safety rules as switches. Toggling one runs the story line `rule NAME on|off` as an act.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { RuleListing, StoryError } from '../engine/view';
@@ -31,15 +31,15 @@ export function createRulesTab(store: Store, redraw: () => void) {
 
   function template(): TemplateResult {
     const { switches } = store.state.rules;
-    const found = switches.filter((rule) => matchesQuery(query, rule.name, rule.says, rule.without, rule.source));
+    const matches = switches.filter((rule) => matchesQuery(query, rule.name, rule.says, rule.without, rule.source));
     const search = (text: string) => {
       query = text;
       redraw();
     };
     return html`<p class="edit-about">${words.introduction}</p>
       <div class="edit-ways">${searchField(words.search, query, search)}</div>
-      ${found.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
-      <ul class="edit-rules">${found.map(ruleItem)}</ul>`;
+      ${matches.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
+      <ul class="edit-rules">${matches.map(ruleItem)}</ul>`;
   }
 
   return { template };

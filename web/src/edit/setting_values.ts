@@ -7,7 +7,7 @@ import { quoted } from '../text/story_line';
 /** The owner that stands for the whole cluster: the default for all topics, or all brokers together. */
 const CLUSTER = '';
 
-/** The owners that have settings in this scope. For topics and brokers the first is the whole cluster. */
+/** The owners in a scope. For topics and brokers the first is `CLUSTER`; among topics it has a view of its own already. */
 export function ownersIn(views: readonly ConfigView[], scope: ConfigScope): string[] {
   const names = views.filter((view) => view.scope === scope).map(({ of }) => of);
   return scope === 'broker' && names.length > 0 ? [CLUSTER, ...names] : names;
@@ -17,8 +17,8 @@ export function ownersIn(views: readonly ConfigView[], scope: ConfigScope): stri
 function explicitValues(views: readonly ConfigView[], { scope, name }: ConfigListing, owner: string) {
   const inScope = views.filter((view) => view.scope === scope);
   const meansAllProcesses = owner === CLUSTER && scope !== 'topic';
-  const ownersViews = meansAllProcesses ? inScope : [inScope.find((view) => view.of === owner)];
-  return ownersViews.map((view) => view?.values.find((value) => value.name === name)?.value);
+  const viewsOfOwner = meansAllProcesses ? inScope : [inScope.find((view) => view.of === owner)];
+  return viewsOfOwner.map((view) => view?.values.find((value) => value.name === name)?.value);
 }
 
 /** The distinct values in effect. A topic's value overrides the cluster's default; brokers may differ from each other. */
@@ -35,7 +35,7 @@ export function isSetExplicitly(views: readonly ConfigView[], setting: ConfigLis
   return explicitValues(views, setting, owner).some((value) => value !== undefined);
 }
 
-/** The story line that changes the setting in the running cluster, or null if there is none. An empty value restores the default. */
+/** The story line that changes the setting mid-run; null if only a rerun can change it. An empty value restores the default. */
 export function configLine({ scope, name }: ConfigListing, owner: string, value: string): string | null {
   const change = `${name}=${value === '' ? '' : quoted(value)}`;
   if (owner === CLUSTER) return scope === 'topic' ? `config cluster ${change}` : null;
@@ -44,7 +44,7 @@ export function configLine({ scope, name }: ConfigListing, owner: string, value:
   return `config ${isProcess ? 'process' : scope} ${owner} ${change}`;
 }
 
-/** The owner whose line in the story's setup holds the setting. The controller's settings are on the `cluster` line. */
+/** Whose line at the top of the story declares the setting: the owner's, but for a controller the `cluster` line. */
 export function setupLineOwner({ scope }: ConfigListing, owner: string): string {
   return scope === 'controller' ? CLUSTER : owner;
 }

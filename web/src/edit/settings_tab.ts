@@ -17,7 +17,7 @@ import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner 
 
 const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
 
-/** The settings that are not folded away, with the values to offer. The list is empty where the setting has fixed choices. */
+/** By "scope name", the settings that are never collapsed, with values to suggest. None are needed if the choices are fixed. */
 const COMMON_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   'topic min.insync.replicas': ['1', '2', '3'],
   'topic unclean.leader.election.enable': [],
@@ -39,10 +39,10 @@ interface Row {
   /** Why the value was rejected. `source` is the changed story, if running that is what failed. */
   failure: { error: StoryError; source?: RunSource } | null;
   /** The value last sent to the controller, and the story line that sent it. */
-  sent?: { value: string; line: string };
+  lastSent?: { value: string; line: string };
 }
 
-/** `openInEditor` shows a changed story that has failed in the story tab. */
+/** `openInEditor` switches to the story tab, and shows there a changed story that has failed to run. */
 export function createSettingsTab(
   store: Store,
   redraw: () => void,
@@ -66,19 +66,19 @@ export function createSettingsTab(
   function template(): TemplateResult {
     const configs = store.read((run) => run.session.configs()) ?? [];
     const inScope = store.engine.configs().filter(({ scope }) => view.scope === 'all' || view.scope === scope);
-    const found = inScope.filter(({ name, meaning }) => matchesQuery(view.query, name, meaning));
+    const matches = inScope.filter(({ name, meaning }) => matchesQuery(view.query, name, meaning));
     const scopeOptions = (['all', ...SCOPES] as const).map((scope) => [scope, words.scopes[scope]] as const);
     return html`<div class="edit-ways">
         ${choiceButtons(words.scopeSelector, scopeOptions, [view.scope], (scope) => update({ scope }))}
         ${searchField(words.search, view.query, (query) => update({ query }))}
       </div>
       <p class="edit-said" role="status">${view.status}</p>
-      ${found.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
-      ${SCOPES.map((scope) => section(scope, found, configs))}`;
+      ${matches.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
+      ${SCOPES.map((scope) => section(scope, matches, configs))}`;
   }
 
-  function section(scope: ConfigScope, found: readonly ConfigListing[], configs: readonly ConfigView[]): unknown {
-    const settings = found.filter((setting) => setting.scope === scope);
+  function section(scope: ConfigScope, matches: readonly ConfigListing[], configs: readonly ConfigView[]): unknown {
+    const settings = matches.filter((setting) => setting.scope === scope);
     if (settings.length === 0) return nothing;
     const owners = ownersIn(configs, scope);
     // Until the user picks an owner, show the first topic (index 0 is the cluster's default), or else the first entry.
@@ -121,7 +121,8 @@ export function createSettingsTab(
     };
     const submit = (event: Event) => {
       event.preventDefault();
-      if (isEdited) (setting.dynamic ? applyNow : applyFromStart)(row, value);
+      const apply = setting.dynamic ? applyNow : applyFromStart;
+      if (isEdited) apply(row, value);
     };
     // Racks can only be changed for all brokers together.
     const isReadOnly = setting.name === 'broker.rack' && owner !== '';
@@ -129,11 +130,11 @@ export function createSettingsTab(
     const choices = presets.length > 0 ? [] : setting.choices;
     const field = { label: setting.name, presets, choices, fallback: doBrokersDiffer ? '' : setting.default };
     const defaultNote = `${words.defaultIs(setting.default)} ${setting.unit}`.trim();
-    const facts = [defaultNote, rangeLabel(setting)].filter(Boolean).join(', ');
+    const defaultAndRange = [defaultNote, rangeLabel(setting)].filter(Boolean).join(', ');
     const resetButton = isExplicit && setting.dynamic ? button(words.resetToDefault, () => applyNow(row, '')) : nothing;
     return html`<form class="edit-setting" autocomplete="off" @submit=${submit}>
       <div><code class="edit-name">${setting.name}</code> ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
-        <p>${setting.meaning} <span class="quiet">${facts}. ${doBrokersDiffer ? words.brokersDiffer(values) : nothing}
+        <p>${setting.meaning} <span class="quiet">${defaultAndRange}. ${doBrokersDiffer ? words.brokersDiffer(values) : nothing}
           ${pendingValue === undefined ? nothing : words.pending}</span></p></div>
       ${isReadOnly ? html`<code>${value}</code>` : valueField(field, value, onInput)}
       <div class="edit-done">${errorNote(row.failure?.error)}${recoveryButton(row)}${isEdited ? applyButtons(row, value) : resetButton}</div>
@@ -156,18 +157,18 @@ export function createSettingsTab(
     return button(words.rerunWithoutActs, () => rerun(row, { ...source, userActsText: '' }));
   }
 
-  /** The value that was sent to the controller at the very time shown. It cannot have arrived, as no time has passed. */
-  function valueInFlight({ sent }: Row): string | undefined {
+  /** The value sent to the controller, if no model time has passed since. Such a value cannot have arrived yet. */
+  function valueInFlight({ lastSent }: Row): string | undefined {
     const { shown } = store.state;
     const wasJustSent = shown?.timeline.acts.some(
-      ({ line, position, time }) => line === sent?.line && position <= shown.position && time === shown.board.time,
+      ({ line, position, time }) => line === lastSent?.line && position <= shown.position && time === shown.board.time,
     );
-    return wasJustSent ? sent?.value : undefined;
+    return wasJustSent ? lastSent?.value : undefined;
   }
 
   function applyNow(row: Row, value: string): void {
     const line = configLine(row.setting, row.owner, value) ?? '';
-    if (row.setting.dynamic) row.sent = { value, line };
+    if (row.setting.dynamic) row.lastSent = { value, line };
     const error = store.act(line);
     showResult(row, error && { error }, words.applied(row.setting.name, value));
   }
@@ -186,14 +187,14 @@ export function createSettingsTab(
     }
   }
 
-  /** If the story's `expect` lines no longer hold, it is run once more without them. */
+  /** Runs the changed story and stays at the current point ('here'). If its `expect` lines fail, runs it again without them. */
   async function rerun(row: Row, source: RunSource): Promise<void> {
-    const head = headOfChangedStory(store.state.story);
-    let error = await store.rerun(source, head, 'here');
+    const storyHeading = headOfChangedStory(store.state.story);
+    let error = await store.rerun(source, storyHeading, 'here');
     const keepsExpectations = error?.code !== 'expectation-failed';
     if (!keepsExpectations) {
       const text = store.read(() => store.engine.withoutExpectations(source.text)) ?? source.text;
-      error = await store.rerun({ ...source, text }, head, 'here');
+      error = await store.rerun({ ...source, text }, storyHeading, 'here');
     }
     showResult(row, error && { error, source }, words.wasRerun(row.setting.name, keepsExpectations));
   }

@@ -13,8 +13,7 @@ import { fileText } from '../text/file_text';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const MAX_FILE_BYTES = 4 * 1_048_576;
-/** How long after the last key the text is checked. */
-const CHECK_DELAY_MS = 150;
+const CHECK_AFTER_TYPING_MS = 150;
 const STORAGE_KEY = 'editor';
 
 /** A piece of a highlighted line. */
@@ -26,7 +25,7 @@ const askBeforeLeaving = (event: Event) => event.preventDefault();
 /** `onRunStarted` is called when the text has been run without an error. */
 export function createStoryTab(store: Store, redraw: () => void, onRunStarted: () => void) {
   let text = '';
-  /** The run's text when it was last loaded into the editor; null if `text` was typed before a reload. */
+  /** The current run's story as it was last loaded into the editor; null if `text` was restored from storage instead. */
   let loadedRunText: string | null = '';
   let errors: readonly StoryError[] = [];
   /** Whether `errors` comes from running the text, rather than from checking it. */
@@ -40,7 +39,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   const storedText = store.storage.read(STORAGE_KEY);
   if (typeof storedText === 'string') {
     loadedRunText = null;
-    replaceText(storedText);
+    setAndCheckText(storedText);
   }
 
   /** Loads the run's text, unless the editor holds changes that have not been run. */
@@ -51,7 +50,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
   /** Shows a text that has failed to run elsewhere, with its error. */
   function showFailed(failedText: string, error: StoryError): void {
-    replaceText(failedText);
+    setAndCheckText(failedText);
     if (errors.length === 0) setRunError(error);
     redraw();
   }
@@ -95,18 +94,17 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     else addEventListener('beforeunload', askBeforeLeaving);
   }
 
-  /** Sets the text and checks it at once. */
-  function replaceText(newText: string): void {
+  function setAndCheckText(newText: string): void {
     setText(newText);
     checkText();
   }
 
   function loadRunText(): void {
     loadedRunText = store.storyText ?? '';
-    replaceText(loadedRunText);
+    setAndCheckText(loadedRunText);
   }
 
-  /** Moves the caret to the top; setting the value leaves it at the end. */
+  /** Remembers the rendered text area, and moves its caret to the top, because setting the value leaves the caret at the end. */
   function adoptTextArea(element: Element | undefined): void {
     textArea = element as HTMLTextAreaElement | undefined;
     textArea?.setSelectionRange(0, 0);
@@ -114,14 +112,14 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
   function onInput(event: Event): void {
     setText(inputValue(event));
-    // An error from running the old text no longer applies, so it is not left until the delayed check.
+    // An error from running the old text no longer applies, so check at once to clear it.
     if (hasRunFailed) checkText();
     redraw();
     clearTimeout(checkTimer);
     checkTimer = setTimeout(() => {
       checkText();
       redraw();
-    }, CHECK_DELAY_MS);
+    }, CHECK_AFTER_TYPING_MS);
   }
 
   function onKeyDown(event: KeyboardEvent): void {
@@ -134,11 +132,11 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
   async function run(): Promise<void> {
     clearTimeout(checkTimer);
-    replaceText(text);
+    setAndCheckText(text);
     if (errors.length > 0) return redrawAtFirstError();
     const summary = store.read(() => store.engine.storySummary(text)) ?? '';
-    const head = { name: null, title: words.defaultTitle, summary };
-    const error = await store.rerun({ text, userActsText: '' }, head, 'begin');
+    const storyHeading = { name: null, title: words.defaultTitle, summary };
+    const error = await store.rerun({ text, userActsText: '' }, storyHeading, 'begin');
     if (error === null) {
       loadRunText();
       onRunStarted();
@@ -161,10 +159,10 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     hasRunFailed = true;
   }
 
-  /** The tokens of each line, in which the word at each of these errors has the style `error`. */
-  function highlight(marked: readonly StoryError[]): Token[][] {
-    const places = Uint32Array.from(marked.flatMap(({ line, column }) => [line, column]));
-    return store.read(() => store.engine.highlight(text, places)) ?? [[['', text]]];
+  /** The tokens of each line. The words at `errorsToMark` get the style `error`. Without the engine, the text is one plain token. */
+  function highlight(errorsToMark: readonly StoryError[]): Token[][] {
+    const linesAndColumns = Uint32Array.from(errorsToMark.flatMap(({ line, column }) => [line, column]));
+    return store.read(() => store.engine.highlight(text, linesAndColumns)) ?? [[['', text]]];
   }
 
   function errorItem(error: StoryError): TemplateResult {
@@ -239,7 +237,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     if (isTooLarge) fileMessage = words.tooLarge(file.name, file.size, MAX_FILE_BYTES);
     else if (bytes === null) fileMessage = words.unreadable(file.name);
     else {
-      replaceText(fileText(new Uint8Array(bytes)));
+      setAndCheckText(fileText(new Uint8Array(bytes)));
       if (errors.length === 0) fileMessage = words.fileLoaded(file.name);
     }
     redrawAtFirstError();

@@ -1,5 +1,6 @@
-// Keeps the full page's address in step with the state: whenever playback pauses, the fragment becomes a link to the
-// moment shown. The code that makes links is loaded on demand.
+// Keeps the address in step with the state: whenever playback pauses, the URL's fragment becomes a link to the moment shown.
+// `host` is the custom element; only with the attribute `fragment` is it the full page, which owns the address.
+// A branch is one of the user's alternative runs. Free play is the endless run in which the user acts without a story.
 
 import type { Engine } from '../engine/engine';
 import { lastUserAct } from '../model/branch';
@@ -33,6 +34,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const { currentBranch } = store.state;
     const link = await (await loadLinkMaker())?.makeLink(store);
     if (!link || store.state.currentBranch !== currentBranch) return;
+    // Names from the user's own cluster stay out of the address.
     if (store.showsPastedNames) history.updateEntryState({ privateLink: link });
     else history.replaceLink(link);
   };
@@ -46,13 +48,14 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
       cancelWrite();
       history.pushStory(story?.name ?? null, story?.level);
     }
+    // The id ties this history entry to the work that is saved for a reload.
     const needsEntryId = store.storage !== noStorage && hasWork(state) && !history.entryState.entryId;
     if (needsEntryId) history.updateEntryState({ entryId: Math.random().toString(36).slice(2) });
     if (clusterOpen !== before.clusterOpen) history.updateEntryState({ clusterOpen });
 
     // Free play never pauses, so while it plays the address is updated after each act and each new caption.
-    const act = lastUserAct(shown.timeline);
-    const hasNewAct = act?.position !== (before.shown ? lastUserAct(before.shown.timeline)?.position : undefined);
+    const latestAct = lastUserAct(shown.timeline);
+    const hasNewAct = latestAct?.position !== (before.shown ? lastUserAct(before.shown.timeline)?.position : undefined);
     const hasNewCaption = shown.caption?.headline !== before.shown?.caption?.headline;
     // Only the engine can make a link, so an act on a reel gets its link when the engine takes over.
     const hasNewEngine = store.engine !== previousEngine;
@@ -64,12 +67,12 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     const differsFromQuery = hasInteracted || store.showsPastedNames || history.needsLinkFor(story?.name ?? null);
     // Free play that was only watched keeps the plain address, which opens it playing.
     const isPlainFreePlay = story?.title === pageWords.freePlay && host.link === null;
-    const isWorthALink = act !== undefined || (playing === null && !isPlainFreePlay);
+    const isWorthALink = latestAct !== undefined || (playing === null && !isPlainFreePlay);
     if (differsFromQuery && isWorthALink) writeTimer = setTimeout(() => void writeLink(store), WRITE_DELAY_MS);
   };
 }
 
-/** True for another story or a restart, but not for a link, which is in the address already. */
+/** True if another story has opened or the run has restarted, unless a link did that: the link has its entry already. */
 function needsHistoryEntry(before: State, after: State): boolean {
   const isLinkOpening = after.isFromLink && !after.hasInteracted;
   const isRestart = after.currentBranch !== before.currentBranch && !after.hasInteracted;

@@ -1,4 +1,5 @@
 // The dialogs and panels that are bundled separately. Each is loaded when the state first asks for it.
+// An intent is a message to the store that changes the state. `host` is the custom element.
 
 import type { Editing, Intent, PastedContent } from '../model/intent';
 import type { State } from '../model/state';
@@ -18,11 +19,11 @@ interface DialogKind<Request> {
   part: LazyPart;
   /**
    * What the dialog is to show: null while it is closed, `true` if it is open and needs no argument. `open` is called whenever
-   * this changes, so a dialog that follows every change requests the state itself.
+   * this value changes, so a dialog that must follow every change of the state returns the whole state here.
    */
   request(state: State): Request | null;
   load(): Promise<Dialog<Request>>;
-  /** The intent that makes this request, or with null withdraws it. */
+  /** The intent that opens the dialog with this request, or with null closes it. Needed when the download fails. */
   intent(request: Request | null): Intent;
 }
 
@@ -92,7 +93,7 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
 
 /** Whether the story is a level of the course, or the user's own story with a question or challenge. */
 function needsLesson({ story, shown, problem }: State): boolean {
-  // While a failed download is reported, asking for the script again would retry it endlessly.
+  // A failed download appears as a `link` problem that offers another try. Requesting the script meanwhile would retry endlessly.
   const hasDownloadFailed = problem?.kind === 'link' && problem.words.recovery === 'try-again';
   const isShipped = story?.name !== null;
   return !isShipped && Boolean(story.level || shown?.lesson) && !hasDownloadFailed;

@@ -1,4 +1,4 @@
-// Dispatches the element's DOM events `highwater-position` and `highwater-trouble`.
+// Dispatches `highwater-position` and `highwater-trouble` on `host`, the custom element. `shown` is the run as it is on screen.
 
 import type { State } from '../model/state';
 import { type Problem, problemText } from '../text/problem';

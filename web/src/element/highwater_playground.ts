@@ -1,5 +1,6 @@
 // The custom element, which is the small entry script. Until it scrolls into view it only shows its fallback content (its
-// children). It then downloads the main script, `mounted.ts`, and passes method calls on to it as intents.
+// children). It then downloads the main script, `mounted.ts`, and passes method calls on to it as messages called intents.
+// With the attribute `fragment` the element is the full page, and takes its story from the page's address.
 
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
@@ -10,17 +11,16 @@ import { translatedScripts } from './translated_scripts';
 /** Attributes that the page's address can set. */
 const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
 
-/** After this long the element says that it is loading. */
 const LOADING_NOTICE_DELAY_MS = 2_000;
 
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
-/** Our own page opens in free play, unless its address asks for something. Any other element opens the first story. */
+/** Highwater's own page (`data-free-play`) opens in free play, a run without a story, unless one of these attributes is set. */
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
-/** Matches most elements whose story is not a shipped one. These have no reel, so their first picture needs the engine. */
-const OWN_STORY = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
+/** Matches most elements whose story is not a shipped one. Such a story has no reel, so it needs the engine from the start. */
+const NEEDS_ENGINE = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 /** The function that loads a language's main script. Undefined for English, and for a language without a translation. */
 const mainScriptLoaderFor = (lang: string | null) => translatedScripts[`${lang}`.slice(0, 2).toLowerCase()];
@@ -80,10 +80,7 @@ export class HighwaterPlayground extends Base {
     return this.#mounted?.store?.state.shown?.position;
   }
 
-  /**
-   * Digest of the whole state at the moment shown: 16 hex digits, the same wherever the same story is at that position;
-   * undefined until the engine has loaded.
-   */
+  /** A hash (16 hex digits) of the whole state at the position shown; undefined until the engine has loaded. */
   get digest(): string | undefined {
     return this.#mounted?.store?.digest ?? undefined;
   }
@@ -119,7 +116,6 @@ export class HighwaterPlayground extends Base {
     this.#send({ kind: 'pause' });
   }
 
-  /** Moves one position forwards or backwards. */
   step(by: 1 | -1 = 1): void {
     this.#send({ kind: 'step', by });
   }
@@ -145,7 +141,7 @@ export class HighwaterPlayground extends Base {
     root.append(document.createElement('slot'));
   }
 
-  /** Copies query parameters to attributes, so that a plain iframe can choose a story. */
+  /** Copies query parameters to attributes, so that an iframe can choose a story. Only `lang` overrides an attribute. */
   #readAddress(): void {
     const query = new URLSearchParams(location.search);
     for (const name of [...addressAttributes, 'lang']) {
@@ -163,10 +159,10 @@ export class HighwaterPlayground extends Base {
     this.#isMountRequested = true;
     this.#visibility.disconnect();
     // Fetch the reel, or else the engine, while the main script is loading.
-    const reel = `${opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first}.reel`;
-    const mayHaveOwnStory = this.matches('[src], :has(pre, script)');
-    const prefetched = mayHaveOwnStory || this.link !== null ? {} : { [reel]: reelFiles.fetch(reel) };
-    if (this.link === null && this.matches(OWN_STORY)) requestEngineEarly();
+    const reelFile = `${opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || reelFiles.first}.reel`;
+    const mayNotUseReel = this.matches('[src], :has(pre, script)') || this.link !== null;
+    const prefetched = mayNotUseReel ? {} : { [reelFile]: reelFiles.fetch(reelFile) };
+    if (this.link === null && this.matches(NEEDS_ENGINE)) requestEngineEarly();
     this.#notice?.remove();
     const timer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), LOADING_NOTICE_DELAY_MS);
     const loadTranslated = mainScriptLoaderFor(this.lang);

@@ -1,5 +1,5 @@
-// Reads the story that is written inside the element: a script, or whatever a site generator made of a Markdown fence.
-// Their markup shares little but `<pre>`, and some drop an unknown language's name, so an unmarked `<pre>` is judged by its text.
+// Reads the story that is written inside the custom element (`host`): a script, or what a site generator made of a Markdown fence.
+// Most generators mark the code with its language, `highwater`. Some do not, so an unmarked `<pre>` is judged by its text.
 
 /** What a DOM node has in common with a node of the HTML parser that the package's `check` command uses. */
 export interface MarkupNode {
@@ -16,16 +16,16 @@ const NOT_CODE_TAGS = ['button', 'style', 'svg'];
 /** A fence that the generator passed through as text. */
 const UNCONVERTED_FENCE = /^[ \t]*(```+|~~~+) *highwater\b.*\n([\s\S]*?)^[ \t]*\1/im;
 /**
- * Tells a story from other text in an unmarked `<pre>`. A story has a `cluster` line, with a setting or followed by a `topic`
- * line. A word before `brokers=3` may be a misspelt `cluster`, whose author needs to see the error.
+ * Tells a story from other text in an unmarked `<pre>`. It matches `cluster` with a setting, a bare `cluster` followed by a
+ * `topic` line, or any word before `brokers=3`, so that the author of a misspelt `cluster` gets to see the error.
  */
 const LOOKS_LIKE_STORY =
   /^[ \t]*(cluster[ \t]+[\w.-]+=|[a-z]+[ \t]+brokers=\d|cluster[ \t]*(#.*)?\n(\s*#.*\n)*\s*topic \w)/im;
 
 /** The story, without its common indentation, and the node that holds it. Null if the element holds no story. */
 export function inlineStory<Node extends MarkupNode>(host: Node): { text: string; node: Node } | null {
-  const all = descendants(host);
-  const marked = all.find(isStoryScript) ?? all.find(isMarkedAsStory);
+  const nodes = descendants(host);
+  const marked = nodes.find(isStoryScript) ?? nodes.find(isMarkedAsStory);
   if (marked !== undefined) {
     // Line numbers may have a `<pre>` of their own before the code; it reads as empty.
     const blocks = codeBlocks([marked, ...descendants(marked)]);
@@ -33,11 +33,11 @@ export function inlineStory<Node extends MarkupNode>(host: Node): { text: string
   }
   const fenced = UNCONVERTED_FENCE.exec(plainText(host))?.[2];
   if (fenced !== undefined) return { text: unindented(fenced), node: host };
-  // Beside the attribute `story`, unmarked code is fallback content, such as a diagram in text.
-  return attribute(host, 'story') ? null : (codeBlocks(all).find(({ text }) => LOOKS_LIKE_STORY.test(text)) ?? null);
+  // If the element has the attribute `story`, unmarked code is fallback content, such as a diagram in text.
+  return attribute(host, 'story') ? null : (codeBlocks(nodes).find(({ text }) => LOOKS_LIKE_STORY.test(text)) ?? null);
 }
 
-/** Removes the common indentation, and the surrounding blank lines so that line numbers count what its author wrote. */
+/** Removes the common indentation, and the surrounding blank lines so that line 1 is the story's first line. */
 export function unindented(text: string): string {
   const lines = text
     .replace(/^\s*\n/, '')
@@ -53,7 +53,7 @@ function codeBlocks<Node extends MarkupNode>(nodes: Node[]) {
 }
 
 function readCode<Node extends MarkupNode>(node: Node) {
-  // reveal.js repeats the `<code>` for each step of its line highlighting.
+  // reveal.js repeats the `<code>` for each step of its line highlighting, so only the first is read.
   const code = children(node).find((child) => tag(child) === 'code');
   return { text: unindented(codeText(code ?? node)), node };
 }

@@ -2,6 +2,7 @@
 //
 // The engine has no story texts. A shipped story's text comes with its reel, or with the script that has all of them.
 // A card is a story's entry in the story finder: its listing (name and title), plus a picture and search words.
+// An `EngineHost` is the engine, or a reel that stands in for it. Free play is the run in which the user acts without a story.
 
 import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
@@ -20,7 +21,7 @@ import { translatedEngine, withTranslatedFiles } from '../text/translation';
 /** How long to wait for a reel or the cards. The page can do without them. */
 const OPTIONAL_FILE_TIMEOUT_MS = 5_000;
 
-/** By file name, the contents that the entry script has already requested. */
+/** By file name, the downloads that the custom element started before this script had loaded. */
 export type PrefetchedFiles = Record<string, Promise<string | null>>;
 
 interface LoaderCallbacks {
@@ -51,7 +52,7 @@ export class Loader {
     this.#callbacks = callbacks;
   }
 
-  /** The reel of a shipped story, or with null of the first one. Null if there is none. */
+  /** Loads a shipped story's reel; a null name means the first story. Resolves to null if the reel is missing or too slow. */
   async loadReel(storyName: string | null): Promise<EngineHost | null> {
     const name = storyName ?? this.#reelFiles.first;
     const parsed = this.#reelFiles.fetch(`${name}.reel`).then((json) => (json === null ? null : parseReel(json)));
@@ -62,10 +63,7 @@ export class Loader {
     return hostForReel(reel, this.#cards, this.#callbacks);
   }
 
-  /**
-   * The engine, or why it is missing. With `storyName`, the engine then has that story's text; null means the first story.
-   * After a failure the next call tries again.
-   */
+  /** Resolves to the engine, or to why this attempt failed. Also loads the text of `storyName`; null means the first story. */
   async loadEngine(storyName?: string | null): Promise<EngineHost | Problem> {
     const needsText = storyName !== undefined && this.#lacksText(storyName);
     try {
@@ -77,7 +75,7 @@ export class Loader {
     }
   }
 
-  /** The list of all shipped stories: their cards, or failing those the plain listings. Null if neither can be loaded. */
+  /** The list of all shipped stories: their cards, or else their plain listings. Null if neither can be loaded. */
   async loadStoryList(): Promise<StoryListing[] | null> {
     const loadCards = async () => {
       const json = await this.#reelFiles.fetch('all.stories');
@@ -105,10 +103,10 @@ export class Loader {
   /** The engine's answers cannot be shown without the message catalog, so both load together. */
   readonly #loadEngineAndMessages = loadOnce(async (): Promise<EngineHost> => {
     const [host] = await Promise.all([loadEngine(), withTimeout("the engine's sentences", loadMessages())]);
-    const fromReels = () => [...this.#storiesFromReels.values()];
-    const partialList = () => fromReels().flatMap(({ listing, next }) => (next === null ? [listing] : [listing, next]));
+    const loadedStories = () => [...this.#storiesFromReels.values()];
+    const partialList = () => loadedStories().flatMap(({ listing, next }) => (next ? [listing, next] : [listing]));
     const translated = language ? translatedEngine(host.engine) : host.engine;
-    const engine = withStories(translated, () => this.#allStories ?? fromReels());
+    const engine = withStories(translated, () => this.#allStories ?? loadedStories());
     return {
       ...host,
       engine: { ...engine, stories: () => this.#fullList() ?? partialList() },

@@ -2,7 +2,8 @@
 // into the shadow root. The main script begins here; the small entry script (highwater_playground.ts) downloads it.
 //
 // The full page is an element with the attribute `fragment`; any other is an embed. An intent is a request to the store.
-// An `EngineHost` is the engine, or a reel that stands in for it.
+// An `EngineHost` is the engine, or a reel that stands in for it; `#host` is the custom element. A story's `head` is its name and
+// title. Work is what the user has made: runs (called branches) that are saved for a reload. A level is a story of the course.
 
 import { html, render } from 'lit/html.js';
 import { takeOverDownloads, withTimeout } from '../engine/download';
@@ -40,7 +41,7 @@ import { mountPicture } from './picture_host';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
 import { loadLevel, loadOwnStory, watchInlineStory } from './story_source';
 
-/** The full page remembers under this key whether the details are open. */
+/** The full page remembers under this key whether the details panel is open. */
 const DETAILS_KEY = 'highwater-details';
 
 /** What the entry script passes in. Importing these instead would make the bundler split off another file. */
@@ -142,7 +143,7 @@ export class MountedPlayground {
     this.#host.addEventListener('fullscreenchange', this.draw, { signal });
     addEventListener('keydown', this.#onPageKeyDown, { signal });
     addEventListener('pagehide', this.#saveWork, { signal });
-    // Phones discard a hidden page without another event.
+    // Phones may discard a hidden page without firing `pagehide`.
     document.addEventListener('visibilitychange', () => document.hidden && this.#saveWork(), { signal });
   }
 
@@ -174,26 +175,26 @@ export class MountedPlayground {
 
   /** After a reload. The saved work is newer than the link in the address, and has the other branches too. */
   async #restoreWork(work: SavedWork): Promise<void> {
-    const load = ++this.#latestLoad;
+    const loadNumber = ++this.#latestLoad;
     const shippedStoryName = work.branches.heads.find((head) => head?.name)?.name ?? undefined;
-    const engineHost = await this.#awaitEngine(load, shippedStoryName, this.open);
+    const engineHost = await this.#awaitEngine(loadNumber, shippedStoryName, this.open);
     if (engineHost === null) return;
     this.#ensureStore(engineHost).restore(work, () => {
       // The work cannot be replayed, so discard it and open the address instead.
       this.#storage.write(WORK_KEY, null);
       queueMicrotask(this.open);
     });
-    this.#finishLoad(load);
+    this.#finishLoad(loadNumber);
   }
 
   async #openFromAttributes(): Promise<void> {
-    const load = ++this.#latestLoad;
+    const loadNumber = ++this.#latestLoad;
     this.#showLoadingNote(partLoading('story'));
     const coursePage = this.#host.getAttribute('learn');
     const level = await loadLevel(coursePage);
     const isFreePlay = this.#entry.opensFreePlay(this.#host);
     const request = level ?? (isFreePlay ? { text: FREE_PLAY } : await loadOwnStory(this.#host));
-    if (load !== this.#latestLoad) return;
+    if (loadNumber !== this.#latestLoad) return;
     if (coursePage !== null && level === null) this.#queuedIntents.push({ kind: 'learn', page: coursePage });
     if (request !== null && 'problem' in request)
       this.#showFallback({ kind: 'story-broken', message: request.problem }, this.open);
@@ -202,51 +203,52 @@ export class MountedPlayground {
 
   /** Opens a story from its reel if it has one, otherwise in the engine. A null request means the first shipped story. */
   async #openStory(request: StoryRequest, at: string | null): Promise<void> {
-    const load = ++this.#latestLoad;
+    const loadNumber = ++this.#latestLoad;
     const isGivenAsText = request !== null && 'text' in request;
+    // An undefined name means that no shipped story, or no reel, is needed.
     const name = isGivenAsText ? undefined : (request?.name ?? null);
     const reelName = isGivenAsText && request.text === FREE_PLAY ? FREE_PLAY_REEL : name;
     const reel = reelName === undefined ? null : await this.#loader.loadReel(reelName);
-    if (load !== this.#latestLoad) return;
-    // With a reel the first picture has all it needs, so the network is free while it is drawn.
+    if (loadNumber !== this.#latestLoad) return;
+    // A reel is enough to draw the story, so the engine can download meanwhile without delaying anything.
     if (reel !== null && !this.#isMinimal) void this.#loader.loadEngine();
-    const engineHost = reel ?? (await this.#awaitEngine(load, name, () => void this.#openStory(request, at)));
-    if (engineHost === null) return this.#prefetchWhenIdle(load);
+    const engineHost = reel ?? (await this.#awaitEngine(loadNumber, name, () => void this.#openStory(request, at)));
+    if (engineHost === null) return this.#prefetchWhenIdle(loadNumber);
     this.#ensureStore(engineHost).open(request, at, engineHost);
-    this.#finishLoad(load);
+    this.#finishLoad(loadNumber);
   }
 
   /** Replays a link in the engine, unless it points to a recorded moment of an unchanged shipped story. */
   async #openLink(link: string): Promise<void> {
-    const load = ++this.#latestLoad;
+    const loadNumber = ++this.#latestLoad;
     this.#showLoadingNote(partLoading('link'));
     const isInAddress = link === location.hash;
-    // After a failure the address follows the run on screen again, so another try puts the link back.
+    // After a failure the address is overwritten for the run on screen, so a retry first restores the link.
     const retry = () => {
       if (isInAddress) this.#history.replaceLink(link);
       this.open();
     };
     const script = import('../share/open');
-    const reader = await (this.store?.download('link', script, retry) ?? withTimeout('link', script).catch(() => null));
-    if (load !== this.#latestLoad) return;
-    if (reader === null) return this.#showDownloadError(partMissing('link'), retry);
+    const parser = await (this.store?.download('link', script, retry) ?? withTimeout('link', script).catch(() => null));
+    if (loadNumber !== this.#latestLoad) return;
+    if (parser === null) return this.#showDownloadError(partMissing('link'), retry);
 
-    const story = await reader.shippedStoryIn(link);
+    const story = await parser.shippedStoryIn(link);
     const reel = this.store === null && story?.hasActs === false ? await this.#loader.loadReel(story.name) : null;
-    const onReel = reel && (await reader.openLink(link, reel.engine));
-    if (load !== this.#latestLoad) return;
-    if (reel && onReel && 'head' in onReel && onReel.head.name === story?.name) {
-      if (this.#ensureStore(reel).openLinkOnReel(reel, onReel)) return this.#finishLoad(load);
+    const openedOnReel = reel && (await parser.openLink(link, reel.engine));
+    if (loadNumber !== this.#latestLoad) return;
+    if (reel && openedOnReel && 'head' in openedOnReel && openedOnReel.head.name === story?.name) {
+      if (this.#ensureStore(reel).openLinkOnReel(reel, openedOnReel)) return this.#finishLoad(loadNumber);
       // The reel lacks the link's moment.
       this.#closeStore();
     }
 
     this.store?.awaitEngine();
-    const engineHost = await this.#awaitEngine(load, story?.name, retry);
+    const engineHost = await this.#awaitEngine(loadNumber, story?.name, retry);
     if (engineHost === null) return;
-    const opened = await reader.openLink(link, engineHost.engine);
+    const opened = await parser.openLink(link, engineHost.engine);
     const level = 'text' in opened ? await loadLevel(this.#host.getAttribute('learn')) : null;
-    if (load !== this.#latestLoad) return;
+    if (loadNumber !== this.#latestLoad) return;
     const store = this.#ensureStore(engineHost);
     if ('trouble' in opened) store.refuseLink(opened.trouble);
     else {
@@ -254,14 +256,14 @@ export class MountedPlayground {
       const isLevel = level !== null && 'text' in level && level.text === opened.text;
       store.openLink(engineHost, isLevel ? { ...opened, head: { ...opened.head, level: level.level } } : opened);
     }
-    this.#finishLoad(load);
+    this.#finishLoad(loadNumber);
   }
 
   /** `Loader.loadEngine`, with a note while it loads and a message if it fails. Null if it fails, or a newer load has begun. */
-  async #awaitEngine(load: number, storyName: string | null | undefined, retry: () => void) {
+  async #awaitEngine(loadNumber: number, storyName: string | null | undefined, retry: () => void) {
     this.#showLoadingNote();
     const result = await this.#loader.loadEngine(storyName);
-    if (load !== this.#latestLoad) return null;
+    if (loadNumber !== this.#latestLoad) return null;
     if ('engine' in result) return result;
     this.#showDownloadError(result, retry);
     return null;
@@ -269,9 +271,9 @@ export class MountedPlayground {
 
   /** Loads the engine to take over from the reel. After a failure, the next call tries again. */
   async #loadEngineForTakeover(): Promise<void> {
-    const load = this.#latestLoad;
+    const loadNumber = this.#latestLoad;
     const result = await this.#loader.loadEngine();
-    if (load !== this.#latestLoad) return;
+    if (loadNumber !== this.#latestLoad) return;
     if ('engine' in result) this.store?.engineLoaded(result);
     else this.store?.engineFailed(result);
   }
@@ -288,9 +290,9 @@ export class MountedPlayground {
     this.#picture = this.store = this.#dialogs = null;
   }
 
-  #finishLoad(load: number): void {
+  #finishLoad(loadNumber: number): void {
     this.#announceReady();
-    this.#prefetchWhenIdle(load);
+    this.#prefetchWhenIdle(loadNumber);
   }
 
   /** Dispatches `highwater-ready` and sends the queued intents. If the story is still being computed, `draw` calls this again. */
@@ -299,7 +301,7 @@ export class MountedPlayground {
     this.#isReadyPending = progressPercent !== null;
     if (this.#isReadyPending) return;
     this.#history.isOpening = false;
-    // Where the full page offers its first story instead, an embed shows its fallback content.
+    // For some problems the full page offers to open the first story. An embed shows its fallback content for those.
     const needsFallback = problem !== null && !this.#isFullPage && problemText(problem).recovery === 'first-story';
     if (shown !== null) this.#host.dispatchEvent(new Event('highwater-ready'));
     else if (needsFallback) this.#showFallback(problem);
@@ -307,11 +309,11 @@ export class MountedPlayground {
   }
 
   /** Downloads what may be needed later, the most urgent first, because the files share the bandwidth. */
-  #prefetchWhenIdle(load: number): void {
+  #prefetchWhenIdle(loadNumber: number): void {
     if (this.#isMinimal || this.store === null) return;
     const prefetch = async () => {
-      if (load === this.#latestLoad) await this.#loadEngineForTakeover();
-      if (load !== this.#latestLoad) return;
+      if (loadNumber === this.#latestLoad) await this.#loadEngineForTakeover();
+      if (loadNumber !== this.#latestLoad) return;
       await Promise.all([fetchPanels(), this.#loadStoryList()]);
       if (this.#storage !== noStorage) lazyPanels?.offerLanguage(this.#root);
       // A failure is reported later, when a story's text is needed.
@@ -357,7 +359,7 @@ export class MountedPlayground {
     this.store?.send(intent);
   };
 
-  /** A challenge has its own buttons for the moves that it allows, and a story of the course is there to be watched. */
+  /** The stage is read-only with minimal controls, in a challenge (which has buttons for its moves), and in a level. */
   readonly #canActOnStage = (): boolean => {
     const { shown, story } = this.store?.state ?? initialState;
     return !this.#isMinimal && shown?.lesson !== 'challenge' && !story?.level;

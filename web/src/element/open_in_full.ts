@@ -1,4 +1,5 @@
 // The button "Open in full", which leads from an embed to the playground's own page, at the same moment.
+// `host` is the custom element. The npm package includes that page, so it exists if the script `isServedFromPackage`.
 
 import { withTimeout } from '../engine/download';
 import { isServedFromPackage } from '../engine/package_url';

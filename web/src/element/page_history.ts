@@ -13,23 +13,23 @@ interface EntryState {
   privateLink?: string | null;
   /** Whether the page "Your cluster" is open. */
   clusterOpen?: boolean;
-  /** Ties the entry to the work in the tab's storage. A reload keeps it; a visit to the same address does not. */
+  /** Ties the entry to the runs saved in the tab's storage. A reload keeps the id; a new visit to the same address does not. */
   entryId?: string | null;
 }
 
 export class PageHistory {
   /** True while the element is opening what its address or attributes say. The address is not changed meanwhile. */
   isOpening = false;
-  readonly #host: HTMLElement;
+  readonly #element: HTMLElement;
   /** The parameters that are copied to attributes. Excludes attributes that the page's author wrote, which win over the query. */
   readonly #mirroredParameters: readonly string[];
   #address = new URL(location.href);
 
   /** `onNavigate` is called when the user goes to an address that shows something else. */
-  constructor(host: HTMLElement, onNavigate: () => void, signal: AbortSignal) {
-    this.#host = host;
+  constructor(element: HTMLElement, onNavigate: () => void, signal: AbortSignal) {
+    this.#element = element;
     this.#mirroredParameters = PARAMETERS.filter(
-      (name) => host.getAttribute(name) === this.#address.searchParams.get(name),
+      (name) => element.getAttribute(name) === this.#address.searchParams.get(name),
     );
     // Browsers also fire this when only the fragment is changed.
     addEventListener('popstate', () => this.#followAddress(onNavigate), { signal });
@@ -37,10 +37,10 @@ export class PageHistory {
 
   /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */
   needsLinkFor(name: string | null): boolean {
-    return !this.#mirroredParameters.includes('story') && name !== this.#host.getAttribute('story');
+    return !this.#mirroredParameters.includes('story') && name !== this.#element.getAttribute('story');
   }
 
-  /** Starts an entry for another story. `name` is null unless it is shipped; `replaceLink` adds its link later. */
+  /** Starts an entry for another story. `name` is null unless the story is shipped; `level` is its level in the course. */
   pushStory(name: string | null, level?: string): void {
     const address = new URL(location.href);
     address.hash = '';
@@ -55,7 +55,7 @@ export class PageHistory {
   }
 
   get entryState(): EntryState {
-    return (this.#host.hasAttribute('fragment') && history.state) || {};
+    return (this.#element.hasAttribute('fragment') && history.state) || {};
   }
 
   /** Chromium drops `history.state` if the address is updated while a reload waits for the server. This puts the id back. */
@@ -65,7 +65,7 @@ export class PageHistory {
       this.updateEntryState({ entryId });
   }
 
-  /** A private link takes the place of the link in the address. */
+  /** Merges the change into `history.state`. Setting a private link also removes the link from the address. */
   updateEntryState(change: EntryState): void {
     const address = new URL(location.href);
     if (change.privateLink) address.hash = '';
@@ -75,7 +75,7 @@ export class PageHistory {
   #write(method: 'pushState' | 'replaceState', address: URL, change: EntryState = {}): void {
     const { privateLink, clusterOpen } = this.entryState;
     const hasStateToWrite = privateLink || clusterOpen || Object.values(change).some(Boolean);
-    if (!this.#host.hasAttribute('fragment') || (address.href === location.href && !hasStateToWrite)) return;
+    if (!this.#element.hasAttribute('fragment') || (address.href === location.href && !hasStateToWrite)) return;
     try {
       history[method]({ ...history.state, ...change }, '', address);
       this.#address = address;
@@ -90,12 +90,12 @@ export class PageHistory {
     const after = new URL(location.href);
     this.#address = after;
     const { privateLink, clusterOpen } = this.entryState;
-    // A jump to one of the host page's own anchors does not change what the playground shows.
+    // A jump to one of the page's own anchors does not change what the playground shows.
     const isLinkInvolved = hasLink(after) || (hasLink(before) && after.hash === '');
     const isOnlyAnAnchor = after.search === before.search && !isLinkInvolved;
-    if (!this.#host.hasAttribute('fragment') || (isOnlyAnAnchor && !privateLink && !clusterOpen)) return;
+    if (!this.#element.hasAttribute('fragment') || (isOnlyAnAnchor && !privateLink && !clusterOpen)) return;
     // Each of these attributes has a property of the same name, for which null removes it.
-    for (const name of this.#mirroredParameters) Reflect.set(this.#host, name, after.searchParams.get(name));
+    for (const name of this.#mirroredParameters) Reflect.set(this.#element, name, after.searchParams.get(name));
     onNavigate();
   }
 }

@@ -3,21 +3,22 @@
 
 /** Text counts as light if its red, green and blue are all at least this, of 255. */
 const MIN_LIGHT_CHANNEL = 160;
+const BLACK = [0, 0, 0];
 
 /** Adds a style sheet that forces the dark scheme, and enables it only on such a dark page. */
 export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
-  const dark = new CSSStyleSheet({ media: 'screen', disabled: true });
-  dark.replaceSync(':host(:not([theme])){color-scheme:dark}');
-  root.adoptedStyleSheets.push(dark);
+  const darkSheet = new CSSStyleSheet({ media: 'screen', disabled: true });
+  darkSheet.replaceSync(':host(:not([theme])){color-scheme:dark}');
+  root.adoptedStyleSheets.push(darkSheet);
   const update = () => {
     const { colorScheme, color } = getComputedStyle(root.host.parentElement ?? document.body);
-    const channels = /^rgba?\((\d+), (\d+), (\d+)/.exec(color)?.slice(1) ?? [0];
+    const channels = /^rgba?\((\d+), (\d+), (\d+)/.exec(color)?.slice(1) ?? BLACK;
     const isTextDark = channels.some((channel) => Number(channel) < MIN_LIGHT_CHANNEL);
-    dark.disabled = colorScheme !== 'normal' || isTextDark;
+    darkSheet.disabled = colorScheme !== 'normal' || isTextDark;
   };
   update();
 
-  // A theme switch sets an attribute or follows the system, and may then load a style sheet or fade its colours.
+  // Check again whenever the site's theme may have changed: an attribute, the system's scheme, a new style sheet, a finished fade.
   const observer = new MutationObserver(update);
   for (const element of [document.documentElement, document.body]) observer.observe(element, { attributes: true });
   signal.addEventListener('abort', () => observer.disconnect());

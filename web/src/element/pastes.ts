@@ -1,4 +1,5 @@
 // Sends a text that is pasted, or a file that is dropped, anywhere on the playground to the page "Your cluster".
+// `host` is the custom element. With the attribute `fragment` it is the full page, and takes pastes from the whole document.
 
 import type { Send } from '../model/intent';
 

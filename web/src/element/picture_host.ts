@@ -1,4 +1,4 @@
-// Puts the picture of the cluster into the page, and sends the user's clicks and drags on it to the store as intents.
+// Puts the picture of the cluster into the page, and turns clicks and drags on it into intents, which are requests to the store.
 // The picture is the stage plus, for a large cluster, the overview: a compact grid of partitions, loaded on demand.
 
 import type { Viewport } from '../engine/viewport';
@@ -20,7 +20,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   let overview: OverviewView | null = null;
   let wantsOverview = false;
 
-  // The stage and the overview each say which part of the board they need. The store gets the two merged.
+  // A viewport is the part of the board that a view needs. The store gets the stage's and the overview's, merged.
   const viewports: { stage?: Viewport; overview?: OverviewViewport } = {};
   const updateViewports = (change: typeof viewports) => {
     Object.assign(viewports, change);
@@ -29,7 +29,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
 
   const intents: PictureIntents = {
     send: (intent) => store.send(intent),
-    select: (entity, add) => store.send({ kind: 'select', entity, add }),
+    select: (entity, addsToSelection) => store.send({ kind: 'select', entity, add: addsToSelection }),
     openPartition: (partition) => store.send({ kind: 'open-partition', partition }),
     openMenu: (entity, at) => store.send(canAct() ? { kind: 'menu', target: entity, at } : { kind: 'select', entity }),
     setViewport: (stage) => updateViewports({ stage }),
@@ -91,15 +91,15 @@ function slowConnectionsByDragging(stageElement: HTMLElement, store: Store, canA
   );
 }
 
-/** Free play never ends by itself, so it pauses while it is scrolled out of view. */
+/** Free play, the run without a story, never ends by itself, so it pauses while it is scrolled out of view. */
 function pauseFreePlayWhileHidden(element: HTMLElement, store: Store): IntersectionObserver {
-  let hasPaused = false;
+  let isPausedByScrolling = false;
   const observer = new IntersectionObserver((entries) => {
     const { shown, playing } = store.state;
     const isVisible = entries.at(-1)?.isIntersecting;
-    const shouldResume = hasPaused && isVisible && shown?.isFreePlay;
-    hasPaused = !isVisible && playing === 'forwards' && shown?.isFreePlay === true;
-    if (hasPaused) store.send({ kind: 'pause' });
+    const shouldResume = isPausedByScrolling && isVisible && shown?.isFreePlay;
+    isPausedByScrolling = !isVisible && playing === 'forwards' && shown?.isFreePlay === true;
+    if (isPausedByScrolling) store.send({ kind: 'pause' });
     else if (shouldResume) store.send({ kind: 'play', direction: 'forwards' });
   });
   observer.observe(element);

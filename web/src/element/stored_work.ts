@@ -1,5 +1,5 @@
-// Keeps the user's work (all branches of the run, and what is on screen) in the tab's storage, so that it survives a reload.
-// The work belongs to one entry of the browser's history.
+// Keeps the user's work (all versions of the run that they can return to, and what is on screen) in the tab's storage, so that
+// it survives a reload. The work belongs to one entry of the browser's history.
 
 import { isSavedWork, type SavedWork } from '../model/saved_work';
 import type { Store } from '../model/store';
@@ -7,13 +7,13 @@ import type { TabStorage } from '../model/tab_storage';
 import type { PageHistory } from './page_history';
 
 export const WORK_KEY = 'work';
-/** The id of the history entry that was shown last. See `PageHistory.recoverEntryId`. */
+/** Stores the id of the history entry that was shown last, from which `findWork` recovers an entry's lost id. */
 const LAST_ENTRY_KEY = 'last entry';
 
 export function saveWork(storage: TabStorage, history: PageHistory, store: Store | null): void {
   const { entryId } = history.entryState;
   storage.write(LAST_ENTRY_KEY, entryId ?? null);
-  // While a story is still opening, saving would overwrite work that has not been restored yet.
+  // While no run is shown or a story is still opening, saving would overwrite work that has not been restored yet.
   if (!entryId || store === null || store.state.shown === null || history.isOpening) return;
   const work = store.savedWork();
   storage.write(WORK_KEY, work && { entryId, work });

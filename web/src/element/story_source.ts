@@ -1,4 +1,4 @@
-// Finds the story that an element's attributes or content ask for.
+// Finds the story that the attributes or the content of a `<highwater-playground>` element ask for.
 
 import { withTimeout } from '../engine/download';
 import type { StoryRequest } from '../model/story_opener';
@@ -8,24 +8,24 @@ import { partMissing, problemText } from '../text/problem';
 import { inlineStory } from './inline_story';
 
 /** The story from the attribute `src`, else from the element's content, else from the attribute `story`. Null without any. */
-export async function loadOwnStory(host: HTMLElement): Promise<StoryRequest | { problem: string }> {
-  const src = host.getAttribute('src');
+export async function loadOwnStory(element: HTMLElement): Promise<StoryRequest | { problem: string }> {
+  const src = element.getAttribute('src');
   if (src) return fetchStoryFile(src);
-  const inline = inlineStory<Node>(host);
+  const inline = inlineStory<Node>(element);
   if (inline !== null) return { text: inline.text };
-  const name = host.getAttribute('story');
+  const name = element.getAttribute('story');
   return name ? { name } : null;
 }
 
 /** The text of the file that `src` names, or why there is none. Never rejects. */
 async function fetchStoryFile(src: string): Promise<{ text: string } | { problem: string }> {
-  const direct = await fetchText(src);
+  const fromGivenAddress = await fetchText(src);
   const isAbsolute = /^(\/|\w+:)/.test(src);
   const isPageAFolder = /\/(index\.html)?$/.test(location.pathname);
-  if ('text' in direct || isAbsolute || !isPageAFolder) return direct;
-  // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside it is one folder up.
+  if ('text' in fromGivenAddress || isAbsolute || !isPageAFolder) return fromGivenAddress;
+  // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside `page.md` is one folder up.
   const fromParentFolder = await fetchText(`../${src}`);
-  return 'text' in fromParentFolder ? fromParentFolder : direct;
+  return 'text' in fromParentFolder ? fromParentFolder : fromGivenAddress;
 }
 
 async function fetchText(address: string): Promise<{ text: string } | { problem: string }> {
@@ -48,30 +48,31 @@ export async function loadLevel(name: string | null) {
 }
 
 /** Calls `onChange` when the element's content becomes another story: frameworks reuse an element from one page to the next. */
-export function watchInlineStory(host: HTMLElement, onChange: () => void, signal: AbortSignal): void {
-  reclaimContent(host);
-  let text = inlineStory<Node>(host)?.text;
+export function watchInlineStory(element: HTMLElement, onChange: () => void, signal: AbortSignal): void {
+  reclaimContent(element);
+  let text = inlineStory<Node>(element)?.text;
   const observer = new MutationObserver(() => {
     const textBefore = text;
-    text = inlineStory<Node>(host)?.text;
+    text = inlineStory<Node>(element)?.text;
     // Highlighters and theme switches rebuild the code without changing it.
     if (text !== textBefore) onChange();
   });
-  observer.observe(host, { childList: true, characterData: true, subtree: true });
+  observer.observe(element, { childList: true, characterData: true, subtree: true });
   signal.addEventListener('abort', () => observer.disconnect());
 }
 
 /**
  * Some Markdown converters take an unknown tag for inline text and write `<p><highwater-playground></p> code
  * <p></highwater-playground></p>`. Browsers close the element with the first paragraph, which leaves the code outside it and an
- * empty paragraph after the code. This moves the code back in, with the picture that may follow it.
+ * empty paragraph after the code. This moves the code back in, with the picture that may follow it. It requires the empty paragraph.
  */
-function reclaimContent(host: HTMLElement): void {
-  const endsAParagraph = host.matches('p > :last-child:not([story], [link], [src])');
-  if (!endsAParagraph || host.innerHTML.trim() !== '') return;
-  const code = host.parentElement?.nextElementSibling;
-  if (!code?.matches(':is(pre, script, :has(pre)):not(highwater-playground, :has(highwater-playground))')) return;
+function reclaimContent(element: HTMLElement): void {
+  const endsAParagraph = element.matches('p > :last-child:not([story], [link], [src])');
+  if (!endsAParagraph || element.innerHTML.trim() !== '') return;
+  const code = element.parentElement?.nextElementSibling;
+  const codeWithoutPlayground = ':is(pre, script, :has(pre)):not(highwater-playground, :has(highwater-playground))';
+  if (!code?.matches(codeWithoutPlayground)) return;
   const next = code.nextElementSibling;
   const content = next?.querySelector('img') ? [code, next] : [code];
-  if (content.at(-1)?.nextElementSibling?.matches('p:empty')) host.append(...content);
+  if (content.at(-1)?.nextElementSibling?.matches('p:empty')) element.append(...content);
 }

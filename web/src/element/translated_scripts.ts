@@ -1,3 +1,3 @@
-// Loads the main script of a translation, by the language's code. tools/translations/build.mjs fills the table.
+// By language code, a function that loads the page's main script in that language. Empty until tools/translations/build.mjs fills it.
 
 export const translatedScripts: Record<string, () => Promise<typeof import('./mounted')>> = {};

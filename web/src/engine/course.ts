@@ -3,9 +3,9 @@
 import generated from '../../engine/course.json';
 
 export interface Level {
-  /** `search` is the level in which the learner chooses settings, and the search for a lost record judges them. */
+  /** In the `search` level the learner chooses settings, and the engine searches for faults that lose a record under them. */
   kind: 'story' | 'challenge' | 'search';
-  /** Stable: addresses and stored progress use it. */
+  /** The name must not change, because URLs and stored progress contain it. */
   name: string;
   title: string;
   /** The level's story. Null for the `search` level. */

@@ -1,4 +1,4 @@
-// A reel stores each frame as a JSON delta against the frame before. This file applies those deltas.
+// A reel stores each frame (one recorded position) as a JSON delta against the frame before. This file applies those deltas.
 // tools/reels/change.mjs writes them and describes the format.
 
 type Value = null | boolean | number | string | Value[] | Fields;
@@ -7,7 +7,7 @@ type Fields = { [name: string]: Value };
 const isPrimitive = (value: Value) => value === null || typeof value !== 'object';
 
 /**
- * Returns a function that applies one reel's deltas, which must come in order. Unchanged parts keep their identity.
+ * Returns a function that applies one reel's deltas, which must come in order. Unchanged parts stay the same objects.
  * `timeFields` names the fields that hold a model time. They are stored relative to the time of their frame.
  */
 export function createDeltaReader(timeFields: readonly string[]) {
@@ -19,10 +19,10 @@ export function createDeltaReader(timeFields: readonly string[]) {
     // Where there was no object or array before, the delta is the new value in full.
     if (isPrimitive(delta) || isPrimitive(before)) return readLiteral(delta);
     if (Array.isArray(delta)) {
-      // For an array this is an edit. For an object it is `[replacement]`.
+      // If the old value is an array, the delta is an edit (see `editArray`). If it is an object, the delta is `[replacement]`.
       return Array.isArray(before) ? editArray(before, delta) : readLiteral(delta[0] as Value);
     }
-    // An object has a delta for each changed field, or for each changed index of an array.
+    // A delta that is an object holds a further delta for each changed field or array index of the old value.
     const changed = (Array.isArray(before) ? [...before] : { ...before }) as Fields;
     for (const [key, keyDelta] of Object.entries(delta))
       changed[key] = absoluteTime(key, keyDelta) ?? apply(changed[key] as Value, keyDelta);
@@ -57,13 +57,13 @@ export function createDeltaReader(timeFields: readonly string[]) {
     return fields;
   }
 
-  /** Undefined if the field is not a time. */
+  /** Turns a stored, relative time into a model time. Undefined if the field is not a time. */
   function absoluteTime(name: string, value: Value): number | undefined {
     return typeof value === 'number' && timeFields.includes(name) ? frameTime + value : undefined;
   }
 
-  return (before: unknown, delta: unknown, time: number): unknown => {
-    frameTime = time;
+  return (before: unknown, delta: unknown, timeOfNewFrame: number): unknown => {
+    frameTime = timeOfNewFrame;
     return apply(before as Value, delta as Value);
   };
 }

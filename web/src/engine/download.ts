@@ -1,15 +1,15 @@
-// Downloads with a time limit. One that makes no progress counts as failed, so that the page can offer another try.
-// A browser alone would wait for minutes.
+// Downloads with a time limit. A download that makes no progress counts as failed, so that the page can offer another try;
+// a browser alone would wait for minutes. The entry script is the small script that a page loads before this one.
 
 import type { StartedDownloads } from './early_download';
 
 /** How long (ms) a script, a response's headers or the next piece of its body may take. */
 export const STALL_TIMEOUT_MS = 20_000;
 
-/** Rejects if the promise has not settled in time. `what` names the file in the error. */
-export function withTimeout<T>(what: string, promise: Promise<T>, ms = STALL_TIMEOUT_MS): Promise<T> {
+/** Rejects if the promise has not settled in time. `fileName` names the file in the error. */
+export function withTimeout<T>(fileName: string, promise: Promise<T>, ms = STALL_TIMEOUT_MS): Promise<T> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new Error(`no answer for ${what} in ${ms / 1000} s`)), ms);
+    const timer = setTimeout(() => reject(new Error(`no answer for ${fileName} in ${ms / 1000} s`)), ms);
     promise.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
@@ -24,14 +24,15 @@ export function takeOverDownloads(byAddress: StartedDownloads): void {
 /** The body of a large file. It may take any time as long as bytes keep arriving. */
 export async function download(address: string | URL): Promise<ReadableStream<Uint8Array>> {
   const early = earlyDownloads.get(String(address));
+  // Null tells the entry script not to request this address any more.
   earlyDownloads.set(String(address), null);
-  const request = early?.request ?? new AbortController();
+  const controller = early?.request ?? new AbortController();
   const abortIfStalled = <T>(step: Promise<T>) =>
     withTimeout(String(address), step).catch((error: unknown) => {
-      request.abort();
+      controller.abort();
       throw error;
     });
-  const response = early?.response ?? fetch(address, { signal: request.signal });
+  const response = early?.response ?? fetch(address, { signal: controller.signal });
   const { ok, status, headers, body } = await abortIfStalled(response);
   if (!ok || body === null) throw new Error(`status ${status} for ${address}`);
   // Some servers answer a request for a missing file with their start page.

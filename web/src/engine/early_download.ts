@@ -7,12 +7,12 @@ export const startedDownloads = new Map<string, { response: Promise<Response>; r
 export type StartedDownloads = typeof startedDownloads;
 
 export function requestEngineEarly(): void {
-  // In a variable, so that an embedder's bundler does not try to resolve it.
-  const script = import.meta.url;
-  // Only the package's own folder has the packed file.
-  const isInPackageFolder = /^https?:.*\/highwater-playground\.js(\?|$)/.test(script);
+  // The URL goes through a variable, because an embedder's bundler would try to resolve `new URL(…, import.meta.url)`.
+  const scriptUrl = import.meta.url;
+  // Only the package's own folder has the xz file.
+  const isInPackageFolder = /^https?:.*\/highwater-playground\.js(\?|$)/.test(scriptUrl);
   if (!isInPackageFolder || typeof WebAssembly !== 'object') return;
-  const address = new URL('highwater-playground.wasm.xz', script).href;
+  const address = new URL('highwater-playground.wasm.xz', scriptUrl).href;
   if (startedDownloads.has(address)) return;
   const request = new AbortController();
   const response = fetch(address, { signal: request.signal });

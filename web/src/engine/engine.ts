@@ -1,6 +1,7 @@
 // The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
 // While the engine is loading, a reel implements part of it (reel_engine.ts). Times are in µs of model time; a `Mark` is a
-// position with its time. `free` releases an object's WebAssembly memory.
+// position with its time. `free` releases an object's WebAssembly memory. `begin` is the point at which a story starts to be shown.
+// A viewport says which part of the board is wanted. A panic is a crash of the Rust code.
 
 import type {
   Answer,
@@ -64,24 +65,24 @@ export interface Engine {
   /** Changes the `cluster` line; `combined` runs the controllers in the brokers' processes. */
   withControllers(text: string, count: number, combined: boolean): string;
   /**
-   * Lists the settings that can be changed in the run `text` (from `Session.text`). Unless `change` (such as `acks=all`) is
+   * Lists the settings that can be changed in a run, given as `text` from `Session.text`. Unless `change` (such as `acks=all`) is
    * empty, also compares the runs with and without it.
    */
   whatIf(text: string, change: string): WhatIf;
-  /** Whether the story may reveal real topic or rack names: it has a `given` line, and `withReplacedNames` did not write it. */
+  /** Whether the story may reveal real topic or rack names: it has a `given` line (an imported state), and `withReplacedNames` did not write it. */
   hasPastedNames(text: string): boolean;
   /** The story and the user's actions with those real names replaced. */
   withReplacedNames(text: string, userActions: string): [text: string, userActions: string];
   /** Completions at the end of a story that is cut off at the caret. */
   complete(text: string): StoryCompletion;
-  /** The styled pieces of each line. `errors` has a line and a column for each word to mark. */
+  /** The styled pieces of each line. `errors` lists the words to mark as wrong: line, column, line, column, … */
   highlight(text: string, errors: Uint32Array): [style: string, text: string][][];
   /** Whether the story was imported from an existing cluster. Unlike `hasPastedNames`, still true once its names are replaced. */
   isImported(text: string): boolean;
   storySummary(text: string): string;
   /** Kafka's safety rules that a run may switch off. */
   rules(): RuleListing[];
-  /** The rules that events follow; each event names its own. */
+  /** The rules of Kafka's protocol that explain events. Each event names the rule that it follows. */
   eventRules(): EventRule[];
   /** Every kind of moment. A time line refers to them by index. */
   momentKinds(): MomentKindView[];
@@ -118,26 +119,25 @@ export interface PendingRun {
 export interface Session {
   /** Reels only: whether the reel contains this position, so that `board` can show it without the engine. */
   hasPosition?(position: number): boolean;
-  /** Reels only: the time of the next position if the reel lacks that one, otherwise infinity. */
+  /** Reels only: until when this position's board is right. That is the next position's time if the reel lacks it, else infinity. */
   validUntil?(position: number): number;
-  /** Reels only: the place at which the reel has the user's act `line` precomputed; null if it has not. */
+  /** Reels only: the place at which the reel has the user's act `line` precomputed; null if it lacks that act. */
   recordedActStart?(line: string): Mark | null;
   /** The time line from a position on; a reel returns all of it. `mergeTimeline` joins it to the part before `from`. */
   timeline(from: number): TimelinePart;
   /**
    * A lane is one partition's history along the time line; a client mark is a client's event on it.
-   * @param edges The drawn columns' boundaries: time, position, time, position, … Changes within a column are merged.
+   * @param columnEdges The drawn columns' boundaries: time, position, time, position, … Changes within a column are merged.
    *   If empty, no changes are merged.
    * @param columnsPerMark Client marks within this many columns are merged into one.
    * @param detailed Indexes of the partitions whose lanes have leader, ISR, offsets and client marks.
    * @param others Indexes of the partitions whose lanes have only leader and ISR.
    */
-  lanes(edges: Float64Array, columnsPerMark: number, detailed: Uint32Array, others: Uint32Array): Lanes;
+  lanes(columnEdges: Float64Array, columnsPerMark: number, detailed: Uint32Array, others: Uint32Array): Lanes;
   /** The earliest pending timer of each kind, soonest first, at the position last passed to `board`. */
   scheduled(): ScheduledEvent[];
   /** The most notable pending timer, in words. `now` is the time on screen. */
   nextTimer(now: number): NextTimer | null;
-  /** An independent copy of the run. */
   fork(): Session;
   /** Seeks to a position and returns the requested part of its state. */
   board(position: number, viewport: Viewport): Board;
@@ -155,7 +155,7 @@ export interface Session {
   narration(position: number): Narration | null;
   /** What the user could try next. The engine has tested the suggestion on a copy of the run. */
   suggestion(position: number): Suggestion | null;
-  /** The questions in which the story asks the user to predict an outcome, if the run has reached that outcome. A reel has none. */
+  /** The story's questions that ask the user to predict an outcome; only those whose outcome is computed. A reel has none. */
   predictionQuestions(): Ask[];
   /** Null if the story is no challenge. */
   challenge(): Challenge | null;
@@ -169,13 +169,13 @@ export interface Session {
   answer(question: Question): Answer | null;
   /** What the inspector shows about the selected broker, record, message and so on. Null on a reel. */
   inspect(position: number, viewport: Viewport, entity: { kind: string }): InspectorContent | null;
-  /** The ledger of the `newest` records and of all lost or duplicated ones, and the history of the `n`-th record of `producer`. */
-  explainLedger(newest: number, producer?: string, n?: number): ExplainedLedger;
+  /** The ledger of the newest records and of all lost or duplicated ones, and the history of the `n`-th record of `producer`. */
+  explainLedger(newestCount: number, producer?: string, n?: number): ExplainedLedger;
   /** What a broker or controller reports to JMX at the position last passed to `board`; empty while it is down. */
   explainMetrics(process: string): ExplainedMetric[];
   /**
-   * The output of a story line such as `describe` at that position. An empty line gives the output of all admin commands so
-   * far. Throws a `StoryError` when the line does not print. A long output keeps only its last lines, unless `inFull`.
+   * The output of a story line such as `describe`, at the position last passed to `board`. An empty line gives the output of
+   * all admin commands so far. Throws a `StoryError` if the line does not print. Unless `inFull`, a long output loses its start.
    */
   print(line: string, inFull?: boolean): Printed[];
   /** Runs one story line at a position and drops everything after it. Returns the new end, or throws a `StoryError`. */
@@ -214,7 +214,7 @@ export type ShellPlace = [session: Session, position: number, waitUntil: number 
 export interface Shell {
   /** Runs what was typed or pasted. While the run is `playing`, brokers first get a second to learn of the last change. */
   enter(...args: [...ShellPlace, text: string, playing: boolean]): ConsoleReply;
-  /** Runs the commands that an earlier reply left in its field `rest`. */
+  /** Runs the remaining commands of an input, which an earlier reply returned in its field `rest`. */
   resume(...args: [...ShellPlace, rest: string]): ConsoleReply;
   /** Stops a job (a running console producer or consumer) by its id. Without an id, acts as Ctrl+C. */
   stop(...args: [...ShellPlace, job: number | undefined]): ConsoleReply;
@@ -247,12 +247,12 @@ export interface EngineHost {
   };
   /** Present where the texts of shipped stories arrive apart from the engine. */
   storyLibrary?: {
-    /** Whether this story, or with null the first one, has to be downloaded before it can be opened. */
+    /** Whether this story has to be downloaded before it can be opened. Null stands for the first shipped story. */
     needsDownload(name: string | null): boolean;
     /** Downloads a story and opens it. */
     requestStory(name: string | null): void;
   };
-  /** Starts a fresh instance. All sessions of the page are lost, and the listeners rebuild theirs. */
+  /** Starts a fresh instance. All sessions of the page are lost; each listener of `onRestart` rebuilds its own sessions. */
   restart(): void;
   /** Adds a listener, and returns a function that removes it. */
   onRestart(rebuild: () => void): () => void;

@@ -1,4 +1,4 @@
-// Starts the engine once per page, for all elements, and restarts it after a panic. The engine is a WebAssembly module plus
+// Starts the engine once per page, for all elements, and restarts it after a Rust panic. The engine is a WebAssembly module plus
 // its glue, the script that wasm-bindgen generates.
 
 import { loadOnce, withTimeout } from './download';
@@ -9,7 +9,7 @@ import { compileEngine } from './wasm_modules';
 /** Cached separately, so that the module is not downloaded again if only the glue fails. */
 const loadModule = loadOnce(compileEngine);
 
-/** The engine lacks `stories` and `storyText` until `withStories` adds them. */
+/** Resolves to the engine and the means to restart it. It lacks `stories` and `storyText` until stories.ts adds them. */
 export const loadEngine = loadOnce(async () => {
   if (typeof WebAssembly !== 'object') throw new Error('this browser has no WebAssembly');
   const gluePromise = withTimeout("the engine's script", import('../../engine/engine.js'));

@@ -1,4 +1,4 @@
-// The page's client for the search for a lost record, which runs in a worker.
+// The page's side of the search for faults that lose a record. The search runs in a worker, in short slices of work.
 
 import { loadOnce } from './download';
 import { type LossInput, serve } from './loss_service';
@@ -9,12 +9,13 @@ import { WorkerClient } from './worker_client';
 
 export const loadLossSearch = loadOnce(compileLossSearch);
 
+/** Every call means "compute the next slice", so a call carries no data: it is always null. */
 export class LossClient extends WorkerClient<LossInput, null> {
   protected loadModule = loadLossSearch;
   protected WorkerScript = LossWorker;
   protected serve = serve;
 
-  /** Reports after each slice of the search. The next slice is computed when its report is asked for. */
+  /** Yields a report after each slice. The next slice is computed only when the caller asks for the next report. */
   async *search(input: LossInput): AsyncGenerator<LossReport> {
     for (;;) {
       const report = await this.call<LossReport>(input, null);

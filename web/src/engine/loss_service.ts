@@ -1,20 +1,20 @@
-// The worker's script for the search for a lost record. Each call computes its next slice and returns a report of its progress.
+// The worker's script that searches for faults that lose a record. Each call computes a slice of the search and reports the progress.
 
 import init, { LossSearch } from '../../engine/loss.js';
 import type { LossRequest } from './plan';
 import { createService } from './worker_service';
 
 export interface LossInput {
-  /** The pasted text, whose settings are searched. */
+  /** A story or pasted settings, as `request.source` says. It describes the cluster to test. */
   text: string;
   request: LossRequest;
 }
 
-/** Steps of the engine in one slice. Where that runs on the page's thread, it takes about 50 ms. */
+/** Steps of the engine in one slice: about 50 ms, which the page's thread can bear where workers are forbidden. */
 const SLICE_STEPS = 8_000;
 
 export const serve = createService<LossInput, null, LossSearch>(
   init,
   ({ text, request }) => new LossSearch(text, JSON.stringify(request)),
-  (search) => search().advance(SLICE_STEPS),
+  (getSearch) => getSearch().advance(SLICE_STEPS),
 );

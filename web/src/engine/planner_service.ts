@@ -5,14 +5,15 @@ import type { Choices, Question } from './plan';
 import { createService } from './worker_service';
 
 export interface PlannerInput {
-  /** The pasted text, and what the user has chosen where it leaves something open. */
+  /** The pasted text. `choices` are the user's answers where the text leaves something open. */
   text: string;
   choices: Choices;
 }
 
 export type PlannerCall =
-  /** Is the text a story, rather than the output of Kafka's tools? */
+  /** Asks whether the text is a story, rather than the output of Kafka's tools. */
   | { kind: 'is-story' }
+  /** A summary of the pasted cluster. */
   | { kind: 'overview' }
   | { kind: 'answer'; question: Question }
   /** The partitions to show beside an answer, each as a column: at most `limit` of those whose name matches `filter`. */
@@ -21,10 +22,11 @@ export type PlannerCall =
 export const serve = createService<PlannerInput, PlannerCall, Planner>(
   init,
   ({ text, choices }) => new Planner(text, JSON.stringify(choices)),
-  (planner, call, { text }) => {
+  (getPlanner, call, { text }) => {
     if (call.kind === 'is-story') return JSON.stringify(isPlainStory(text));
-    if (call.kind === 'overview') return planner().overview();
+    if (call.kind === 'overview') return getPlanner().overview();
     const question = JSON.stringify(call.question);
-    return call.kind === 'answer' ? planner().answer(question) : planner().columns(question, call.filter, call.limit);
+    if (call.kind === 'answer') return getPlanner().answer(question);
+    return getPlanner().columns(question, call.filter, call.limit);
   },
 );

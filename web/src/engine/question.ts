@@ -1,6 +1,6 @@
 // The questions that the Why panel can ask. crates/explain answers them.
 
-/** Brokers are identified by id. Other processes, partitions, messages and parked (purgatory) requests use their names on the board. */
+/** A `broker` is an id, a `node` a process's name, and a `key` the board's name for a message or a parked (purgatory) request. */
 export type Question =
   /** Is the record at this offset committed? */
   | { kind: 'record'; partition: string; offset: number }
@@ -10,9 +10,9 @@ export type Question =
   | { kind: 'acknowledgement'; producer: string; n: number }
   /** Is a producer's n-th record lost, and if not, where is it stored? */
   | { kind: 'loss'; producer: string; n: number }
-  /** The leader's high watermark, or that of one replica. */
+  /** Why is the high watermark where it is? That of the leader, or with `broker` that of one replica. */
   | { kind: 'high-watermark'; partition: string; broker?: number }
-  /** Why does this broker lead the partition, or none? */
+  /** Why does the partition have its current leader, or no leader? */
   | { kind: 'leadership'; partition: string }
   /** Why is this broker in the ISR, or outside it? */
   | { kind: 'membership'; partition: string; broker: number }
@@ -26,7 +26,7 @@ export type Question =
   | { kind: 'transaction'; producer: string }
   | { kind: 'lag'; group: string; partition: string }
   | { kind: 'rebalance'; group: string }
-  /** What became of this consumer's last commit? */
+  /** What became of this consumer's last offset commit? */
   | { kind: 'commit'; consumer: string }
   /** Is this broker behind in the metadata? */
   | { kind: 'metadata'; broker: number }

@@ -9,9 +9,8 @@ export interface Reel {
   /** The version of the engine that recorded it. */
   engine: string;
   listing: StoryListing;
-  /** The story after it in the list. */
+  /** The next story in the list of shipped stories. */
   next: StoryListing | null;
-  /** The story's text. */
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;
@@ -20,9 +19,9 @@ export interface Reel {
   /** The events of all recorded positions. */
   happened: TimedEvent[];
   frames: ReelFrame[];
-  /** The user's act as story lines; absent without an act. */
+  /** The user's act as story lines. Only the reel of a `RecordedAct` has it. */
   byHand?: string;
-  /** The user's likeliest first acts. Only free play has them, once their own file has arrived. */
+  /** The user's likeliest first acts. Only free play (the open-ended story) has them; they are a separate download. */
   firstActs?: RecordedAct[];
 }
 
@@ -36,22 +35,22 @@ export interface RecordedAct {
   reel(): Reel;
 }
 
-/** One recorded position. Most idle positions are left out. */
+/** One recorded position with its time. Most idle positions are left out. */
 export interface ReelFrame extends Mark {
-  /** The time (µs) of the next position if that one is not on the reel; otherwise infinity. */
+  /** Until when (µs) this frame is right: the time of the next position if the reel lacks that position, otherwise infinity. */
   validUntil: number;
   /** Decodes the frame when it is first called. */
   content(): FrameContent;
 }
 
-/** Where the engine would give messages to be formatted, a frame has the finished text. */
+/** Its texts are already formatted, whereas the engine returns messages that the page must format. */
 interface FrameContent {
   board: Board;
   /** Why each partition's high watermark is where it is, by the partition's name. */
   why: Record<string, Answer>;
   /** The event log's lines that end at this position. */
   lines: LogLine[];
-  /** Present only after a recorded act. */
+  /** The caption that describes the user's act. Present only after a recorded act. */
   narration?: Narration | null;
 }
 
@@ -65,30 +64,30 @@ export function parseReel(text: string): Reel {
   return decodeReel(JSON.parse(text));
 }
 
-/** Reads free play's recorded first acts. Their file omits the frames before each act, which `story` supplies. */
-export function parseFirstActs(text: string, story: Reel): RecordedAct[] {
+/** Reads free play's recorded first acts. Their file omits the frames before each act, which `storyReel` supplies. */
+export function parseFirstActs(text: string, storyReel: Reel): RecordedAct[] {
   const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: EncodedReel })[];
   return acts.map(({ reel, ...act }) => ({
     ...act,
     reel() {
       const isBefore = ({ position }: { position: number }) => position <= act.at.position;
-      const before = story.frames.filter(isBefore);
-      const after = decodeReel(reel, before.at(-1));
+      const framesBefore = storyReel.frames.filter(isBefore);
+      const reelAfter = decodeReel(reel, framesBefore.at(-1));
       return {
-        ...story,
-        ...after,
+        ...storyReel,
+        ...reelAfter,
         firstActs: [],
-        text: story.text + after.text,
-        happened: [...story.happened.filter(isBefore), ...after.happened],
-        frames: [...before, ...after.frames],
+        text: storyReel.text + reelAfter.text,
+        happened: [...storyReel.happened.filter(isBefore), ...reelAfter.happened],
+        frames: [...framesBefore, ...reelAfter.frames],
       };
     },
   }));
 }
 
-/** The first frame is a delta against `start`, or without that against an empty frame. */
-function decodeReel({ times, frames, ...reel }: EncodedReel, start?: ReelFrame): Reel {
-  const applyDelta = createDeltaReader(times);
+/** The first frame is a delta against `start`; if `start` is absent, against an empty frame. */
+function decodeReel({ times: timeFields, frames, ...reel }: EncodedReel, start?: ReelFrame): Reel {
+  const applyDelta = createDeltaReader(timeFields);
   const decoded: FrameContent[] = [];
   const startContent = { board: null, why: null, lines: null, ...start?.content(), narration: null };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.

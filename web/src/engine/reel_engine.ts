@@ -1,5 +1,5 @@
-// An engine that plays one story from its reel. It implements only part of the engine's interface: the store queues whatever
-// needs the other methods until the real engine has loaded (see `EngineHost.reel`).
+// An engine that plays one story from its reel. It implements only part of the engine's interface: the page queues whatever
+// needs the other methods until the real engine has loaded. A frame is one recorded position of the reel.
 
 import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type Session } from './engine';
 import type { LogLine } from './explain';
@@ -8,7 +8,7 @@ import { lastWhere } from './sorted';
 import type { Board, StoryListing } from './view';
 import type { Viewport } from './viewport';
 
-/** `stories` is the list of shipped stories, or empty until that is loaded. */
+/** `stories` is the list of shipped stories, empty until it is loaded. `requests` fetch the real engine or another story. */
 export function hostForReel(reel: Reel, stories: StoryListing[], requests: Required<EngineHost>['reel']): EngineHost {
   const listedOnReel = reel.next === null ? [reel.listing] : [reel.listing, reel.next];
   const engine: Partial<Engine> = {
@@ -25,7 +25,7 @@ export function hostForReel(reel: Reel, stories: StoryListing[], requests: Requi
   return { ...hostWithoutRestart(engine as Engine), reel: requests };
 }
 
-const needsEngine = () => new Error('This is not on the reel; it needs the engine.');
+const needsEngineError = () => new Error('This is not on the reel; it needs the engine.');
 
 /** `Session` documents the methods. `finishAct` replaces `reel` by the one that contains the act. */
 export function sessionForReel(reel: Reel) {
@@ -35,7 +35,7 @@ export function sessionForReel(reel: Reel) {
 
   const latestEvents = (position: number, count: number) => {
     const events = count === 0 ? [] : reel.happened.filter((event) => event.position <= position);
-    // Like the engine, never split the events of one instant.
+    // Like the engine, return all the events that share the oldest one's time, even if that exceeds `count`.
     const oldestTime = events.at(-count)?.time ?? Number.NEGATIVE_INFINITY;
     return events.filter(({ time }) => time >= oldestTime);
   };
@@ -55,7 +55,7 @@ export function sessionForReel(reel: Reel) {
     explainMetrics: () => [],
     free() {},
 
-    /** Shipped stories are short, so nothing is merged by column. */
+    /** A lane is one partition's history on the time line. Shipped stories are short, so no changes are merged to save space. */
     lanes(_edges, _columnsPerMark, detailed, others) {
       const { lanes, clients } = reel.lanes;
       const lanesOf = (indexes: Uint32Array) =>
@@ -68,7 +68,7 @@ export function sessionForReel(reel: Reel) {
 
     board(position, viewport) {
       const frame = frameAtOrBefore(position);
-      if (frame?.position !== position) throw needsEngine();
+      if (frame?.position !== position) throw needsEngineError();
       currentFrame = frame;
       return clipToViewport(frame.content().board, viewport);
     },
@@ -79,9 +79,9 @@ export function sessionForReel(reel: Reel) {
     },
 
     log(position, count) {
-      const from = latestEvents(position, count)[0]?.position ?? Number.POSITIVE_INFINITY;
-      const frames = reel.frames.filter((frame) => frame.position >= from && frame.position <= position);
-      // A line that later events extend is recorded again at each of them. Only its newest form counts.
+      const oldest = latestEvents(position, count)[0]?.position ?? Number.POSITIVE_INFINITY;
+      const frames = reel.frames.filter((frame) => frame.position >= oldest && frame.position <= position);
+      // One line can sum up several events, and is recorded anew at each of them. Only its newest form is returned.
       const isExtendedBy = (line: LogLine, next?: LogLine) =>
         next !== undefined && next.position <= line.lastPosition && next.lastPosition > line.lastPosition;
       return frames.flatMap(({ content }) => content().lines).filter((line, i, all) => !isExtendedBy(line, all[i + 1]));
@@ -92,11 +92,11 @@ export function sessionForReel(reel: Reel) {
       return isRecorded ? (currentFrame.content().why[question.partition] ?? null) : null;
     },
 
-    /** The act is the last of `lines`. A line before it only waits until the act's time. */
+    /** The act is the last of `lines`. A line before it can only be a wait until the act's time, so it is ignored. */
     startAct(position, lines) {
       const line = lines.split('\n').at(-1);
       const act = reel.firstActs?.find((act) => act.line === line && act.at.position === position);
-      if (act === undefined) throw needsEngine();
+      if (act === undefined) throw needsEngineError();
       return { act, advance: () => true, free() {} } as Partial<PendingRun> as PendingRun;
     },
 
@@ -107,9 +107,10 @@ export function sessionForReel(reel: Reel) {
   } satisfies Partial<Session>;
 }
 
-/** Trims a reel's full board to what the engine would return for this viewport. */
+/** Trims a reel's full board to what the engine would return for this viewport (the part of the board that the page asks for). */
 export function clipToViewport(board: Board, viewport: Viewport): Board {
-  // The fields that come from the ledger are present only if records are requested, and only for partitions whose log is shown.
+  // Some fields describe single records: results (`told`, `rawClients`), `read`, `lost`, truncated (`cut`) and carried (`names`).
+  // They are present only if records are requested; those about a partition, only if its log is shown.
   const hasRecords = viewport.records > 0;
   const showsLog = (partition: string) => hasRecords && viewport.open.includes(partition);
   const showsAnyLog = board.partitions.some(({ name }) => showsLog(name));

@@ -1,7 +1,7 @@
 // Fetches the files that describe shipped stories without the engine: `NAME.reel` for one story (reel.ts), `all.stories` for
-// the list. This is part of the entry script, so it is kept small.
+// the list. This is part of the entry script, which a page loads before the main script, so it is kept small.
 
-/** The entry script passes this to the main script. If both imported it, the bundler would split off another file. */
+/** The entry script passes this object to the main script. If both imported it, the bundler would make it a third file. */
 export const reelFiles = {
   /** The name of the story that is played when none is asked for. */
   first: 'the_life_of_a_batch',
@@ -14,11 +14,11 @@ export type ReelFiles = typeof reelFiles;
 async function fetchReelFile(file: string): Promise<string | null> {
   if (!/^\w+\.\w+$/.test(file)) return null;
   try {
-    // In a variable, so that an embedder's bundler does not try to resolve it.
-    const script = import.meta.url;
-    if (script.startsWith('file:')) return null;
+    // The URL goes through a variable, because an embedder's bundler would try to resolve `new URL(…, import.meta.url)`.
+    const scriptUrl = import.meta.url;
+    if (scriptUrl.startsWith('file:')) return null;
     // The files are gzipped at build time, so that their size does not depend on the server.
-    const response = await fetch(new URL(`./stories/${file}`, script));
+    const response = await fetch(new URL(`./stories/${file}`, scriptUrl));
     if (!response.ok || response.body === null) return null;
     return await new Response(response.body.pipeThrough(new DecompressionStream('gzip'))).text();
   } catch {

@@ -1,6 +1,6 @@
 // Binary search, for the lists that grow with a run.
 
-/** The index of the first item for which a predicate holds, or the length. It must hold for all later items too. */
+/** The index of the first item for which a predicate holds, or else the length. The predicate must hold for all later items too. */
 export function firstIndexWhere<T>(items: readonly T[], predicate: (item: T) => boolean): number {
   let [low, high] = [0, items.length];
   while (low < high) {
@@ -11,7 +11,7 @@ export function firstIndexWhere<T>(items: readonly T[], predicate: (item: T) => 
   return low;
 }
 
-/** The last item for which a predicate holds. It must hold for all earlier items too. */
+/** The last item for which a predicate holds. The predicate must hold for all earlier items too. */
 export function lastWhere<T>(items: readonly T[], predicate: (item: T) => boolean): T | undefined {
   return items[firstIndexWhere(items, (item) => !predicate(item)) - 1];
 }

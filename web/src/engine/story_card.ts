@@ -5,7 +5,7 @@ import type { StoryListing } from './view';
 export interface StoryCard extends StoryListing {
   /** The question that the story answers. */
   question: string;
-  /** More search words, and other phrasings of the question. */
+  /** Extra words for the search, and other phrasings of the question. */
   keywords: string;
   /** Number of captions. */
   steps: number;
@@ -13,7 +13,7 @@ export interface StoryCard extends StoryListing {
   minutes: number;
   /** The id of the caption that the picture shows; a value for the element's attribute `at`. */
   moment: string;
-  /** SVG markup. Inside the element it takes the theme's colours; elsewhere it follows `color-scheme`. */
+  /** SVG markup. Inside `<highwater-playground>` it takes the theme's colours; elsewhere it follows `color-scheme`. */
   picture: string;
 }
 

@@ -6,7 +6,7 @@ import type { Caption, Mark, MomentKindView, TimelinePart } from './view';
 /** The engine sends a moment as its position, its time, the index of its kind, and the index of its partition or -1. */
 const NUMBERS_PER_MOMENT = 4;
 
-/** An event worth showing. A `Mark` is a position with its time. */
+/** A step worth showing. A `Mark` is a position with its time. */
 export interface Moment extends Mark {
   kind: string;
   /** Importance, from 1 to 10. */
@@ -17,41 +17,41 @@ export interface Moment extends Mark {
 /** The run's `begin` and `end`, its partitions' names, captions, acts and violated invariants (`findings`), and its moments. */
 export type Timeline = Readonly<Omit<TimelinePart, 'moments'> & { moments: readonly Moment[] }>;
 
-/** Where playback stops for a caption: at the caption itself, or later, when what it says can be seen. */
+/** Where playback stops for a caption: at its later `stop`, where what it describes is visible, or else where it begins. */
 export const captionStop = ({ stop, position, time }: Caption): Mark => stop ?? { position, time };
 
 /** The caption that begins at a position, or for which playback stops there. */
 export const captionAtPosition = ({ captions }: Timeline, position: number): Caption | undefined =>
   captions.find((caption) => caption.position === position || caption.stop?.position === position);
 
-/** Replaces the time line from position `from` on with the new part. */
+/** Replaces `previous` from position `from` on with the new `part`. `kinds` is the table of moment kinds. */
 export function mergeTimeline(
-  known: Timeline | null,
+  previous: Timeline | null,
   part: TimelinePart,
   from: number,
   kinds: readonly MomentKindView[],
 ): Timeline {
   const join = <T extends Mark>(old: readonly T[] | undefined, fresh: readonly T[]) =>
     (old ?? []).filter(({ position }) => position < from).concat(fresh.filter(({ position }) => position >= from));
-  // A caption that is kept loses its stop, if that was in the replaced part.
-  const oldCaptions = known?.captions.map(({ stop, ...caption }) =>
+  // An old caption loses its `stop` if the stop lies in the replaced part.
+  const oldCaptions = previous?.captions.map(({ stop, ...caption }) =>
     stop === undefined || stop.position > from ? caption : { ...caption, stop },
   );
   return {
     ...part,
-    moments: join(known?.moments, unpackMoments(part, kinds)),
+    moments: join(previous?.moments, unpackMoments(part, kinds)),
     captions: join(oldCaptions, part.captions),
-    acts: join(known?.acts, part.acts),
-    findings: join(known?.findings, part.findings),
+    acts: join(previous?.acts, part.acts),
+    findings: join(previous?.findings, part.findings),
   };
 }
 
 function unpackMoments({ moments, partitions }: TimelinePart, kinds: readonly MomentKindView[]): Moment[] {
   const all: Moment[] = [];
   for (let i = 0; i < moments.length; i += NUMBERS_PER_MOMENT) {
-    const { name, weight } = kinds[moments[i + 2] as number] as MomentKindView;
-    const partition = partitions[moments[i + 3] as number] ?? null;
-    all.push({ position: moments[i] as number, time: moments[i + 1] as number, kind: name, weight, partition });
+    const [position = 0, time = 0, kindIndex = 0, partitionIndex = -1] = moments.slice(i, i + NUMBERS_PER_MOMENT);
+    const { name, weight } = kinds[kindIndex] as MomentKindView;
+    all.push({ position, time, kind: name, weight, partition: partitions[partitionIndex] ?? null });
   }
   return all;
 }

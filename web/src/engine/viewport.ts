@@ -3,21 +3,21 @@
 
 export type Viewport = Readonly<typeof emptyViewport>;
 
-/** The cheapest request: for callers that only need to seek, or as a base to extend. */
+/** The cheapest request: for callers that only move to a position, or as a base to extend. The engine reads these field names. */
 export const emptyViewport = {
   /** The partitions whose logs are shown. They are always returned. */
   open: [] as readonly string[],
   /** How many of the newest records to return for each replica of a partition in `open`. */
   records: 0,
-  /** A cluster with at most this many partitions is returned whole. Of a larger one, only the topics and one page of partitions are. */
+  /** A cluster with at most this many partitions is returned whole. A larger one gives its topics and one page of partitions. */
   whole: 0,
-  /** That page: the index of its first partition and its length, counted over the partitions of the `unfolded` topics. */
+  /** That page: the index of its first partition and its length, counted over the `unfolded` topics (those that the user expanded). */
   first: 0,
   count: 0,
   unfolded: [] as readonly string[],
   /** A filter: only partitions whose name contains this text. While it is set, all topics count as unfolded. */
   find: '',
-  /** A filter: only partitions that lack a leader or a member of the ISR. */
+  /** A filter: only partitions that have no leader, or a replica outside the ISR. */
   troubled: false,
   /** Whether to include idle messages: heartbeats and empty fetches. */
   idle: false,

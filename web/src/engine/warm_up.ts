@@ -9,19 +9,19 @@ const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
 /** Long enough for an election. */
 const RUN_AFTER_ACT_MICROS = 11_000_000;
 
-/** Makes the engine calls of a typical first action, and yields between them. The amounts in the calls are arbitrary. */
+/** Makes the engine calls of a typical first action, and yields between them. The numbers in the calls are arbitrary small amounts. */
 function* typicalCalls(engine: Engine): Generator<void> {
   const session = engine.open(STORY, '');
   let { position } = session.timeline(0).end;
   for (const line of ACTS) {
     yield;
-    const started = session.startAct(position, line);
-    while (!started.advance(200));
-    const acted = session.finishAct(position, started);
+    const pendingAct = session.startAct(position, line);
+    while (!pendingAct.advance(200));
+    const actEnd = session.finishAct(position, pendingAct);
     yield;
     position = session.extendBy(RUN_AFTER_ACT_MICROS).end.position;
     yield;
-    const soonAfterAct = session.positionAt(acted.time + 6000).position;
+    const soonAfterAct = session.positionAt(actEnd.time + 6000).position;
     session.board(soonAfterAct, { ...emptyViewport, records: 4, whole: 1, idle: true });
     session.latestEvents(position, 40);
     session.log(position, 40);
@@ -32,19 +32,19 @@ function* typicalCalls(engine: Engine): Generator<void> {
   session.free();
 }
 
-/** Makes some of the calls in each idle period. */
+/** In each idle period of the browser, makes the calls up to the next `yield`. */
 export function warmUp(host: EngineHost): void {
   if (!('requestIdleCallback' in globalThis)) return;
   const calls = typicalCalls(host.engine);
-  // A restart destroys the session, so the remaining calls are dropped.
+  // A restart (after a Rust panic) destroys the session, so the remaining calls are dropped.
   host.onRestart(() => calls.return(undefined));
-  const next = () => {
+  const makeNextCalls = () => {
     try {
-      if (!calls.next().done) requestIdleCallback(next);
+      if (!calls.next().done) requestIdleCallback(makeNextCalls);
     } catch (error) {
       if (!host.isPanic(error)) throw error;
       host.restart();
     }
   };
-  requestIdleCallback(next);
+  requestIdleCallback(makeNextCalls);
 }

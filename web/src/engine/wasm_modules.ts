@@ -1,13 +1,13 @@
-// Downloads and compiles the three WebAssembly modules: the engine, the planner and the search for a lost record.
-// The one-file build replaces this file and inlines the modules (web/one_file.config.mjs).
+// Downloads and compiles the three WebAssembly modules: the engine, the planner (for pasted clusters) and the search for a
+// lost record. The build of `highwater.html` replaces this file and inlines the modules (web/one_file.config.mjs).
 // Each `new URL` has a literal file name, by which an embedder's bundler finds and publishes the file.
 
 import { download, withTimeout } from './download';
 import { isServedFromPackage, packageUrl } from './package_url';
 
 /**
- * The package's folder has the engine packed with xz, a quarter smaller than with a server's gzip. A bundler publishes only
- * the plain file.
+ * Prefers the engine packed with xz, which is a quarter smaller than with a server's gzip. Only the package's own folder has
+ * that file; a bundler publishes only the plain one.
  */
 export function compileEngine(): Promise<WebAssembly.Module> {
   return isServedFromPackage ? compilePackedEngine().catch(compilePlainEngine) : compilePlainEngine();

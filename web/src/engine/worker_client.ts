@@ -1,7 +1,7 @@
 // Calls a WebAssembly module that runs in a worker, or on the page's thread where workers are forbidden.
-//
+// An `Input` is the data to work on, such as a paste. A `Call` is one request about that input.
 // A worker's script is inlined and started from a blob, because a browser starts no worker from another origin, and the
-// one-file build has no second file.
+// single-file page `highwater.html` has no second file.
 
 import type { Service, WorkerReply, WorkerRequest } from './worker_service';
 

@@ -14,15 +14,15 @@ export type WorkerReply = { json: string } | { invalidInput: string } | { intern
 export type Service<Input, Call> = (request: WorkerRequest<Input, Call>) => Promise<WorkerReply>;
 
 /**
- * Returns the function that serves one request. In a worker, it also receives the worker's messages.
+ * Returns the function that serves one request. In a worker, that function is also made the handler of incoming messages.
  * @param init The function by which wasm-bindgen's script starts the module.
- * @param createSolver Makes the module's object that answers calls about an input. That is costly, so it is kept until the input changes.
- * @param answer Returns the JSON for one call. The solver is created when `solver()` is first called.
+ * @param createSolver Makes the module's object that answers calls about an input. That is costly, so the solver is kept until the input changes.
+ * @param answer Returns the JSON for one call. The solver is created when `getSolver()` is first called.
  */
 export function createService<Input, Call, Solver extends { free(): void }>(
   init: (options: { module_or_path: WebAssembly.Module }) => Promise<unknown>,
   createSolver: (input: Input) => Solver,
-  answer: (solver: () => Solver, call: Call, input: Input) => string,
+  answer: (getSolver: () => Solver, call: Call, input: Input) => string,
 ): Service<Input, Call> {
   let latest: { input: Input; solver?: Solver } | undefined;
   let wasmReady: Promise<unknown> | undefined;

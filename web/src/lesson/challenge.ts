@@ -1,5 +1,6 @@
 // A challenge being played. The learner makes moves, which are acts from a fixed list, and decides when time passes. The engine
 // judges the goals at the position on screen. Some challenges have an ending: a story line that puts the moves to the test.
+// The store holds the page's state; an intent is a user's request to it. `store.read` queries the run; `store.drive` moves playback.
 
 import type { Challenge, Verdict } from '../engine/view';
 import { letItRun, playFor, playToNextMoment } from '../model/challenge_time';
@@ -15,7 +16,7 @@ export class ChallengePlay {
   /** Why the last button press did nothing. */
   notice = '';
   #lastJudgedAt: Pick<ShownRun, 'timeline' | 'position'> | null = null;
-  /** The model time at which the wait that is being played ends. */
+  /** While a wait (see `wait`) is playing: the model time at which it ends. */
   #waitEnd: number | null = null;
   readonly #reportedSolutions = new Set<string>();
 
@@ -37,7 +38,7 @@ export class ChallengePlay {
     if (this.verdict?.solvedAt && this.isOwnWork) this.#reportSolution(this.verdict.moves);
   }
 
-  /** False for a solution that is shown, and for somebody's link until the learner has made a move in it. */
+  /** False while a solution is being demonstrated, and in a run opened from a link until the learner has made a move in it. */
   get isOwnWork(): boolean {
     const { story, isFromLink } = this.context.store.state;
     return this.context.store.read((run) => !story?.showsSolution && (!isFromLink || run.isChanged)) ?? false;
@@ -50,7 +51,7 @@ export class ChallengePlay {
     this.#reportedSolutions.add(text);
     this.context.recordProgress({ done: true, solutions: [{ text, moves }] });
     const detail = { moves, fewest: this.challenge.fewest, solution: text };
-    // A listener may call the element, so the event is dispatched only after the store has drawn.
+    // A listener may call methods of the element, so the event is dispatched only after the page has been drawn.
     queueMicrotask(() => this.context.dispatch('highwater-solved', detail));
   }
 
@@ -62,7 +63,7 @@ export class ChallengePlay {
     return true;
   }
 
-  /** Acts at the moment shown, and stays paused. */
+  /** Runs a story line at the position on screen, and stays paused. Returns whether the engine accepted the line. */
   move(line: string): boolean {
     const { store } = this.context;
     store.send({ kind: 'pause' });
@@ -79,9 +80,9 @@ export class ChallengePlay {
   /** Runs lines that let time pass, as an ending or a solution does, and plays them from their start. */
   playLines(lines: string): void {
     const { store } = this.context;
-    const from = store.state.shown;
-    if (from === null || !this.move(lines)) return;
-    store.send({ kind: 'go', position: from.position, time: from.time });
+    const start = store.state.shown;
+    if (start === null || !this.move(lines)) return;
+    store.send({ kind: 'go', position: start.position, time: start.time });
     this.letItRun();
   }
 
@@ -113,10 +114,10 @@ export class ChallengePlay {
     if (await this.restart({ showsSolution: true, userActsText })) this.letItRun();
   }
 
-  /** Starts over, and keeps the run on screen as a branch. Resolves to whether it could. */
+  /** Starts over; the user can return to the old run later. Resolves to whether the restart succeeded. */
   async restart({ showsSolution = false, userActsText = '' } = {}): Promise<boolean> {
     const { store } = this.context;
-    const [text, { story }] = [store.read((run) => run.story), store.state];
+    const [text, story] = [store.read((run) => run.story), store.state.story];
     if (text === null || story === null) return false;
     const error = await store.rerun({ text, userActsText }, { ...story, showsSolution }, 'begin');
     this.showNotice(error?.reason ?? '');

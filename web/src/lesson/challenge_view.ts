@@ -1,6 +1,6 @@
 // Draws a challenge: the task above the stage, and beside the stage the goals, the moves, the time controls and the hints.
 // A verdict is the engine's judgement of the goals. An ending is a story line that puts the learner's moves to the test.
-// `data-news` marks what is scrolled into view when its value changes.
+// An element with `data-news` is scrolled into view when that attribute changes. `ShownRun` is the run at the position on screen.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -12,8 +12,7 @@ import { pageWords } from '../text/page';
 import { formatDuration, formatSeconds } from '../text/quantity';
 import { type ChallengePlay, isDecided } from './challenge';
 
-/** The durations (µs) that the wait buttons offer. */
-const WAITS = [100_000, 1_000_000, 10_000_000];
+const WAIT_BUTTON_MICROS = [100_000, 1_000_000, 10_000_000];
 
 /** A disabled button stays focusable, so that the keyboard does not lose its place. */
 const actionButton = (label: unknown, className: string, onClick: () => unknown, isEnabled = true) =>
@@ -36,16 +35,17 @@ export function challengeView(play: ChallengePlay, shown: ShownRun, navigation: 
     ${timeControls(play, shown)}`;
 }
 
-/** After a move, only the headline of the engine's narration is shown. Its further sentences assume free play. */
+/** After a move the caption is the engine's narration of it. Only its headline is shown, since the rest assumes free play. */
 function statusLine({ context, challenge, verdict }: ChallengePlay, { caption, narration }: ShownRun): unknown {
-  const isStuck = context.store.state.idleStop !== null && !isDecided(verdict) && challenge.ending === null;
+  const hasStoppedForIdleness = context.store.state.idleStop !== null;
+  const isStuck = hasStoppedForIdleness && !isDecided(verdict) && challenge.ending === null;
   const storyText = narration === null ? (caption?.text ?? '') : '';
   const text = isStuck ? words.atRest : storyText;
   return caption === null ? text : html`<b>${caption.headline}</b> ${withGlossaryTerms(text)}`;
 }
 
 function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, failed }: Verdict): TemplateResult {
-  const { goals, closing, ending } = play.challenge;
+  const { goals, closing: closingRemark, ending } = play.challenge;
   const isSolved = solvedAt !== null;
   const isCourseLevel = play.context.progress() !== null;
   const goalItem = (text: string, index: number) => {
@@ -55,20 +55,21 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
     return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.goalStates[state]} </span>${text}</span></li>`;
   };
   const score = `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim();
-  const outcome = isSolved ? (play.isOwnWork ? score : words.solutionWasShown) : failed && words.failed;
+  const solvedText = () => (play.isOwnWork ? score : words.solutionWasShown);
+  const outcome = isSolved ? solvedText() : failed && words.failed;
   return html`<div class="goal" data-news=${outcome ? (isSolved ? 'solved' : 'failed') : nothing}>
     <h3>${words.goal}</h3>
     <div role="status" aria-atomic="false">
       <ul>${goals.map(goalItem)}</ul>
       ${outcome ? html`<p class="verdict">${outcome}</p>` : nothing}
       ${!outcome && play.hasEndingStarted ? html`<p class="quiet">${words.testIsRunning}</p>` : nothing}
-      ${isSolved && closing ? html`<p class="closing">${withGlossaryTerms(closing)}</p>` : nothing}
+      ${isSolved && closingRemark ? html`<p class="closing">${withGlossaryTerms(closingRemark)}</p>` : nothing}
     </div>
     ${isSolved && isCourseLevel ? actionButton(pageWords.nextLevel, 'primary', play.context.openNextLevel) : nothing}
   </div>`;
 }
 
-/** How a number of moves compares with the shortest solution. `moves` is null while the challenge is not solved. */
+/** Compares `moves` with the best known solution, which `isShortest` if proven so. With null, only states that solution's length. */
 function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | null): string {
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';
@@ -101,12 +102,12 @@ function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): Templa
   return html`<div class="challenge-time" role="group" aria-label=${words.time}>
     ${actionButton(words.oneStep, 'primary try', () => play.oneStep())}
     ${store.state.playing === null ? actionButton(words.letItRun, 'primary', () => play.letItRun()) : actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }))}
-    <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAITS.map(waitButton)}
+    <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAIT_BUTTON_MICROS.map(waitButton)}
       <span class="elapsed">${words.elapsed(formatSeconds(time - timeline.begin.time))}</span></div>
   </div>`;
 }
 
-/** The hints are shown one by one. The solution counts as one more hint after the last, and replaces them. */
+/** The hints are shown one by one. A count above the number of hints means that the solution is shown instead. */
 function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResult {
   const { hints, solution } = play.challenge;
   const { store, notes, saveNotes, progress } = play.context;

@@ -1,5 +1,5 @@
 // The course: its chapters and levels, the learner's progress, and the dialog that lists them. A link can move the progress
-// to another browser.
+// to another browser. In the store (the page's state), the course page '' is this list of levels, and null closes it.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
@@ -14,7 +14,7 @@ import { courseWords as words } from '../text/learn';
 import { copyLinkWords } from '../text/problem';
 import style from './learn.css?inline';
 
-/** How the fragment of a link that carries progress begins. */
+/** The start of the URL fragment in a link that carries progress. */
 export const PROGRESS_LINK = '#progress.';
 
 export class CourseDialog extends Modal {
@@ -46,7 +46,7 @@ export class CourseDialog extends Modal {
     this.show(this.#content());
   }
 
-  /** Adds the progress that a link's fragment carries, and reports the result. */
+  /** Adds the progress that a link's fragment carries, and reports the result. `readProgress` names a problem by a string. */
   async importProgress(fragment: string): Promise<void> {
     const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
     const received = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
@@ -64,10 +64,10 @@ export class CourseDialog extends Modal {
   readonly #redraw = () => this.element.open && this.show(this.#content());
 
   #content(): TemplateResult {
-    const next = this.levels.find((level) => !this.#isDone(level));
+    const nextLevel = this.levels.find((level) => !this.#isDone(level));
     const nextLabel = this.levels.some(this.#isDone) ? words.resume : words.start;
     const link = this.#progressLink;
-    const chapter = ({ title, summary, levels }: Chapter, index: number) => html`<li>
+    const chapterItem = ({ title, summary, levels }: Chapter, index: number) => html`<li>
       <h3><span class="quiet">${index + 1}</span> ${title}</h3>
       <p class="quiet">${summary} <span>${words.doneCount(this.#countDone(levels), levels.length)}</span></p>
       ${this.levelList(levels)}
@@ -76,10 +76,10 @@ export class CourseDialog extends Modal {
         <h2 id="course-title">${words.title}</h2>
         ${closeButton(() => this.#store.send({ kind: 'learn', page: null }))}
         <p class="quiet">${words.introduction}</p>
-        ${next && html`<button type="button" class="primary" autofocus @click=${() => this.#openLevel(next)}>${nextLabel(next.title)}</button>`}
+        ${nextLevel && html`<button type="button" class="primary" autofocus @click=${() => this.#openLevel(nextLevel)}>${nextLabel(nextLevel.title)}</button>`}
       </div>
       <div role="status">${this.#notice && html`<p class="note">${this.#notice}</p>`}${this.storageNote(this.#redraw)}</div>
-      <ol class="chapters">${this.chapters.map(chapter)}</ol>
+      <ol class="chapters">${this.chapters.map(chapterItem)}</ol>
       <div class="course-foot">
         <p class="quiet">${this.#store.storage === noStorage ? words.notStored : words.storedLocally}</p>
         ${button(words.moveProgress, () => void this.#copyProgressLink())}
@@ -107,14 +107,14 @@ export class CourseDialog extends Modal {
     return html`<ol class="levels">${levels.map((level) => this.#levelItem(level))}</ol>`;
   }
 
-  /** Below its title a level shows the best solution, or else the score of its predictions, or else its kind. */
+  /** Below its title a level shows its best solution (of a `search` level, the settings), else its predictions' score, else its kind. */
   #levelItem(level: Level): TemplateResult {
     const { name, kind, title, asks: hasQuestions } = level;
     const { done, solutions, answers } = progressOf(this.progress.all, name);
     const [best] = solutions;
-    const predictions = Object.values(answers);
-    const solved = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
-    const predicted = predictions.length > 0 && words.predicted(predictions.filter(Boolean).length, predictions.length);
+    const areRight = Object.values(answers);
+    const solutionText = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
+    const scoreText = areRight.length > 0 && words.predicted(areRight.filter(Boolean).length, areRight.length);
     const onClick = (event: MouseEvent) => {
       // With a modifier key, the browser opens the address in another tab or window.
       if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -124,7 +124,7 @@ export class CourseDialog extends Modal {
     return html`<li data-state=${done ? 'holds' : 'open'}>
       <a href=${this.#addressOf(name)} data-level=${name} aria-current=${name === this.#store.state.story?.level} @click=${onClick}>
         <i role=${done ? 'img' : nothing} aria-label=${done ? words.isDone : nothing}></i>
-        <span>${title} <small>${solved || predicted || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>
+        <span>${title} <small>${solutionText || scoreText || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>
       </a>
     </li>`;
   }

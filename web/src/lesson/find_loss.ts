@@ -1,4 +1,5 @@
-// The dialog "Can my settings lose a record?", for the cluster on the stage or for pasted settings.
+// The dialog "Can my settings lose a record?", for the cluster on the stage or for pasted settings. It is the form for
+// a search (`LossSearch`) that tries faults until a record is lost.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { FaultKind, LossSource } from '../engine/plan';
@@ -10,11 +11,11 @@ import { lossWords as words } from '../text/find_loss';
 import style from './find_loss.css?inline';
 import { LossSearch } from './loss_search';
 
-// The course's level is part of this script.
+// Exported here so that the course's level about this search arrives in the same download.
 export { openLossLevel } from './loss_level';
 
 const FAULT_KINDS = optionsFromLabels(words.kinds).map(([kind]) => kind);
-const EXAMPLE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';
+const EXAMPLE_PASTE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';
 
 interface Form {
   tab: keyof typeof words.tabs;
@@ -42,9 +43,9 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
   }
 
   open({ paste }: { paste?: string }): void {
-    const { shown, draft } = this.#store.state;
-    // Free play has a producer for each value of acks. The current one is that of the send button.
-    const acks = { ...this.#form.acks, stage: shown?.isFreePlay ? draft.acks : '' };
+    const { shown: shownRun, draft: produceForm } = this.#store.state;
+    // Free play has a producer for each value of acks. The search uses the value that is chosen for sending.
+    const acks = { ...this.#form.acks, stage: shownRun?.isFreePlay ? produceForm.acks : '' };
     this.#change(paste === undefined ? { acks } : { acks, paste, tab: 'paste' });
     this.draw(this.#form.tab);
   }
@@ -54,7 +55,7 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
     this.#search.clear();
   }
 
-  /** Clearing the search also draws the dialog again. */
+  /** Changes the form and drops the old result, which also draws the dialog again. */
   #change(change: Partial<Form>): void {
     this.#form = { ...this.#form, ...change };
     this.#search.clear();
@@ -73,9 +74,9 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
     const { tab, acks, allowedFaults, maxFaults } = this.#form;
     const checkbox = (kind: FaultKind) => {
       const isAllowed = allowedFaults.includes(kind);
-      const toggled = FAULT_KINDS.filter((other) => (other === kind ? !isAllowed : allowedFaults.includes(other)));
-      return html`<label><input type="checkbox" .checked=${isAllowed} ?disabled=${toggled.length === 0}
-        @change=${() => this.#change({ allowedFaults: toggled })} />${words.kinds[kind]}</label>`;
+      const afterToggle = FAULT_KINDS.filter((other) => (other === kind ? !isAllowed : allowedFaults.includes(other)));
+      return html`<label><input type="checkbox" .checked=${isAllowed} ?disabled=${afterToggle.length === 0}
+        @change=${() => this.#change({ allowedFaults: afterToggle })} />${words.kinds[kind]}</label>`;
     };
     return html`<p>${words.introduction}</p>
       ${tab === 'paste' ? this.#pasteField() : nothing}
@@ -96,7 +97,7 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
       this.#change({ paste: await readTextFiles([...files]) });
     };
     return html`<label class="field"><span class="hint">${words.pasteLabel}</span>
-        <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${EXAMPLE} .value=${this.#form.paste}
+        <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${EXAMPLE_PASTE} .value=${this.#form.paste}
           @input=${(event: Event) => this.#change({ paste: inputValue(event) })} @drop=${(event: DragEvent) => readFiles(event, event.dataTransfer?.files)}></textarea></label>
       <label class="hint">${words.openFile}
         <input type="file" multiple @change=${(event: Event) => readFiles(event, (event.target as HTMLInputElement).files)} /></label>`;

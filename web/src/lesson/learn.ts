@@ -1,5 +1,5 @@
-// The Learn feature. It follows the state, and shows the course's list of levels or a lesson: a story with a challenge or with
-// questions. The course is a further download, which somebody's own lesson does not need.
+// The Learn feature. It follows the store (the page's state), and shows the course's list of levels or a lesson: a story with a challenge or with
+// questions. The course is a separate download, which a lesson outside the course does not need. An intent is a user's request.
 // `state.coursePage` is null while the list is closed, '' for the list, or the name of a level to open.
 
 import { html, nothing, render } from 'lit/html.js';
@@ -17,11 +17,13 @@ import { CourseDialog, PROGRESS_LINK } from './course_dialog';
 import type { LessonContext, Notes } from './lesson_context';
 import { Questions } from './questions';
 
+/** The storage key of a lesson's notes: the hints shown and the answers given. */
 const notesKey = (storyText: string) => `lesson ${fnv1aHash(storyText)}`;
 
 export class Learn {
   readonly #root: ShadowRoot;
   readonly #store: Store;
+  /** The playground is the whole page and owns its URL fragment, rather than being embedded in another page. */
   readonly #isFullPage: boolean;
   readonly #container = Object.assign(document.createElement('div'), { className: 'lesson' });
   readonly #course: CourseDialog;
@@ -90,14 +92,14 @@ export class Learn {
     return this.#course.levels.find(({ name, text }) => name === story?.level && text === this.#lessonText);
   }
 
-  /** An unknown level's name opens the list with a notice. The store is drawing now, so intents are sent in a microtask. */
+  /** An unknown level's name opens the list with a notice. This runs during a redraw, so intents wait for a microtask. */
   #showPage(page: string | null): void {
     this.#handledPage = page;
     const level = this.#course.levels.find(({ name }) => name === page);
     if (page === null) this.#course.close();
     else if (level !== undefined) queueMicrotask(() => this.#openLevel(level));
     else {
-      this.#course.open(page && words.unknownLevel(page));
+      this.#course.open(page === '' ? '' : words.unknownLevel(page));
       this.#handledPage = '';
       this.#importProgressLink();
       queueMicrotask(() => {
@@ -107,7 +109,7 @@ export class Learn {
     }
   }
 
-  /** Opens the list, imports the progress in the address, and removes it there so that it is not passed on by accident. */
+  /** Imports the progress in the URL, and removes it so that it is not shared by accident. Opening the list calls this again. */
   #importProgressLink(): void {
     const fragment = location.hash;
     if (!this.#isFullPage || !fragment.startsWith(PROGRESS_LINK)) return;
@@ -175,14 +177,15 @@ export class Learn {
     const asksForMissingCourse = intent.kind === 'learn' && intent.page !== null && this.#course.chapters.length === 0;
     if (asksForMissingCourse) this.#isCourseRequested = false;
     if (this.#lesson instanceof ChallengePlay) return this.#lesson.intercept(intent);
-    const continues = intent.kind === 'next' || (intent.kind === 'play' && intent.direction === 'forwards');
-    if (continues && this.#lesson?.showQueuedQuestion()) return true;
-    const isLevelOver = intent.kind === 'next' && shown?.nextAction === 'story' && story?.level !== undefined;
+    const asksToContinue = intent.kind === 'next' || (intent.kind === 'play' && intent.direction === 'forwards');
+    if (asksToContinue && this.#lesson?.showQueuedQuestion()) return true;
+    const isAtStoryEnd = shown?.nextAction === 'story';
+    const isLevelOver = intent.kind === 'next' && isAtStoryEnd && story?.level !== undefined;
     if (isLevelOver) this.#openNeighbour(1);
     return isLevelOver;
   }
 
-  /** The keys 1 to 9 answer a question, unless a dialog or a comparison of two runs covers it. */
+  /** The keys 1 to 9 answer a question, unless a dialog or a comparison of two runs (`whatIf`) covers it. */
   #answerByKey(event: KeyboardEvent): void {
     const { key, target, ctrlKey, altKey, metaKey } = event;
     const isAnswerKey = /^[1-9]$/.test(key) && !(ctrlKey || altKey || metaKey) && !isTyping(target);
@@ -201,7 +204,7 @@ export class Learn {
     const navigation = this.#levelNavigation();
     container.dataset.kind = isChallenge ? 'challenge' : 'questions';
     render(isChallenge ? challengeView(lesson, shown, navigation) : lesson.view(shown, navigation), container);
-    // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its host.
+    // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its page.
     const news = container.querySelector<HTMLElement>('[data-news]');
     if (news?.dataset.news !== this.#lastNewsKey && this.#isFullPage) news?.scrollIntoView({ block: 'nearest' });
     this.#lastNewsKey = news?.dataset.news;
@@ -213,7 +216,7 @@ export class Learn {
     if (!level || !chapter) return nothing;
     const { title, levels } = chapter;
     const label = words.levelNumber(course.chapters.indexOf(chapter) + 1, levels.indexOf(level) + 1, levels.length);
-    // The chapter's levels fill the column until a story has a question to show.
+    // The outline fills the side column until the story has a question to show.
     const outline = html`<div class="outline"><h3>${title}</h3>${course.levelList(levels)}</div>`;
     return html`${this.#lesson instanceof Questions ? outline : nothing}${course.storageNote(this.#draw)}
       <div class="level-nav" role="group" aria-label=${words.levels}>

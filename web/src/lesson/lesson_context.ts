@@ -1,10 +1,10 @@
 // What a lesson gets from the Learn feature. A lesson is a story with a challenge or with questions. It is either a level of
-// the course or somebody's own story.
+// the course or a story that a user wrote.
 
 import type { LevelProgress } from '../model/progress';
 import type { Store } from '../model/store';
 
-/** What the learner has done in one lesson, apart from acts. It outlives a reload. */
+/** What the learner has done in one lesson, apart from acts. It survives a reload of the page. */
 export interface Notes {
   /** How many hints have been shown. */
   hints: number;
@@ -15,7 +15,7 @@ export interface Notes {
 export interface LessonContext {
   store: Store;
   notes: Notes;
-  /** Also draws the lesson again. */
+  /** Merges the change into `notes`, stores them, and draws the lesson again. */
   saveNotes(change: Partial<Notes>): void;
   redraw(): void;
   /** Null if the lesson is not a level of the course. `recordProgress` then does nothing. */

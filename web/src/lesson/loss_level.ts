@@ -1,4 +1,4 @@
-// The course's last level: the learner chooses settings, and the search for a lost record tries to break them.
+// The course's last level: the learner chooses settings, and a search tries faults to make those settings lose a record.
 
 import { html, nothing } from 'lit/html.js';
 import type { LossRequest } from '../engine/plan';
@@ -9,7 +9,7 @@ import { levelWords as words } from '../text/find_loss';
 import style from './find_loss.css?inline';
 import { LossSearch } from './loss_search';
 
-/** The chosen `value`s outlast the dialog, so that the learner can watch a loss and come back. */
+/** Each `value` is changed in place and outlasts the dialog, so that the learner can watch a loss and come back. */
 const topicSettings = [
   { name: 'replication-factor', options: ['1', '2', '3'], value: '1' },
   { name: 'min.insync.replicas', options: ['1', '2', '3'], value: '1' },
@@ -18,7 +18,7 @@ const topicSettings = [
 const acks = { name: 'acks', options: ['0', '1', 'all'], value: '1' };
 type Setting = typeof acks;
 
-/** Up to three faults, of which at most one is a lost disk. */
+/** Up to three faults, of which at most one is a lost disk. The searched text is a story's set-up, which gives the acks. */
 const REQUEST: LossRequest = {
   source: { kind: 'set-up' },
   allow: ['isolate', 'lose-disk'],
@@ -27,6 +27,7 @@ const REQUEST: LossRequest = {
   acks: null,
 };
 
+const ONLY_TAB = 'level';
 const asText = (settings: Setting[]) => settings.map(({ name, value }) => `${name}=${value}`).join(' ');
 
 /** `onSolved` gets the settings that withstood the search. */
@@ -37,8 +38,8 @@ export function openLossLevel(root: ShadowRoot, store: Store, onSolved: (setting
     dialog.end();
     search.clear();
   };
-  const search = new LossSearch(root, store, { redraw: () => dialog.isShown && dialog.draw('level'), close: onClose });
-  const start = async () => {
+  const search = new LossSearch(root, store, { redraw: () => dialog.isShown && dialog.draw(ONLY_TAB), close: onClose });
+  const startSearch = async () => {
     const solution = asText([...topicSettings, acks]);
     const story = `cluster brokers=3\ntopic orders ${asText(topicSettings)}\nproducer shop ${asText([acks])}\nrun 2s`;
     await search.run(story, REQUEST);
@@ -53,9 +54,9 @@ export function openLossLevel(root: ShadowRoot, store: Store, onSolved: (setting
   };
   const panel = () => html`<p>${words.task}</p>
     <div class="loss-fields">${[...topicSettings, acks].map(settingField)}</div>
-    ${search.view(words.startSearch, start, search.areSettingsSound ? words.solved : words.refusesWrites)}
+    ${search.view(words.startSearch, startSearch, search.areSettingsSound ? words.solved : words.refusesWrites)}
     ${search.areSettingsSound ? html`<p>${words.closingRemark}</p>` : nothing}`;
   const dialog = new TabbedDialog(root, { name: 'loss-level', words, style, onTabChange: () => {}, onClose, panel });
   store.send({ kind: 'pause' });
-  dialog.draw('level');
+  dialog.draw(ONLY_TAB);
 }

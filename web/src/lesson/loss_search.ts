@@ -1,5 +1,5 @@
 // Runs the search for a lost record in a worker, and draws its progress and result inside a dialog. The search tries faults
-// on copies of a cluster. A case is one combination of settings that it searches, since topics and producers may differ.
+// on copies of a cluster. Topics and producers may differ in their settings; each combination is a case, searched separately.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { LossClient, loadLossSearch } from '../engine/loss';
@@ -69,11 +69,11 @@ export class LossSearch {
     this.#stop();
   }
 
-  /** One button starts and stops, so that it keeps the focus. `noLossHeadline` heads a result without a loss. */
+  /** One button both starts and stops the search, so that the focus stays on it. `noLossHeadline` is shown if no loss is found. */
   view(startLabel: string, start: () => void, noLossHeadline = words.notFound): TemplateResult {
-    const { outcome, runs = 0 } = this.#report ?? {};
+    const { outcome, runs: runCount = 0 } = this.#report ?? {};
     const progress = outcome?.kind === 'searching' ? outcome : null;
-    const progressBar = html`<label>${progress ? words.progress(progress.faults, runs) : partLoading('loss')}
+    const progressBar = html`<label>${progress ? words.progress(progress.faults, runCount) : partLoading('loss')}
       <progress max=${progress?.total || 1} value=${progress?.done ?? 0}></progress></label>`;
     const [label, onClick] = this.#isRunning ? [words.stop, () => this.#stop()] : [startLabel, start];
     return html`<div class="loss-run">
@@ -88,7 +88,7 @@ export class LossSearch {
     if (this.#error !== null) return html`<p class="error">${this.#error}</p>`;
     if (request === null) return nothing;
     if (report === null || report.outcome.kind === 'searching') return html`<p>${words.stopped(report?.runs ?? 0)}</p>`;
-    const { outcome, cases, runs, states } = report;
+    const { outcome, cases, runs: runCount, states: stateCount } = report;
     const notes = report.notes.map((note) => html`<p class="quiet">${note}</p>`);
     const assumptions = notes.length === 0 ? nothing : collapsible(words.assumptions, notes);
     if (outcome.kind === 'lost') {
@@ -108,7 +108,7 @@ export class LossSearch {
     };
     return html`<h3>${noLossHeadline}</h3>
       ${cases.map((settings, index) => html`<p>${words.searchedSettings(settings)}. <strong>${warning(index)}</strong></p>`)}
-      <p class="quiet">${words.searchSummary(runs, states, request.faults, request.allow)} ${words.method}</p>
+      <p class="quiet">${words.searchSummary(runCount, stateCount, request.faults, request.allow)} ${words.method}</p>
       <p class="quiet">${words.notTried}</p>${assumptions}`;
   }
 }

@@ -13,7 +13,7 @@ import style from './metric_charts.css?inline';
 
 type Tab = keyof typeof words.tabs;
 
-const WORTH_AN_ALERT = [
+const ALERT_METRICS = [
   'UnderReplicatedPartitions',
   'UnderMinIsrPartitionCount',
   'OfflinePartitionsCount',
@@ -51,7 +51,7 @@ export class MetricCharts extends TabbedDialog<Tab> {
         const time = times.shift() as number;
         store.read((run) => history.read(run, time));
       }
-      // Reading moved the engine away from the position on screen.
+      // Reading moved the engine to other positions, so return it to the position on screen.
       store.refresh();
       this.#isComplete = times.length === 0;
       this.draw(this.#tab);
@@ -63,20 +63,20 @@ export class MetricCharts extends TabbedDialog<Tab> {
     const shown = this.#store.state.shown;
     if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = this.#history?.series ?? [];
-    const charted = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
+    const charted = tab === 'all' ? all : ALERT_METRICS.flatMap((wanted) => all.filter(({ name }) => name === wanted));
     return html`<p class="quiet">${words.introduction} ${shown.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
       <ul>${charted.map((series) => this.#chart(series, shown))}</ul>`;
   }
 
   #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: ShownRun): TemplateResult {
     const peak = changes.reduce((max, change) => ((change.value ?? 0) > (max.value ?? 0) ? change : max));
-    const xOf = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
-    // One SVG rectangle per value, lasting until the next change. The chart is 100 wide and 1 high; the peak fills it.
-    const bars = changes.map(({ time: from, value }, i) =>
-      value === null
-        ? ''
-        : `M${xOf(from)} 1V${1 - value / (peak.value || 1)}H${xOf(changes[i + 1]?.time ?? end.time)}V1`,
-    );
+    const xOf = (micros: number) => (100 * (micros - begin.time)) / Math.max(1, end.time - begin.time);
+    // One bar per value, lasting until the next change. The chart is 100 wide; y runs from 0 (the peak) down to 1 (zero).
+    const bars = changes.map(({ time: from, value }, i) => {
+      if (value === null) return '';
+      const [left, right, top] = [xOf(from), xOf(changes[i + 1]?.time ?? end.time), 1 - value / (peak.value || 1)];
+      return `M${left} 1V${top}H${right}V1`;
+    });
     const goToPeak = () => {
       this.#store.send({ kind: 'metrics', open: false });
       this.#store.send({ kind: 'go', position: peak.position });

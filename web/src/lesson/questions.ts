@@ -1,5 +1,6 @@
 // A story's questions: playback stops at each, the learner predicts the outcome, and the run then shows who was right.
 // The engine calls a question an `Ask`. It is asked at the point `at`, and its outcome is visible from the point `reveal`.
+// A `ShownRun` is the run at the position on screen. A stop is a place at which *Next* pauses.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
@@ -9,14 +10,14 @@ import type { ShownRun } from '../model/state';
 import { questionWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 
-/** Where the story's previous step stopped. A `ShownRun` is both a playback plan and a point in it. */
-const previousStepPosition = (shown: ShownRun) => previousStop(shown, shown).position;
+/** The last stop before the position on screen. `shown` supplies both the list of stops and that position. */
+const previousStopPosition = (shown: ShownRun) => previousStop(shown, shown).position;
 
 export class Questions {
   readonly #context: LessonContext;
   #timeline: Timeline | null = null;
   #questions: Ask[] = [];
-  /** The position of the last update. */
+  /** The position of the last update. Infinite at first, so that the first update passes no question. */
   #lastPosition = Number.POSITIVE_INFINITY;
   /** The id of the question that `showQueuedQuestion` last showed. */
   #dequeuedId: string | null = null;
@@ -31,14 +32,14 @@ export class Questions {
     if (shown.timeline !== this.#timeline)
       this.#questions = store.read((run) => run.session.predictionQuestions()) ?? [];
     this.#timeline = shown.timeline;
-    const passed = this.#questions.filter(
+    const passedQuestions = this.#questions.filter(
       ({ at }) => this.#lastPosition < at.position && at.position <= shown.position,
     );
-    const reached = passed.find(this.#isUnanswered);
-    this.#lastPosition = reached?.at.position ?? shown.position;
+    const questionToAsk = passedQuestions.find(this.#isUnanswered);
+    this.#lastPosition = questionToAsk?.at.position ?? shown.position;
     const isFinished = shown.nextAction === 'story' && store.state.hasInteracted;
-    // The store is still drawing, so the intent waits for a microtask. That runs before the browser paints the outcome.
-    if (reached) queueMicrotask(() => store.send({ kind: 'go', ...reached.at }));
+    // The page is still being drawn, so the jump back waits for a microtask, which runs before the browser paints the outcome.
+    if (questionToAsk) queueMicrotask(() => store.send({ kind: 'go', ...questionToAsk.at }));
     else if (isFinished && this.#context.progress()?.done === false) this.#context.recordProgress({ done: true });
   }
 
@@ -73,22 +74,23 @@ export class Questions {
     return this.#questions.findLast((ask) => ask.at.position <= shown.position && ask !== queued);
   }
 
-  /** One step may both reveal an outcome and ask the next question. That question is queued until the learner continues. */
+  /** One press of *Next* may both reveal an outcome and ask the next question. That question is queued until the learner continues. */
   #queuedQuestion(shown: ShownRun): Ask | undefined {
     const index = this.#questions.findLastIndex(({ at }) => at.position === shown.position);
     const [previous, ask] = [this.#questions[index - 1], this.#questions[index]];
     if (!previous || !ask || ask.id === this.#dequeuedId || !this.#isUnanswered(ask)) return undefined;
-    return previous.reveal.position > previousStepPosition(shown) ? ask : undefined;
+    return previous.reveal.position > previousStopPosition(shown) ? ask : undefined;
   }
 
   view(shown: ShownRun, navigation: unknown): unknown {
     if (this.#questions.length === 0 && navigation === nothing) return nothing;
     const ask = this.#visibleQuestion(shown);
     const isRevealed = ask !== undefined && shown.position >= ask.reveal.position;
-    const phase = ask === undefined ? 'none' : isRevealed ? 'revealed' : 'open';
-    // The story has gone a step beyond the one that showed the outcome.
+    const phaseOfAsk = isRevealed ? 'revealed' : 'open';
+    const phase = ask === undefined ? 'none' : phaseOfAsk;
+    // The story has gone beyond the stop that showed the outcome.
     const isPast =
-      isRevealed && shown.position > ask.reveal.position && previousStepPosition(shown) >= ask.reveal.position;
+      isRevealed && shown.position > ask.reveal.position && previousStopPosition(shown) >= ask.reveal.position;
     const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.predict}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
@@ -103,7 +105,7 @@ export class Questions {
   #answers(ask: Ask, isRevealed: boolean): TemplateResult {
     const chosen = this.#isUnanswered(ask) ? undefined : ask.answers[this.#context.notes.answers[ask.id] as number];
     const item = (answer: Ask['answers'][number], index: number) => {
-      // If no answer was chosen, as when a presenter skips the question, every answer is explained.
+      // If no answer was chosen, as when a speaker skips the question, every answer is explained.
       const isExplained = isRevealed && (answer.isRight || answer === chosen || chosen === undefined);
       const resultIcon = answer.isRight ? 'holds' : 'broken';
       const spokenPrefix = answer.isRight ? words.rightAnswerPrefix : answer === chosen && words.ownAnswerPrefix;

@@ -8,10 +8,10 @@ import { normaliseTranslated } from './translated_search';
 
 /** How much a match counts in each field of a story's card. */
 const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
-/** A story that scores less than this share of the best one only mentions a word in passing. */
+/** A story that scores less than this share of the best score is dropped: it mentions a word only in passing. */
 const MIN_SCORE_SHARE = 0.1;
 
-/** Returns a search that gives the best match first, or null for a query without any word to look for. */
+/** Returns a search function. That function gives the best match first, or null if the query has no word to look for. */
 export function storySearch(stories: readonly ListedStory[]): (query: string) => ListedStory[] | null {
   const index = new MiniSearch<ListedStory>({
     idField: 'name',
@@ -23,7 +23,7 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
       prefix: (_, i, terms) => i === terms.length - 1,
       // A longer word may have one typing error.
       fuzzy: (term) => (term.length > 5 ? 1 : false),
-      // Stories named `without_…` switch off one of Kafka's rules, so they rank below those about real Kafka.
+      // Stories named `without_…` switch off one of Kafka's rules, so their score is lowered by a factor.
       boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
     },
   });
@@ -42,14 +42,14 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
   };
 }
 
-/** Splits a text into search terms: without filler words, and each as the first of its synonyms or else as its stem. */
+/** Splits a text into search terms: filler words are dropped; any other word becomes its first synonym, or else its stem. */
 function termsOf(text: string): string[] {
   const lowerCase = (language ? normaliseTranslated(text, language.search) : text).toLowerCase();
-  const plain = phrases.reduce((text, [phrase, word]) => text.replace(phrase, word), lowerCase);
-  const words = plain.match(/[\p{L}\p{N}]+/gu) ?? [];
+  const phrasesAsWords = phrases.reduce((text, [phrase, word]) => text.replace(phrase, word), lowerCase);
+  const words = phrasesAsWords.match(/[\p{L}\p{N}]+/gu) ?? [];
   return words
     .filter((word) => !fillerWords.has(word))
-    .map((word) => synonyms.find((alike) => alike.includes(word))?.[0] ?? wordStem(word));
+    .map((word) => synonyms.find((group) => group.includes(word))?.[0] ?? wordStem(word));
 }
 
 /** "restarts", "restarted" and "restarting" have one stem. */

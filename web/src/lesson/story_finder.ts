@@ -25,7 +25,7 @@ export class StoryFinder extends Modal {
     this.#store = store;
   }
 
-  /** This is called again if the full list of stories arrives while the dialog is open. */
+  /** The caller repeats this call if the full list of stories arrives while the dialog is open. */
   open(stories: readonly ListedStory[]): void {
     this.#stories = stories;
     this.#search = storySearch(stories);
@@ -45,15 +45,15 @@ export class StoryFinder extends Modal {
   #showResults(query: string): void {
     if (query !== this.#query) this.element.scrollTop = 0;
     this.#query = query;
-    const found = this.#search(query);
-    const status = found && (found.length === 0 ? words.noMatch(query) : words.resultCount(found.length));
+    const matches = this.#search(query);
+    const status = matches && (matches.length === 0 ? words.noMatch(query) : words.resultCount(matches.length));
     this.show(html`<div class="stories-head">
         <h2 id="stories-title">${words.title}</h2>
         ${closeButton(() => dismiss(this.#store))}
-        ${this.#searchForm(found?.[0])}
+        ${this.#searchForm(matches?.[0])}
       </div>
       <p class="stories-status" role="status">${status ?? ''}</p>
-      ${found?.length ? this.#cards(found) : this.#allGroups()}`);
+      ${matches?.length ? this.#cards(matches) : this.#allGroups()}`);
   }
 
   /** Enter opens the best match. On a touch screen it only closes the keyboard, which covers the stories. */
@@ -82,10 +82,10 @@ export class StoryFinder extends Modal {
 
   #cards(stories: readonly ListedStory[]): TemplateResult {
     const card = (story: ListedStory) => {
-      const { name, question, title, summary, picture, steps, minutes = 1 } = story;
+      const { name, question, title, summary, picture, steps: captionCount, minutes = 1 } = story;
       const isCurrent = name === this.#store.state.story?.name;
-      const facts = [steps !== undefined && words.storyLength(steps, minutes), isCurrent && words.isOpen];
-      // The picture is markup from our own build. It holds numbers only, no text of any story.
+      const facts = [captionCount !== undefined && words.storyLength(captionCount, minutes), isCurrent && words.isOpen];
+      // `unsafeHTML` is safe here: the picture is SVG from our own build, and contains no text of any story.
       return html`<li><button type="button" class="story-card" data-story=${name} aria-current=${isCurrent} @click=${() => this.#openStory(story)}>
         ${unsafeHTML(picture)}
         <strong>${question ?? title}</strong>

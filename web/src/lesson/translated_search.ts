@@ -6,22 +6,22 @@ const CHINESE = /\p{Script=Han}+/gu;
 
 const withoutAccents = (text: string) => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
 
-/** Built at the first call. A page has only one language. */
-let known: { replacements: Map<string, string>; pattern: RegExp } | undefined;
+/** What replaces each filler word and synonym, and a pattern that finds them. Built once, since a page has one language. */
+let vocabulary: { replacements: Map<string, string>; pattern: RegExp } | undefined;
 
 /** Chinese has no spaces, so it is searched by overlapping pairs of characters: ABC becomes "AB BC". */
 const inPairs = (text: string) => [...text.slice(1)].map((_, i) => text.slice(i, i + 2)).join(' ') || text;
 
-/** Drops filler words, and replaces each synonym by the first of its group. */
+/** Removes accents and filler words, replaces each synonym by the first of its group, and splits Chinese into pairs. */
 export function normaliseTranslated(text: string, words: Language['search']): string {
-  known ??= knownWords(words);
-  const { replacements, pattern } = known;
+  vocabulary ??= buildVocabulary(words);
+  const { replacements, pattern } = vocabulary;
   return withoutAccents(text)
     .replace(pattern, (word) => ` ${replacements.get(word)} `)
     .replace(CHINESE, (characters) => ` ${inPairs(characters)} `);
 }
 
-function knownWords({ fillerWords, synonyms }: Language['search']) {
+function buildVocabulary({ fillerWords, synonyms }: Language['search']) {
   const split = (words: string) => withoutAccents(words).match(/[\p{L}\p{N}]+/gu) ?? [];
   const replacements = new Map<string, string>(split(fillerWords).map((word) => [word, '']));
   for (const [first = '', ...others] of synonyms.map(split))

@@ -1,6 +1,6 @@
 // The user's actions: running a story line at the current position, undo and redo, and switching between branches.
 // A branch is a run that the user can return to. The draft is the record in the produce form. A long action is computed in
-// slices, between which the page can draw.
+// slices, between which the page can draw. The presenter holds the run and what is shown of it; the player moves through the run.
 
 import { isStoryError } from '../engine/engine';
 import type { Mark, StoryError } from '../engine/view';
@@ -17,14 +17,14 @@ import type { ShownRun } from './state';
 import { engineLists, StorePart } from './store_part';
 import { freeOnFailure, runToEnd, type Work } from './work';
 
-/** A line that was run on a copy, with the place at which the user acted; or its error. */
+/** A line that was run on a copy, with the place at which the user acted; or its error, which is null if there is no run. */
 type ActResult = { played: PlayedAct; actedAt: Mark } | { error: StoryError | null };
 type OnDone = (error: StoryError | null) => void;
 
 export class Actions extends StorePart {
   /** Sends one record to a partition, with the draft's key, value and acks. `losesAnswer` drops the leader's response. */
-  sendRecord({ board }: ShownRun, name: string, losesAnswer = false): void {
-    const partition = board.partitions.find((partition) => partition.name === name);
+  sendRecord({ board }: ShownRun, partitionName: string, losesAnswer = false): void {
+    const partition = board.partitions.find((partition) => partition.name === partitionName);
     if (partition === undefined) return;
     const draft = singleRecordDraft(this.presenter.state.draft, partition);
     const producer = producerFor(board, draft.acks);
@@ -36,8 +36,8 @@ export class Actions extends StorePart {
   produce(draft: Draft, linesBefore = ''): void {
     const { shown, draft: typedDraft } = this.presenter.state;
     if (shown === null || draft.topic === '') return;
-    const assignments = linesToReadNewPartitions(shown.timeline, shown.board, draft.topic);
-    const error = this.act(assignments + linesBefore + lineOfDraft(shown.board, draft));
+    const consumeLines = linesToReadNewPartitions(shown.timeline, shown.board, draft.topic);
+    const error = this.act(consumeLines + linesBefore + lineOfDraft(shown.board, draft));
     if (error !== null) this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
     else {
       this.presenter.set({ draft: { ...typedDraft, key: nextKey(draft) }, draftError: null });
@@ -51,7 +51,7 @@ export class Actions extends StorePart {
     return this.#adopt(runToEnd(this.#runOnCopy(line)));
   }
 
-  /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being computed. */
   actInSlices(line: string, onDone: OnDone, onStopped?: () => void): boolean {
     return this.#inSlices(this.#runOnCopy(line), (result) => onDone(this.#adopt(result)), onStopped);
   }
@@ -66,10 +66,11 @@ export class Actions extends StorePart {
   *#runOnCopy(line: string): Work<ActResult> {
     const { run, shown } = this.presenter;
     if (run === null || shown === null) return { error: null };
-    const until = waitBeforeAct(shown);
+    const waitUntil = waitBeforeAct(shown);
     try {
-      const played = yield* run.tryAct(shown.position, until === undefined ? line : `run to ${until}us\n${line}`);
-      // Yield once more at 100 %, so that adopting the result can get a slice of its own.
+      const lines = waitUntil === undefined ? line : `run to ${waitUntil}us\n${line}`;
+      const played = yield* run.tryAct(shown.position, lines);
+      // Yield a progress of 100 %, so that `#adopt` can get a slice of its own. If the user cancels there, the copy is freed.
       yield* freeOnFailure(played.copy, [100]);
       return { played, actedAt: shown };
     } catch (error) {
@@ -118,7 +119,7 @@ export class Actions extends StorePart {
 
   /** Goes to another branch; the one on screen is kept. */
   returnTo(id: number): void {
-    this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeToKeepIn(id));
+    this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeNeededIn(id));
   }
 
   /** Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a branch. */
@@ -126,12 +127,11 @@ export class Actions extends StorePart {
     if (!this.slices.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
   }
 
-  /** Restores the action that was undone last. */
   redo(): void {
     this.#switchBranch(this.presenter.state.branchToRedo, () => this.branches.redo());
   }
 
-  /** Branch `id` may have to be replayed, and played on to `time`, before `makeSwitch`. Until then the run on screen stays. */
+  /** Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show. */
   #switchBranch(id: number | null, makeSwitch: () => Arrival | null, time = 0): void {
     const arrive = () => {
       this.player.halt();
@@ -159,16 +159,13 @@ export class Actions extends StorePart {
 
   /** Shows what was saved before a reload. `onDone` is told whether the engine could play it. */
   restore({ branches, view }: SavedWork, onDone: (isRestored: boolean) => void): void {
-    const {
-      text: textIndex,
-      byHand: userActsText,
-      at,
-    } = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
+    const currentBranch = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
+    const { text: textIndex, byHand: userActsText, at: savedPlace } = currentBranch;
     const { host } = this.presenter;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return onDone(false);
-      opened.run.extendToPosition(at.position);
-      if (opened.run.timeline.end.position < at.position) return onDone(false);
+      opened.run.extendToPosition(savedPlace.position);
+      if (opened.run.timeline.end.position < savedPlace.position) return onDone(false);
       const arrival = this.branches.restore(branches, opened.run);
       const hasSelection = view.selected !== null;
       this.presenter.set({ ...engineLists(host.engine), ...view, story: arrival.story, sideOpen: hasSelection });
@@ -176,7 +173,7 @@ export class Actions extends StorePart {
       this.#arrive(arrival);
       onDone(true);
     };
-    this.slices.open(host, [branches.texts[textIndex] ?? '', userActsText], show, at.time);
+    this.slices.open(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
   }
 
   /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
@@ -197,5 +194,6 @@ export class Actions extends StorePart {
  */
 export function waitBeforeAct({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
   const actsBetweenSteps = isFreePlay || lesson === 'challenge';
-  return actsBetweenSteps && time >= board.time + 1 ? Math.floor(time) - timeline.begin.time : undefined;
+  const isClockPastLastStep = Math.floor(time) > board.time;
+  return actsBetweenSteps && isClockPastLastStep ? Math.floor(time) - timeline.begin.time : undefined;
 }

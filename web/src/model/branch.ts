@@ -1,5 +1,5 @@
-// A branch is a run that the user can return to. One is left behind by acting in its past, or by opening another story or a
-// link. It is named after the user's first action in it.
+// A branch is a run that the user can return to. A run is left behind as a branch when the user acts in its past, or opens
+// another story or a link. A branch is named after the user's first action in it.
 
 import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
@@ -36,12 +36,12 @@ export interface ForkPoint extends Mark {
   from: number;
 }
 
-/** A shipped story is identified by its name, any other by the identity of its head. */
-export function isSameStory(one: StoryHead | null, other: StoryHead | null): boolean {
-  return one === other || (one?.name != null && one.name === other?.name);
+/** A shipped story is identified by its name, any other story by being the same `StoryHead` object. */
+export function isSameStory(a: StoryHead | null, b: StoryHead | null): boolean {
+  return a === b || (a?.name != null && a.name === b?.name);
 }
 
-/** The user's acts after a position, by default all of them. `byHand` tells them from the story's acts. */
+/** The user's acts after a position, by default all of them. `byHand` is true for an act of the user, false for one of the story. */
 export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActMark[] {
   return acts.filter((act) => act.byHand && act.position > position);
 }
@@ -54,10 +54,10 @@ export function lastUserAct({ acts }: Timeline): ActMark | undefined {
 export function isWorthKeeping(
   { acts, captions, moments }: Timeline,
   position: number,
-  furthestShown: number,
+  furthestShownPosition: number,
 ): boolean {
   const isAhead = (mark: Mark) => mark.position > position;
-  const hasWatchedMoments = furthestShown > position && (moments.at(-1)?.position ?? 0) > position;
+  const hasWatchedMoments = furthestShownPosition > position && (moments.at(-1)?.position ?? 0) > position;
   return acts.some(isAhead) || captions.some(isAhead) || hasWatchedMoments;
 }
 

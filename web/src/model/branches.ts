@@ -1,6 +1,7 @@
 // Keeps the branches: the run on screen and those left behind. Acting in the past forks a run, and both sides are kept.
 // Switching keeps the time, so that branches can be compared. Old branches free their memory in the engine and are replayed
 // from their story and acts when needed. A prefix (`isPrefix`) is a temporary branch that undo makes by cutting a run short.
+// The presenter holds the run on screen and the page's state. A story's head is its name and title. A `Mark` is a position with its time.
 
 import type { Mark } from '../engine/view';
 import { type ForkPoint, isSameStory, isWorthKeeping, lastUserAct, type StoryHead, userActsAfter } from './branch';
@@ -34,7 +35,7 @@ export class Branches {
 
   constructor(private readonly presenter: Presenter) {}
 
-  /** Puts a new run on screen. If the same story is a branch already, and unchanged in both, the run takes its place. */
+  /** Puts a new run on screen. If it is an unchanged story that is a branch already, the run replaces that branch's run. */
   begin(run: Run, story: StoryHead | null, options?: { keepsPrevious: boolean }): BranchState {
     this.leave(options);
     const isDuplicate = (branch: BranchRecord) =>
@@ -56,7 +57,8 @@ export class Branches {
     this.presenter.run = this.#current = null;
     if (previous === null) return;
     const isParent = this.#all.some(({ forkPoint }) => forkPoint?.from === previous.id);
-    if ((previous.isPrefix || isUntouched(previous)) && !isParent && !keepsPrevious) this.#drop(previous);
+    const hasOwnContent = !previous.isPrefix && !isUntouched(previous);
+    if (!hasOwnContent && !isParent && !keepsPrevious) this.#drop(previous);
     previous.isPrefix = false;
     this.#unloadOldRuns();
   }
@@ -89,14 +91,14 @@ export class Branches {
     return id === this.#current?.id ? undefined : this.#find(id)?.run;
   }
 
-  /** The time up to which a branch must have been played before `goTo`. Zero if it is shown where it was left. */
-  timeToKeepIn(id: number): number {
+  /** The time up to which a branch must have been played before `goTo`. Zero if it will be shown where it was left. */
+  timeNeededIn(id: number): number {
     const [target, time] = [this.#find(id), this.presenter.shown?.time ?? 0];
     const isSameStoryShown = target && this.#current && isSameStory(this.#current.story, target.story);
     return isSameStoryShown && target.at.time !== time ? time : 0;
   }
 
-  /** The branch that `undo` returns to, if the last action is the one that forked from it. */
+  /** The id of the parent branch, if the last action is the one that forked from it, so that `undo` returns there. Else null. */
   get undoTarget(): number | null {
     if (this.#current?.forkPoint == null) return null;
     const { run, forkPoint } = this.#current;
@@ -104,7 +106,7 @@ export class Branches {
     return firstAct !== undefined && firstAct === run.lastAction ? forkPoint.from : null;
   }
 
-  /** Switches to a branch: at the same time, or for another story where it was left. */
+  /** Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was left. */
   goTo(id: number): Arrival | null {
     const [target, previous, { shown }] = [this.#find(id), this.#current, this.presenter];
     if (target === undefined || target === previous) return null;
@@ -129,7 +131,6 @@ export class Branches {
     return this.#makeCurrent(prefix, place);
   }
 
-  /** Returns to the action that was undone last. */
   redo(): Arrival | null {
     const target = this.#find(this.#redoStack.pop());
     const act = target && lastUserAct(target.run.timeline);
@@ -145,7 +146,7 @@ export class Branches {
     this.presenter.set(this.listed());
   }
 
-  /** Null while no run is on screen. */
+  /** All branches in their stored format, whose `head` and `text` index `heads` and `texts`. Null while no run is on screen. */
   saved(): SavedBranches | null {
     if (this.#current === null) return null;
     this.#savePlace();
@@ -172,9 +173,9 @@ export class Branches {
     const stories = heads.map(
       (head) => head && { ...head, ...engine.stories().find(({ name }) => name === head.name) },
     );
-    this.#all = all.map(({ head, text, byHand, played, parted, ...fields }) => ({
+    this.#all = all.map(({ head, text, byHand, played, parted: forkPoint, ...fields }) => ({
       ...fields,
-      forkPoint: parted,
+      forkPoint,
       story: stories[head] ?? null,
       run: fields.id === current ? currentRun : Run.unloaded(engine, texts[text] ?? '', { byHand, played }),
     }));
@@ -184,7 +185,7 @@ export class Branches {
     return this.#makeCurrent(branch, branch.at);
   }
 
-  /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
+  /** The engine panicked and lost all sessions. The caller rebuilds the session of the run on screen. */
   dropSessions(): void {
     for (const { run } of this.#offScreen) run.dropSession();
   }
@@ -202,11 +203,11 @@ export class Branches {
     const branches = listed.map(({ id, story, title, forkPoint, acts: [firstAct = null, ...laterActs] }) => {
       return { id, story, title, forkPoint, firstAct, laterActCount: laterActs.length };
     });
-    const compared = listed.findLast((other) => other !== current && isSameStory(other.story, current?.story ?? null));
+    const lastOfSameStory = listed.findLast((b) => b !== current && isSameStory(b.story, current?.story ?? null));
     return {
       branches: branches.sort((a, b) => a.id - b.id),
       currentBranch: current?.id ?? null,
-      comparedBranch: compared?.id ?? null,
+      comparedBranch: lastOfSameStory?.id ?? null,
       actToUndo: current?.run.lastAction ?? null,
       branchToRedo: this.#redoStack.at(-1) ?? null,
     };
@@ -251,7 +252,7 @@ export class Branches {
     branch.acts = userActsAfter(branch.run.timeline, branch.forkPoint?.position);
   }
 
-  /** The prefixes are dropped; the run with all the actions stays as a branch. */
+  /** Also drops the prefixes that undo has made. The run with all the actions stays as a branch. */
   #clearRedoStack(): void {
     this.#redoStack = [];
     for (const branch of this.#offScreen) if (branch.isPrefix) this.#drop(branch);

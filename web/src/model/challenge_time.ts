@@ -12,20 +12,20 @@ const MIN_RUN_MICROS = 30 * SECOND;
 /** *One step* tries these distances in turn until it finds a moment. The longest is enough for an ISR to shrink. */
 const LOOK_AHEAD_MICROS = [SECOND, 15 * SECOND, 60 * SECOND];
 
-/** Plays `micros` of model time and stops. With `jumps` it goes there at once. */
-export function playFor(presenter: Presenter, player: Player, micros: number, jumps: boolean): void {
-  const target = planAhead(presenter, micros);
+/** Plays `micros` of model time and stops. With `skipsAnimation` it jumps to the end at once. */
+export function playFor(presenter: Presenter, player: Player, micros: number, skipsAnimation: boolean): void {
+  const target = extendAndPlan(presenter, micros);
   if (target === null) return;
-  if (jumps) player.goTo(target);
+  if (skipsAnimation) player.goTo(target);
   else player.play('forwards', target);
 }
 
 export function letItRun(presenter: Presenter, player: Player): void {
-  planAhead(presenter, MIN_RUN_MICROS);
+  extendAndPlan(presenter, MIN_RUN_MICROS);
   player.play('forwards');
 }
 
-/** Returns false, and stays, if no moment comes soon. */
+/** Plays to the next moment. Returns false, without moving, if none comes within the longest look-ahead. */
 export function playToNextMoment(presenter: Presenter, player: Player): boolean {
   const { run, shown } = presenter;
   if (run === null || shown === null) return false;
@@ -39,15 +39,15 @@ export function playToNextMoment(presenter: Presenter, player: Player): boolean 
   return isFound;
 }
 
-/** Extends the run and its playback plan to a place ahead, and returns that place. */
-function planAhead(presenter: Presenter, micros: number): Mark | null {
+/** Extends the run and its playback plan (where and how fast to play) by `micros` past the screen's time. Returns that place. */
+function extendAndPlan(presenter: Presenter, micros: number): Mark | null {
   const { run, shown } = presenter;
   if (run === null || shown === null) return null;
-  const wanted = Math.round(shown.time) + micros;
-  // A run ends at its last step, and even an idle cluster takes a step each second, so one more second is sure to cover `wanted`.
-  run.extendToTime(wanted + SECOND);
+  const targetTime = Math.round(shown.time) + micros;
+  // A run ends at its last step, and even an idle cluster takes a step each second, so one more second covers the target.
+  run.extendToTime(targetTime + SECOND);
   const { end } = run.timeline;
-  const time = Math.max(shown.time, Math.min(wanted, end.time));
+  const time = Math.max(shown.time, Math.min(targetTime, end.time));
   const target = { position: run.positionAt(time, shown.position, end.position), time };
   presenter.replan(target);
   presenter.refresh();

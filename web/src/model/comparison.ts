@@ -1,5 +1,6 @@
 // Plays the two runs of the What-if panel in step. Each counts time from its own begin, so one model time (µs) locates a place in
-// both. The schedule maps time on screen to model time. A group is a series of similar moments, shown as one.
+// both. The schedule maps wall time (ms of playback) to model time. A group is a series of similar moments, shown as one.
+// An intent is a user's request. A viewport is the part of the board that is asked for.
 
 import type { Engine } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
@@ -45,22 +46,22 @@ export class Comparison {
   ) {
     this.runs = report.sides.map(({ story }) => new Run(engine, story)) as [Run, Run];
     this.partition = report.partition;
-    const [first, second] = [this.runs[0].timeline, this.runs[1].timeline];
-    this.time = this.end = first.end.time;
-    const usedProcesses = first.acts.flatMap(({ processes }) => processes);
+    const [original, changed] = [this.runs[0].timeline, this.runs[1].timeline];
+    this.time = this.end = original.end.time;
+    const usedProcesses = original.acts.flatMap(({ processes }) => processes);
     this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !usedProcesses.includes(name)) : [];
     // Playback also stops at the first difference and at the end.
-    const stop = (time: number): Moment => ({
+    const stopMoment = (time: number): Moment => ({
       ...markAt(time),
       kind: 'stop',
       weight: ALWAYS_SHOWN_WEIGHT,
       partition: null,
     });
-    const moments = [...first.moments, ...second.moments]
+    const moments = [...original.moments, ...changed.moments]
       .map((moment) => ({ ...moment, position: moment.time }))
-      .concat(stop(report.differenceTime ?? this.end), stop(this.end))
+      .concat(stopMoment(report.differenceTime ?? this.end), stopMoment(this.end))
       .sort((a, b) => a.time - b.time);
-    const shared: Timeline = { ...first, begin: markAt(0), end: markAt(this.end), moments, captions: [], acts: [] };
+    const shared: Timeline = { ...original, begin: markAt(0), end: markAt(this.end), moments, captions: [], acts: [] };
     const groups = groupMoments(shared, shared.end, this.partition);
     const stops = groups.filter(({ weight }) => weight >= MIN_STOP_WEIGHT);
     this.#stopTimes = stops.map(({ place }) => place.time);
@@ -73,29 +74,29 @@ export class Comparison {
     return this.#playback.direction;
   }
 
-  /** The time on screen (ms) at which the schedule reaches a model time. */
+  /** The wall time (ms) at which the schedule reaches a model time. */
   wallAt(time: number): number {
     return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, markAt(time));
   }
 
-  /** What one side (0 or 1) shows at `time`. Captions are left out: they are true only of the run that they were written for. */
-  shownAt(side: number, time: number, viewport: Viewport, original: ShownRun): ShownRun {
+  /** `base` with what `runs[side]` shows at `time`. Captions are left out: they are true only of the run they were written for. */
+  shownAt(side: number, time: number, viewport: Viewport, base: ShownRun): ShownRun {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionAtTime(time);
     const fullBoard = run.board(position, viewport);
     const producers = fullBoard.producers.filter(({ node }) => !this.#unusedProducers.includes(node));
-    // The stage draws anew whenever the board is another object.
+    // The stage is redrawn whenever the board is another object, so each filtered board is cached.
     const board = this.#filteredBoards.get(fullBoard) ?? { ...fullBoard, producers };
     this.#filteredBoards.set(fullBoard, board);
     const recentEvents = run.session.latestEvents(position, eventsNeeded(timeline, board));
     const focus = this.partition === null ? [] : [this.partition];
-    return { ...original, timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
+    return { ...base, timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
   }
 
-  /** Carries out an intent that moves in time or picks a partition, and returns whether it was one. */
+  /** Carries out an intent that moves in time or picks a partition, and returns true. Returns false for any other intent. */
   handle(intent: Intent): boolean {
-    // Sharing pauses first, so that the link has the time on screen. The store still handles the intent.
+    // Sharing pauses first, so that the link has the time on screen. The intent itself is left to the caller.
     if (intent.kind === 'share') this.seek(this.time);
     if (intent.kind === 'play') this.#play(intent.direction);
     else if (intent.kind === 'pause') this.seek(this.time);

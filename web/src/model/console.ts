@@ -13,7 +13,7 @@ export interface OpenConsole {
   tool: Tool;
   /** Null means all topics. */
   topic: string | null;
-  /** The producer or consumer that stands for the tool; null means the first one. */
+  /** For the console producer or consumer: the client of the run whose output is shown; null means the first one. */
   client: string | null;
   /** The selected option of the tool; empty means its first. */
   option: string;
@@ -30,13 +30,13 @@ export function clientsOf(board: Board, tool: Tool): readonly string[] {
 
 /** The output at the board's position. Empty if the tool is asked about something that does not exist there. */
 export function consoleOutputOf(
-  view: OpenConsole,
+  openConsole: OpenConsole,
   session: Session,
   board: Board,
   acts: readonly ActMark[],
 ): Printed[] {
   const pastActs = acts.filter(({ position }) => position <= board.position);
-  const line = printingLine(view, board, pastActs);
+  const line = printingLine(openConsole, board, pastActs);
   try {
     return line === null ? [] : session.print(line);
   } catch (error) {
@@ -47,32 +47,32 @@ export function consoleOutputOf(
 
 /** The story line that prints the tool's output. The empty line prints all commands run so far. Null prints nothing. */
 function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActMark[]): string | null {
-  const words = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
-  const name = client ?? clientsOf(board, tool)[0];
+  const joinWords = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
+  const clientName = client ?? clientsOf(board, tool)[0];
   switch (tool) {
     case 'describe':
     case 'get-offsets':
-      return words(tool, topic === null ? null : quoted(topic), option);
+      return joinWords(tool, topic === null ? null : quoted(topic), option);
     case 'reassign verify':
       return hasReassigned(acts) ? tool : null;
     case 'reassign generate': {
       const topics = topic === null ? topicsOf(board.partitions.map(({ name }) => name)) : [topic];
       const brokers = board.brokers.map(({ id }) => id).join(',');
-      return topics.length === 0 ? null : words(tool, topics.map(quoted).join(' '), `brokers=${brokers}`);
+      return topics.length === 0 ? null : joinWords(tool, topics.map(quoted).join(' '), `brokers=${brokers}`);
     }
     case 'producer':
     case 'consumer':
-      return name === undefined ? null : words('print', name, option);
+      return clientName === undefined ? null : joinWords('print', clientName, option);
     case 'typed':
       return null;
     case 'ran':
       return '';
     default:
-      return words(tool, option);
+      return joinWords(tool, option);
   }
 }
 
-/** Whether there is a plan to verify. The engine collects it from the acts so far. */
+/** Whether there is a reassignment for `reassign verify` to check. The engine finds its plan in these acts. */
 export function hasReassigned(acts: readonly ActMark[]): boolean {
   return acts.some(({ command }) => command === 'reassign' || command === 'reassign plan');
 }

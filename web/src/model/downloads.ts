@@ -1,4 +1,4 @@
-// Tells the user about downloads that they wait for: a slow one gets a notice, and a failed one can be tried again.
+// Tells the user, through the presenter (the page's state), about downloads: a slow one gets a notice, a failed one a retry.
 
 import { withTimeout } from '../engine/download';
 import { type LazyPart, partMissing } from '../text/problem';
@@ -12,9 +12,9 @@ export type Download = <T>(part: LazyPart, pending: Promise<T>, retry: () => voi
 
 export function downloadWithNotices(presenter: Presenter): Download {
   return async (part, pending, retry) => {
-    const notice = setTimeout(() => presenter.isClosed || presenter.set({ loadingPart: part }), NOTICE_DELAY_MS);
+    const noticeTimer = setTimeout(() => !presenter.isClosed && presenter.set({ loadingPart: part }), NOTICE_DELAY_MS);
     const loaded = await withTimeout(part, pending).catch(() => null);
-    clearTimeout(notice);
+    clearTimeout(noticeTimer);
     if (presenter.isClosed) return null;
     const { loadingPart, problem } = presenter.state;
     const isEarlierFailureShown = JSON.stringify(problem) === JSON.stringify(partMissing(part));

@@ -11,11 +11,11 @@ export interface Draft {
   topic: string;
   key: string;
   value: string;
-  /** A number if it was picked from the list; a string if it was typed, which the engine validates. */
+  /** A number if it was picked from the list; a string if it was typed. The engine validates a typed one. */
   partition: 'auto' | number | string;
   acks: Acks;
   headers: string;
-  /** How many records, and how many a second; as entered. */
+  /** How many records, and how many a second; as typed. Empty means the default. */
   count: string;
   rate: string;
 }
@@ -36,24 +36,24 @@ export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionV
 export const lineOfDraft = (board: Board, draft: Draft): string =>
   produceLine({ ...draft, from: producerFor(board, draft.acks) });
 
-/** Reuses a producer of the story, so that no new one appears: one with a transaction open, else one with these acks. */
+/** An existing producer to send from: one in a transaction (if acks=all), else an ordinary one, preferably with these acks. */
 export function producerFor({ producers }: Board, acks: Acks): string | null {
   // A producer has a `state` only while it is down or paused.
   const running = producers.filter(({ state }) => state === undefined);
   const inTransaction = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
-  const plain = running.filter(({ transaction }) => transaction === undefined);
-  return (inTransaction ?? plain.find((producer) => producer.acks === acks) ?? plain[0])?.node ?? null;
+  const ordinary = running.filter(({ transaction }) => transaction === undefined);
+  return (inTransaction ?? ordinary.find((producer) => producer.acks === acks) ?? ordinary[0])?.node ?? null;
 }
 
 /** The key after the draft was sent. A number at its end rises by the count sent, at the same width: order-009, order-010. */
 export function nextKey({ key, count }: Draft): string {
-  const sent = BigInt(Number.parseInt(count, 10) || 1);
-  return key.replace(/\d+$/, (digits) => String(BigInt(digits) + sent).padStart(digits.length, '0'));
+  const sentCount = BigInt(Number.parseInt(count, 10) || 1);
+  return key.replace(/\d+$/, (digits) => String(BigInt(digits) + sentCount).padStart(digits.length, '0'));
 }
 
-/** The acks of the producer that sent last, or else of the first. */
+/** The acks of the producer that sent last, or else of the first. A result's `act` is the position of the act that sent its record. */
 export function acksInUse(board: Board | undefined): Acks | undefined {
-  const lastSend = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
-  const acks = board?.producers.toSorted((a, b) => lastSend(b) - lastSend(a))[0]?.acks;
+  const lastSendAct = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
+  const acks = board?.producers.toSorted((a, b) => lastSendAct(b) - lastSendAct(a))[0]?.acks;
   return (['0', '1', 'all'] as const).find((value) => value === acks);
 }

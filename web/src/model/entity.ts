@@ -12,7 +12,7 @@ export type Entity =
   | { kind: 'consumer'; node: string }
   | { kind: 'group'; name: string }
   | { kind: 'partition'; name: string }
-  /** Between two processes, or with `to` null all connections of `from`. */
+  /** The connection between two processes. If `to` is null, all connections of `from`. */
   | { kind: 'connection'; from: string; to: string | null };
 
 export function sameEntity(a: Entity | null, b: Entity | null): boolean {

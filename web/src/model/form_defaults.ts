@@ -1,8 +1,8 @@
-// The fields that an action's form shows first, with their common values. All other optional fields are collapsed.
+// The form for a story command shows the fields listed here first, with their common values. Other optional fields are collapsed.
 
 import type { ActMark, Board } from '../engine/view';
 import { partitionNumbersOf, topicsOf } from './partition_name';
-import { freeClientName, freeName } from './recipes';
+import { freeClientName, unusedName } from './recipes';
 import { nodesOf } from './target';
 
 /** What menus are built from. The board has only the visible partitions; `partitions` names all of them. */
@@ -15,7 +15,7 @@ export interface MenuContext {
 /** The value to begin with, then the values to offer as buttons. An empty value leaves the argument out. */
 type Defaults = readonly [initial: string | number, ...presets: (string | number)[]];
 
-/** By field name: its default does not apply once one of these other fields is filled in. */
+/** For each field, the other fields that replace it: once one of them is filled in, the field's default does not apply. */
 export const DEFAULT_REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   partitions: ['assignment'],
   'replication-factor': ['assignment'],
@@ -49,7 +49,7 @@ export function formDefaults(context: MenuContext, command: string, subject: str
     }
     case 'topic':
       return {
-        name: [freeName('topic', topicsOf(partitions))],
+        name: [unusedName('topic', topicsOf(partitions))],
         partitions: [1, 1, 2, 3, 6],
         'replication-factor': [Math.min(3, replicaCounts.length), ...replicaCounts],
         'min.insync.replicas': ['', ...replicaCounts.slice(0, 3)],
@@ -64,7 +64,7 @@ export function formDefaults(context: MenuContext, command: string, subject: str
     case 'consumer':
       return { name: [freeClientName(context, command)], 'group.id': [''], 'isolation.level': [''] };
     case 'commit': {
-      // A member of a group commits all its partitions.
+      // A member of a group commits all its partitions, so its form needs no partition.
       if (board.groups?.some(({ members }) => members.some(({ node }) => node === subject))) return {};
       return { partition: [board.consumers.find(({ node }) => node === subject)?.partitions[0]?.partition ?? ''] };
     }
@@ -73,8 +73,10 @@ export function formDefaults(context: MenuContext, command: string, subject: str
     case 'retention':
       return { below: [Math.max(0, ...(partition?.replicas.map(({ highWatermark }) => highWatermark ?? 0) ?? []))] };
     case 'hold-replica':
-    case 'release-replica':
-      return { broker: [`b${partition?.assigned.find((id) => id !== partition.leader) ?? partition?.leader}`] };
+    case 'release-replica': {
+      const firstFollower = partition?.assigned.find((id) => id !== partition.leader);
+      return { broker: [`b${firstFollower ?? partition?.leader}`] };
+    }
     default:
       return FIXED_DEFAULTS[command] ?? {};
   }

@@ -1,11 +1,12 @@
 // Free play is a story text like any other, so it is shared, edited and undone like any other. What differs is its pace: time
 // goes on for ever in slow motion, and only long waits are shortened. Wall time is time on screen (ms); model time is in µs.
+// A schedule maps wall time to model time. It is made of `travel` parts (slow motion) and `fold` parts (shortened waits).
 
 import type { Timeline } from '../engine/timeline';
 import type { Board, Mark } from '../engine/view';
 import text from './free_play.story?raw';
 import type { MomentGroup } from './grouping';
-import { ARRIVALS } from './pacing';
+import { ARRIVAL_KINDS } from './pacing';
 import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export const FREE_PLAY: string = text;
@@ -15,7 +16,7 @@ export const FREE_PLAY_REEL = 'free_play';
 /** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
 
-/** Each connection between brokers is slowed by about this much. A follower counts as slow only beyond the usual delay. */
+/** Free play slows each connection between brokers by about the first delay. A follower counts as slow beyond the second. */
 export const CONNECTION_DELAY_MICROS = 180_000;
 export const USUAL_DELAY_MICROS = 200_000;
 
@@ -28,7 +29,7 @@ const WALL_MS_PER_MICRO = 0.01;
 const FOLD = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 100_000 };
 /** A fold takes 0.6 s, and another second for each 3 s of the wait, but at most 3.6 s. */
 const foldWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
-/** From the answer to an acks=1 record to its first copy (`pulled`): time enough to crash the leader. */
+/** The least wall time from an acknowledgement (acks=1) to a follower's copy (`pulled`), so that the user can crash the leader. */
 const CRASH_WINDOW_MS = 2400;
 /** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
@@ -40,12 +41,13 @@ export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly Moment
   const travel = (to: Mark, minWallMs = 0, maxPosition?: number) =>
     schedule.add('travel', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
   groups.forEach(({ place, kind }, index) => {
-    // The places on the way keep this position. The engine finds the exact one, up to `maxPosition`, from the time.
+    // Places before the group get the previous position as a lower bound. The exact one, up to `maxPosition`, follows from the time.
     const { position, time } = schedule.end;
     const [waitMicros, maxPosition] = [place.time - time, place.position - 1];
     if (waitMicros > FOLD.aboveMicros) {
       travel({ position, time: time + FOLD.keptBeforeMicros }, 0, maxPosition);
-      const foldEnd = place.time - (ARRIVALS.has(kind) ? FOLD.flightMicros : 1);
+      // The fold ends before the arriving message's flight, or else 1 µs before the moment.
+      const foldEnd = place.time - (ARRIVAL_KINDS.has(kind) ? FOLD.flightMicros : 1);
       schedule.add('fold', { position, time: foldEnd }, foldWallMs(waitMicros), maxPosition);
     }
     if (QUORUM_MOMENT.test(kind)) {
@@ -57,12 +59,12 @@ export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly Moment
 }
 
 /**
- * How much faster than its schedule free play runs. A broker takes a producer's next request only after it has answered the one
+ * The factor by which free play outruns its schedule. A broker takes a producer's next request only after it has answered the one
  * before, so records that are sent in quick succession would otherwise queue for a whole round of replication.
  */
 export function speedUpFactor({ producers, partitions }: Board): number {
-  const isQueued = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
-  return isQueued && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
+  const hasQueuedRecords = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
+  return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
 }
 
 /** While only idle fetches travel: about 20 frames a second. */

@@ -9,7 +9,6 @@ import type { ActMark, Caption, Mark } from '../engine/view';
 import { userActsAfter } from './branch';
 import { isInternal } from './partition_name';
 
-/** Moments that are shown as one. */
 export interface MomentGroup {
   /** Where it is shown: at its last moment, or for a retry loop at the first. */
   place: Mark;
@@ -19,7 +18,7 @@ export interface MomentGroup {
   count: number;
   /** The time from its first moment to its last. */
   durationMicros: number;
-  /** How many captions stop here. */
+  /** For how many captions playback stops here. */
   captionCount: number;
 }
 
@@ -27,7 +26,7 @@ export interface MomentGroup {
 const MIN_SHOWN_WEIGHT = 3;
 /** Playback does not slow down for a group below this weight, such as a lost connection. */
 export const MIN_STOP_WEIGHT = 4;
-/** From this weight on (leader changes, acts, findings) a moment is shown even if its partition is not in focus. */
+/** From this weight on (leader changes, acts, violated invariants) a moment is shown even if its partition is not in focus. */
 export const ALWAYS_SHOWN_WEIGHT = 9;
 /** With more partitions than this, only the open one is in focus by default. */
 const MAX_PARTITIONS_IN_FOCUS = 8;
@@ -39,7 +38,7 @@ const STARTS_RETRY_LOOP = new Set(['produce-refused', 'connection-lost']);
 const CONTINUES_RETRY_LOOP = new Set([...STARTS_RETRY_LOOP, 'produce-sent']);
 const ENDS_RETRY_LOOP = new Set(['acknowledged', 'refused', 'leader-changed']);
 
-/** The last result for each time line. A long run takes tens of milliseconds to group. */
+/** The last result for each time line. It is cached because a long run takes tens of milliseconds to group. */
 const cache = new WeakMap<Timeline, { key: string; groups: readonly MomentGroup[] }>();
 
 /** The groups of moments up to `end`, and the stops of all captions, in the order of the run. */
@@ -61,7 +60,7 @@ export function groupMoments(timeline: Timeline, end: Mark, openPartition: strin
   return groups;
 }
 
-/** False if no group can lie after this position. It is much quicker than `groupMoments`. */
+/** A quick test that avoids `groupMoments`: false means that no group lies after this position; true, that one may. */
 export function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
   const hasMoment = moments.slice(countUpTo(moments, position)).some(({ weight }) => weight >= MIN_SHOWN_WEIGHT);
   return hasMoment || captions.some((caption) => captionStop(caption).position > position);
@@ -76,27 +75,28 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
   const latestByKind = new Map<string, Series>();
   const retryLoopByPartition = new Map<string | null, Series>();
   for (let next = 0; next < moments.length; ) {
-    const step = moments.slice(next, countUpTo(moments, (moments[next] as Moment).position));
-    next += step.length;
-    const { position, time, kind, weight, partition } = step.reduce((a, b) => (b.weight > a.weight ? b : a));
-    for (const moment of step) if (ENDS_RETRY_LOOP.has(moment.kind)) retryLoopByPartition.delete(moment.partition);
+    const stepMoments = moments.slice(next, countUpTo(moments, (moments[next] as Moment).position));
+    next += stepMoments.length;
+    const heaviest = stepMoments.reduce((a, b) => (b.weight > a.weight ? b : a));
+    const { position, time, kind, weight, partition } = heaviest;
+    for (const each of stepMoments) if (ENDS_RETRY_LOOP.has(each.kind)) retryLoopByPartition.delete(each.partition);
 
     const loop = CONTINUES_RETRY_LOOP.has(kind) ? retryLoopByPartition.get(partition) : undefined;
     const isRetry = loop !== undefined && time - (loop.startTime + loop.group.durationMicros) <= MAX_RETRY_GAP_MICROS;
     const latest = latestByKind.get(kind);
     const recent = latest && time - latest.startTime <= GROUP_SPAN_MICROS ? latest : undefined;
-    let joined = isRetry ? loop : recent;
-    if (joined === undefined) {
-      joined = { group: emptyGroup({ position, time }, kind, weight), startTime: time };
-      series.push(joined);
-      latestByKind.set(kind, joined);
-      if (STARTS_RETRY_LOOP.has(kind)) retryLoopByPartition.set(partition, joined);
+    let target = isRetry ? loop : recent;
+    if (target === undefined) {
+      target = { group: emptyGroup({ position, time }, kind, weight), startTime: time };
+      series.push(target);
+      latestByKind.set(kind, target);
+      if (STARTS_RETRY_LOOP.has(kind)) retryLoopByPartition.set(partition, target);
     }
-    if (!isRetry) joined.group.place = { position, time };
-    joined.group.count += step.length;
-    joined.group.durationMicros = time - joined.startTime;
+    if (!isRetry) target.group.place = { position, time };
+    target.group.count += stepMoments.length;
+    target.group.durationMicros = time - target.startTime;
   }
-  // A group moves to its last moment, and others may have begun since its first one.
+  // Sort, because a group is placed at its last moment, and other groups may have begun since its first.
   return series.map(({ group }) => group).sort((a, b) => a.place.position - b.place.position);
 }
 
@@ -114,12 +114,12 @@ function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): Mom
   return groups;
 }
 
-/** The positions at which a caption or an act of the user changes the focus, in order. A null focus means all partitions. */
+/** The positions at which a caption or an act of the user changes the focus, in order. A null focus is all but internal topics. */
 function focusChangesOf(timeline: Timeline, defaultFocus: string[] | null) {
   const byCaptions = timeline.captions.map(({ position, focus }) => {
-    // A consumer group commits every few seconds. Following each commit through its internal topic would take minutes.
-    const named = focus.filter((name) => timeline.partitions.includes(name) && !isInternal(name));
-    return { position, focus: named.length > 0 ? named : defaultFocus };
+    // Internal topics never get the focus: showing every offset commit of a consumer group would take minutes.
+    const focusable = focus.filter((name) => timeline.partitions.includes(name) && !isInternal(name));
+    return { position, focus: focusable.length > 0 ? focusable : defaultFocus };
   });
   const byActs = userActsAfter(timeline).map((act) => ({
     position: act.position,
@@ -128,7 +128,6 @@ function focusChangesOf(timeline: Timeline, defaultFocus: string[] | null) {
   return [{ position: 0, focus: defaultFocus }, ...byCaptions, ...byActs].sort((a, b) => a.position - b.position);
 }
 
-/** The caption in force at a position. */
 export function captionAt({ captions }: Timeline, position: number): Caption | null {
   return captions.findLast((caption) => caption.position <= position) ?? null;
 }
@@ -139,7 +138,7 @@ export function userActSinceCaption(timeline: Timeline, position: number): ActMa
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
 }
 
-/** What the caption at a position names, or after an act of the user the first partition that it affected. */
+/** The focus at a position: what the caption names, or, after an act of the user, the first partition that the act affected. */
 export function focusAt(timeline: Timeline, position: number): string[] {
   const act = userActSinceCaption(timeline, position);
   return act === null ? (captionAt(timeline, position)?.focus ?? []) : focusOfAct(timeline, act);

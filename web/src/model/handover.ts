@@ -1,6 +1,7 @@
 // The switch from reel to engine. A shipped story plays from its reel at once. Intents (the user's requests) that need more are
 // queued until the engine has loaded and taken over at the current position. The reel of free play also has recordings of the
-// likeliest first acts. `host.reel` is defined only while a reel stands in for the engine.
+// likeliest first acts. `host.reel` is defined only while a reel stands in for the engine. The presenter holds the run and the
+// page's state. The draft is the content of the produce form.
 
 import type { EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
@@ -13,7 +14,7 @@ type Kinds = readonly Intent['kind'][];
 const MOVES: Kinds = ['play', 'pause', 'moment', 'next', 'back', 'at', 'scrub', 'start', 'end', 'faster', 'slower'];
 const VIEWS: Kinds = ['open-partition', 'lane-rows', 'details', 'tab', 'overview', 'internals', 'disk-layer'];
 const DIALOGS: Kinds = ['draft', 'produce-to', 'help', 'find-story', 'learn', 'your-cluster', 'dismiss'];
-/** A reel serves these only in part, so they also request the engine. */
+/** A reel serves these intents only in part, so they also start the engine's download. */
 const BETTER_WITH_ENGINE: Kinds = ['select', 'ask', 'pace', 'idle-messages'];
 /** The intents that a reel can serve at any position. */
 const SERVED_BY_REEL: Kinds = [...MOVES, ...VIEWS, ...DIALOGS, ...BETTER_WITH_ENGINE, 'stop-opening'];
@@ -43,7 +44,7 @@ export class Handover {
     return this.#queue.filter((intent) => isAct(intent) || intent.kind === 'draft');
   }
 
-  /** Requests the download that an intent needs, and queues it for the engine. False if it can be handled at once. */
+  /** Requests the download that an intent needs, and queues the intent for the engine. False if it can be handled at once. */
   deferUntilDownloaded(intent: Intent): boolean {
     const { host, state } = this.presenter;
     if (host.reel === undefined) return false;
@@ -57,6 +58,7 @@ export class Handover {
       if (BETTER_WITH_ENGINE.includes(intent.kind)) host.reel.requestEngine();
       return false;
     }
+    // Opening a story and trying again (`recover`) only start a download, so they are not queued.
     if (intent.kind === 'story') this.presenter.set({ loadingPart: 'story' });
     else if (intent.kind === 'recover') this.presenter.set({ problem: null });
     else this.#queue.push(intent);
@@ -80,17 +82,17 @@ export class Handover {
   }
 
   /** Whether a loaded engine should take over now. It waits for playback to pause, unless something needs it. */
-  get isDue(): boolean {
+  get isTakeOverDue(): boolean {
     const { playing, shown, selected, isWaitingForDownload } = this.presenter.state;
     // Free play never pauses, and only the engine can inspect a selection.
     const isNeeded = shown?.isFreePlay || selected !== null || isWaitingForDownload || this.#queue.length > 0;
     return playing === null || isNeeded;
   }
 
-  /** Moves the run to the engine, at the same position. Returns the queued intents. */
+  /** Moves the run to the engine, and does the work deferred at this position, if the user is still there. Returns the queue. */
   takeOver({ engine }: EngineHost): readonly Intent[] {
     const { presenter } = this;
-    const { run, shown, afterHandover } = presenter;
+    const { run, shown, afterHandover: deferred } = presenter;
     this.loadedEngine = presenter.afterHandover = null;
     if (run !== null && shown !== null) {
       run.moveTo(engine);
@@ -99,7 +101,7 @@ export class Handover {
     const queued = this.takeQueue();
     if (presenter.state.problem?.kind === 'engine-did-not-load') presenter.set({ problem: null });
     presenter.refresh(engineLists(engine));
-    if (run !== null && afterHandover?.position === shown?.position) afterHandover?.work(run);
+    if (run !== null && deferred?.position === shown?.position) deferred?.work(run);
     return queued;
   }
 }

@@ -1,4 +1,5 @@
-// An intent is a request of the user to the store. Times are model time in µs, unless their name says otherwise.
+// An intent is a user's request to the store, which holds the page's state. An entity is anything selectable on the board.
+// A branch is a run that the user can return to. Times are model time in µs, unless their name says otherwise.
 
 import type { Question } from '../engine/question';
 import type { ConfigView, StoryListing } from '../engine/view';
@@ -36,12 +37,12 @@ export type Intent =
   | { kind: 'play-on' }
   | { kind: 'pause' }
   | { kind: 'step' | 'moment'; by: 1 | -1 }
-  /** To the next or previous caption, or where there is none, moment. */
+  /** Goes to the next or previous caption; if there is none, to the next or previous moment. */
   | { kind: 'next' | 'back' }
   | { kind: 'go'; position: number; time?: number }
   /** Jumps to a time past the end of what has been computed. */
   | { kind: 'go-ahead'; time: number }
-  /** A place written as in the element's attribute `at`. */
+  /** Goes to a place written as in the element's attribute `at`. */
   | { kind: 'at'; at: string }
   /** Jumps to this many ms of playback from the start. */
   | { kind: 'scrub'; wallMs: number }
@@ -53,33 +54,31 @@ export type Intent =
   /** The next click adds to the selection, as with Shift. For touch screens. */
   | { kind: 'select-more' }
   | { kind: 'ask'; question: Question }
-  /** Opens an entity's menu beside it; null closes it. */
+  /** Opens the menu of `target` beside the rectangle `at`; a null target closes it. */
   | { kind: 'menu'; target: Target | null; at?: ScreenRect | null }
   /** Opens the form of a menu entry; null returns to the list. */
   | { kind: 'menu-form'; key: string | null }
-  /** Input in a menu's field. */
   | { kind: 'menu-input'; key: string; value: string }
   /** Runs a story line at the current position. */
   | { kind: 'act'; line: string }
   /** Runs the story again with another number of controllers. */
   | { kind: 'controllers'; count: number; combined: boolean }
-  /** Opens the console on a tool. */
   | { kind: 'console'; view: OpenConsole }
   | { kind: 'console-status'; words: string }
   | { kind: 'close-console' }
   | { kind: 'ledger'; open: boolean }
   | { kind: 'ledger-part'; part: OpenLedger['part'] }
-  /** Opens a row and selects its record, if that still exists; null closes the row. */
+  /** Expands the ledger's row for a producer's `n`-th record and selects `record`, if any; a null row collapses it. */
   | { kind: 'ledger-row'; row: { producer: string; n: number } | null; record: Entity | null }
   | { kind: 'return-to'; branch: number }
   | { kind: 'rename'; branch: number; title: string }
   | { kind: 'undo' | 'redo' }
-  /** Null closes the row that is open below the overview of all partitions. */
+  /** Shows this partition's logs. Null closes the logs that are open below the grid of all partitions. */
   | { kind: 'open-partition'; partition: string | null }
   /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
   | { kind: 'lane-rows'; first: number }
   | { kind: 'details'; open: boolean }
-  /** Shows or hides the grid of all partitions, or the stage's layer of offsets, metadata and single messages. */
+  /** `overview` is the grid of all partitions; `internals` is the stage's layer of offsets, metadata and single messages. */
   | { kind: 'overview' | 'internals'; shown: boolean }
   /** Starts free play from its beginning, or a variant of it. */
   | { kind: 'free-play'; text?: string }
@@ -97,9 +96,9 @@ export type Intent =
   /** Opens a page of the course: '' for its list of levels. Null closes it. */
   | { kind: 'learn'; page: string | null }
   | { kind: 'own-story'; text: string; title: string; level?: string }
-  /** Opens the rule of this name beside `at`; null closes it. */
+  /** Explains the Kafka rule of this name in a pop-up beside `at`; null closes it. */
   | { kind: 'rule'; rule: { name: string; at: ScreenRect } | null }
-  /** Null closes the comparison. */
+  /** Compares the run with one that has a changed setting; null closes the comparison. */
   | { kind: 'what-if'; whatIf: WhatIfRequest | null }
   /** Opens the dialog for settings, rules and story text; null closes it. */
   | { kind: 'edit'; editing: Editing | null }
@@ -114,7 +113,7 @@ export type Intent =
 export interface WhatIfRequest {
   /** Such as `acks=all`; null while the user chooses. */
   change: string | null;
-  /** The place in both runs (µs), or that of the run on screen. Null is their end. */
+  /** The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs. */
   time: number | 'shown' | null;
 }
 

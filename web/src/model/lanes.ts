@@ -6,23 +6,23 @@ import { numberOf, topicOf } from './partition_name';
 import type { Run } from './run';
 import { type PlaybackSchedule, pointAt } from './schedule';
 
-/** The resolution: changes within one of this many columns are merged. */
+/** The time line is divided into this many columns. Changes within one column are merged. */
 const COLUMNS = 640;
 /** Symbols for client events within this many columns are merged. */
 const COLUMNS_PER_SYMBOL = 4;
-/** How many other partitions are visible at once. Their neighbours are read too, for scrolling. */
+/** How many lanes are visible besides the open one. Some extra lanes above and below them are read too, for scrolling. */
 export const VISIBLE_LANES = 3;
 const EXTRA_LANES_PER_SIDE = 3;
 
 /** Partitions by their index in `Timeline.partitions`. */
 export interface LaneRows {
-  /** Drawn in full. */
+  /** The open partition, which is drawn in full. */
   open: number | null;
-  /** Partitions of later topics with the same name; their lanes continue the open one. */
+  /** If the open partition's topic was deleted and created again: its later namesakes, whose lanes continue the open one. */
   successors: readonly number[];
-  /** One line each, below one another; only the visible ones are read. */
+  /** All other partitions, in the order of their rows. */
   others: readonly number[];
-  /** The first of the others that is visible. */
+  /** The index in `others` of the first visible row. */
   first: number;
 }
 
@@ -43,16 +43,16 @@ export function drawnLanes({ others, first }: LaneRows): readonly { place: numbe
 }
 
 export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): Lanes {
-  // Two numbers for each column edge: its model time, and the lowest position it may have.
+  // Two numbers for each column edge: its model time, and the lowest position it may have. The schedule maps playback to both.
   const edges = new Float64Array(2 * (COLUMNS + 1));
   for (let column = 0; column <= COLUMNS; column++) {
     const point = pointAt(schedule, (column / COLUMNS) * schedule.durationMs);
     edges[2 * column] = Math.floor(point?.time ?? 0);
     edges[2 * column + 1] = point?.minPosition ?? 0;
   }
-  const full = Uint32Array.from(rows.open === null ? [] : [rows.open, ...rows.successors]);
+  const detailed = Uint32Array.from(rows.open === null ? [] : [rows.open, ...rows.successors]);
   const others = Uint32Array.from(drawnLanes(rows), ({ place }) => place);
-  return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_SYMBOL, full, others), rows);
+  return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_SYMBOL, detailed, others), rows);
 }
 
 /** A topic that was deleted and created again is drawn as one lane. Its `bands` are the intervals with one leader and ISR. */

@@ -1,18 +1,18 @@
-// The state of the open ledger: its tab (`part`), and the expanded row.
+// The state of the panel that shows the ledger: its tab (`part`), and the expanded row.
 
 import type { LedgerRow } from '../engine/view';
 import type { Entity } from './entity';
 
 export interface OpenLedger {
   part: 'records' | 'costs';
-  /** The expanded row. A record keeps its producer and its number `n` at every moment of a run. */
+  /** The expanded row. A record is identified, throughout a run, as the `n`-th of its producer. */
   row: Pick<LedgerRow, 'producer' | 'n'> | null;
 }
 
 /** How many of the newest records are listed. */
 export const MAX_LEDGER_ROWS = 200;
 
-/** The record on the board: in the leader's log, or else in any replica that has it. */
+/** What to select on the board for a row: the leader's copy of its record, or else any replica's. Null if there is no copy. */
 export function recordEntityOf({ partition, copies }: LedgerRow): Entity | null {
   const stored = copies.filter(({ offset }) => offset !== null);
   const copy = stored.find(({ leads }) => leads) ?? stored[0];

@@ -1,4 +1,4 @@
-// The content of a link: inputs, never state. Opening it replays the story and the user's acts up to the same moment.
+// A shared link holds a run's inputs, not the cluster's state. Opening it replays the story and the user's acts up to the same moment.
 
 import type { StoryError } from '../engine/view';
 import type { ProblemText } from '../text/problem';
@@ -9,24 +9,24 @@ import type { Pace } from './pacing';
 export interface LinkContent {
   /** Version of the engine that made it. */
   engine: string;
-  /** Outcome digest at the moment: 16 hex digits. */
+  /** Outcome digest at the place `at`: 16 hex digits. */
   outcome: string;
   /** A shipped story with its hash, or a story's text. */
   story: { name: string; hash: string } | { text: string };
   /** The user's acts, as `Session.userActsText` writes them. */
   byHand: string;
   /**
-   * The moment: `time` in µs since the story's begin, and `back` positions before the last one that has this time. `caption` begins
-   * or stops there; it locates the moment if another engine version has different timing.
+   * The place to show. `time` is in µs since the story's begin. Several positions may share it, so `back` counts back from the
+   * last of them. `caption` is the id of a caption there, which locates the place if another engine version has different timing.
    */
   at: { time: number; back: number; caption: string | null };
-  /** From here to `diskLayer`: the view, as in the page's `State`. A null pace keeps the reader's own. */
+  /** The next five fields are view settings, as in the page's `State`. A null pace (playback speed) keeps the recipient's own. */
   selected: Entity | null;
   openPartition: string | null;
   pace: Pace | null;
   idleMessages: boolean;
   diskLayer: boolean;
-  /** A change to compare the run with, and the place in both runs (µs). */
+  /** A changed setting to compare the run with, such as `acks=all`, and the time (µs) at which both runs are shown. */
   whatIf?: { change: string; time: number };
 }
 

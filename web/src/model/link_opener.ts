@@ -1,4 +1,5 @@
-// Opens links. A run that the user acted in is kept as a branch, and a bad link leaves the current run on screen.
+// Opens shared links. A run that the user acted in is kept, to return to, and a bad link leaves the current run on screen.
+// A link's place is `at.time` µs after the story's begin, `at.back` positions before the last one with that time.
 // `beforeShow` is called once a link is known to be good, before anything changes on screen.
 
 import type { Engine, EngineHost } from '../engine/engine';
@@ -8,7 +9,7 @@ import type { OpenedLink } from './link_content';
 import { Run } from './run';
 import { engineLists, StorePart } from './store_part';
 
-/** A stranger's link may cost this many units of work (about one per step) without asking: ten minutes of a small cluster. */
+/** A stranger's link may cost this many units of work (about one per step) before the user is asked: ten minutes of a small cluster. */
 export const LINK_WORK = 150_000;
 
 export class LinkOpener extends StorePart {
@@ -24,7 +25,7 @@ export class LinkOpener extends StorePart {
     });
   }
 
-  /** Shows a link on a reel; the engine checks its outcome later. False if the reel lacks that exact moment. */
+  /** Shows a link on a reel; its outcome is checked when the engine takes over (`afterHandover`). False if the reel lacks it. */
   openOnReel(engine: Engine, link: OpenedLink, beforeShow: () => void): boolean {
     const { byHand: userActsText, at, whatIf } = link.content;
     if (!link.isUnchanged || userActsText !== '' || whatIf) return false;
@@ -33,14 +34,15 @@ export class LinkOpener extends StorePart {
     // A reel ends with its story. Only the engine knows what happens after that.
     if (time >= run.timeline.end.time) return false;
     const lastPosition = run.positionAtTime(time);
-    if (run.clampTime(lastPosition, time) < time || !run.session.hasPosition?.(lastPosition - at.back)) return false;
+    const isInReelGap = run.clampTime(lastPosition, time) < time;
+    if (isInReelGap || !run.session.hasPosition?.(lastPosition - at.back)) return false;
     beforeShow();
     const place = this.#show(run, link);
     this.presenter.afterHandover = { position: place.position, work: (run) => this.#checkOutcome(run, link, place) };
     return true;
   }
 
-  /** Returns the place that it shows. */
+  /** Puts the link's run and view settings on screen, and returns the place shown. */
   #show(run: Run, { content, head }: OpenedLink): Mark {
     const { engine } = this.presenter.host;
     const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null, at } = content;

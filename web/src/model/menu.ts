@@ -1,6 +1,7 @@
 // Builds the menu of a target (what was clicked) from the engine's list of commands, and turns a chosen entry into a story line.
 // A command's `words` are its positional arguments, and its `keys` those written `name=value`. An argument is required if it has
 // `must`, and takes several values if it has `many`. An argument of the kind `server` is a broker or a controller.
+// A menu has one section per subject, such as a broker or a topic. A node is a process's name in a story, such as b1.
 
 import type { ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
@@ -34,7 +35,7 @@ export interface MenuEntry {
   choice: string;
   command: CommandListing;
   subject: Subject;
-  /** If the command applies to only some of several selected processes, these. Otherwise empty. */
+  /** If the command applies to only some of several selected processes, this lists those. Otherwise it is empty. */
   applicableNodes: readonly string[];
   /** The values of the arguments that follow from the subject or the choice, by name. */
   fixedValues: Readonly<Record<string, string>>;
@@ -45,7 +46,6 @@ type Connection = Entity & { kind: 'connection' };
 
 export interface Menu {
   sections: readonly { subject: Subject; entries: readonly MenuEntry[] }[];
-  /** The submenus for connections. */
   connections: readonly Connection[];
 }
 
@@ -71,6 +71,7 @@ export function menuOf(
   return { sections: sections.filter(({ entries }) => entries.length > 0), connections };
 }
 
+/** What the user has entered, or else the initial value. It is empty if the user has filled in a field that replaces this one. */
 export function fieldValue(formValues: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
   const isReplaced = DEFAULT_REPLACED_BY[name]?.some((other) => formValues[formValueKey(key, other)]);
   return isReplaced ? '' : (formValues[formValueKey(key, name)] ?? initial);
@@ -119,7 +120,7 @@ function subjectsOf(board: Board, target: Target, formValues: FormValues): Subje
   }
 }
 
-/** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or the process alone for all its connections. */
+/** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or only `b1` for all its connections. A `>` limits it to one direction. */
 function connectionName({ from, to }: Connection, formValues: FormValues): string {
   if (to === null) return from;
   const { [CONNECTION_FIELDS.way]: direction = '', [CONNECTION_FIELDS.purpose]: trafficKind } = formValues;
@@ -127,7 +128,7 @@ function connectionName({ from, to }: Connection, formValues: FormValues): strin
   return trafficKind ? `${ends}:${trafficKind}` : ends;
 }
 
-/** One connection per possible peer, then one for all of them. */
+/** One connection per possible peer, then one with `to: null`, which stands for all peers. */
 function connectionsOf(board: Board, target: Target): Connection[] {
   const node = nodeOf(board, target);
   if (node === null) return [];
@@ -138,11 +139,11 @@ function connectionsOf(board: Board, target: Target): Connection[] {
   return [...peers.filter((peer) => peer !== node), null].map((to) => ({ kind: 'connection', from: node, to }));
 }
 
-const labelIn = ({ menus }: CommandListing, subjectKind: string) => menus.find(({ of }) => of === subjectKind)?.label;
+const menuLabel = ({ menus }: CommandListing, kind: string) => menus.find((menu) => menu.of === kind)?.label;
 
 /** The entries for one command: usually one, but one per choice if a required choice is all that is left to fill in. */
 function entriesForOne(context: MenuContext, command: CommandListing, subject: Subject): MenuEntry[] {
-  const label = labelIn(command, subject.kind);
+  const label = menuLabel(command, subject.kind);
   if (label === undefined || !isApplicable(context.board, command, subject)) return [];
   const fixedValues: Record<string, string> = {};
   const openArguments: ArgListing[] = [];
@@ -165,7 +166,7 @@ function entriesForOne(context: MenuContext, command: CommandListing, subject: S
 
 /** The entry for a command that takes several processes. It names those of the selected ones that the command applies to. */
 function entriesForSeveral(context: MenuContext, command: CommandListing, selected: Subject): MenuEntry[] {
-  const label = labelIn(command, 'broker');
+  const label = menuLabel(command, 'broker');
   const processes = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
   if (label === undefined || processes === undefined) return [];
   const nodes = selected.name
@@ -197,7 +198,7 @@ const FILLED_ARGUMENTS: Record<string, { kinds?: ArgKind[]; names?: string[] }> 
 function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: Subject): string | undefined {
   // A menu always executes; only the console offers the dry run.
   if (name === 'execute') return 'true';
-  // The whole cluster's describe names no topic.
+  // In the cluster's menu an optional topic stays empty, so that the command covers all topics.
   if (subject.kind === 'cluster' && kind === 'topic' && !must) return '';
   if (subject.kind === 'partition') {
     const partition = board.partitions.find((partition) => partition.name === subject.name);
@@ -213,23 +214,24 @@ function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: S
 function fieldsOf(context: MenuContext, command: CommandListing, subject: Subject, args: ArgListing[]): Field[] {
   const { board, partitions } = context;
   const defaults = formDefaults(context, command.name, subject.name);
-  const existing: Partial<Record<ArgKind, readonly string[]>> = {
+  const existingByKind: Partial<Record<ArgKind, readonly string[]>> = {
     broker: nodesOf(board.brokers),
     topic: topicsOf(partitions),
     partition: partitions,
     producer: nodesOf(board.producers),
     consumer: nodesOf(board.consumers),
   };
-  const described = [
+  const argsAndSettings = [
     ...args.map((arg) => ({
       ...arg,
       help: arg.help || arg.describe,
-      choices: existing[arg.kind] ?? arg.choices,
+      choices: existingByKind[arg.kind] ?? arg.choices,
       default: '',
     })),
     ...command.settings.map((setting) => ({ ...setting, help: setting.meaning, must: false })),
   ];
-  return described.map(({ name, help, choices, must, default: fallback }) => {
+  return argsAndSettings.map(({ name, help, choices, must, default: fallback }) => {
+    // The first of a field's `defaults` is its initial value, and the rest are its presets.
     const [initial = must ? (choices[0] ?? '') : '', ...presets] = defaults[name]?.map(String) ?? [];
     return { name, help, choices, presets, initial, fallback, isOptional: !must, isCommon: must || name in defaults };
   });

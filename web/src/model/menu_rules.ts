@@ -1,37 +1,38 @@
-// Which commands a menu offers in an entity's current state: start only for a process that is down, commit only within a
-// transaction. The engine checks the rest.
+// Which commands a menu offers in the current state of what was clicked: start only for a process that is down, commit only
+// within a transaction. The engine checks the rest. A `node` is a process's name in a story, such as b1.
 
 import type { Board, CommandListing, ProcessState } from '../engine/view';
 
 /**
  * What a section of a menu is about. `kind` is for example 'broker' or 'topic', and `name` says which one: b1, orders.placed.
- * A controller's menu has two: one of the kind 'broker' for the commands that both share, and one of the kind 'controller'.
+ * A controller's menu has two subjects: one of the kind 'broker' for the commands shared with brokers, and one of the kind 'controller'.
  */
 export interface Subject {
   kind: string;
   name: string;
 }
 
-/** Whether each command is offered, by name. The caller decides about commands that are not listed. */
+/** Whether each command is offered, by name. `isApplicable` decides about commands that are not listed. */
 type Availability = Readonly<Record<string, boolean>>;
 
 export function isApplicable(board: Board, { name: command, words }: CommandListing, { kind, name }: Subject): boolean {
   const isSubject = ({ node }: { node: string }) => node === name;
-  const fits = (state: ProcessState | undefined) => state === undefined || fitsProcessState(command, state);
+  const suitsState = (state: ProcessState | undefined) => state === undefined || fitsProcessState(command, state);
   switch (kind) {
     case 'producer':
     case 'consumer': {
       const client = [...board.producers, ...board.consumers].find(isSubject);
       if (client?.state === 'down') return command === 'start' || command === 'print';
-      return client === undefined || (clientCommands(board, name)[command] ?? fits(client.state ?? 'running'));
+      return client === undefined || (clientCommands(board, name)[command] ?? suitsState(client.state ?? 'running'));
     }
     case 'broker': {
       const broker = board.brokers.find(isSubject);
-      if (broker !== undefined) return fits(broker.state);
+      if (broker !== undefined) return suitsState(broker.state);
+      // The subject is a controller. An argument of the kind `server` accepts controllers as well as brokers.
       const takesControllers = words.some((word) => word.kind === 'server');
       // Without a quorum, the single controller has no disk in the model.
       const lacksDisk = board.quorum === undefined && /-disk$|^power-loss$/.test(command);
-      return takesControllers && !lacksDisk && fits(board.controllers.find(isSubject)?.state);
+      return takesControllers && !lacksDisk && suitsState(board.controllers.find(isSubject)?.state);
     }
     case 'controller':
       return voterCommands(board, name)[command] ?? false;
@@ -39,7 +40,7 @@ export function isApplicable(board: Board, { name: command, words }: CommandList
       // The other commands change a group's offsets or delete it, which Kafka allows only while it has no members.
       return command === 'groups describe' || board.groups?.find((group) => group.name === name)?.state === 'Empty';
     default:
-      return kind !== 'rack' || board.brokers.some(({ rack, state }) => rack === name && fits(state));
+      return kind !== 'rack' || board.brokers.some(({ rack, state }) => rack === name && suitsState(state));
   }
 }
 
@@ -49,15 +50,15 @@ function fitsProcessState(command: string, state: ProcessState): boolean {
   return command === 'pause' ? state !== 'paused' : command !== 'start';
 }
 
-/** A member is `listed` while its group's coordinator counts it. */
+/** The commands for transactions and group membership. A member is `listed` while its group's coordinator counts it. */
 function clientCommands({ producers, groups = [] }: Board, client: string): Availability {
-  const state = producers.find(({ node }) => node === client)?.transaction?.state;
+  const transactionState = producers.find(({ node }) => node === client)?.transaction?.state;
   const member = groups.flatMap(({ members }) => members).find(({ node }) => node === client);
   return {
-    'transaction begin': state === 'ready',
-    'transaction copy': state === 'ready' && groups.length > 0,
-    'transaction commit': state === 'in-transaction',
-    'transaction abort': state === 'in-transaction' || state === 'abortable-error',
+    'transaction begin': transactionState === 'ready',
+    'transaction copy': transactionState === 'ready' && groups.length > 0,
+    'transaction commit': transactionState === 'in-transaction',
+    'transaction abort': transactionState === 'in-transaction' || transactionState === 'abortable-error',
     subscribe: member !== undefined,
     unsubscribe: member?.listed === true,
     'stop-polling': member?.polling === true,

@@ -14,19 +14,19 @@ export interface Series {
   changes: (Mark & { value: number | null })[];
 }
 
-/** Every reading replays part of the run, so their number is bounded. */
+/** Every reading replays part of the run, so at most this many moments are read. */
 export const MAX_MOMENTS = 200;
 /** Brokers hear of the controller's decisions a little later, so each moment is read again after this many µs. */
 const REREAD_AFTER_MICROS = 5_000;
 /** Readings spread over the whole run, for counters that rise while nothing else happens. */
 const EVEN_READINGS = 40;
 
-/** The times (µs) to read the metrics at, in order. If the run has too many moments, only the most important count. */
+/** The times (µs) to read the metrics at, in order. If the run has too many moments, those with the highest weight are read. */
 export function readingTimes({ timeline: { begin, end, moments } }: Run): number[] {
   const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MAX_MOMENTS);
-  const stride = (end.time - begin.time) / EVEN_READINGS;
-  const even = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.time + i * stride));
-  const all = new Set([...even, ...important.flatMap(({ time }) => [time, time + REREAD_AFTER_MICROS])]);
+  const strideMicros = (end.time - begin.time) / EVEN_READINGS;
+  const evenTimes = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.time + i * strideMicros));
+  const all = new Set([...evenTimes, ...important.flatMap(({ time }) => [time, time + REREAD_AFTER_MICROS])]);
   return [...all].filter((time) => time >= begin.time).sort((a, b) => a - b);
 }
 
@@ -37,7 +37,7 @@ export class MetricHistory {
     return [...this.#series.values()];
   }
 
-  /** Reads all metrics at the time `at` (µs). Must be called with ascending times. */
+  /** Reads all metrics at the time `at` (µs), which must ascend. Values are added up over processes, but `MaxLag` takes the maximum. */
   read(run: Run, at: number): void {
     const { position, time, brokers, controllers } = run.board(run.positionAtTime(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];

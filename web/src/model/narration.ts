@@ -1,4 +1,4 @@
-// The caption and the suggestion that follow a user's act. crates/explain chooses them.
+// After a user's act, the engine gives a narration (what the act has led to), shown as the caption, and suggests what to try next.
 
 import type { Narration, Sentence, Suggestion } from '../engine/explain';
 import type { Timeline } from '../engine/timeline';
@@ -12,14 +12,14 @@ export function captionOf({ headline, text, subjects }: Narration): NonNullable<
   return { headline: joined(headline), text: joined(text), subjects };
 }
 
-/** The engine tries each suggestion on a clone, so the result is kept until another moment has passed. */
+/** Suggestions are costly, as the engine tries each on a copy of the run. So one is cached until another moment has passed. */
 const cache = new WeakMap<Timeline, { momentCount: number; suggestion: Suggestion | null }>();
 
-/** What to try next in free play: offered once nothing more is about to happen, unless it cannot wait. */
+/** What to try next in free play. An `urgent` suggestion is offered at once, any other only when nothing more is about to happen. */
 export function suggestionAt(run: Run, shown: Omit<ShownRun, 'suggestion'>): Suggestion | null {
   const { isFreePlay, narration, nextAction, timeline, position, time } = shown;
   if (!isFreePlay || narration === null) return null;
-  // Right after an act, the run ends at the time on screen, so nothing is known yet about what follows.
+  // More may happen if a moment lies ahead ('step'), or if the run is not yet computed beyond the time on screen.
   const mayMoreHappen = nextAction === 'step' || timeline.end.time <= time;
   if (narration.urgent !== null || mayMoreHappen) return narration.urgent;
   const momentCount = countUpTo(timeline.moments, position);

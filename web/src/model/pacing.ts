@@ -1,6 +1,6 @@
-// How long each part of a run is shown. In Kafka a fetch takes a millisecond and a session ends after nine seconds, so no
+// How long each part of a run is shown. In Kafka a fetch takes a millisecond and a broker's session nine seconds, so no
 // fixed speed shows both. Event pace gives each event time to be seen and shortens the waits. Steady pace keeps one ratio of
-// model time to wall time. Both produce a schedule, so both can run backwards.
+// model time to wall time. Both produce a schedule, which maps wall time to places (a position with a model time).
 // Wall time is time on screen (ms); model time is in µs. A group is a set of moments shown as one, and its weight (1 to 10) is
 // its importance. A schedule travels (time passes), holds (stands still) or folds (shortens a wait).
 
@@ -26,18 +26,19 @@ const FOLD = { aboveMicros: 40_000, keptBeforeMicros: 3000, keptAfterMicros: 400
 /** Moving to a group and holding it take at least this long, so at most two are shown per second. */
 const MIN_GROUP_WALL_MS = 500;
 const MAX_STEP_WALL_MS = 450;
-/** A stretch with more groups in its window is dense. It is played steadily: one sees messages flow, but cannot follow one. */
+/** A stretch with more than `minGroups` groups within `windowMicros` is dense. It is played at a constant rate. */
 const DENSE = { windowMicros: 5 * SECOND, minGroups: 100, wallMsPerSecond: 4000 };
 const READING_MS = { base: 1200, perLetter: 20, max: 5000 };
-const HOLD_MS_PER_WEIGHT = 150;
+/** A moment is held for `perWeightMs` for each point of weight above `zeroAtWeight`. */
+const HOLD = { perWeightMs: 150, zeroAtWeight: 2 };
 /** A message takes up to `FLIGHT_MICROS` on a healthy network, and that is shown for `FLIGHT_WALL_MS`. */
 const FLIGHT_MICROS = 500;
 const FLIGHT_WALL_MS = 2200;
 /** An idle round is what follows a timer when nothing happens: an answer and the next request. */
 export const IDLE_ROUND_MICROS = 2 * FLIGHT_MICROS;
 
-/** The kinds of moment at which a message that matters arrives. */
-export const ARRIVALS: ReadonlySet<string> = new Set([
+/** The kinds of moment caused by a message's arrival. Playback slows down to show that message's flight. */
+export const ARRIVAL_KINDS: ReadonlySet<string> = new Set([
   'appended',
   'pulled',
   'fetched',
@@ -63,11 +64,11 @@ export function eventSchedule(timeline: Timeline, end: Mark, groups: readonly Mo
     if (isDense[index]) {
       // Even a dense stretch pauses for a new leader or a caption.
       const pauses = group.weight >= ALWAYS_SHOWN_WEIGHT || group.captionCount > 0;
-      if (pauses || !isDense[index + 1])
-        schedule.add('travel', group.place, (spanMicros / SECOND) * DENSE.wallMsPerSecond);
+      const isLastDense = !isDense[index + 1];
+      if (pauses || isLastDense) schedule.add('travel', group.place, (spanMicros / SECOND) * DENSE.wallMsPerSecond);
       if (pauses) schedule.hold(group, holdMs);
     } else if (spanMicros > 0) {
-      if (ARRIVALS.has(group.kind)) flyTo(schedule, group.place);
+      if (ARRIVAL_KINDS.has(group.kind)) flyTo(schedule, group.place);
       else travelTo(schedule, group.place, MIN_GROUP_WALL_MS - holdMs);
       schedule.hold(group, holdMs);
     } else schedule.hold(group, Math.max(holdMs, MIN_GROUP_WALL_MS));
@@ -96,9 +97,9 @@ export function idleRoundSchedule(from: Mark, timerTime: number, to: Mark): Play
 
 /** How long playback pauses at a group: longer for a more important moment, and long enough to read a caption. */
 function holdMsFor({ weight, captionCount }: MomentGroup, caption: Caption | undefined): number {
-  const momentMs = weight < MIN_STOP_WEIGHT ? 0 : HOLD_MS_PER_WEIGHT * (weight - 2);
+  const momentMs = weight < MIN_STOP_WEIGHT ? 0 : HOLD.perWeightMs * (weight - HOLD.zeroAtWeight);
   if (captionCount === 0) return momentMs;
-  // The English text counts, so that a story takes the same time in every language.
+  // The English text counts, so that a story takes the same time in every language. `language` is unset in English.
   const text = caption && (language ? englishTextOf(caption) : caption.headline + caption.text);
   return Math.max(momentMs, Math.min(READING_MS.max, READING_MS.base + READING_MS.perLetter * (text?.length ?? 0)));
 }

@@ -1,4 +1,4 @@
-// Which parts the picture of the cluster has: the stage always, and the overview above it when the stage cannot show everything.
+// Decides what is drawn besides the stage: the overview (a map of all partitions, for large clusters) and the stage's extension.
 
 import type { Board } from '../engine/view';
 import { isInternal } from './partition_name';
@@ -6,28 +6,28 @@ import type { State } from './state';
 
 export const MAX_STAGE_PARTITIONS = 3;
 export const MAX_STAGE_BROKERS = 8;
-/** Partitions of Kafka's internal topics count only towards this higher limit. */
-const MAX_WITH_INTERNAL = 15;
+/** The limit for all partitions, including those of Kafka's internal topics, which `MAX_STAGE_PARTITIONS` ignores. */
+const MAX_ALL_PARTITIONS = 15;
 
-/** `overview` is the user's choice, or null if there is none yet. */
+/** `overview` is the user's choice, or null if there is none yet. `shown` is the run on screen. */
 export function hasOverview({ overview, shown }: State): boolean {
   if (shown === null) return false;
   // The time line knows the partitions that a story creates later, so the picture does not change midway.
   const { partitions } = shown.timeline;
   const userPartitions = partitions.filter((name) => !isInternal(name));
-  const hasManyPartitions = userPartitions.length > MAX_STAGE_PARTITIONS || partitions.length > MAX_WITH_INTERNAL;
+  const hasManyPartitions = userPartitions.length > MAX_STAGE_PARTITIONS || partitions.length > MAX_ALL_PARTITIONS;
   return overview ?? (hasManyPartitions || shown.board.brokers.length > MAX_STAGE_BROKERS);
 }
 
-/** Whether the overview could show more than the stage does. */
+/** Whether the overview's switch is offered: if the user has used it, or the overview could show more than the stage does. */
 export function offersOverview(state: State): boolean {
   const partitionCount = state.shown?.timeline.partitions.length ?? 0;
   return state.overview !== null || hasOverview(state) || partitionCount > MAX_STAGE_PARTITIONS;
 }
 
 /**
- * Whether the board has something that only the stage's separately loaded extension draws. The engine sets these fields only when
- * they apply: a client's `state` while it is not running, and a record's `nature` if it is part of a transaction.
+ * Whether the board has something that only the stage's separately loaded extension draws, such as a quorum, groups or transactions.
+ * The engine sets fields only when they apply: a client's `state` while it is not running, a record's `nature` in a transaction.
  */
 export function needsExtension({ quorum, groups, producers, consumers, partitions }: Board): boolean {
   return (

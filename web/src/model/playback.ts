@@ -12,12 +12,11 @@ export class Playback {
   #current: { schedule: PlaybackSchedule; direction: Direction; wallMs: number; targetWallMs: number } | null = null;
   #lastFrameMs: number | null = null;
 
-  /** Null while stopped. */
   get direction(): Direction | null {
     return this.#current?.direction ?? null;
   }
 
-  /** Plays from a place, skipping the schedule's pause there, if any, up to `until` or the end of the schedule. */
+  /** Plays from the place `from` to `until`, or else to the schedule's end. If the schedule pauses at `from`, that is skipped. */
   start(schedule: PlaybackSchedule, from: Mark, direction: Direction, until?: Mark): void {
     const isForwards = direction === 'forwards';
     const wallMs = wallMsAt(schedule, from, isForwards ? 'leaving' : 'arriving');
@@ -26,7 +25,7 @@ export class Playback {
     this.#lastFrameMs = null;
   }
 
-  /** Switches to a rebuilt schedule, keeping place, direction and the clock of the frames. */
+  /** Switches to a rebuilt schedule, and plays on from `at` in the same direction, without losing the current frame's time. */
   switchSchedule(schedule: PlaybackSchedule, at: Mark): void {
     const lastFrameMs = this.#lastFrameMs;
     if (this.#current !== null) this.start(schedule, at, this.#current.direction);
@@ -62,10 +61,11 @@ export class FrameScheduler {
 
   constructor(private readonly onFrame: (now: number) => void) {}
 
-  /** Waits `delayMs` first, unless frames are slow anyway or their clock is frozen. It replaces an earlier delay. */
+  /** Requests a frame after `delayMs`, in place of any delayed request. The delay is skipped if frames are slow or time stands still. */
   request(delayMs = 0): void {
     clearTimeout(this.#delayTimer);
-    if (delayMs > 0 && this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS) {
+    const areFramesFast = this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS;
+    if (delayMs > 0 && areFramesFast) {
       this.#delayTimer = setTimeout(() => this.request(), delayMs);
       return;
     }

@@ -1,7 +1,8 @@
 // The plan for playing a run at a pace: its end, its schedule, and the moments to stop at. It is rebuilt when the run or the
 // pace changes, and only read during playback.
 // A schedule maps time on screen to places in the run. Event pace gives each event time to be seen; steady pace keeps one ratio of
-// model time to time on screen. An act with `byHand` is the user's, any other the story's.
+// model time to time on screen. An act with `byHand` is the user's, any other the story's. A place, or `Mark`, is a position
+// with a model time. A stop is where *Next* and *Back* lead. A moment's `weight` is its importance.
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import { captionStop, type Timeline } from '../engine/timeline';
@@ -22,15 +23,15 @@ export interface PlaybackPlan {
   /** The partition that the user was looking at when the plan was made. */
   openPartition: string | null;
   isFreePlay: boolean;
-  /** Whether the story is a challenge, or has questions. */
+  /** 'challenge' if the story is one, 'ask' if it has questions, otherwise null. */
   lesson: 'challenge' | 'ask' | null;
 }
 
-/** After the last thing that happened, this much is shown. Free play is planned further, and at that end planned again. */
+/** How much model time is shown after the last event. Free play has a longer tail, and gets a new plan when that is played. */
 const TAIL_MICROS = 5_000;
 const FREE_PLAY_TAIL_MICROS = 1_500_000;
 
-/** `visited` is the last place that the user went to. */
+/** `visited` is the last place that the user went to. The plan reaches at least that far. */
 export function planPlayback(run: Run, pace: Pace, openPartition: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const plan = { timeline, openPartition, isFreePlay: isFreePlay(timeline), lesson: lessonIn(run.story) };
@@ -39,7 +40,7 @@ export function planPlayback(run: Run, pace: Pace, openPartition: string | null,
     const allGroups = groupMoments(timeline, timeline.end, openPartition);
     const groups = allGroups.filter(({ weight }) => weight >= MIN_STOP_WEIGHT);
     const lastTime = Math.max((groups.at(-1)?.place ?? begin).time, (visited ?? begin).time);
-    const end = placeOrEnd(run, lastTime + FREE_PLAY_TAIL_MICROS);
+    const end = placeAtTimeOrEnd(run, lastTime + FREE_PLAY_TAIL_MICROS);
     return { ...plan, end, groups, schedule: freePlaySchedule(begin, end, groups), lesson: null };
   }
   const end = pace.kind === 'steady' ? timeline.end : endWorthShowing(run, visited);
@@ -53,7 +54,7 @@ function lessonIn(story: string): PlaybackPlan['lesson'] {
   return (['challenge', 'ask'] as const).find(hasCommand) ?? null;
 }
 
-const placeOrEnd = (run: Run, time: number): Mark =>
+const placeAtTimeOrEnd = (run: Run, time: number): Mark =>
   time < run.timeline.end.time ? { position: run.positionAtTime(time), time } : run.timeline.end;
 
 /** Trims an idle tail from the run, unless the user went there. */
@@ -62,7 +63,7 @@ function endWorthShowing(run: Run, visited: Mark | null): Mark {
   const lastEvents = [moments.at(-1), captions.map(captionStop).at(-1), acts.at(-1)];
   const tailEnd = Math.max(begin.time, ...lastEvents.map((event) => event?.time ?? 0)) + TAIL_MICROS;
   if (visited !== null && visited.time > tailEnd) return visited.position > end.position ? end : visited;
-  return placeOrEnd(run, tailEnd);
+  return placeAtTimeOrEnd(run, tailEnd);
 }
 
 const nextMoment = (groups: readonly MomentGroup[], position: number): Mark | undefined =>
@@ -81,7 +82,7 @@ export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonl
   return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
 }
 
-/** The story's acts after the next stop. They are offered only after the first acknowledgement, so as not to distract from it. */
+/** The story's acts after the next stop. Empty until a record has been acknowledged, so that the user sees that before skipping. */
 export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonly ActMark[] {
   const { acts, begin, moments } = plan.timeline;
   const isPast = (moment: Mark) => moment.position > begin.position && moment.position <= position;
@@ -90,7 +91,7 @@ export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonl
   return isAcknowledged && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
 }
 
-/** The moment after a place, or before it. */
+/** The moment after a place (`by` is 1), or before it (-1). */
 export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { position, time }: Mark, by: 1 | -1): Mark {
   if (by > 0) return nextMoment(groups, position) ?? end;
   const isEarlier = ({ place }: MomentGroup) =>

@@ -1,6 +1,7 @@
 // Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been computed.
 // Playback follows a schedule, which maps wall time (ms on screen) to places in the run. Event pace gives each event time to be
-// seen; steady pace keeps one ratio of model time to wall time.
+// seen; steady pace keeps one ratio of model time to wall time. A place, or `Mark`, is a position with a model time.
+// The presenter holds the state, and `shown` is the run at the place on screen. A suggestion is an act that free play offers to try.
 
 import type { Mark } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
@@ -32,14 +33,14 @@ export class Player {
   #lastRedrawMs = 0;
   /** Speeds up one press of *Next* so that it fits into `MAX_NEXT_MS`. */
   #speedFactor = 1;
-  /** `allowed` if Play was pressed after the last moment: if nothing more happens, idle fetches are then shown. */
+  /** Whether to play idle fetches when no moment lies ahead. Pressing Play after the last moment allows it; 'showing' once begun. */
   #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
-  #paintsFirst = false;
+  #nextFrameOnlyPaints = false;
   /** Whether to pause at the next suggestion that would pass too quickly. Cleared by that pause; the store may set it again. */
-  waitsForReader = true;
+  pausesAtSuggestion = true;
 
-  /** `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` leads to `playPastEnd`. */
+  /** `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` has the store call `playPastEnd`. */
   constructor(
     private readonly presenter: Presenter,
     private readonly withPanicRecovery: (work: () => void) => void,
@@ -58,7 +59,7 @@ export class Player {
     this.presenter.set({ playing: direction, idleStop: null, hasInteracted: true });
     if (this.#playsPastEnd && startMs >= schedule.durationMs) {
       this.#playback.stop();
-      this.#paintsFirst = true;
+      this.#nextFrameOnlyPaints = true;
       this.onEndReached();
     } else {
       this.#playback.start(schedule, shown, direction, until);
@@ -122,7 +123,7 @@ export class Player {
     }
     const target = this.presenter.placeOf(position);
     if (position > shown.end.position) this.presenter.replan(target);
-    // Between two positions, the first step back is to the earlier of them.
+    // If playback stands between two positions, a step back goes to the earlier one, which is that of the board.
     if (by < 0 && shown.time > shown.board.time) this.goTo(shown.board);
     else if (by < 0 || state.reducedMotion || state.playing !== null) this.goTo(target);
     else {
@@ -157,10 +158,10 @@ export class Player {
   }
 
   #onFrame(now: number): void {
-    const paintsFirst = this.#paintsFirst;
-    this.#paintsFirst = false;
+    const onlyPaints = this.#nextFrameOnlyPaints;
+    this.#nextFrameOnlyPaints = false;
     if (!this.#isSearchingPastEnd) this.#advance(now);
-    else if (paintsFirst) this.#frames.request();
+    else if (onlyPaints) this.#frames.request();
     else this.#computeNextSlice();
   }
 
@@ -180,8 +181,8 @@ export class Player {
     const { shown } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
     const isUrgentSuggestionNew = shown?.suggestion?.pauses && !before?.suggestion?.pauses;
-    if (playing === 'forwards' && this.waitsForReader && isUrgentSuggestionNew) {
-      this.waitsForReader = false;
+    if (playing === 'forwards' && this.pausesAtSuggestion && isUrgentSuggestionNew) {
+      this.pausesAtSuggestion = false;
       this.pause();
     } else if (!isLast)
       this.#frames.request(shown?.isFreePlay && pace.kind === 'event' ? frameDelayMs(shown.board) : 0);

@@ -1,6 +1,7 @@
 // Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
 // The plan says how the run is played. A lane is one partition's history on the time line. The side panel has the event log,
-// the inspector and *Why*.
+// the inspector and *Why*. A place, or `Mark`, is a position with a model time. The host is the engine or a reel. The draft is the
+// record in the produce form. A narration is the engine's account of what the user's act has led to.
 
 import type { EngineHost } from '../engine/engine';
 import { captionAtPosition } from '../engine/timeline';
@@ -37,11 +38,11 @@ export class Presenter {
   visited: Mark | null = null;
   /** What a reel could not do at this position. The engine does it when it takes over, unless the user has moved on. */
   afterHandover: { position: number; work(run: Run): void } | null = null;
-  /** What the button of a problem's message does. */
+  /** For each problem, the retry that the button in its message runs. */
   readonly retries = new WeakMap<Problem, (() => void) | undefined>();
   #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
   #cachedSidePanel: SidePanel | null = null;
-  /** The part of the board that the picture needs, compared by identity. This value serves until the picture has set it. */
+  /** The part of the board that the picture needs, compared by identity. The picture replaces these initial limits with its own. */
   viewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
   isClosed = false;
 
@@ -201,7 +202,7 @@ export class Presenter {
     return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-on';
   }
 
-  /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
+  /** The side panel's content. *Why* answers the user's question, else the first about the selection, else one on the high watermark. */
   #sidePanel({ session, timeline }: Run, board: Board, partition: string | null): SidePanel {
     const { selected, userQuestion, sideOpen, shown } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };

@@ -1,16 +1,16 @@
-// A learner's progress in the course: its stored format, and how two records of it are merged.
+// A learner's progress in the course: its stored format, and how two copies of it are merged. A level is one lesson or challenge.
 //
 // Progress only grows, and every save merges with what is stored. Two tabs or two browsers therefore never undo each other.
 
 interface Solution {
-  /** The player's lines, as `Session.userActsText` writes them. */
+  /** The learner's acts as story lines, written by `Session.userActsText`. */
   text: string;
   moves: number;
 }
 
 export interface LevelProgress {
   done: boolean;
-  /** The player's solutions, the one with the fewest moves first. */
+  /** The learner's solutions to a challenge, the one with the fewest moves first. */
   solutions: Solution[];
   /** By the id of a question: whether it was ever answered right. */
   answers: Record<string, boolean>;
@@ -52,9 +52,9 @@ function isLevel({ done, solutions, answers }: LevelProgress): boolean {
   return isBoolean(done) && solutions.every(isSolution) && isRecordOf(answers, isBoolean);
 }
 
-export function mergeProgress(one: Progress, other: Progress): Progress {
-  const merged = (name: string): LevelProgress => {
-    const [a, b] = [progressOf(one, name), progressOf(other, name)];
+export function mergeProgress(first: Progress, second: Progress): Progress {
+  const mergeLevel = (name: string): LevelProgress => {
+    const [a, b] = [progressOf(first, name), progressOf(second, name)];
     const solutions = new Map([...a.solutions, ...b.solutions].map((solution) => [solution.text, solution]));
     const rightAnswers = Object.entries(a.answers).filter(([, isRight]) => isRight);
     return {
@@ -63,7 +63,7 @@ export function mergeProgress(one: Progress, other: Progress): Progress {
       answers: { ...a.answers, ...b.answers, ...Object.fromEntries(rightAnswers) },
     };
   };
-  return Object.fromEntries(Object.keys({ ...one, ...other }).map((name) => [name, merged(name)]));
+  return Object.fromEntries(Object.keys({ ...first, ...second }).map((name) => [name, mergeLevel(name)]));
 }
 
 type ProgressStorage = () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>;
@@ -71,10 +71,10 @@ type ProgressStorage = () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
 /** The progress of this browser. Whatever cannot be stored is kept until the page is left, and `problem` says why. */
 export class SavedProgress {
   problem: Unreadable | 'refused' | null = null;
-  /** Only this class changes it. */
+  /** The progress of all levels. Only this class changes it. */
   all: Progress = {};
 
-  /** `storage` is a function because a browser may throw when it is merely looked at. It is null in an embed. */
+  /** `storage` is a function because a browser may throw on mere access. It is null in an embed. Adding nothing loads what is stored. */
   constructor(
     private readonly storage: ProgressStorage | null,
     private readonly key: string,
@@ -86,7 +86,7 @@ export class SavedProgress {
     this.add({ [level]: { ...NOT_BEGUN, ...change } });
   }
 
-  /** Merges with what is stored by now, and stores the result unless that would overwrite something unreadable. */
+  /** Merges `more` with what is currently stored, and stores the result unless that would overwrite something unreadable. */
   add(more: Progress): void {
     this.all = mergeProgress(this.all, more);
     this.#withStorage((storage) => {

@@ -1,11 +1,12 @@
-// The questions of *Why*, and the partition that the side panel is about. An entity is anything on the board that can be selected.
+// Helpers for the questions that the *Why* tab answers, and for finding the partition that the side panel is about.
+// An entity is anything on the board that can be selected. A `parked` one is a request that waits at a broker.
 
 import type { Question } from '../engine/question';
 import type { Board, GroupView, PartitionView } from '../engine/view';
 import type { Entity } from './entity';
 import { isInternal } from './partition_name';
 
-/** The question behind a group's lag: about a partition that lags, if there is one. */
+/** Asks why a group lags, preferably on a partition that does. For a group without offsets it asks about the rebalance. */
 export function lagQuestion({ name: group, offsets }: GroupView): Question {
   const partition = (offsets.find(({ lag }) => lag !== 0) ?? offsets[0])?.partition;
   return partition === undefined ? { kind: 'rebalance', group } : { kind: 'lag', group, partition };

@@ -1,6 +1,7 @@
 // A run: an engine session, with the story and the user's acts that are needed to rebuild it. The session is rebuilt when the
 // engine takes over from a reel, after a panic of the engine, and after it was unloaded to save memory.
 // A run is computed only up to its end, and the `extend…` methods compute more. Times are model time in µs.
+// A place, or `Mark`, is a position with a time. A slice is as much work as is done without letting the page draw.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 import { mergeTimeline, type Timeline } from '../engine/timeline';
@@ -23,7 +24,7 @@ export type PlayedAct = PlacedLine & { copy: PendingRun };
 
 /** How far past its end a run is searched for the next moment. */
 export const MAX_SEARCH_MICROS = 360_000_000;
-/** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
+/** The model time of one slice of that search. The first is short, as a moment is usually near, yet long enough to detect a busy stretch. */
 const MIN_SLICE_MICROS = 5_000_000;
 const MAX_SLICE_MICROS = 20_000_000;
 export type SearchResult = 'found' | 'not-yet' | 'nothing';
@@ -66,14 +67,13 @@ export class Run {
     return run;
   }
 
-  /** The user's acts and the position of the run's end, under their stored names. An unloaded run stays unloaded. */
+  /** For storage: `byHand` is the user's acts as text, and `played` the position of the run's end. An unloaded run stays unloaded. */
   saved(): { byHand: string; played: number } {
     if (this.#loadedSession === null && this.#savedUserActsText !== null)
       return { byHand: this.#savedUserActsText, played: this.#replayEnd };
     return { byHand: this.userActsText(), played: this.timeline.end.position };
   }
 
-  /** An independent copy of the run. */
   fork(): Run {
     const fork = new Run(this.engine, this.story, this.initialActsText, this.session.fork());
     fork.#changes = this.#changes;
@@ -92,7 +92,7 @@ export class Run {
     return this.#loadedSession ?? runToEnd(this.load());
   }
 
-  /** Seeks, because many methods of a session answer for the position of its last board. */
+  /** The session, moved to a position by reading its board there. Many of its methods answer for the last board read. */
   sessionAt(position: number): Session {
     this.session.board(position, emptyViewport);
     return this.session;
@@ -117,9 +117,9 @@ export class Run {
    * does not know which lines belong together, and has one action for each.
    */
   get lastAction(): ActMark | undefined {
-    const last = lastUserAct(this.timeline);
-    const change = this.#changes.findLast(({ position, line }) => line !== null && position < (last?.position ?? 0));
-    return change === undefined ? last : userActsAfter(this.timeline, change.position)[0];
+    const lastAct = lastUserAct(this.timeline);
+    const change = this.#changes.findLast(({ position, line }) => line !== null && position < (lastAct?.position ?? 0));
+    return change === undefined ? lastAct : userActsAfter(this.timeline, change.position)[0];
   }
 
   /** Cached until the position, the viewport or the run changes. */
@@ -140,7 +140,7 @@ export class Run {
     return this.positionAt(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
   }
 
-  /** Limits a time to the span for which the board at `position` is true. Only a reel, which may lack the next one, has a limit. */
+  /** Limits a time to the span in which the board at `position` is valid. Only a reel has such a limit, as it may lack the next board. */
   clampTime(position: number, time: number): number {
     return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
   }
@@ -236,7 +236,7 @@ export class Run {
   *extendInSlices(time: number): Work {
     const { end: start } = this.timeline;
     let progress: RunExtension = { end: start, time: start.time, over: false };
-    // The stride adapts, so that each takes about `UNITS_PER_YIELD` steps.
+    // The stride of model time adapts, so that one round takes about `UNITS_PER_YIELD` steps. It yields its progress in percent.
     for (let strideMicros = 100_000; progress.time < time && !progress.over; ) {
       const { end } = progress;
       progress = this.#extend(end, Math.ceil(Math.min(time, progress.time + strideMicros)));
@@ -255,7 +255,7 @@ export class Run {
     this.#invalidateFrom(oldEnd, progress.over);
   }
 
-  /** Plays one more, longer slice past the end on a fork. The fork replaces the run once its time line `hasNewMoment`. */
+  /** Plays the next slice past the end, on a fork. The fork replaces the run once `hasNewMoment` is true of its time line. */
   searchPastEnd(hasNewMoment: (timeline: Timeline) => boolean): SearchResult {
     const { end } = this.timeline;
     this.#search ??= { session: this.session.fork(), progress: { end, time: end.time, over: false } };
@@ -267,7 +267,7 @@ export class Run {
     }
     const sliceMicros = Math.min(MAX_SLICE_MICROS, Math.max(MIN_SLICE_MICROS, searchedMicros));
     const until = end.time + Math.min(MAX_SEARCH_MICROS, searchedMicros + sliceMicros);
-    // `extendBy` counts from the last step, which may lie before the time that was played.
+    // `extendBy` counts from the last step, which may lie before the time that the search has reached.
     this.#search.progress = this.#callEngine({ until }, () => session.extendBy(until - progress.end.time));
     if (!hasNewMoment(this.#readTimeline(session, end.position))) return 'not-yet';
     // After this swap, cancelling the search frees the old session.

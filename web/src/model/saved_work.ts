@@ -1,5 +1,5 @@
-// All that the user has done on the page, as plain data that outlives a reload. A link has only the run on screen, and is
-// written with a delay. The names of the fields are a stored format.
+// All that the user has done on the page, as plain data that outlives a reload. The page's URL cannot serve for that: it has
+// only the run on screen, and is written with a delay. The names of the fields are a stored format.
 // A branch is one version of the run that the user can return to.
 
 import type { ActMark, Mark } from '../engine/view';
@@ -10,18 +10,19 @@ import type { State } from './state';
 
 /** What a branch has besides its story, its fork point and its run. */
 export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
-  /** The user's actions after the fork, as of when it was left. */
+  /** What the user had done after the fork point when they left the branch. */
   acts: readonly ActMark[];
   /** `at` is where the user left the branch, and `seen` the furthest position that was shown. */
   at: Mark;
   seen: number;
-  /** Made by undo. It is a prefix of another branch, so it is not listed. */
+  /** Made by undo. It is a prefix of another branch, so the list of branches omits it. */
   isPrefix: boolean;
 }
 
 export interface SavedBranch extends BranchFields, ReturnType<Run['saved']> {
+  /** Where the branch forked from its parent. */
   parted: Branch['forkPoint'];
-  /** Indexes into `heads` and `texts`, which most branches share. */
+  /** Indexes into `heads` (a story's name and title) and `texts` (its text) of `SavedBranches`. Most branches share both. */
   head: number;
   text: number;
 }
@@ -40,7 +41,7 @@ export interface SavedWork {
   format: 1;
   branches: SavedBranches;
   view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft' | 'whatIf'>;
-  /** Intents that were still waiting for the engine, with their `kind` under the name `want`. */
+  /** The user's requests (intents) that were still waiting for the engine, with their `kind` under the name `want`. */
   waiting: { want: Intent['kind'] }[];
 }
 

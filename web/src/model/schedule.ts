@@ -56,7 +56,7 @@ export class ScheduleBuilder implements PlaybackSchedule {
     return this;
   }
 
-  /** Appends a pause at a group of moments. */
+  /** Appends a pause at a group: one moment, or several similar ones that are shown as one. */
   hold(group: MomentGroup, wallMs: number): void {
     if (wallMs <= 0) return;
     this.end = group.place;
@@ -67,7 +67,7 @@ export class ScheduleBuilder implements PlaybackSchedule {
 
 const clampFraction = (fraction: number) => Math.min(1, Math.max(0, fraction));
 
-/** Undefined for an empty schedule. */
+/** The point at a wall time. The position of a segment's `to` is reached only at its very end. Undefined for an empty schedule. */
 export function pointAt({ segments }: PlaybackSchedule, wallMs: number): SchedulePoint | undefined {
   const segment = lastWhere(segments, ({ startMs }) => startMs <= wallMs) ?? segments[0];
   if (segment === undefined) return undefined;
@@ -89,8 +89,8 @@ export function wallMsAt(schedule: PlaybackSchedule, place: Mark, when: 'arrivin
   if (segment === undefined) return isLeaving ? 0 : durationMs;
   const { mode, from, to, startMs, endMs } = segment;
   if (mode === 'hold') return isLeaving ? endMs : startMs;
-  const fraction =
-    to.time === from.time ? Number(isAfter(place, from)) : (place.time - from.time) / (to.time - from.time);
+  const isInstant = to.time === from.time;
+  const fraction = isInstant ? Number(isAfter(place, from)) : (place.time - from.time) / (to.time - from.time);
   return startMs + clampFraction(fraction) * (endMs - startMs);
 }
 

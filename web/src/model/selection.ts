@@ -1,4 +1,5 @@
 // Selects entities (things on the board), and opens their menus. Several brokers and controllers can be selected together.
+// The presenter holds the page's state. A target is what a menu is opened for. A server is a broker or a controller.
 
 import { type Entity, sameEntity } from './entity';
 import type { ScreenRect } from './intent';
@@ -7,7 +8,7 @@ import { isServer, type Presenter } from './presenter';
 import type { State } from './state';
 import { isEntity, menuTargetOf, nodeOf, type Target } from './target';
 
-/** Replaces the selection. The inspector opens for it, unless *Why* is open. */
+/** Replaces the selection. The inspector tab opens unless *Why* is open; without a selection it gives way to Events ('happened'). */
 export function select(presenter: Presenter, selected: Entity | null): void {
   let { tab } = presenter.state;
   if (selected !== null && tab !== 'why') tab = 'inspector';
@@ -26,7 +27,7 @@ export function toggleSelected(presenter: Presenter, entity: Entity): void {
   } else select(presenter, entity);
 }
 
-/** Pauses, so that the chosen action applies to the moment that the user saw. Without `at`, an open menu keeps its place. */
+/** Opens a menu beside `at`, or else where the open one is. It pauses, so that the action applies to the moment that the user saw. */
 export function openMenu(presenter: Presenter, player: Player, clicked: Target, at: ScreenRect | null): void {
   const { isAddingToSelection, playing, menu } = presenter.state;
   if (isAddingToSelection && isServer(clicked)) {
@@ -42,7 +43,7 @@ export function openMenu(presenter: Presenter, player: Player, clicked: Target, 
 /** The menu of one of several selected processes applies to all of them. */
 function targetOfClick({ selected, alsoSelected, shown }: State, clicked: Target): Target {
   if (shown === null || !isEntity(clicked)) return clicked;
-  const several = selected === null || alsoSelected.length === 0 ? [] : [selected, ...alsoSelected];
-  if (!several.some((entity) => sameEntity(entity, clicked))) return menuTargetOf(shown.board, clicked);
-  return { kind: 'several', nodes: several.flatMap((entity) => nodeOf(shown.board, entity) ?? []) };
+  const multiSelection = selected === null || alsoSelected.length === 0 ? [] : [selected, ...alsoSelected];
+  if (!multiSelection.some((entity) => sameEntity(entity, clicked))) return menuTargetOf(shown.board, clicked);
+  return { kind: 'several', nodes: multiSelection.flatMap((entity) => nodeOf(shown.board, entity) ?? []) };
 }

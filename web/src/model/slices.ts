@@ -1,5 +1,6 @@
 // Does long work of the engine in slices, so that the page stays responsive, shows the progress and can be stopped.
-// There is at most one job at a time: opening a run, or an action of the user on the current one.
+// There is at most one job at a time: opening a run, or an action of the user on the current one. A `Work` is a generator that yields
+// its progress in percent. A host is the engine or a reel.
 
 import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
@@ -10,8 +11,9 @@ import { freeOnFailure, openSession, UNITS_PER_YIELD, type Work } from './work';
 
 /** Units of work (about one per step) done at once. Ordinary work fits in, so it is synchronous on any machine. */
 const FIRST_SLICE_UNITS = 6_000;
-/** After this many units, the progress tells whether the work can fit into the first slice. */
+/** Work that is below `MIN_SAMPLE_PERCENT` after this many units will not fit into the first slice. */
 const SAMPLE_UNITS = 1_000;
+const MIN_SAMPLE_PERCENT = (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS;
 const SLICE_MS = 20;
 
 export type OpenResult = { run: Run } | { error: StoryError };
@@ -67,7 +69,7 @@ export class SliceRunner {
     this.#forgetJob()?.onStopped?.();
   }
 
-  /** An action depends on the current branches, so the next action cancels it. Returns whether one was under way. */
+  /** Stops the job if it is an action, because a newer action changes the run that it started from. Returns whether it was one. */
   cancelAction(): boolean {
     const isActing = this.#job?.kind === 'action';
     if (isActing) this.stop();
@@ -92,11 +94,11 @@ function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
   for (let units = UNITS_PER_YIELD; ; units += UNITS_PER_YIELD) {
     const progress = work.next();
     if (progress.done || units > FIRST_SLICE_UNITS) return progress;
-    if (units === SAMPLE_UNITS && progress.value < (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS) return progress;
+    if (units === SAMPLE_UNITS && progress.value < MIN_SAMPLE_PERCENT) return progress;
   }
 }
 
-/** Works for `SLICE_MS`. What follows 100 % is a few large pieces, such as drawing, so each of those ends the slice. */
+/** Works for `SLICE_MS`. A yield of 100 % ends the slice at once, because the work that remains then comes in large pieces. */
 function laterSlice<T>(work: Work<T>): IteratorResult<number, T> {
   const deadline = performance.now() + SLICE_MS;
   let progress = work.next(deadline);
@@ -126,7 +128,7 @@ export function* prepareRun(run: Run, time: number): Work {
   yield 100;
 }
 
-/** Unlike a timer, a message is neither delayed when nested nor throttled in a background tab. */
+/** Runs `work` in the browser's next task. Unlike a timer, a message is neither delayed when nested nor throttled in a background tab. */
 export function inNextTask(work: () => void): void {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = () => {

@@ -1,4 +1,4 @@
-// The story lines behind the controls of free play. Each does what an operator would have to do with Kafka.
+// The story lines behind the controls of free play. Each does what an operator would have to do with Kafka. A copy is a replica.
 
 import type { Board, PartitionView } from '../engine/view';
 import { CONNECTION_DELAY_MICROS, FREE_PLAY, FREE_PLAY_TOPIC } from './free_play';
@@ -15,6 +15,7 @@ export interface Stepper {
 }
 
 const PARTITION_LIMIT = 12;
+const FREE_PLAY_BROKERS = 3;
 const act = (...lines: string[]): Intent => ({ kind: 'act', line: lines.join('\n') });
 /** Gives a connection, or all those of a broker, the delay that free play has everywhere. */
 const delayLine = (connection: string) => `slow ${connection} by=${CONNECTION_DELAY_MICROS}us`;
@@ -25,13 +26,13 @@ const targetReplicas = ({ replicas }: PartitionView) =>
 /** The steppers for a topic's partitions, copies and min.insync.replicas. */
 export function topicSteppers(board: Board, topic: string): Stepper[] {
   const partitions = board.partitions.filter((partition) => partition.topic === topic);
-  const last = partitions.at(-1);
-  // Only a large board lists `topics`. It has only some of the partitions, so it gets no steppers.
-  if (last === undefined || board.topics.length > 0) return [];
-  const [first, ...rest] = targetReplicas(last);
+  const lastPartition = partitions.at(-1);
+  // A board lists `topics` only if the cluster is too large to include every partition. Such a cluster gets no steppers.
+  if (lastPartition === undefined || board.topics.length > 0) return [];
+  const [first, ...rest] = targetReplicas(lastPartition);
   const copies = rest.length + 1;
   // Kafka never asks for more replicas in sync than there are.
-  const minIsr = Math.min(copies, last.minInsyncReplicas);
+  const minIsr = Math.min(copies, lastPartition.minInsyncReplicas);
   const setMinIsr = (count: number) => act(`config topic ${topic} min.insync.replicas=${count}`);
   const count = partitions.length;
   // The new partition's replicas are rotated by one, so that another broker leads it.
@@ -53,7 +54,7 @@ function reassignLine(partitions: PartitionView[], replicasOf: (partition: Parti
   return `reassign plan ${partitions.map((partition) => `${partition.name}=${replicasOf(partition)}`).join(' ')}`;
 }
 
-/** Keeps the leader, then the replicas in sync, each in its place in the assignment. */
+/** Shortens the assignment to `copies` replicas, in their old order. It prefers to keep the leader, then the replicas in sync. */
 function withoutFollower(partition: PartitionView, copies: number): number[] {
   const keepPriority = (id: number) => Number(id === partition.leader) + Number(partition.isr.includes(id));
   const byPriority = targetReplicas(partition).sort((a, b) => keepPriority(b) - keepPriority(a));
@@ -63,19 +64,20 @@ function withoutFollower(partition: PartitionView, copies: number): number[] {
 /** A broker holds at most one copy of a partition, so more copies than brokers need another broker. */
 function addCopy({ brokers }: Board, partitions: PartitionView[], copies: number): Intent {
   const ids = brokers.map(({ id }) => id);
-  const added = Math.max(...ids) + 1;
-  const delays = ids.map((id) => delayLine(`b${added}-b${id}`));
-  const setUp = copies > ids.length ? [`add-broker b${added}`, ...delays, `run until b${added} state=running`] : [];
-  const candidates = (partition: PartitionView) => [...new Set([...targetReplicas(partition), ...ids, added])];
+  const newId = Math.max(...ids) + 1;
+  const delays = ids.map((id) => delayLine(`b${newId}-b${id}`));
+  const setUp = copies > ids.length ? [`add-broker b${newId}`, ...delays, `run until b${newId} state=running`] : [];
+  const candidates = (partition: PartitionView) => [...new Set([...targetReplicas(partition), ...ids, newId])];
   const reassignment = reassignLine(partitions, (partition) => candidates(partition).slice(0, copies));
   return act(...setUp, reassignment);
 }
 
-/** Kafka cannot remove a partition, so free play starts again with the remaining ones. Its text has three brokers; more are added. */
+/** Kafka cannot remove a partition, so free play starts again with the remaining ones. This edits free play's story text. */
 function restartWith(partitions: PartitionView[]): Intent {
-  const brokers = Math.max(3, ...partitions.flatMap(targetReplicas));
+  const brokers = Math.max(FREE_PLAY_BROKERS, ...partitions.flatMap(targetReplicas));
   const topic = `assignment=${partitions.map(targetReplicas).join('/')} min.insync.replicas=${partitions[0]?.minInsyncReplicas}`;
-  const delays = Array.from({ length: brokers - 3 }, (_, index) => `${delayLine(`b${index + 4}`)}\n`);
+  const addedIds = Array.from({ length: brokers - FREE_PLAY_BROKERS }, (_, index) => FREE_PLAY_BROKERS + 1 + index);
+  const delays = addedIds.map((id) => `${delayLine(`b${id}`)}\n`);
   const text = FREE_PLAY.replace('brokers=3', `brokers=${brokers}`)
     .replace('assignment=1,2,3 min.insync.replicas=2', topic)
     .replaceAll('value=order', 'value=order partition=0')

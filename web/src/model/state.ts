@@ -1,4 +1,4 @@
-// The page's state. Only the store writes it; every panel reads it.
+// The page's state. Only the store writes it; every panel reads it. An intent is a request of the user to the store.
 
 import type {
   Answer,
@@ -54,16 +54,16 @@ export interface SidePanel {
 export interface ShownRun extends PlaybackPlan, SidePanel {
   board: Board;
   position: number;
-  /** µs, between the time of this position and that of the next. */
+  /** Model time (µs), between the time of this position and that of the next. */
   time: number;
-  /** How far along the playback this place is, and the furthest one that has been shown. */
+  /** The playback time (ms on screen since the start) of this place, and of the furthest place that has been shown. */
   wallMs: number;
   furthestWallMs: number;
   /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
   laneRows: LaneRows;
   lanes: Lanes;
   caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
-  /** Set after an act of the user. `caption` is then made from it. */
+  /** The engine's account of what the user's act has led to, if any. `caption` is then made from it. */
   narration: Narration | null;
   suggestion: Suggestion | null;
   /** The partitions that the caption or the user's last act is about. */
@@ -79,7 +79,7 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
   nextAction: 'step' | 'story' | 'play-on';
 }
 
-/** A menu that is open. */
+/** A menu that is open: `target` is what was clicked, and `at` the rectangle that the menu appears beside. */
 export interface OpenMenu {
   target: Target;
   at: ScreenRect | null;
@@ -94,7 +94,7 @@ export class State {
   commands: CommandListing[] = [];
   /** The kinds of traffic that a network fault can be limited to. */
   trafficKinds: string[] = [];
-  /** The statement of each Kafka rule that an event follows, and the rules that can be switched off. */
+  /** Kafka's rules: `statement` has the wording of those that events follow, and `switches` those that can be switched off. */
   rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
   story: StoryHead | null = null;
   shown: ShownRun | null = null;
@@ -113,7 +113,7 @@ export class State {
   isOpenedAtSetup = false;
   isFromLink = false;
   selected: Entity | null = null;
-  /** Brokers and controllers selected together with it, to act on all. */
+  /** Brokers and controllers selected in addition to `selected`, so that one act applies to all. */
   alsoSelected: readonly Entity[] = [];
   /** The next process that is chosen on the stage is selected as well, instead of opening its menu. */
   isAddingToSelection = false;
@@ -123,12 +123,12 @@ export class State {
   openPartition: string | null = null;
   /** How far the time line's list of partitions is scrolled, in rows. */
   firstLane = 0;
-  /** The details: lanes in the time bar, and the panels beside the picture. */
+  /** Whether the time bar is expanded to show its lanes, and whether the panel beside the picture is open. */
   lanesOpen = false;
   sideOpen = false;
   /** Whether the overview of all partitions is shown; null until the user chooses. */
   overview: boolean | null = null;
-  /** The stage's layer of offsets, metadata and single messages. */
+  /** Whether the stage shows its layer of offsets, metadata and single messages. */
   internals = false;
   menu: OpenMenu | null = null;
   /** What was put into menus' forms; it stays when a menu closes. */
@@ -137,7 +137,7 @@ export class State {
   /** The rule whose popover is open, and its anchor. */
   rule: { name: string; at: ScreenRect } | null = null;
   ledger: OpenLedger | null = null;
-  /** The runs that the user can go to, including the one on screen. */
+  /** The versions of the run that the user can return to, including the one on screen. */
   branches: Branch[] = [];
   /** The ids of the branch on screen, and of the one of the same story that was shown before it. */
   currentBranch: number | null = null;
@@ -159,12 +159,12 @@ export class State {
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen = false;
   pasted: PastedContent | null = null;
-  /** The run is compared with a changed one, in the place of the stage. */
+  /** Set while the run is compared with a changed one, in the place of the stage. */
   whatIf: WhatIfRequest | null = null;
   shareOpen = false;
-  /** The dialog that changes the run as a whole is open. */
+  /** The open dialog for editing the settings or the story's text. Null if it is closed. */
   editing: Editing | null = null;
-  /** Whether the stage draws messages that carry no news, and marks how far each log is flushed. */
+  /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
   idleMessages = false;
   diskLayer = false;
   reducedMotion = false;
@@ -172,7 +172,7 @@ export class State {
   isWaitingForDownload = false;
   /** How many of the waiting intents are acts. */
   actsWaiting = 0;
-  /** A part of the page that the user waits for. */
+  /** The part of the page that is being downloaded while the user waits. */
   loadingPart: LazyPart | null = null;
   /** The progress of a long computation; null if there is none. */
   progressPercent: number | null = null;

@@ -1,6 +1,7 @@
 // The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
 // panics, it rebuilds the run.
-// An intent is a request of the user. A host is the engine or a reel; `host.reel` is defined only while a reel stands in for it.
+// An intent is a request of the user. A host is the engine or a reel; `host.reel` is defined only while a reel stands in for the
+// engine. The handover queues the intents that a reel cannot serve until the engine takes over. `shown` is the run on screen.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
@@ -86,7 +87,7 @@ export class Store {
     return this.#withPanicRecovery(() => this.#presenter.run?.session.text()) ?? null;
   }
 
-  /** Whether the story is somebody's own cluster, whose names must not reach a link unasked. */
+  /** Whether the story has names from a pasted cluster. They may be put into a link only with the user's consent. */
   get showsPastedNames(): boolean {
     return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
   }
@@ -98,14 +99,13 @@ export class Store {
     return this.#withPanicRecovery(() => query(run, state)) ?? null;
   }
 
-  /** The picture needs another part of the board. */
+  /** Sets which part of the board the picture needs, and reads that part. */
   setViewport(viewport: Viewport): void {
     if (this.#presenter.viewport === viewport) return;
     this.#presenter.viewport = viewport;
     this.refresh();
   }
 
-  /** Reads the current position from the engine again. */
   refresh(): void {
     this.#withPanicRecovery(() => this.#presenter.refresh());
   }
@@ -143,13 +143,13 @@ export class Store {
     if (this.#presenter.host.reel !== undefined) this.#presenter.set({ isWaitingForDownload: true });
   }
 
-  /** What was asked for could not be downloaded. The run on screen stays. */
+  /** Reports a failed download. The run on screen stays. */
   downloadFailed(problem: Problem, retry: () => void): void {
     this.#presenter.set({ isWaitingForDownload: false, loadingPart: null });
     this.#presenter.showProblem(problem, retry);
   }
 
-  /** Null if nothing would be lost by a reload. */
+  /** What the user has done, for storage. Null if nothing would be lost by a reload. */
   savedWork(): SavedWork | null {
     const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.saved()) : null;
     if (!branches) return null;
@@ -159,7 +159,7 @@ export class Store {
     return { format: 1, branches, view, waiting };
   }
 
-  /** Needs the engine. `onFailed` is called if that cannot play the work any more. */
+  /** Restores saved work; the engine must have loaded. `onFailed` is called if the engine can no longer replay it. */
   restore(work: SavedWork, onFailed: () => void): void {
     const onDone = (isRestored: boolean) => {
       if (!isRestored) return onFailed();
@@ -178,7 +178,7 @@ export class Store {
     return this.#withPanicRecovery(() => this.#actions.actInSlices(...act)) ?? false;
   }
 
-  /** Runs another text and keeps the current run as a branch. Resolves to its error, if any; never, if the user stops it. */
+  /** Runs another text and keeps the current run as a branch. Resolves to its error or null. It never resolves if the user stops it. */
   rerun(source: RunSource, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
     return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(source, story, at, resolve)));
   }
@@ -208,7 +208,7 @@ export class Store {
     this.#takeOverIfDue();
   }
 
-  /** Free play's recorded first acts have loaded. Sends the waiting intents again, as the reel may now serve them. */
+  /** Called when the reel has loaded precomputed results of free play's first acts. Resends the waiting intents, which it may now serve. */
   recordedActsLoaded(): void {
     if (this.state.actsWaiting === 0 || !this.state.isWaitingForDownload) return;
     this.#withPanicRecovery(() => {
@@ -287,7 +287,7 @@ export class Store {
     story: ({ listing }) => this.#stories.open({ name: listing.name }),
     'own-story': (story) => this.#stories.open(story),
     'free-play': ({ text = FREE_PLAY }) => {
-      this.#player.waitsForReader = true;
+      this.#player.pausesAtSuggestion = true;
       this.#stories.open({ text, isFreePlay: true });
     },
     'stop-opening': () => this.#stories.stop(),
@@ -328,8 +328,8 @@ export class Store {
       this.#setAndPauseIf(playing !== null, { whatIf, menu: null, hasInteracted: true }),
   };
 
-  #setAndPauseIf(pauses: boolean, change: Partial<State>): void {
-    if (pauses) this.#player.pause();
+  #setAndPauseIf(shouldPause: boolean, change: Partial<State>): void {
+    if (shouldPause) this.#player.pause();
     this.#presenter.set(change);
   }
 
@@ -345,8 +345,8 @@ export class Store {
     if (action.kind === 'stories') this.send({ kind: 'find-story', open: true });
     else if (action.kind === 'line') this.send({ kind: 'act', line: action.line });
     else {
-      // The suggestion to risk a record is followed by one to crash the leader in time.
-      if (action.acks === '1') this.#player.waitsForReader = true;
+      // After a record is sent with acks=1, playback must pause for the next suggestion: to crash the leader before it is copied.
+      if (action.acks === '1') this.#player.pausesAtSuggestion = true;
       this.send({ kind: 'draft', change: { acks: action.acks } });
       this.send({ kind: 'send-record', partition: action.partition });
     }
@@ -354,15 +354,15 @@ export class Store {
 
   // ── reel and engine ──
 
-  /** The act runs where it was recorded, so that the engine later computes the very run that the user has seen. */
+  /** Runs an act that the reel has precomputed, at the place where it was recorded, so that the engine later computes the same run. */
   #actOnReel(intent: Intent, place: Mark): void {
-    // The reel may have been waiting at its end, from which the act leads away.
+    // A queued request to play past the reel's end is dropped, because the act leaves that place.
     const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-on');
     this.#player.goTo(place);
     // Forget the idle seconds that were watched beyond this place, so that they are not kept as a branch.
     this.#presenter.furthestPosition = place.position;
     this.#handle(intent);
-    for (const other of queued) this.send(other);
+    for (const queuedIntent of queued) this.send(queuedIntent);
     this.#presenter.host.reel?.requestEngine();
   }
 
@@ -384,7 +384,7 @@ export class Store {
 
   #takeOverIfDue(): void {
     const host = this.#handover.loadedEngine;
-    if (host === null || !this.#handover.isDue) return;
+    if (host === null || !this.#handover.isTakeOverDue) return;
     this.#useHost(host);
     this.#withPanicRecovery(() => {
       for (const intent of this.#handover.takeOver(host)) this.#handle(intent);

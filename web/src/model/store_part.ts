@@ -1,4 +1,5 @@
-// The base class of the parts of the store that open or change a run.
+// The base class of the parts of the store that open or change a run. The presenter holds the state, the player moves through
+// the run, `branches` has the versions of the run that the user can return to, and `slices` does long computations in pieces.
 
 import type { Engine } from '../engine/engine';
 import type { Problem } from '../text/problem';
@@ -38,10 +39,10 @@ export class StorePart {
     this.presenter.state = { ...initialState, stories, commands, trafficKinds, rules, ...view, ...change };
   }
 
-  /** Sets the initial values of the produce form. */
+  /** Sets the initial values of the produce form, whose content is the draft. */
   protected prefillDraft(): void {
     const { draft, shown } = this.presenter.state;
-    // Without a key, the records of free play are called by letters.
+    // Free play leaves the key empty, because records without a key are labelled with letters there.
     const [key, acks] = shown?.isFreePlay ? ['', 'all' as const] : ['ord-1045', acksInUse(shown?.board) ?? 'all'];
     this.presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
   }

@@ -1,5 +1,5 @@
-// Opens a story by name or text, at a given moment. A moment is written as in the element's attribute `at`: a time since the
-// story's begin (`3.2s`, `450ms`) or the id of a caption.
+// Opens a story by name or text, at a given place (a position with a time). The place is written as in the element's attribute `at`:
+// a time since the story's begin (`3.2s`, `450ms`) or the id of a caption.
 
 import type { Mark } from '../engine/view';
 import { pageWords } from '../text/page';
@@ -34,6 +34,7 @@ export class StoryOpener extends StorePart {
     } else this.#openText(text, { name: null, title, summary: '', ...(level !== undefined && { level }) }, at);
   }
 
+  /** A null `name` means the first shipped story. */
   #openShipped(name: string | null, at: string | null): void {
     const { engine, storyLibrary } = this.presenter.host;
     if (storyLibrary?.needsDownload(name)) {
@@ -70,7 +71,7 @@ export class StoryOpener extends StorePart {
     this.prefillDraft();
   }
 
-  /** Goes to a moment of the story on screen; stays where it is if there is no such moment. */
+  /** Goes to the place that `at` names in the story on screen. Does nothing if there is no such place. */
   goTo(at: string): void {
     const { run } = this.presenter;
     const place = run && parsePlace(run, at);
@@ -79,7 +80,7 @@ export class StoryOpener extends StorePart {
     this.#showAt(run, place, at);
   }
 
-  /** A reel may have only a position near the requested moment. The engine then goes to the exact one when it takes over. */
+  /** A reel may have only a position near the requested place. The engine then goes to the exact one when it takes over. */
   #showAt(run: Run, place: Mark, at: string | null): void {
     this.presenter.showAt(place);
     this.presenter.afterHandover = null;

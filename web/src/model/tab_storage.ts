@@ -1,9 +1,9 @@
-// What outlives a reload: JSON values in the storage of the browser's tab. Only the playground's own page has one.
+// Keeps JSON values in the browser tab's session storage, so that they outlive a reload. Embeds do not use it.
 
 export interface TabStorage {
   /** Null if there is no such value. The caller checks its shape. */
   read(key: string): unknown;
-  /** Null removes the value. False if the browser refuses. */
+  /** Null removes the value. Returns false if the browser refuses to store a value; a removal always counts as done. */
   write(key: string, value: unknown): boolean;
 }
 

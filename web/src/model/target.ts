@@ -13,7 +13,7 @@ export type Target =
 
 export const isEntity = (target: Target): target is Entity => !['several', 'cluster', 'rack'].includes(target.kind);
 
-/** The menu of a message or parked request is that of its connection. */
+/** The menu of a message, or of a parked request (one that waits at a broker), is that of its connection. */
 export function menuTargetOf(board: Board, target: Target): Target {
   if (target.kind === 'message') {
     const message = board.messages.find(({ key }) => key === target.key);
@@ -25,7 +25,7 @@ export function menuTargetOf(board: Board, target: Target): Target {
   return to ? { kind: 'connection', from: parked.from, to } : target;
 }
 
-/** Null if the target is not a process. */
+/** The name of the target's process. Null if the target is not a process. */
 export function nodeOf(board: Board, target: Target): string | null {
   if (target.kind === 'broker') return board.brokers.find(({ id }) => id === target.id)?.node ?? null;
   return 'node' in target ? target.node : null;

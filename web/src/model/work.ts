@@ -3,8 +3,8 @@
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 
 /**
- * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. Given a deadline on the clock of
- * `performance.now()`, it may work until then without yielding. If it is ended early, it frees what it holds.
+ * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. If `next()` passes it a deadline on the
+ * clock of `performance.now()`, it may work until then without yielding. If it is ended early, it frees what it holds.
  */
 export type Work<T = void> = Generator<number, T, number | undefined>;
 
@@ -19,32 +19,32 @@ export function runToEnd<T>(work: Work<T>): T {
 }
 
 /** Does work on an object in the engine's memory, and frees the object if the work fails or is stopped. */
-export function* freeOnFailure<T extends { free(): void }>(held: T, work: Iterable<number>): Work<T> {
+export function* freeOnFailure<T extends { free(): void }>(resource: T, work: Iterable<number>): Work<T> {
   let mustFree = true;
   try {
     yield* work;
     mustFree = false;
-    return held;
+    return resource;
   } catch (error) {
     // An engine that has panicked cannot free anything.
     mustFree = isStoryError(error);
     throw error;
   } finally {
-    if (mustFree) held.free();
+    if (mustFree) resource.free();
   }
 }
 
-/** A reel has nothing to compute, and opens at once. */
+/** Opens a session on a story. A reel has no `startOpening`, as it has nothing to compute, and opens at once. */
 export function* openSession(engine: Engine, request: Parameters<Engine['open']>): Work<Session> {
   const pending = engine.startOpening?.(...request);
-  return pending === undefined ? engine.open(...request) : (yield* complete(pending)).finish();
+  return pending === undefined ? engine.open(...request) : (yield* playToEnd(pending)).finish();
 }
 
 /** Plays a line on a copy of the session, for `Session.finishAct`. */
 export const playOnCopy = (session: Session, position: number, line: string): Work<PendingRun> =>
-  complete(session.startAct(position, line));
+  playToEnd(session.startAct(position, line));
 
-const complete = (pending: PendingRun) => freeOnFailure(pending, advance(pending));
+const playToEnd = (pending: PendingRun) => freeOnFailure(pending, advance(pending));
 
 function* advance(pending: PendingRun): Work {
   let deadline: number | undefined;
@@ -55,10 +55,10 @@ function* advance(pending: PendingRun): Work {
 /** Computes the run up to `position`, or to its end if that comes first. */
 export function* computeUpTo(session: Session, position: number): Work {
   if (position === 0) return;
-  // Reaching position 0 computes nothing, and tells where the run ends.
-  let played = session.extendToPosition(0);
-  while (played.end.position < position && !played.over) {
-    played = session.extendToPosition(Math.min(position, played.end.position + UNITS_PER_YIELD));
-    yield Math.floor((100 * played.end.position) / position);
+  // Extending to position 0 computes nothing; it only reports where the run now ends.
+  let extension = session.extendToPosition(0);
+  while (extension.end.position < position && !extension.over) {
+    extension = session.extendToPosition(Math.min(position, extension.end.position + UNITS_PER_YIELD));
+    yield Math.floor((100 * extension.end.position) / position);
   }
 }

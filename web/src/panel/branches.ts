@@ -1,5 +1,5 @@
 // The buttons for undo and redo, and the list of branches. A branch is a version of the run that the user can return to.
-// Acting in the past starts a new one.
+// Acting in the past starts a new one. The compare button switches to the branch that was shown before. The page calls branches runs.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory } from '../model/branch';
@@ -16,8 +16,8 @@ const MIN_NAME_FIELD_CHARACTERS = 8;
 export function branchControls(state: State, send: Send): OptionalTemplate {
   const { branches, currentBranch, comparedBranch, actToUndo, branchToRedo, story } = state;
   if (actToUndo === null && branches.length < 2) return nothing;
-  const other = branches.find(({ id }) => id === comparedBranch);
-  const canCompare = other !== undefined && other.id !== currentBranch && isSameStory(other.story, story);
+  const previous = branches.find(({ id }) => id === comparedBranch);
+  const canCompare = previous !== undefined && previous.id !== currentBranch && isSameStory(previous.story, story);
   const historyButton = (name: keyof typeof SHORTCUTS, intent: Intent, detail = '') =>
     html`<button type="button" class="quiet-button with-icon" aria-keyshortcuts=${SHORTCUTS[name] ?? nothing}
       title=${SHORTCUTS[name]?.replaceAll('+', ' ') ?? words.compareTitle} @click=${() => send(intent)}>
@@ -25,7 +25,7 @@ export function branchControls(state: State, send: Send): OptionalTemplate {
   return html`<div class="past" part="past">
     ${branches.length < 2 ? nothing : branchList(state, send)}
     <div class="past-ways">
-      ${canCompare ? historyButton('compare', { kind: 'return-to', branch: other.id }, runName(other)) : nothing}
+      ${canCompare ? historyButton('compare', { kind: 'return-to', branch: previous.id }, runName(previous)) : nothing}
       ${actToUndo === null ? nothing : historyButton('undo', { kind: 'undo' }, actToUndo.label)}
       ${branchToRedo === null ? nothing : historyButton('redo', { kind: 'redo' })}
     </div>
@@ -50,9 +50,9 @@ function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
   const isCurrent = id === state.currentBranch;
   const parent = state.branches.find(({ id }) => id === forkPoint?.from);
   const parentName = parent === undefined ? words.originalName : runName(parent);
-  const origin = forkPoint === null ? words.originalDescription : words.forkedFrom(parentName, forkPoint.time);
-  const title = story?.title ? storyTitle(story.title) : pageWords.ownStory;
-  const storyNote = isSameStory(story, state.story) ? '' : `${words.fromOtherStory(title)}, `;
+  const originNote = forkPoint === null ? words.originalDescription : words.forkedFrom(parentName, forkPoint.time);
+  const storyName = story?.title ? storyTitle(story.title) : pageWords.ownStory;
+  const storyNote = isSameStory(story, state.story) ? '' : `${words.fromOtherStory(storyName)}, `;
   const rename = (event: Event) => {
     const { value } = event.target as HTMLInputElement;
     send({ kind: 'rename', branch: id, title: value === name ? (branch.title ?? '') : value });
@@ -60,7 +60,7 @@ function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
   const goToButton = html`<button type="button" class="quiet-button" aria-label=${words.goToNamed(name)} @click=${() => send({ kind: 'return-to', branch: id })}>${words.goTo}</button>`;
   return html`<li class=${isCurrent ? 'here' : ''}>
     <span class="branch-words"><input class="branch-name" aria-label=${words.nameField(name)} .value=${name} maxlength="80" size=${Math.max(MIN_NAME_FIELD_CHARACTERS, name.length)} @change=${rename} />
-      <span class="quiet">${storyNote}${origin}${words.laterActs(branch.laterActCount)}</span></span>
+      <span class="quiet">${storyNote}${originNote}${words.laterActs(branch.laterActCount)}</span></span>
     ${isCurrent ? html`<span class="quiet">${words.isCurrent}</span>` : goToButton}
   </li>`;
 }

@@ -1,4 +1,5 @@
 // The caption above the stage: a headline, an explanation, the buttons that continue, and why playback has stopped.
+// `shown` is the run on screen. A stop is where *Next* leads. A suggestion is an act that free play offers to try.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -25,7 +26,7 @@ export function caption(state: StateWithRun, send: Send): TemplateResult {
   </section>`;
 }
 
-/** In a story this goes to the next step. In free play it carries out the engine's suggestion, if there is one. */
+/** In a story this plays to the next stop. In free play it carries out the engine's suggestion, if there is one. */
 export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
   const label = nextButtonLabel(state);
   const className = state.shown.isFreePlay ? 'primary try' : 'primary';
@@ -46,9 +47,9 @@ function secondaryButton(shown: ShownRun, send: Send): OptionalTemplate {
   if (suggestion?.pauses)
     return button(words.letItCopy, () => send({ kind: 'play', direction: 'forwards' }), 'plain suggestion');
   const pastActs = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
-  const hasReachedFirst = [...pastActs, ...actsUntilNextStop(shown, position)].some(describeProcessAct);
+  const isFirstProcessActReached = [...pastActs, ...actsUntilNextStop(shown, position)].some(describeProcessAct);
   const act = actsAfterNextStop(shown, position).find(describeProcessAct);
-  if (act === undefined || hasReachedFirst) return nothing;
+  if (act === undefined || isFirstProcessActReached) return nothing;
   const skip = () => send({ kind: 'go', position: act.position, time: act.time });
   return button(words.skipTo(describeProcessAct(act) ?? ''), skip, 'plain suggestion');
 }

@@ -28,15 +28,15 @@ export function consolePanel({ shown, console: view }: State, send: Send): unkno
       ${closeButton(() => send({ kind: 'close-console' }), words.close)}
     </div>
     ${toolBar(view, shown, send)}
-    ${isTerminal ? nothing : liveOutput(view.tool, outputs)}
+    ${isTerminal ? nothing : toolOutput(view.tool, outputs)}
     <p class="meaning" role="status">${view.status ?? (isTerminal ? '' : hint(view.tool, outputs))}</p>
     <div class="terminal"></div>
   </section>`;
 }
 
-function liveOutput(tool: Tool, outputs: readonly Printed[]): TemplateResult {
-  const transcriptEntry = ({ command, spans, done }: Printed) =>
-    html`<b class="ran">${command}</b>${'\n'}${explainedOutput(spans)}${done ? nothing : html`<i class="quiet">${words.waiting}</i>${'\n'}`}`;
+function toolOutput(tool: Tool, outputs: readonly Printed[]): TemplateResult {
+  const transcriptEntry = ({ command, spans, done: hasFinished }: Printed) =>
+    html`<b class="ran">${command}</b>${'\n'}${explainedOutput(spans)}${hasFinished ? nothing : html`<i class="quiet">${words.waiting}</i>${'\n'}`}`;
   const content =
     tool === 'ran' ? outputs.map(transcriptEntry) : explainedOutput(outputs.flatMap(({ spans }) => spans));
   return html`${tool === 'ran' ? nothing : html`<code class="prompt">$ ${outputs[0]?.command}</code>`}
@@ -54,7 +54,7 @@ function hint(tool: Tool, outputs: readonly Printed[]): string {
 const COMMON_TOOLS: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
 const TOOLS_WITH_TOPIC: readonly Tool[] = ['describe', 'get-offsets', 'reassign generate'];
 
-/** The tools that have something to show, and the options of the chosen one. */
+/** The tools that have something to show, and the options of the chosen one. In a drop-down, '' stands for no choice. */
 function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, send: Send): TemplateResult {
   const changeView = (change: Partial<OpenConsole>) =>
     send({ kind: 'console', view: { ...view, ...change, status: null } });
@@ -72,17 +72,17 @@ function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, sen
   const others = tools.filter(([tool]) => !COMMON_TOOLS.includes(tool));
   const topics = TOOLS_WITH_TOPIC.includes(view.tool) ? topicsOf(timeline.partitions) : [];
   const clients = clientsOf(board, view.tool);
-  const options = Object.entries(toolOptions[view.tool] ?? {});
+  const optionsOfTool = Object.entries(toolOptions[view.tool] ?? {});
   return html`<div class="console-tools">
     ${choiceButtons(words.tool, common, [view.tool], choose)}
     ${dropDown(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(view.tool) ? '' : view.tool, choose)}
     ${topics.length > 1 ? dropDown(words.topic, [['', words.everyTopic], ...asOptions(topics)], view.topic ?? '', (topic) => changeView({ topic: topic || null })) : nothing}
     ${clients.length > 1 ? dropDown(words.client, asOptions(clients), view.client ?? clients[0] ?? '', (client) => changeView({ client })) : nothing}
-    ${options.length > 0 ? dropDown(words.option, options, view.option, (option) => changeView({ option })) : nothing}
+    ${optionsOfTool.length > 0 ? dropDown(words.option, optionsOfTool, view.option, (option) => changeView({ option })) : nothing}
   </div>`;
 }
 
-/** Each span that has a meaning is a button. There is no whitespace between the spans: together they are the exact output. */
+/** Draws a tool's output. Each span of it that has an explanation (`meaning`) is a button. No whitespace is added between spans. */
 export function explainedOutput(spans: readonly OutputSpan[]): (string | TemplateResult)[] {
   const field = (text: string, meaning: string) =>
     html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${text}</button>`;

@@ -13,7 +13,6 @@ export type OptionalTemplate = TemplateResult | typeof nothing;
 export type StateWithRun = State & { shown: ShownRun };
 export type Options<Value extends string> = readonly (readonly [value: Value, label: string])[];
 
-/** Options that are labelled with their own values. */
 export const asOptions = <Value extends string>(values: readonly Value[]): Options<Value> =>
   values.map((value) => [value, value]);
 
@@ -42,8 +41,8 @@ export function button(label: unknown, onClick: (event: Event) => void, classNam
   return html`<button type="button" class=${className} @click=${onClick}>${label}</button>`;
 }
 
-export function iconButton(name: Icon, label: string, onClick: (event: Event) => void, style = 'plain icon-button') {
-  return html`<button type="button" class=${style} aria-label=${label} title=${label} @click=${onClick}>${icon(name)}</button>`;
+export function iconButton(name: Icon, label: string, onClick: (event: Event) => void, css = 'plain icon-button') {
+  return html`<button type="button" class=${css} aria-label=${label} title=${label} @click=${onClick}>${icon(name)}</button>`;
 }
 
 export const closeButton = (onClick: (event: Event) => void, label: string = pageWords.close) =>
@@ -62,8 +61,8 @@ export function choiceButtons<Value extends string>(
 }
 
 /** Choice buttons under a visible label. */
-export const choiceField: typeof choiceButtons = (label, ...choice) =>
-  html`<div class="field"><span aria-hidden="true">${label}</span>${choiceButtons(label, ...choice)}</div>`;
+export const choiceField: typeof choiceButtons = (label, ...otherArguments) =>
+  html`<div class="field"><span aria-hidden="true">${label}</span>${choiceButtons(label, ...otherArguments)}</div>`;
 
 /** A drop-down list that takes the same arguments as `choiceButtons`, but has only one chosen value. */
 export function dropDown<Value extends string>(
@@ -103,13 +102,13 @@ export function tabList<T extends string>(label: string, tabs: Options<T>, chose
 
 /** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
 export function placeNear(element: HTMLElement, anchor: ScreenRect): void {
-  const [gap, margin] = [4, 8];
+  const [gapPx, marginPx] = [4, 8];
   const { width, height } = element.getBoundingClientRect();
-  const [maxLeft, maxTop] = [innerWidth - width - margin, innerHeight - height - margin];
-  const top = [anchor.bottom + gap, anchor.top - gap - height].find((top) => top >= margin && top <= maxTop);
-  const left = top === undefined ? anchor.right + margin : anchor.left;
-  element.style.setProperty('--left', `${Math.max(margin, Math.min(left, maxLeft))}px`);
-  element.style.setProperty('--top', `${top ?? Math.max(margin, maxTop)}px`);
+  const [maxLeft, maxTop] = [innerWidth - width - marginPx, innerHeight - height - marginPx];
+  const top = [anchor.bottom + gapPx, anchor.top - gapPx - height].find((top) => top >= marginPx && top <= maxTop);
+  const left = top === undefined ? anchor.right + marginPx : anchor.left;
+  element.style.setProperty('--left', `${Math.max(marginPx, Math.min(left, maxLeft))}px`);
+  element.style.setProperty('--top', `${top ?? Math.max(marginPx, maxTop)}px`);
 }
 
 const lastInputs = new WeakMap<Element, unknown[]>();
@@ -119,7 +118,7 @@ export function whenChanged<T extends Element = HTMLElement>(inputs: unknown[], 
   return ref((element) => {
     if (!element || lastInputs.get(element)?.every((input, i) => input === inputs[i])) return;
     lastInputs.set(element, inputs);
-    // Lit has not finished the element yet, nor put it into the page.
+    // Wait a microtask, because Lit has neither finished the element yet nor put it into the page.
     queueMicrotask(() => element.isConnected && action(element as T));
   });
 }

@@ -6,5 +6,6 @@ export function saveFile(name: string, content: string | Blob, type: string): vo
   link.href = address;
   link.download = name;
   link.click();
+  // The browser reads the blob some time after the click, so its address stays valid for a minute.
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }

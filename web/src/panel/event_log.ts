@@ -1,4 +1,5 @@
-// The Events tab: the log of what has happened. The newest events are emphasised, and those of other partitions name them.
+// The Events tab: the log of what has happened. The newest events are emphasised, and an event of another partition
+// than the one in view carries that partition's name. A glossary term opens its definition only where it first occurs.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -26,7 +27,7 @@ export function eventLog(state: StateWithRun, send: Send): TemplateResult {
 function logLines(shown: ShownRun, currentPartition: string | undefined, send: Send): TemplateResult {
   if (shown.log.length === 0) return html`<p class="quiet">${words.empty}</p>`;
   const markedTerms = new Set<Term>();
-  const item = ({ position, lastPosition, time, message, rule, refused, partition }: LogLine) => {
+  const lineItem = ({ position, lastPosition, time, message, rule, refused, partition }: LogLine) => {
     const ruleButton = html`<button type="button" class="plain rule-sign" aria-haspopup="dialog" aria-label=${words.showRule} title=${words.showRule}
       @click=${(event: Event) => send({ kind: 'rule', rule: { name: rule, at: controlRect(event) } })}>§</button>`;
     const whyButton = html`<button type="button" class="plain ask-here" aria-label=${words.whyRefused}
@@ -37,5 +38,5 @@ function logLines(shown: ShownRun, currentPartition: string | undefined, send: S
       <span>${withTerms(say(message), markedTerms)}${ruleButton}${refused ? whyButton : nothing}${isOfOtherPartition ? html` <code>${partition}</code>` : nothing}</span>
     </li>`;
   };
-  return html`<ol class="log-lines">${shown.log.map(item)}</ol>`;
+  return html`<ol class="log-lines">${shown.log.map(lineItem)}</ol>`;
 }

@@ -17,21 +17,21 @@ export function inspectorPanel(state: StateWithRun, send: Send): unknown {
   if (selected === null) return nothing;
   const { inspection = null, questions = [] } = shown.inspectorContent ?? {};
   const isEngineLoaded = shown.inspectorContent !== null;
-  const isGone = isEngineLoaded && inspection === null;
+  const isSelectionGone = isEngineLoaded && inspection === null;
   const menuButton = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
     @click=${(event: Event) => send({ kind: 'menu', target: selected, at: controlRect(event) })}>${menuWords.actions} …</button>`;
-  const placeholder = html`<p class="quiet">${isGone ? inspectorWords.doesNotExist : inspectorWords.needsEngine}</p>`;
+  const placeholder = html`<p class="quiet">${isSelectionGone ? inspectorWords.doesNotExist : inspectorWords.needsEngine}</p>`;
   return html`<section class="inspector ${tabVisibilityClass(state, 'inspector')}" part="inspector" aria-labelledby="inspector-title">
     <h3 id="inspector-title">${say(inspection?.title ?? pageWords.tabs.inspector)}</h3>
     <div class="inspector-actions">
-      ${isGone ? nothing : menuButton}${button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }))}
+      ${isSelectionGone ? nothing : menuButton}${button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }))}
     </div>
-    ${inspection === null ? placeholder : [details(inspection, questionButtons(questions, send)), jmxMetrics(shown.metrics)]}
+    ${inspection === null ? placeholder : [inspectionDetails(inspection, questionButtons(questions, send)), jmxMetrics(shown.metrics)]}
   </section>`;
 }
 
-/** A field's name opens its definition in the glossary. Other terms do so where they first occur. */
-function details({ notes, sections }: Inspection, questions: unknown): TemplateResult {
+/** The notes and fields. A field's name opens its glossary entry; any other term does so only once, which `markedTerms` tracks. */
+function inspectionDetails({ notes, sections }: Inspection, questions: unknown): TemplateResult {
   const allFields = sections.flatMap(({ fields }) => fields);
   const markedTerms = new Set(allFields.flatMap(({ name }) => findTerm(say(name)) ?? []));
   const field = ({ name, value, meaning }: Field) => {

@@ -1,4 +1,4 @@
-// Keyboard shortcuts that work anywhere in the playground, except in text fields.
+// Keyboard shortcuts that work anywhere in the playground, except in text fields. A key sends an intent (a request) to the store.
 
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
@@ -14,10 +14,10 @@ const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
   ArrowUp: 'back',
 };
 
-/** Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview, a broker's internals, popovers. */
+/** Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview (`.ov`), broker details, popovers. */
 const KEY_USING_ELEMENTS = 'select, .side, .console, .ledger, .ov, .st-internals, [popover]';
 
-/** Moves the story to its next or previous step if `event` is a clicker's key that the focused element does not use. */
+/** Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not use. */
 export function handleClickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
   const kind = CLICKER_KEYS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;
@@ -25,8 +25,8 @@ export function handleClickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: 
   const isStageReplaced = clusterOpen || whatIf?.change === null;
   if (kind === undefined || isStageReplaced || event.defaultPrevented || hasModifier) return;
   // Inputs such as sliders use the arrows, but leave Page Up and Page Down to the remote.
-  const excluded = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
-  if ((event.target as Element).closest(excluded) !== null) return;
+  const keyUsers = event.key.startsWith('Arrow') ? `${KEY_USING_ELEMENTS}, input` : KEY_USING_ELEMENTS;
+  if ((event.target as Element).closest(keyUsers) !== null) return;
   event.preventDefault();
   send({ kind });
 }
@@ -44,7 +44,7 @@ export function handleShortcut(event: KeyboardEvent, state: State, send: Send): 
   if (isFullPage) handleClickerKey(event, state, send);
   const intent = intentOf(event, state);
   if (intent === null) return;
-  // This also keeps the key from the page around the element.
+  // This also tells the page around an embed that the key has been handled.
   event.preventDefault();
   send(intent);
 }

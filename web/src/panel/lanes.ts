@@ -1,6 +1,6 @@
-// The lanes of the expanded time line. A lane is one horizontal row. The open partition has lanes for its leader, ISR, offsets
-// and clients; every other partition has one thin lane. A band is a stretch during which the leader or the ISR stays the same,
-// and a mark is the symbol of one event.
+// The lanes of the expanded time line. A lane is one horizontal row. The open partition, which the user is looking at, has lanes
+// for its leader, ISR, offsets and clients; every other partition has one thin lane. A band is a stretch during which
+// the leader or the ISR stays the same. A `LaneMark` is the symbol of one event; the engine's `Mark` is a position with a time.
 // The x axis is playback time, so a wait that playback shortens is short here too. An x is a share of the width, from 0 to 1.
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
@@ -24,6 +24,7 @@ const BAND = { height: 14, textX: 6, textY: 10.5 };
 const THIN_LANE = { leaderY: 3.5, leaderHeight: 6, isrY: 11.5 };
 const OFFSET_CHART_PADDING = 3;
 const AXIS_TICK_COUNT = 6;
+const AXIS_TICK = { height: 12, textX: 3 };
 
 export interface LaneData {
   /** The open partition, with its history in `lane`. */
@@ -51,7 +52,7 @@ function computeLaneData(state: StateWithRun): LaneData {
   const { schedule, timeline, lanes, laneRows } = state.shown;
   const xOf = (moment: Mark) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, moment) / schedule.durationMs);
   const partitionAt = (index: number | null) => ({
-    partition: timeline.partitions[index ?? -1] ?? '',
+    partition: index === null ? '' : (timeline.partitions[index] ?? ''),
     lane: lanes.lanes.find((lane) => lane.partition === index),
   });
   const mark = (moment: Mark, sign: string, description: string) => ({ ...moment, x: xOf(moment), sign, description });
@@ -61,11 +62,12 @@ function computeLaneData(state: StateWithRun): LaneData {
     ...partitionAt(laneRows.open),
     clients: clientEvents.map((event) => mark(event, event.sign, describe.clientEvent(event))),
     acts: [
+      // The sign 'by-hand' is for the user's acts, 'told' for the story's, and 'finding' for a violated invariant.
       ...actsAfterSetup.map((act) => mark(act, act.byHand ? 'by-hand' : 'told', describe.act(act))),
       ...timeline.findings.map((violation) => mark(violation, 'finding', describe.violation(violation))),
       ...forks(state).map(({ point, name }) => mark(point, 'fork', describe.fork(name, point.time))),
     ].sort((a, b) => a.x - b.x || a.position - b.position),
-    otherPartitions: drawnLanes(laneRows).map(({ place, row }) => ({ ...partitionAt(place), row })),
+    otherPartitions: drawnLanes(laneRows).map(({ place: index, row }) => ({ ...partitionAt(index), row })),
     xOf,
   };
 }
@@ -102,7 +104,7 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
     ${row('axis', '', timeAxis(schedule))}`;
 }
 
-/** Gives each state the interval of x until the next. Neighbours with the same key are merged, and empty intervals dropped. */
+/** Gives each state the interval of x from its own start to the next state's. Neighbours with the same key are merged, and empty intervals dropped. */
 export function intervalsOf<T extends Mark>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
   const visible = states
     .map((state) => ({ state, from: xOf(state), key: keyOf?.(state) ?? state }))
@@ -154,7 +156,7 @@ function offsetChart({ offsets }: Lane, xOf: LaneData['xOf']): SVGTemplateResult
   </g>`;
 }
 
-/** A scrolling list of `count` thin lanes, of which only those near the view are drawn. Half a row peeks out as a hint. */
+/** A scrolling list of `count` thin lanes, of which only those near the view are drawn. Half a row shows that there are more. */
 function otherPartitionList(count: number, { otherPartitions, xOf }: LaneData, send: Send): TemplateResult {
   const onScroll = (event: Event) => {
     const { scrollTop, scrollHeight } = event.currentTarget as HTMLElement;
@@ -209,7 +211,7 @@ function timeAxis(schedule: PlaybackSchedule): unknown[] {
   });
   const tick = (label: string, i: number) =>
     svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / AXIS_TICK_COUNT)} overflow="visible">
-      <line y2=${remOf(12)} /><text x=${remOf(3)} y=${remOf(12)}>${label}</text></svg>`;
+      <line y2=${remOf(AXIS_TICK.height)} /><text x=${remOf(AXIS_TICK.textX)} y=${remOf(AXIS_TICK.height)}>${label}</text></svg>`;
   return labels.map((label, i) => (label === labels[i - 1] ? nothing : tick(label, i)));
 }
 

@@ -7,18 +7,18 @@ import { languageWords as words } from '../text/language_choice';
 import { translations } from '../text/languages';
 
 const LANGUAGE_STORAGE_KEY = 'highwater-language';
-const current = language ? language.code : 'en';
+const currentCode = language ? language.code : 'en';
 
 const storedLanguage = () => tryStorage(() => localStorage.getItem(LANGUAGE_STORAGE_KEY));
 const storeLanguage = (code: string) => tryStorage(() => localStorage.setItem(LANGUAGE_STORAGE_KEY, code));
 
-/** An embed's language is its author's choice, so the style sheet hides the switch there. */
+/** The language switch. The style sheet hides it in an embed, whose author chooses the language. */
 export function languageChoice(): unknown {
   if (translations.length === 0) return nothing;
   const options = [{ code: 'en', name: 'English' }, ...translations].map(
-    ({ code, name }) => html`<option value=${code} lang=${code} ?selected=${code === current}>${name}</option>`,
+    ({ code, name }) => html`<option value=${code} lang=${code} ?selected=${code === currentCode}>${name}</option>`,
   );
-  return html`<div class="language-choice" ?data-translated=${current !== 'en'}>
+  return html`<div class="language-choice" ?data-translated=${currentCode !== 'en'}>
     <label>${words.label} <select @change=${({ target }: Event) => switchTo((target as HTMLSelectElement).value)}>${options}</select></label>
     <p>${words.modelMade}</p>
   </div>`;
@@ -31,9 +31,9 @@ export function offerLanguage(root: ShadowRoot): void {
   const offered = translations.find(({ code }) => code === best);
   if (offered === undefined || root.host.hasAttribute('lang')) return;
   if (storedLanguage() !== null) return;
-  storeLanguage(current);
-  // If the browser does not store it, the offer would come at every visit.
-  if (storedLanguage() !== current) return;
+  storeLanguage(currentCode);
+  // Make no offer if the browser did not store the language, or the offer would come at every visit.
+  if (storedLanguage() !== currentCode) return;
   const note = Object.assign(document.createElement('aside'), { className: 'language-offer', lang: offered.code });
   root.append(note);
   render(
@@ -44,7 +44,7 @@ export function offerLanguage(root: ShadowRoot): void {
   );
 }
 
-/** A reload keeps the user's work, and loads the scripts of the other language. Without storage, `lang` carries the choice. */
+/** Reloads the page in another language, keeping the user's work. The URL carries the choice too, as an iframe does not store it. */
 function switchTo(code: string): void {
   if (window === window.top) storeLanguage(code);
   const address = new URL(location.href);

@@ -1,5 +1,5 @@
 // The ledger panel. It has a row for each record that was sent, which expands to the record's history, and a second view with
-// the run's costs.
+// the run's costs. A record's fate is what has become of it. `diskLayer` is the stage's switch for showing how far logs are flushed.
 
 import { guard } from 'lit/directives/guard.js';
 import { ref } from 'lit/directives/ref.js';
@@ -37,7 +37,7 @@ export function ledgerPanel({ shown, ledger: view, diskLayer }: State, send: Sen
   </section>`;
 }
 
-/** Moves the focus into the ledger when it was opened from the Tools menu, or has hidden the focused control. */
+/** Moves the focus into the ledger if it was opened from the Tools menu, or if no visible control has the focus. */
 function takeFocus(title: Element | undefined): void {
   requestAnimationFrame(() => {
     if (!(title instanceof HTMLElement)) return;
@@ -48,7 +48,7 @@ function takeFocus(title: Element | undefined): void {
 }
 
 function recordTable(content: ExplainedLedger, view: OpenLedger, diskLayer: boolean, send: Send): TemplateResult {
-  const { ledger, omitted, history } = content;
+  const { ledger, omitted: omittedRowsNote, history } = content;
   if (ledger.rows.length === 0) return html`<p class="quiet ledger-note">${words.noneYet}</p>`;
   const isExpanded = ({ producer, n }: LedgerRow) => producer === view.row?.producer && n === view.row.n;
   const headings = Object.entries(words.columns).map(
@@ -59,7 +59,7 @@ function recordTable(content: ExplainedLedger, view: OpenLedger, diskLayer: bool
       <thead><tr>${headings}</tr></thead>
       <tbody>${ledger.rows.map((row) => recordRow(row, isExpanded(row) ? history : null, send))}</tbody>
     </table>
-    ${omitted === null ? nothing : html`<p class="quiet ledger-note">${say(omitted)}</p>`}
+    ${omittedRowsNote === null ? nothing : html`<p class="quiet ledger-note">${say(omittedRowsNote)}</p>`}
     <div class="ledger-legend quiet">
       ${Object.entries(COPY_SHAPES).map(([where, shape]) => html`<span class="sample">${symbol(shape)} ${words[where as CopyPlace]}</span>`)}
       <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.processDown}</span>
@@ -115,7 +115,7 @@ const COPY_SHAPES: Record<CopyPlace, TemplateResult> = {
   noCopy: svg`<path d="M3 6h6" />`,
 };
 
-/** A record's fate is what has become of it: filled if committed, outlined if not, a cross if lost. */
+/** The symbol for each fate: a filled square if committed, an outlined one if not, a cross if lost. */
 const FATE_SHAPES: Record<FateSign, TemplateResult> = {
   committed: svg`<rect x="1.5" y="1.5" width="9" height="9" fill="currentColor" />`,
   twice: svg`<rect x="1.5" y="1.5" width="6.5" height="6.5" fill="currentColor" /><path d="M10.5 4.5v6h-6" />`,

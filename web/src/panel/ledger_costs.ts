@@ -13,7 +13,7 @@ export function costTables(costs: Costs): TemplateResult {
   });
   const byteColumns = Object.keys(words.byteColumns) as (keyof typeof words.byteColumns)[];
   const byteRows = brokers.map((broker) => byteColumns.map((column) => broker[column]));
-  const sizeRows = replicas.map(({ partition, broker, bytes, flushed }) => [partition, `${broker}`, bytes, flushed]);
+  const sizeRows = replicas.map(({ partition, broker, bytes, flushed }) => [partition, String(broker), bytes, flushed]);
   const noLatencies = html`<h4>${words.latencyTitle}</h4><p class="quiet">${words.noLatencies}</p>`;
   const omitted = omittedCount === 0 ? nothing : html`<p class="quiet">+ ${plural(omittedCount, 'replica')}</p>`;
   return html`<div class="costs">
@@ -23,7 +23,7 @@ export function costTables(costs: Costs): TemplateResult {
   </div>`;
 }
 
-/** The first value of a row is its header. Numbers after it get thousands separators. */
+/** The first value of a row is its header. Numbers after it get thousands separators, so ids must be strings. */
 function table(caption: string, columns: string[], rows: unknown[][]): TemplateResult {
   const cell = (value: unknown) =>
     html`<td class="number">${typeof value === 'number' ? withThousandsSeparators(value) : value}</td>`;

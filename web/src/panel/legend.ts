@@ -6,10 +6,11 @@ import { stageText } from '../text/stage';
 import { optionsFromLabels } from './controls';
 import { icon } from './icon';
 
-/** A record below or above the high watermark. */
+/** A sample record, named C at offset 2, below or above the high watermark. */
 const record = (state: 'below' | 'above', { epoch = 0, isLost = false } = {}) =>
   html`<span class="st-record epoch-${epoch}" data-state=${state} ?data-doomed=${isLost}><b>C</b><small>2</small></span>`;
 
+/** The sample that stands beside each explanation of `words.meanings`. `flag` is the symbol of the high watermark. */
 const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
   safe: record('below'),
   unsafe: record('above'),
@@ -24,7 +25,7 @@ const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
   earlier: '…',
 };
 
-/** The popover has content only while it is open, so that its samples are not taken for parts of the stage. */
+/** The popover has content only while it is open, so that a query for the stage's CSS classes does not find its samples. */
 function fillPopover({ target, newState }: ToggleEvent): void {
   const entries = newState === 'open' ? optionsFromLabels(words.meanings) : [];
   const rows = entries.map(([name, meaning]) => html`<dt aria-hidden="true">${SAMPLES[name]}</dt><dd>${meaning}</dd>`);

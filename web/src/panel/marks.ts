@@ -1,4 +1,4 @@
-// The marks on a lane (a row) of the time line: symbols for client events, acts, forks of the run and invariant violations.
+// The marks on a lane (a row) of the time line: symbols for client events, acts, invariant violations, and points where the run branches.
 // A row of marks is one tab stop, and the arrow keys move within it.
 
 import { nothing, type SVGTemplateResult, svg } from 'lit/html.js';
@@ -7,7 +7,7 @@ import type { Send } from '../model/intent';
 import { remOf } from '../render/sheet';
 import { moveFocus } from './controls';
 
-/** The engine's `Mark` is a point in the run: a position and a time. */
+/** A drawn mark. It extends the engine's `Mark`, which is only a point in the run: a position and a time. */
 export interface LaneMark extends Mark {
   /** A share of the lane's width, from 0 to 1. */
   x: number;
@@ -31,11 +31,11 @@ export const MARK_SHAPES: Record<string, SVGTemplateResult> = {
 
 export function markRow(marks: readonly LaneMark[], label: string, laneHeight: number, send: Send): unknown {
   // A nested svg can be positioned by a percentage while its shape stays in px.
-  const node = ({ x, sign, description }: LaneMark, i: number) =>
+  const markNode = ({ x, sign, description }: LaneMark, i: number) =>
     svg`<svg class="mark ${sign}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1} x="${x * 100}%" y=${remOf(laneHeight / 2)} overflow="visible">
       <circle class="ring" r="9" />${MARK_SHAPES[sign]}<title>${description}</title>
     </svg>`;
-  return marks.length === 0 ? nothing : seekingToolbar('marks', label, marks, marks.map(node), send);
+  return marks.length === 0 ? nothing : seekingToolbar('marks', label, marks, marks.map(markNode), send);
 }
 
 /** A row of focusable `nodes`, one for each of `points`. Arrow keys move between them; Enter and Space seek to the point. */
@@ -43,6 +43,7 @@ export function seekingToolbar(className: string, label: string, points: readonl
   const onKey = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
     const focused = event.target as SVGElement;
+    // Enter and Space move the focus by 0 items, so that `moveFocus` reports them as handled.
     const next = moveFocus(event, '[role=button]', { ArrowLeft: -1, ArrowRight: 1, Enter: 0, ' ': 0 });
     if (next === undefined) return;
     focused.tabIndex = -1;

@@ -1,5 +1,6 @@
 // The action menu of a broker, partition, client or connection, or of several selected processes. Its entries come from the
 // engine's list of commands. Common ones come first, and the others are collapsed. An entry with arguments opens a form.
+// The menu's target is what was clicked. Each section has a subject, the thing that its commands act on. An intent is a UI action.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { initialConsole, type OpenConsole } from '../model/console';
@@ -38,7 +39,7 @@ const CONSOLE_TOOLS = ['describe', 'get-offsets', 'reassign list', 'groups descr
 const QUORUMS = [...[1, 3, 5].map((count) => ({ count, combined: false })), { count: 3, combined: true }];
 
 export function menuDialog(state: State, send: Send): TemplateResult {
-  const { menu: open, shown } = state;
+  const { menu: open, shown: run } = state;
   const close = () => open !== null && send({ kind: 'menu', target: null });
   // In a form, Escape returns to the list of entries.
   const onCancel = open?.formKey == null ? nothing : preventingDefault(() => send({ kind: 'menu-form', key: null }));
@@ -52,14 +53,15 @@ export function menuDialog(state: State, send: Send): TemplateResult {
   const closeIfOnBackdrop = (event: Event) => event.target === event.currentTarget && close();
   return html`<dialog class="menu" aria-labelledby="menu-title" ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
     @cancel=${onCancel} @close=${close} @toggle=${onToggle} @keydown=${moveAmongEntries} @click=${closeIfOnBackdrop}>
-    ${open === null || shown === null ? nothing : menuContent(state, shown, open, send)}
+    ${open === null || run === null ? nothing : menuContent(state, run, open, send)}
   </dialog>`;
 }
 
 /** Puts the menu next to its anchor, or else in the centre. In a narrow window the style sheet pins it to the bottom instead. */
 function place(dialog: HTMLElement, open: OpenMenu | null): void {
   const left = (innerWidth - dialog.offsetWidth) / 2;
-  if (open !== null) placeNear(dialog, open.at ?? { left, right: left, top: 0, bottom: innerHeight / 4 });
+  const centreAnchor = { left, right: left, top: 0, bottom: innerHeight / 4 };
+  if (open !== null) placeNear(dialog, open.at ?? centreAnchor);
 }
 
 /** Arrow keys move among the visible entries and collapsed sections, and wrap around. */
@@ -84,13 +86,13 @@ function menuContent(state: State, shown: ShownRun, open: OpenMenu, send: Send):
     ${formEntry ? entryForm(state, formEntry, send) : entryList(state, shown, open, menu, send)}`;
 }
 
-function menuTitle(target: Target, { sections: [first] }: Menu): string {
+function menuTitle(target: Target, { sections: [firstSection] }: Menu): string {
   if (target.kind === 'cluster') return pageWords.cluster;
   if (target.kind === 'connection') return words.connection(target.from, target.to);
   if (target.kind === 'several') return words.processList(target.nodes);
   if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(target.kind, target.name);
   if ('node' in target) return nodeTitle(target.node);
-  return first === undefined ? words.actions : nodeTitle(first.subject.name);
+  return firstSection === undefined ? words.actions : nodeTitle(firstSection.subject.name);
 }
 
 function entryList(state: State, shown: ShownRun, { target, error }: OpenMenu, menu: Menu, send: Send) {
@@ -119,7 +121,7 @@ function row([label, help = '']: readonly string[], intent: Intent, send: Send, 
     <span>${label}</span><span class="quiet">${withCode(help)}</span></button>${optionsButton}</div>`;
 }
 
-/** A command that runs at once has a second button if it has options. */
+/** The row of one command. If it runs at once but has options, a second button opens its form. */
 function commandRow(entry: MenuEntry, send: Send): TemplateResult {
   const intent = intentOf(entry);
   const runsAtOnce = intent.kind === 'act';
@@ -131,7 +133,7 @@ function commandRow(entry: MenuEntry, send: Send): TemplateResult {
   return row([label, help], intent, send, runsAtOnce && entry.fields.length > 0 ? optionsButton : nothing);
 }
 
-/** Console output, settings and producing open their own panels. Other entries run at once or open a form. */
+/** Console tools, settings and producing open their own panels. Other entries run at once or open a form. Controllers are named `c…`. */
 function intentOf(entry: MenuEntry): Intent {
   const [command, { kind, name }] = [entry.command.name, entry.subject];
   const inConsole = (view: Partial<OpenConsole>): Intent => ({ kind: 'console', view: { ...initialConsole, ...view } });

@@ -1,4 +1,5 @@
-// The form of a menu entry that takes arguments. An error is shown beside it, and the input stays.
+// The form of a menu entry that takes arguments. It builds one line of a story and runs it as an act. If the engine rejects
+// the line, the form shows the error and keeps what was entered.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
@@ -16,13 +17,13 @@ export function errorNote(error: StoryError | null | undefined): TemplateResult 
 
 export function entryForm(state: State, entry: MenuEntry, send: Send): TemplateResult {
   const line = storyLineOf(entry, state.formValues);
-  // An entry that can run without a form is opened only for its options, so they are not collapsed.
-  const collapsed = runsWithoutForm(entry) ? [] : entry.fields.filter(({ isCommon }) => !isCommon);
+  // Uncommon fields are collapsed, unless the entry could run without a form: then the user came for exactly those fields.
+  const collapsedFields = runsWithoutForm(entry) ? [] : entry.fields.filter(({ isCommon }) => !isCommon);
   const drawField = (field: Field) => formField(state, entry, field, send);
   return html`<form @submit=${preventingDefault(() => send({ kind: 'act', line }))} autocomplete="off">
     <p class="quiet" title=${entry.command.help}>${withCode(entry.command.summary)}</p>
-    ${entry.fields.filter((field) => !collapsed.includes(field)).map(drawField)}
-    ${collapsed.length === 0 ? nothing : collapsible(words.options, collapsed.map(drawField))}
+    ${entry.fields.filter((field) => !collapsedFields.includes(field)).map(drawField)}
+    ${collapsedFields.length === 0 ? nothing : collapsible(words.options, collapsedFields.map(drawField))}
     <div class="menu-foot">
       ${errorNote(state.menu?.error)}
       <button type="submit" class="primary">${entry.label}</button>
@@ -36,12 +37,13 @@ function formField({ formValues, shown }: State, entry: MenuEntry, field: Field,
   const setValue = (value: string) => send({ kind: 'menu-input', key: formValueKey(entry.key, field.name), value });
   const label = fieldLabel(entry.command.name, field.name);
   const offersValues = field.choices.length + field.presets.length > 0;
-  const explainsItself = field.isCommon && offersValues && field.fallback === '';
+  const hasDefault = field.fallback !== '';
+  const needsHelp = !field.isCommon || !offersValues || hasDefault;
   const brokers = field.name === 'replicas' ? shown?.board.brokers.map(({ id }) => String(id)) : undefined;
   return html`<div class="field"><span aria-hidden="true">${label}</span>
     ${brokers === undefined ? nothing : brokerToggles(brokers, value, setValue)}
     ${valueField({ ...field, label }, value, setValue)}
-    ${explainsItself ? nothing : html`<p class="quiet hint">${withCode(asSentence(field.help))}</p>`}</div>`;
+    ${needsHelp ? html`<p class="quiet hint">${withCode(asSentence(field.help))}</p>` : nothing}</div>`;
 }
 
 /** A button for each broker, which adds it to the end of a list such as `1,2`, or removes it. */

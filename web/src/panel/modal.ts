@@ -1,4 +1,4 @@
-// Modal dialogs that their owners draw and close, apart from the page's main template.
+// Base classes for modal dialogs. They are not part of the page's main template: the code that creates one draws and closes it.
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
@@ -9,7 +9,7 @@ import frameStyle from './modal.css?inline';
 interface ModalOptions {
   /** The dialog's CSS class. Its heading must have the id `NAME-title`. */
   name: string;
-  /** The owner's style sheet, which overrides that of the frame. */
+  /** The dialog's own style sheet, which overrides the shared `modal.css`. */
   style: string;
   /** Called when the user dismisses the dialog. */
   onClose(): void;
@@ -17,17 +17,17 @@ interface ModalOptions {
 
 export class Modal {
   protected readonly element = document.createElement('dialog');
-  /** From `show` until `close`, or until `onClose` is called. */
+  /** True from `show` until `close` is called or the user dismisses the dialog. */
   isShown = false;
 
-  /** A `large-dialog` fills most of the window, and a click beside it dismisses it. */
+  /** `frame` is the CSS class of the dialog's layout. A `large-dialog` fills most of the window, and a click outside dismisses it. */
   constructor(root: ShadowRoot, frame: 'large-dialog' | 'tabbed', { name, style, onClose }: ModalOptions) {
     const dialog = root.appendChild(this.element);
     dialog.className = `${frame} ${name}`;
     dialog.setAttribute('aria-labelledby', `${name}-title`);
     if (frame === 'large-dialog') dialog.setAttribute('closedby', 'any');
     dialog.addEventListener('close', () => {
-      // The event also follows `close()`, and comes a frame late, when the dialog may be open again.
+      // Report only the user's dismissal. The event also follows our `close()`, and may arrive after the dialog has reopened.
       if (!this.isShown || dialog.open) return;
       this.isShown = false;
       onClose();

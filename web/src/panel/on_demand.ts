@@ -1,4 +1,4 @@
-// Loads the panels that the first picture does not need. They are one script, `panels.ts`, which is fetched when one of them
+// Loads the panels that the page does not need at start-up. They are one script, `panels.ts`, which is fetched when one of them
 // is first opened or the page is idle.
 
 import { html, nothing } from 'lit/html.js';

@@ -1,4 +1,4 @@
-// The panels that the first picture does not need. `on_demand.ts` loads them as one script.
+// The panels that the page does not need at start-up. `on_demand.ts` loads them as one script.
 
 export { branchControls } from './branches';
 export { consolePanel } from './console';

@@ -1,5 +1,6 @@
 // The whole page as a function of the state. The stage, the overview and "Your cluster" draw themselves into the empty
-// elements `.board`, `.overview` and `.cluster-page`.
+// elements `.board`, `.overview` and `.cluster-page`. The overview is a grid of many partitions. `state.shown` is the run on screen.
+// `onDemand(isOpen, draw)` draws a panel whose script is downloaded when it is first opened.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastUserAct } from '../model/branch';
@@ -26,7 +27,7 @@ const hasRun = (state: State): state is StateWithRun => state.shown !== null;
 
 /** `isMinimal` is an embed with only the caption, the stage and the time bar. `openInFull` opens its run on the full page. */
 export function playground(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
-  const fullPageOnly: typeof onDemand = (...panel) => (isMinimal ? nothing : onDemand(...panel));
+  const fullPageOnly: typeof onDemand = (isOpen, draw) => (isMinimal ? nothing : onDemand(isOpen, draw));
   const isClusterLoading = state.isWaitingForDownload || state.loadingPart === 'cluster';
   const showsCluster = !isMinimal && state.clusterOpen && !isClusterLoading && state.progressPercent === null;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
@@ -37,7 +38,7 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
       <div class="main">
         ${notices(state, isMinimal, send)}
         ${hasRun(state) ? caption(state, send) : nothing}
-        ${isSelectingSeveral ? fullPageOnly(true, ({ selectionBar }) => selectionBar(state, send)) : nothing}
+        ${isSelectingSeveral ? fullPageOnly(isSelectingSeveral, ({ selectionBar }) => selectionBar(state, send)) : nothing}
         <div class="overview" ?hidden=${!hasOverview(state)}></div>
         ${showAllBrokersButton(state, send)}
         <div class="board" ?data-internals=${state.internals} ?hidden=${!hasRun(state)}></div>
@@ -56,6 +57,7 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
 
 function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
   const { problem, loadingPart, shown } = state;
+  // Without a run there is nothing behind the banner, so it cannot be dismissed.
   const dismiss = shown && (() => send({ kind: 'dismiss' }));
   const panicLink = problem?.kind === 'engine-stopped' ? state.panicLink : null;
   const loadingText = loadingPart === null ? pageWords.loadingEngine(state.actsWaiting) : partLoading(loadingPart);
@@ -72,7 +74,7 @@ function showAllBrokersButton(state: State, send: Send): unknown {
   return html`<p>${button(pageWords.showAllBrokers(count), () => send({ kind: 'overview', shown: true }), 'plain')}</p>`;
 }
 
-/** The side panel shows one tab at a time. All of them are drawn, because printing shows more than one. */
+/** The side panel shows one tab at a time. All are drawn, because printing shows more than one. `happened` is the event log. */
 function sidePanel(state: StateWithRun, send: Send): TemplateResult {
   const { shown, tab, selected } = state;
   const isOffered = { happened: true, why: true, inspector: selected !== null, produce: shown.lesson !== 'challenge' };

@@ -1,4 +1,5 @@
-// The table under the Why tab. For each replica it lists the log end offset, the leader's view of that, and the high watermark.
+// The table of offsets under the Why tab. For each replica it lists the log end offset (LEO), the LEO that the leader has
+// recorded for that replica (`leaderKnows`), and the high watermark.
 
 import { html, nothing } from 'lit/html.js';
 import { partitionInView } from '../model/question';
@@ -13,11 +14,11 @@ export function positionsTable(state: StateWithRun): OptionalTemplate {
   const rows = partition.replicas.map(({ broker, role, logEndOffset, leaderKnows, highWatermark }) => {
     // `leaderKnows` is null for the leader itself, and negative until a follower's first fetch.
     const hasNotFetched = leaderKnows !== null && leaderKnows < 0;
-    const isLeaderBehind = role === 'follower' && leaderKnows !== logEndOffset;
+    const isLeaderViewStale = role === 'follower' && leaderKnows !== logEndOffset;
     return html`<tr class=${role}>
       <th scope="row">${boardText.broker(broker)} <span class="quiet">${words.roles[role] ?? role}</span></th>
       <td>${logEndOffset}</td>
-      <td class=${isLeaderBehind ? 'behind' : ''}>${hasNotFetched ? words.notYetKnown : (leaderKnows ?? '–')}</td>
+      <td class=${isLeaderViewStale ? 'behind' : ''}>${hasNotFetched ? words.notYetKnown : (leaderKnows ?? '–')}</td>
       <td>${highWatermark ?? '–'}</td>
     </tr>`;
   });

@@ -1,4 +1,4 @@
-// The Produce tab: a form that sends one or many records. What has been entered is the state's `draft`.
+// The Produce tab: a form that sends one or many records. `state.draft` holds what has been entered so far.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -25,7 +25,7 @@ export function produceForm(state: StateWithRun, send: Send): TemplateResult {
   const className = `produce ${tabVisibilityClass(state, 'produce')}`;
   const topics = topicsOf(shown.timeline.partitions);
   if (topics.length === 0) return html`<section class=${className}><p class="quiet">${words.noTopic}</p></section>`;
-  const change: ChangeDraft = (change) => send({ kind: 'draft', change });
+  const change: ChangeDraft = (fields) => send({ kind: 'draft', change: fields });
   const chooseTopic = (topic: string) => change({ topic, partition: 'auto' });
   const topicList = dropDown(words.topic, asOptions(topics), draft.topic, chooseTopic);
   const input = (name: keyof Draft, placeholder = '') =>
@@ -53,6 +53,7 @@ function partitionField({ shown, draft }: StateWithRun, change: ChangeDraft): un
   const numbers = partitionNumbersOf(shown.timeline.partitions, draft.topic);
   if (numbers.length < 2) return nothing;
   const isAuto = draft.partition === 'auto';
+  // Text that is not one of the partition numbers is stored as typed.
   const choose = (text: string) => change({ partition: numbers.find((n) => String(n) === text) ?? (text || 'auto') });
   const options = [['auto', words.partitionByKey] as const, ...asOptions(numbers.map(String))];
   const field =

@@ -1,4 +1,4 @@
-// The popover for the rule behind an event: its statement, its place in Kafka's source, and what goes wrong without it.
+// The popover for the rule of Kafka that explains an event: its statement, its place in Kafka's source, and what goes wrong without it.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
@@ -7,10 +7,10 @@ import type { State } from '../model/state';
 import { ruleWords as words } from '../text/rule';
 import { closeButton, placeNear, whenChanged } from './controls';
 
-/** All events share this one popover. */
+/** All events share this one popover. `state.rule` says which rule to show and where; it is null while the popover is closed. */
 export function rulePopover(state: State, send: Send): TemplateResult {
-  const { rule: request, rules } = state;
-  const rule = rules.statement.find(({ name }) => name === request?.name);
+  const [request, eventRules] = [state.rule, state.rules.statement];
+  const rule = eventRules.find(({ name }) => name === request?.name);
   const onToggle = ({ newState }: ToggleEvent) => newState === 'closed' && send({ kind: 'rule', rule: null });
   return html`<div class="definition rule" popover role="dialog" aria-label=${words.title} @toggle=${onToggle}
     ${whenChanged([request], (popover) => request && openAt(popover, request.at))}>${rule && ruleContent(rule, state)}</div>`;
@@ -20,13 +20,13 @@ export function rulePopover(state: State, send: Send): TemplateResult {
 function ruleContent(rule: EventRule, { rules, shown }: State): TemplateResult {
   const switches = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
-  const item = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) =>
+  const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) =>
     html`<li><code>${name}</code> <span class="quiet">${words.since(since)}</span>
       <p>${statement} ${effectWhenOff}${shown?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing}</p></li>`;
   return html`<div class="rule-head"><strong>${words.title}</strong>${closeButton(close)}</div>
     <p>${rule.says}</p>
     ${rule.source === '' ? nothing : html`<p class="quiet">${words.source} <code>${rule.source}</code></p>`}
-    ${switches.length === 0 ? nothing : html`<p class="quiet">${words.switchesHeading}</p><ul>${switches.map(item)}</ul>`}`;
+    ${switches.length === 0 ? nothing : html`<p class="quiet">${words.switchesHeading}</p><ul>${switches.map(switchItem)}</ul>`}`;
 }
 
 function openAt(popover: HTMLElement, anchor: ScreenRect): void {

@@ -9,11 +9,12 @@ export function withCode(text: string): (string | TemplateResult)[] {
   return text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
 }
 
-/** Underlines each term once. `markedTerms` collects them, so that several texts can share it and not repeat a term. */
+/** Underlines each term once. Texts that share one `markedTerms` set underline a term only once among them. */
 export function withTerms(text: string, markedTerms?: Set<Term>): (string | TemplateResult)[] {
   const parts = markTerms(text, markedTerms).map(({ text, term }) => (term ? termButton(text, term) : text));
-  // Keep terms at odd indexes, so that Lit can reuse their nodes for the next sentence.
-  return typeof parts[0] === 'object' ? ['', ...parts] : parts;
+  // Lit reuses nodes by index. Always starting with plain text keeps the terms at odd indexes from one sentence to the next.
+  const startsWithTerm = typeof parts[0] === 'object';
+  return startsWithTerm ? ['', ...parts] : parts;
 }
 
 export function termButton(label: string, term: Term): TemplateResult {

@@ -1,4 +1,5 @@
 // The time bar: playback buttons, the time line, and the buttons that change the view. Its keys work while it has the focus.
+// `shown` is the run on screen, and `lanesOpen` says that the time line is expanded from one line into several rows (lanes).
 // In the style sheet, `way` is a flat button, and a narrow window hides what is `roomy` or `wide-only`.
 
 import { guard } from 'lit/directives/guard.js';
@@ -21,14 +22,14 @@ import { timeLine } from './time_line';
 /** `isMinimal` is an embed without side panel and actions. `openInFull` opens its run on the full page. */
 export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
   const { shown, playing, lanesOpen } = state;
-  const hasActed = lastUserAct(shown.timeline) !== undefined;
+  const hasUserActed = lastUserAct(shown.timeline) !== undefined;
   const isStoryOver = !shown.isFreePlay && shown.nextAction !== 'step';
-  const offersShortcuts = !isMinimal && !lanesOpen && !state.sideOpen;
-  const canStartOver = !isMinimal && shown.isFreePlay && (hasActed || state.branches.length > 1);
+  const showsWhatIfAndUndo = !isMinimal && !lanesOpen && !state.sideOpen;
+  const canStartOver = !isMinimal && shown.isFreePlay && (hasUserActed || state.branches.length > 1);
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
   const labelledIcon = (name: Icon, label: string, onClick: () => void) =>
     html`<button type="button" class="way" aria-label=${label} title=${label} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
-  // Expanded, the controls show the clock, so they depend on the whole state.
+  // The controls are redrawn only when these change. With the lanes open they show the clock, so every new state counts.
   const controlInputs = [playing, shown.isFreePlay, lanesOpen && state];
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar} @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, send))}</div>
@@ -36,8 +37,8 @@ export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, ope
     <p class="fold-note">${playbackNote(state)}</p>
     <div class="time-way">${nextButton(state, send)}</div>
     <div class="views">
-      ${offersShortcuts && (hasActed || isStoryOver) ? button(pageWords.whatIf, openWhatIf, 'way wide-only what-if-button') : nothing}
-      ${offersShortcuts && hasActed ? button(pageWords.undo, () => send({ kind: 'undo' }), 'way roomy undo-button') : nothing}
+      ${showsWhatIfAndUndo && (hasUserActed || isStoryOver) ? button(pageWords.whatIf, openWhatIf, 'way wide-only what-if-button') : nothing}
+      ${showsWhatIfAndUndo && hasUserActed ? button(pageWords.undo, () => send({ kind: 'undo' }), 'way roomy undo-button') : nothing}
       ${canStartOver ? labelledIcon('restart', pageWords.startOver, () => send({ kind: 'free-play' })) : nothing}
       ${viewSwitches(state, 'way roomy', send)}
       ${guard([], stageLegend)}
@@ -56,13 +57,13 @@ function playbackControls({ shown, playing, lanesOpen, pace }: StateWithRun, sen
     playing === direction
       ? control('pause', timeWords.pause, { kind: 'pause' }, name)
       : control(name, label, { kind: 'play', direction }, name);
-  const forwards = playOrPause('forwards', 'play', timeWords.play);
+  const playButton = playOrPause('forwards', 'play', timeWords.play);
   if (!lanesOpen)
-    return html`${control('stepBack', timeWords.back, { kind: 'back' }, shown.isFreePlay ? 'roomy' : '')}${forwards}`;
+    return html`${control('stepBack', timeWords.back, { kind: 'back' }, shown.isFreePlay ? 'roomy' : '')}${playButton}`;
   return html`${control('start', timeWords.start, { kind: 'start' }, 'start')}
     ${control('stepBack', timeWords.stepBack, { kind: 'step', by: -1 })}
     ${playOrPause('backwards', 'backwards', timeWords.playBackwards)}
-    ${forwards}
+    ${playButton}
     ${control('step', timeWords.step, { kind: 'step', by: 1 })}
     ${paceSelector(pace, send)}
     <output class="clock" aria-live="off">${formatSeconds(shown.time)} s<span class="quiet"> ${timeWords.stepNumber(shown.position - shown.timeline.begin.position)}</span></output>`;
@@ -91,8 +92,8 @@ function playbackNote({ skipping, playing, shown, pace }: StateWithRun): string 
   if (skipping?.group != null) return eventBurstNote(skipping.group);
   if (shown.isFreePlay) return pace.kind === 'event' ? timeWords.slowMotionNote : '';
   const { captions } = shown.timeline;
-  const step = captions.findLastIndex(({ position }) => position <= shown.position) + 1;
-  return step === 0 || shown.narration !== null ? '' : timeWords.stepOf(step, captions.length);
+  const storyStep = captions.findLastIndex(({ position }) => position <= shown.position) + 1;
+  return storyStep === 0 || shown.narration !== null ? '' : timeWords.stepOf(storyStep, captions.length);
 }
 
 function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }: State, send: Send): void {

@@ -1,5 +1,6 @@
 // The interactive time line. Collapsed, it is one rail with a dot for each story step and each act of the user. Expanded, it is
-// the rows of `lanes.ts`. A press seeks to the nearest dot or mark, or else to the pointer, and dragging scrubs. The overlay
+// the rows (lanes) of `lanes.ts`, with marks for events and bands for periods with one leader and ISR. The schedule maps the run to
+// playback time (`wallMs`). A press seeks to the nearest dot or mark, or else to the pointer, and dragging scrubs. The overlay
 // `.over` spans the time axis, and holds the playhead, a readout for the pointer, and a slider for keyboards and screen readers.
 
 import { guard } from 'lit/directives/guard.js';
@@ -23,13 +24,13 @@ const SLIDER_STEPS = 10_000;
 const SNAP_PX = { mouse: 8, touch: 16 };
 const MIN_FREE_PLAY_SPAN_MS = 12_000;
 
-/** `spanMs` is the playback time that the line covers, and `spanShare` its share of the whole playback schedule. */
+/** `shown` is the run on screen. `spanMs` is the playback time that the line covers, and `spanShare` its share of the schedule. */
 type Track = { shown: ShownRun; laneData: LaneData; spanShare: number; spanMs: number };
 
 export function timeLine(state: StateWithRun, send: Send): TemplateResult {
   const { shown, lanesOpen } = state;
   const { durationMs } = shown.schedule;
-  // Free play is computed ahead, but its rail ends at the present.
+  // Free play is computed ahead, but its rail ends at the furthest point that has been played.
   const endsAtPresent = shown.isFreePlay && !lanesOpen && durationMs > 0;
   const spanShare = endsAtPresent ? Math.min(1, Math.max(shown.furthestWallMs, MIN_FREE_PLAY_SPAN_MS) / durationMs) : 1;
   const track = { shown, laneData: laneDataOf(state), spanShare, spanMs: durationMs * spanShare };

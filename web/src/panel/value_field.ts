@@ -13,7 +13,7 @@ export interface ValueField {
   presets: readonly string[];
   /** The default, which applies while the field is empty. */
   fallback: string;
-  /** It may be left empty. A second press then clears a choice. */
+  /** Whether the field may be left empty. If so, pressing the chosen button again clears it. */
   isOptional?: boolean;
 }
 
@@ -23,9 +23,9 @@ const MAX_BUTTONS = 4;
 export function valueField(field: ValueField, value: string, setValue: (value: string) => void): TemplateResult {
   const { label, choices, presets, fallback, isOptional } = field;
   const chosen = value || fallback;
-  const listed = new Set([...(isOptional ? [fallback] : []), chosen, ...choices]);
+  const dropDownValues = new Set([...(isOptional ? [fallback] : []), chosen, ...choices]);
   const toggle = (choice: string) => setValue(isOptional && choice === value ? '' : choice);
-  if (choices.length > MAX_BUTTONS) return dropDown(label, asOptions([...listed]), chosen, setValue);
+  if (choices.length > MAX_BUTTONS) return dropDown(label, asOptions([...dropDownValues]), chosen, setValue);
   if (choices.length > 0) return choiceButtons(label, asOptions(choices), [chosen], toggle);
   return html`<div class="value-field">
     ${presets.length === 0 ? nothing : choiceButtons(menuWords.presets, asOptions(presets), [chosen], setValue)}

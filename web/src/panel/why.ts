@@ -24,19 +24,19 @@ export function whyPanel(state: StateWithRun, send: Send): TemplateResult {
   const { question, answer, inspectorContent, board } = state.shown;
   const chain = answer?.chain ?? [];
   const style = { isLong: countCauses(chain) > MAX_EXPANDED_CAUSES, markedTerms: new Set<Term>() };
-  const suggested = inspectorContent?.questions ?? [];
-  const otherQuestions = suggested.filter((other) => question === null || !sameQuestion(other.question, question));
+  const suggestions = inspectorContent?.questions ?? [];
+  const otherQuestions = suggestions.filter((other) => question === null || !sameQuestion(other.question, question));
   const partition =
     question !== null && 'partition' in question && board.partitions.length > 1 ? question.partition : null;
-  const isDefaultInSight = [question, ...otherQuestions.map((other) => other.question)].some(isDefaultQuestion);
-  const offersDefault = (selected !== null || userQuestion !== null) && !isDefaultInSight;
-  const focusIfAsked = (heading: HTMLElement) => userQuestion !== null && heading.focus();
+  const isDefaultQuestionListed = [question, ...otherQuestions.map((other) => other.question)].some(isDefaultQuestion);
+  const offersDefaultQuestion = (selected !== null || userQuestion !== null) && !isDefaultQuestionListed;
+  const focusIfUserAsked = (heading: HTMLElement) => userQuestion !== null && heading.focus();
   return html`<section class="why ${tabVisibilityClass(state, 'why')}" part="why" aria-labelledby="why-title">
-    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], focusIfAsked)}>${say(answer?.title ?? pageWords.tabs.why)}</h3>
+    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], focusIfUserAsked)}>${say(answer?.title ?? pageWords.tabs.why)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${chain.length === 0 ? html`<p class="quiet">${words.nothingToAsk}</p>` : causeList(chain, style)}
     ${questionButtons(otherQuestions, send)}
-    ${offersDefault ? button(words.askAboutHighWatermark, () => send({ kind: 'select', entity: null }), 'plain ask') : nothing}
+    ${offersDefaultQuestion ? button(words.askAboutHighWatermark, () => send({ kind: 'select', entity: null }), 'plain ask') : nothing}
   </section>`;
 }
 
@@ -56,7 +56,7 @@ function countCauses(chain: readonly Cause[]): number {
   return chain.reduce((sum, { branches }) => sum + 1 + countCauses(branches.flat()), 0);
 }
 
-/** Terms that are underlined in collapsed text are out of sight, so they do not count for the text after it. */
+/** Collapsed text gets its own copy of `markedTerms`, so that a term underlined out of sight is underlined again in later text. */
 const forCollapsedText = (style: AnswerStyle) => ({ ...style, markedTerms: new Set(style.markedTerms) });
 
 /** In a long answer, a chain shows only its first and last cause. A single cause between them is not worth collapsing. */
@@ -72,7 +72,7 @@ function causeList(chain: readonly Cause[], style: AnswerStyle): TemplateResult 
 
 function causeItem({ message, branches }: Cause, isLast: boolean, style: AnswerStyle): TemplateResult {
   const isRoot = isLast && branches.length === 0;
-  // A single branch is not worth collapsing.
+  // Collapse the surplus branches only if there are at least two of them.
   const collapsed =
     style.isLong && branches.length > MAX_EXPANDED_BRANCHES + 1 ? branches.slice(MAX_EXPANDED_BRANCHES) : [];
   const expanded = branches.slice(0, branches.length - collapsed.length);

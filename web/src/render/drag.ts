@@ -1,4 +1,4 @@
-// Dragging a connection sideways adds latency: the further, the more. Keyboard users have the connection's menu.
+// Dragging a connection (a link) on the stage adds latency to it, which grows with the distance. Keyboard users use its menu instead.
 
 import type { Entity } from '../model/entity';
 import { ignoreNextClick, isInteractive } from './interaction';
@@ -8,22 +8,22 @@ type Connection = Entity & { kind: 'connection' };
 
 interface Drag {
   link: Connection;
-  x: number;
-  y: number;
+  startX: number;
+  startY: number;
   /** Latency per message in ms; 0 below the drag threshold. */
   latency: number;
 }
 
 /** A shorter movement, in px, is not a drag. */
-const DRAG_THRESHOLD = 12;
+const DRAG_THRESHOLD_PX = 12;
 
-/** While a connection is dragged, a note at the pointer shows the text from `describe`. Releasing it calls `slow`. */
+/** While a connection is dragged, a note at the pointer shows the text from `describe`. Releasing it calls `addLatency`. */
 export function onLinkDragged(
   root: HTMLElement,
-  /** For a message or a parked request, the connection it is on. */
+  /** Maps a message or a waiting request to its connection, so that dragging one of those works too. */
   linkOf: (entity: Entity) => Entity,
   describe: (link: Connection, latency: number) => string,
-  slow: (link: Connection, latency: number) => void,
+  addLatency: (link: Connection, latency: number) => void,
 ): void {
   const note = createElement('div', 'hw-drag');
   note.setAttribute('aria-hidden', 'true');
@@ -35,14 +35,14 @@ export function onLinkDragged(
     note.hidden = true;
   };
   root.addEventListener('pointerdown', (event) => {
-    const pressed = event.button === 0 ? event.composedPath().find(isInteractive)?.interaction.entity : undefined;
-    const entity = pressed && linkOf(pressed);
+    const pressedEntity = event.button === 0 ? event.composedPath().find(isInteractive)?.interaction.entity : undefined;
+    const entity = pressedEntity && linkOf(pressedEntity);
     const isLink = entity?.kind === 'connection' && entity.to !== null;
-    drag = isLink ? { link: entity, x: event.clientX, y: event.clientY, latency: 0 } : null;
+    drag = isLink ? { link: entity, startX: event.clientX, startY: event.clientY, latency: 0 } : null;
   });
   root.addEventListener('pointermove', ({ clientX, clientY, pointerId }) => {
     if (drag === null) return;
-    drag.latency = latencyAt(Math.hypot(clientX - drag.x, clientY - drag.y));
+    drag.latency = latencyAt(Math.hypot(clientX - drag.startX, clientY - drag.startY));
     if (drag.latency > 0 && !root.hasPointerCapture(pointerId)) root.setPointerCapture(pointerId);
     note.hidden = drag.latency === 0;
     note.style.setProperty('--x', `${clientX}px`);
@@ -52,7 +52,7 @@ export function onLinkDragged(
   root.addEventListener('pointerup', () => {
     if (drag !== null && drag.latency > 0) {
       ignoreNextClick(root);
-      slow(drag.link, drag.latency);
+      addLatency(drag.link, drag.latency);
     }
     end();
   });
@@ -60,9 +60,9 @@ export function onLinkDragged(
   root.addEventListener('keydown', ({ key }) => key === 'Escape' && end());
 }
 
-/** The latency in ms for a drag of `distance` px, to two significant digits. It grows quadratically and reaches 1 s at 320 px. */
+/** The latency in ms for a drag of `distance` px, to two significant digits. It is the distance squared over 100: 1 s at 320 px. */
 export function latencyAt(distance: number): number {
-  if (distance < DRAG_THRESHOLD) return 0;
+  if (distance < DRAG_THRESHOLD_PX) return 0;
   const exact = Math.max(1, (distance * distance) / 100);
   const unit = 10 ** Math.max(0, Math.floor(Math.log10(exact)) - 1);
   return Math.round(exact / unit) * unit;

@@ -1,4 +1,5 @@
-// Handles pointer and keyboard input for the stage and the overview: selection, menus, tooltips and arrow-key navigation.
+// Handles pointer and keyboard input for a picture, which is the stage or the overview (the grid of many partitions): selection,
+// menus, tooltips and arrow-key navigation. An entity is something selectable, such as a broker or a record.
 
 import type { Viewport } from '../engine/viewport';
 import type { Download } from '../model/downloads';
@@ -14,8 +15,7 @@ export interface PictureIntents {
   send: Send;
   /** Loads a script that only some pictures need. */
   download: Download;
-  /** With `add`, extends the selection. */
-  select(entity: Entity, add: boolean): void;
+  select(entity: Entity, extendsSelection: boolean): void;
   /** Brings a partition onto the stage. */
   openPartition(partition: string): void;
   /** Opens an item's menu next to a rectangle on screen. */
@@ -30,6 +30,7 @@ const KINDS_WITH_MENU = ['broker', 'controller', 'partition', 'producer', 'consu
 /** Returns a function through which the picture must be drawn, so that the focus and the tooltip stay correct. */
 export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: () => void) => void {
   const showTooltip = addTooltip(root);
+  const hideTooltip = () => showTooltip();
   const openMenu = (event: Event, path: EventTarget[]) => {
     const element = path.find(isInteractive);
     const entity = element?.interaction.entity;
@@ -37,7 +38,7 @@ export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: 
     // The menu of a connection opens at the pointer. A click from the keyboard has no coordinates, and its `detail` is 0.
     const hasPointer = event instanceof MouseEvent && !(event.type === 'click' && event.detail === 0);
     const atPointer = hasPointer && entity.kind === 'connection';
-    showTooltip();
+    hideTooltip();
     intents.openMenu(entity, atPointer ? new DOMRect(event.x, event.y) : element.getBoundingClientRect());
   };
   const activate = (event: Event) => {
@@ -48,7 +49,7 @@ export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: 
     else if (entity && !shiftKey && KINDS_WITH_MENU.includes(entity.kind)) openMenu(event, event.composedPath());
     else if (entity) intents.select(entity, shiftKey);
   };
-  const keepingFocus = navigateByKeys(root, activate);
+  const drawKeepingFocus = navigateByKeys(root, activate);
   root.addEventListener('click', activate);
   // Shift-click extends the selection, so the browser must not select text.
   root.addEventListener('mousedown', (event) => {
@@ -58,9 +59,9 @@ export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: 
   });
   onMenuRequest(root, openMenu);
   root.addEventListener('pointerover', (event) => showTooltip(event.composedPath().find(isInteractive)));
-  root.addEventListener('pointerleave', () => showTooltip());
+  root.addEventListener('pointerleave', hideTooltip);
   return (draw) => {
-    keepingFocus(draw);
-    showTooltip();
+    drawKeepingFocus(draw);
+    hideTooltip();
   };
 }

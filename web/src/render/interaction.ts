@@ -1,10 +1,11 @@
-// What a DOM node of a picture represents. Templates set it as the node's property `interaction`, so that one event listener
+// What a DOM node of a picture (the stage or the overview grid) represents. Templates set it as the node's property `interaction`, so that one event listener
 // serves the whole picture. A node that also has a `tabindex` can be reached with the arrow keys.
 
 import type { Entity } from '../model/entity';
 
 /** What a node does on click, Enter or hover. */
 export interface Interaction {
+  /** The broker, record or other thing that the node stands for, and that a click selects. */
   entity?: Entity;
   /** Clicking it brings this partition onto the stage, instead of selecting. */
   opensPartition?: string;

@@ -1,4 +1,4 @@
-// Keyboard navigation. The stage or the overview is one tab stop. Arrow keys move between its items, Enter selects, and Enter on
+// Keyboard navigation. The stage or the overview grid is one tab stop. Arrow keys move between its items, Enter selects, and Enter on
 // a selected replica moves into its records.
 
 import { type Entity, sameEntity } from '../model/entity';
@@ -14,8 +14,8 @@ const DIRECTIONS: Record<string, Direction> = {
 const RECORD_SELECTOR = '.hw-record-stop';
 
 /**
- * Returns a function that calls `draw` and keeps one item in the tab order. If that item disappears, a replica takes its place and
- * its focus. Items are the focusable nodes other than records.
+ * Listens for keys on `root`, whose items are its focusable nodes other than records. Returns a function that calls `draw` and keeps
+ * one item in the tab order. If that item disappears, the first replica (`.st-panel`) takes its place and its focus.
  */
 export function navigateByKeys(root: HTMLElement, activate: (event: Event) => void): (draw: () => void) => void {
   const items = () => [...root.querySelectorAll(`[tabindex]:not(${RECORD_SELECTOR})`)].filter(isInteractive);
@@ -32,13 +32,13 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
   });
   root.addEventListener('keydown', (event) => {
     const focused = event.target as HTMLElement;
-    // Native controls and scrollable lists handle keys themselves.
     const hasModifier = event.altKey || event.ctrlKey || event.metaKey;
+    // Native controls and scrollable lists handle keys themselves.
     if (hasModifier || focused.matches('button, input, summary, ul, section')) return;
     const next = destination(event.key, focused, items());
     if (next) (next as HTMLElement).focus({ preventScroll: next.matches(RECORD_SELECTOR) });
     else if (event.key === 'Enter' || event.key === ' ') activate(event);
-    // An arrow key at the edge is still ours, so that it does not scroll the page.
+    // Leave other keys to the browser. An arrow key at the edge (null) is consumed, so that it does not scroll the page.
     else if (next === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -54,7 +54,7 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
   };
 }
 
-/** Where a key moves the focus: null if there is nothing in that direction, and undefined if the key does not move it. */
+/** Where a key moves the focus: null if it is a navigation key with nowhere to go, and undefined for any other key. */
 function destination(key: string, focused: HTMLElement, items: HTMLElement[]): Element | null | undefined {
   const direction = DIRECTIONS[key];
   if (key === 'Enter' || key === ' ')
@@ -66,6 +66,6 @@ function destination(key: string, focused: HTMLElement, items: HTMLElement[]): E
   }
   const rects = () => new Map(items.map((item) => [item, item.getBoundingClientRect()]));
   if (direction) return nearestInDirection(rects(), focused, direction);
-  const inRows = items.filter((item) => item.closest('.st-row, .ov-row'));
-  return { Home: inRows[0], End: inRows.at(-1) }[key];
+  const itemsInBrokerRows = items.filter((item) => item.closest('.st-row, .ov-row'));
+  return { Home: itemsInBrokerRows[0], End: itemsInBrokerRows.at(-1) }[key];
 }

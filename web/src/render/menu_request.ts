@@ -2,11 +2,10 @@
 
 import { ignoreNextClick } from './interaction';
 
-/** A long press: its minimum duration (ms) and maximum movement (px). */
 const LONG_PRESS_MS = 500;
-const MAX_MOVE_PX = 10;
+const MAX_DRIFT_PX = 10;
 
-/** `openMenu` gets the event and its path, which the event itself no longer has after a long press. */
+/** `openMenu` gets the event and its `composedPath()`, which is saved early because it is empty once a long press has elapsed. */
 export function onMenuRequest(root: HTMLElement, openMenu: (event: Event, path: EventTarget[]) => void): void {
   const request = (event: Event) => {
     event.preventDefault();
@@ -17,18 +16,18 @@ export function onMenuRequest(root: HTMLElement, openMenu: (event: Event, path: 
     if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey)) request(event);
   });
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let from = { x: 0, y: 0 };
+  let start = { x: 0, y: 0 };
   const cancel = () => clearTimeout(timer);
   root.addEventListener('pointerdown', (event) => {
     cancel();
     if (event.pointerType !== 'touch') return;
-    from = event;
+    start = event;
     const path = event.composedPath();
     timer = setTimeout(() => {
       ignoreNextClick(root);
       openMenu(event, path);
     }, LONG_PRESS_MS);
   });
-  root.addEventListener('pointermove', ({ x, y }) => Math.hypot(x - from.x, y - from.y) > MAX_MOVE_PX && cancel());
+  root.addEventListener('pointermove', ({ x, y }) => Math.hypot(x - start.x, y - start.y) > MAX_DRIFT_PX && cancel());
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, cancel);
 }

@@ -15,9 +15,9 @@ export function adoptStyle(within: Node, css: string): void {
   if (!owner.adoptedStyleSheets.includes(sharedStyleSheet(css))) owner.adoptedStyleSheets.push(sharedStyleSheet(css));
 }
 
-/** Screen pixels per CSS pixel of an element. It differs from 1 under a host page's `transform` or `zoom`. */
+/** Screen pixels per CSS pixel of an element. It differs from 1 if the embedding page applies `transform` or `zoom`. */
 export function scaleOf(element: HTMLElement): number {
   const { width } = element.getBoundingClientRect();
-  // offsetWidth is rounded.
+  // `offsetWidth` is rounded, so a difference below 1 px does not mean scaling.
   return Math.abs(width - element.offsetWidth) < 1 ? 1 : width / element.offsetWidth;
 }

@@ -1,6 +1,6 @@
 // The overview: a grid of brokers by partitions. It asks the engine only for the page of partitions that it shows, so its cost
 // follows the screen and not the cluster. A large cluster also gets a search field and a list of topics, each with a health map:
-// one small cell for each partition. `.interaction` tells input.ts what a node stands for.
+// one small cell for each partition. A tile is the box of one replica. `.interaction` tells input.ts what a node stands for.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, render, svg, type TemplateResult } from 'lit/html.js';
@@ -29,17 +29,17 @@ import dividerStyle from './stage/divider.css?inline';
 import { tile } from './stage/tile';
 import { styled } from './styled';
 
-/** What the overview adds to the stage's request for a board. */
+/** A viewport says which part of the board the engine should send. These are the fields that the overview sets. */
 export type OverviewViewport = Pick<Viewport, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
 
-/** Widths in em. */
+/** Widths in em: of a partition's column, of the column of broker names, and the overview's least width for wide names. */
 const COLUMN_WIDTH = { min: 2.1, withWarning: 11, max: 12 };
 const NAMES_WIDTH = { narrow: 6.3, wide: 14 };
 const MIN_WIDE_WIDTH = 50;
 /** CSS counts grid columns from 1, and the first has the brokers' names. */
 const FIRST_GRID_COLUMN = 2;
 /** The size in px of a cell in a topic's health map, for a mouse and for touch. */
-const [MAP_CELL, TOUCH_MAP_CELL] = [10, 24];
+const [MAP_CELL_PX, TOUCH_MAP_CELL_PX] = [10, 24];
 
 export class OverviewView {
   readonly #content = createElement('div', '');
@@ -54,7 +54,7 @@ export class OverviewView {
   #size = { width: 0, em: 14 };
   #page: OverviewPage = { first: 0, count: 1, topic: null, find: '', troubled: false };
   #frame: Frame | null = null;
-  #onStage: readonly string[] = [];
+  #stagedPartitions: readonly string[] = [];
   /** The partition on the stage that the overview last paged to. */
   #pagedTo: string | undefined;
 
@@ -67,18 +67,17 @@ export class OverviewView {
     this.#resizeObserver.observe(this.#root);
   }
 
-  /** `onStage` are the partitions that the stage shows. */
-  update(frame: Frame, onStage: readonly string[]): void {
+  update(frame: Frame, stagedPartitions: readonly string[]): void {
     const before = this.#frame;
     const isSame =
       before?.board === frame.board &&
       before.selected === frame.selected &&
       before.alsoSelected === frame.alsoSelected &&
-      onStage.join() === this.#onStage.join();
+      stagedPartitions.join() === this.#stagedPartitions.join();
     this.#frame = frame;
-    this.#onStage = onStage;
+    this.#stagedPartitions = stagedPartitions;
     if (before === null) this.#measure();
-    else if (onStage[0] !== this.#pagedTo) this.#pageToStagedPartition(frame.board);
+    else if (stagedPartitions[0] !== this.#pagedTo) this.#pageToStagedPartition(frame.board);
     else if (!isSame) this.#draw();
   }
 
@@ -103,13 +102,13 @@ export class OverviewView {
 
   /** Goes to the page of the partition that is on the stage, unless a search is active. */
   #pageToStagedPartition({ partitions, topics }: Board): void {
-    const shown = partitions.find(({ name }) => name === this.#onStage[0]);
+    const staged = partitions.find(({ name }) => name === this.#stagedPartitions[0]);
     const { count } = this.#page;
-    this.#pagedTo = this.#onStage[0];
+    this.#pagedTo = this.#stagedPartitions[0];
     // A small cluster lists all its partitions together, and a large one those of one topic.
-    const index = (topics.length === 0 ? shown?.row : shown?.partition) ?? 0;
-    const staysOnPage = shown === undefined || isSearch(this.#page);
-    this.#setPage(staysOnPage ? {} : { topic: shown.topic, first: index - (index % count) });
+    const index = (topics.length === 0 ? staged?.row : staged?.partition) ?? 0;
+    const staysOnPage = staged === undefined || isSearch(this.#page);
+    this.#setPage(staysOnPage ? {} : { topic: staged.topic, first: index - (index % count) });
   }
 
   #setPage(change: Partial<OverviewPage>): void {
@@ -124,7 +123,7 @@ export class OverviewView {
     const { board } = this.#frame;
     const scene = overviewScene(board, this.#page);
     const { first, count } = this.#page;
-    // The list has become shorter, as when partitions recover or time runs backwards.
+    // Go to the last page if the list has shrunk below this one, as when partitions recover or time runs backwards.
     if (first > 0 && first >= scene.partitionCount) {
       this.#setPage({ first: Math.max(0, Math.ceil(scene.partitionCount / count) - 1) * count });
       return;
@@ -138,32 +137,32 @@ export class OverviewView {
   #topics({ topics, partitionCount }: Board, { partitionCount: total }: OverviewScene): TemplateResult {
     const isSearching = isSearch(this.#page);
     const field = (event: Event) => event.target as HTMLInputElement;
-    const topic = (one: TopicView) => html`<li>
-      <span role="button" tabindex="-1" aria-pressed=${one.name === this.#page.topic}
-        .interaction=${{ onActivate: () => this.#setPage({ topic: one.name, first: 0 }) }}><b>${one.name}</b> ${text.topicSummary(one)}</span>
-      ${guard([one.name, one.health, this.#size], () => this.#healthMap(one))}
+    const topicItem = (topic: TopicView) => html`<li>
+      <span role="button" tabindex="-1" aria-pressed=${topic.name === this.#page.topic}
+        .interaction=${{ onActivate: () => this.#setPage({ topic: topic.name, first: 0 }) }}><b>${topic.name}</b> ${text.topicSummary(topic)}</span>
+      ${guard([topic.name, topic.health, this.#size], () => this.#healthMap(topic))}
     </li>`;
     return html`<div class="ov-finder">
         <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ find: field(event).value.trim(), first: 0 })} />
         <label><input type="checkbox" @change=${(event: Event) => this.#setPage({ troubled: field(event).checked, first: 0 })} /> ${text.onlyTroubled}</label>
         <span class="ov-counts" role="status">${text.summary(partitionCount, isSearching ? total : null, topics)}</span>
       </div>
-      <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topic)}</ul>`;
+      <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topicItem)}</ul>`;
   }
 
   /** One cell for each partition of a topic. The keyboard reaches them through the topic's columns or the search. */
   #healthMap(topic: TopicView): TemplateResult {
-    const cell = matchMedia('(pointer: coarse)').matches ? TOUCH_MAP_CELL : MAP_CELL;
+    const cell = matchMedia('(pointer: coarse)').matches ? TOUCH_MAP_CELL_PX : MAP_CELL_PX;
     const cellsPerRow = Math.max(1, Math.floor(this.#size.width / cell) - 2);
     const withCellAtPointer =
-      (use: (name: string, health: Health, map: HTMLElement) => void) => (event: MouseEvent) => {
+      (handleCell: (name: string, health: Health, map: HTMLElement) => void) => (event: MouseEvent) => {
         const map = event.currentTarget as HTMLElement;
         const { left, top } = map.getBoundingClientRect();
         const size = cell * scaleOf(map);
         const column = Math.min(cellsPerRow - 1, Math.floor((event.clientX - left) / size));
         const index = Math.floor((event.clientY - top) / size) * cellsPerRow + column;
         if (index >= 0 && index < topic.health.length)
-          use(`${topic.name}-${index}`, topic.health[index] as Health, map);
+          handleCell(`${topic.name}-${index}`, topic.health[index] as Health, map);
       };
     const paths = Object.entries(healthMapPaths(topic, cellsPerRow, cell));
     return html`<div class="ov-map" aria-hidden="true" @click=${withCellAtPointer(this.#intents.openPartition)}
@@ -187,7 +186,7 @@ export class OverviewView {
     const columnEm = Math.min(COLUMN_WIDTH.max, freeEm / Math.max(1, columns.length));
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
-      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#onStage.includes(name)} ?data-warns=${warning !== ''}
+      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#stagedPartitions.includes(name)} ?data-warns=${warning !== ''}
         .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && columnEm > COLUMN_WIDTH.withWarning ? ` · ${warning}` : ''}</span>`;
     };
     return html`<div class="ov-grid" role="grid" aria-label=${text.label} ?data-dense=${rows.length > MAX_STAGE_BROKERS} ?data-narrow=${this.#namesWidth === NAMES_WIDTH.narrow}
@@ -211,7 +210,7 @@ export class OverviewView {
     <div class="ov-row" role="row" data-ov-broker=${id}>
       <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${stateLabel !== ''}
         .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
-      ${tiles.map((one) => tile(one.tile, `grid-column:${one.column + FIRST_GRID_COLUMN}`, tileLabel(one.tile, columnEm)))}
+      ${tiles.map((placed) => tile(placed.tile, `grid-column:${placed.column + FIRST_GRID_COLUMN}`, tileLabel(placed.tile, columnEm)))}
     </div>`;
   }
 }

@@ -1,4 +1,4 @@
-// Style sheets shared by all elements of a page. They are constructed, so a strict content security policy allows them.
+// Style sheets shared by all elements of a page. They are `CSSStyleSheet` objects, which a strict content security policy allows.
 
 const sheets = new Map<string, CSSStyleSheet>();
 /** The factor applied to all `rem` lengths. The first playground element on the page sets it. */
@@ -8,13 +8,13 @@ export function sharedStyleSheet(css: string): CSSStyleSheet {
   let shared = sheets.get(css);
   if (shared === undefined) {
     shared = new CSSStyleSheet();
-    shared.replaceSync(scaled(css));
+    shared.replaceSync(withScaledRem(css));
     sheets.set(css, shared);
   }
   return shared;
 }
 
-/** A length for an attribute or an inline style, given in px at the usual text size. */
+/** A length for an attribute or an inline style, converted from px at the usual root font size of 16 px. */
 export const remOf = (px: number): string => `${((remScale ?? 1) * px) / 16}rem`;
 
 /**
@@ -26,18 +26,19 @@ export function fitRemTo(root: ShadowRoot): void {
   if (remScale !== undefined) return;
   const sizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
   const rootSize = sizeOf(document.documentElement);
-  const around = sizeOf(root.host.parentElement ?? root.host);
+  const surroundingSize = sizeOf(root.host.parentElement ?? root.host);
   remScale = 1;
-  if (!(around < rootSize)) return;
+  if (!(surroundingSize < rootSize)) return;
+  // The size `medium` is the one that the user has chosen in the browser.
   const probe = root.appendChild(document.createElement('span'));
   probe.style.font = 'medium serif';
-  remScale = Math.min(1, Math.max(around, sizeOf(probe)) / rootSize);
+  remScale = Math.min(1, Math.max(surroundingSize, sizeOf(probe)) / rootSize);
   probe.remove();
 }
 
 /** Applies `remScale` to a style sheet. Media queries are skipped, because their `rem` does not depend on the page. */
-function scaled(css: string): string {
+function withScaledRem(css: string): string {
   const scale = remScale ?? 1;
   if (scale === 1) return css;
-  return css.replace(/@media[^{]*|(\d*\.?\d+)rem\b/g, (whole, length) => (length ? `${length * scale}rem` : whole));
+  return css.replace(/@media[^{]*|(\d*\.?\d+)rem\b/g, (match, rems) => (rems ? `${rems * scale}rem` : match));
 }

@@ -1,6 +1,6 @@
-// Sets an element's inline style, and afterwards only the declarations that change. Chromium then patches the computed style of
-// an element that has merely moved. Replacing the whole attribute resolves every rule and `var()` again, at up to nine times the
-// cost; so does a custom property among the declarations.
+// A Lit directive that sets an element's inline style, and on later renders writes only the declarations that have changed.
+// That lets Chromium patch the computed style of an element that has merely moved. If the whole attribute is replaced, or if it
+// has a custom property, Chromium resolves every rule and `var()` again, at up to nine times the cost.
 
 import { Directive, directive, type ElementPart } from 'lit/directive.js';
 import { noChange } from 'lit/html.js';
@@ -22,14 +22,14 @@ export const styled = directive(
   },
 );
 
-const namesOf = (css: string) => css.replace(/:[^;]*/g, '');
+const propertyNamesOf = (css: string) => css.replace(/:[^;]*/g, '');
 
-function restyle(style: CSSStyleDeclaration, before: string, css: string): void {
-  if (namesOf(before) !== namesOf(css)) {
+function restyle(style: CSSStyleDeclaration, oldCss: string, css: string): void {
+  if (propertyNamesOf(oldCss) !== propertyNamesOf(css)) {
     style.cssText = css;
     return;
   }
-  const previous = before.split(';');
+  const oldDeclarations = oldCss.split(';');
   for (const [index, declaration] of css.split(';').entries())
-    if (declaration !== previous[index]) style.setProperty(...(declaration.split(':') as [string, string]));
+    if (declaration !== oldDeclarations[index]) style.setProperty(...(declaration.split(':') as [string, string]));
 }

@@ -20,11 +20,11 @@ const OPTIONS = [
 
 type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'>;
 
-/** `board` is compared by identity. `focus` lists the partitions, processes and records (`orders-0@42`) that the caption mentions. */
+/** `focus` lists the partitions, processes and records (`orders-0@42`) that the caption mentions. */
 export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   /** The partitions, captions and acts of the whole run, not only of this position. */
   timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts'>;
-  /** False with `controls="minimal"`. */
+  /** Whether the user may act on the cluster. False in an embed with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
   /** Whether CSS transitions are on: only while playing, never while scrubbing. */
@@ -43,6 +43,7 @@ export function frameOf(state: State, shown: ShownRun, canAct = true): Frame {
 export const isSelected = ({ selected, alsoSelected }: Frame, entity: Entity): boolean =>
   sameEntity(selected, entity) || alsoSelected.some((other) => sameEntity(other, entity));
 
+/** A cache, so that the same board always gives the same object: `isSamePicture` compares boards by identity. */
 const filteredBoards = new WeakMap<Board, Board>();
 
 /**
@@ -72,18 +73,18 @@ const WHOLE_BOARD_LIMIT = 40;
 /** The number of message fields in a tooltip. The inspector shows all. */
 export const TOOLTIP_FIELDS = 6;
 
-/** The part of the board that the stage needs: the newest `records` of the drawn and the selected partitions, and all messages. */
-export function viewportOf({ selected }: Frame, drawnPartitions: readonly string[], records: number): Viewport {
+/** The part of the board that the stage needs: the newest `recordCount` records of the drawn and selected partitions, and all messages. */
+export function viewportOf({ selected }: Frame, drawnPartitions: readonly string[], recordCount: number): Viewport {
   const open = new Set(drawnPartitions);
   if (selected?.kind === 'partition') open.add(selected.name);
   else if (selected && 'partition' in selected) open.add(selected.partition);
-  const message = selected && 'key' in selected ? selected.key : null;
+  const selectedMessageKey = selected && 'key' in selected ? selected.key : null;
   return {
     ...emptyViewport,
     whole: WHOLE_BOARD_LIMIT,
     open: [...open],
-    message,
-    records,
+    message: selectedMessageKey,
+    records: recordCount,
     idle: true,
     fields: TOOLTIP_FIELDS,
   };

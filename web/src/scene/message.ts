@@ -1,4 +1,4 @@
-// A message's symbol, label and position, and the state of the connection that it travels on. The position is a pure function of
+// A message's symbol (glyph), label and position, and the state of the connection that it travels on. The position is a pure function of
 // the time, so seeking is exact. A message's part is its content for one partition.
 
 import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
@@ -10,6 +10,7 @@ import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
 import { remainingShare } from './timer';
 
+/** A message on its way. `view` is the engine's description of it. */
 export interface Flight {
   view: MessageView;
   /** The time of the board that `view` belongs to. */
@@ -27,17 +28,17 @@ export function endpointsOf(message: MessageView) {
   return { requester, responder };
 }
 
-/** A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit, the engine gives it in thousandths. */
+/** A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit, `transfer` has it in thousandths at the board's time. */
 export function routeProgress(flight: Flight, time: number, reducedMotion: boolean): number {
   const { transfer, sentAt, deliverAt, held } = flight.view;
-  const [since, done] = transfer ? [flight.boardTime, transfer.progress / 1000] : [sentAt, 0];
-  if (reducedMotion || held || deliverAt === null) return transfer ? done : (flight.restingProgress ?? 0.5);
-  return 1 - (1 - done) * remainingShare({ since, until: deliverAt }, time);
+  const [since, startProgress] = transfer ? [flight.boardTime, transfer.progress / 1000] : [sentAt, 0];
+  if (reducedMotion || held || deliverAt === null) return transfer ? startProgress : (flight.restingProgress ?? 0.5);
+  return 1 - (1 - startProgress) * remainingShare({ since, until: deliverAt }, time);
 }
 
 export function positionAt(flight: Flight, time: number, reducedMotion: boolean): ReturnType<typeof pointAlong> {
-  const [done, isReversed] = [routeProgress(flight, time, reducedMotion), isResponse(flight.view)];
-  const { x, y, angle } = pointAlong(flight.route, isReversed ? 1 - done : done);
+  const [progress, isReversed] = [routeProgress(flight, time, reducedMotion), isResponse(flight.view)];
+  const { x, y, angle } = pointAlong(flight.route, isReversed ? 1 - progress : progress);
   return { x: roundPx(x), y: roundPx(y), angle: isReversed ? angle + 180 : angle };
 }
 
@@ -73,9 +74,9 @@ export const faultyLinks = ({ board, isFreePlay }: Frame): LinkView[] =>
   board.links.filter(({ state, delay = 0 }) => !isFreePlay || state !== 'slow' || delay > USUAL_DELAY_MICROS);
 
 /** The worst state of the connections between two processes, in either direction. `purpose` restricts it to one kind of traffic. */
-export function linkState(board: Pick<Board, 'links'>, one: string, other: string, purpose?: string): LinkState | null {
+export function linkState(board: Pick<Board, 'links'>, a: string, b: string, purpose?: string): LinkState | null {
   const states = board.links
-    .filter(({ from, to }) => (from === one && to === other) || (from === other && to === one))
+    .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))
     .filter((link) => link.purpose === null || purpose === undefined || link.purpose === purpose)
     .map(({ state }) => state);
   return (['cut', 'held', 'slow'] as const).find((state) => states.includes(state)) ?? null;

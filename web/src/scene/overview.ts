@@ -1,5 +1,5 @@
-// Lays out the overview of many partitions. As on the stage, brokers are rows and partitions are columns; each replica is a tile.
-// It shows as many columns as fit, one page at a time.
+// Lays out the overview of many partitions. As on the stage, brokers are rows and partitions are columns; each replica is a tile,
+// a small labelled box. It shows as many columns as fit, one page at a time.
 
 import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
 import { boardText } from '../text/board';
@@ -9,7 +9,7 @@ import { brokerStateLabel } from './replica';
 import { brokersInOrder } from './stage/selection';
 import { type TileScene, tileOf } from './tile';
 
-/** The partitions to show. `first` and `count` refer to the engine's list of partitions (`row`); the others filter it. */
+/** The partitions to show. The last three fields filter the engine's list, in which a partition's `row` is its index. */
 export interface OverviewPage {
   first: number;
   count: number;
@@ -45,7 +45,7 @@ export function overviewScene(board: Board, page: OverviewPage): OverviewScene {
   const partitions = board.partitions.filter(({ row }) => row !== null && row >= first && row < first + count);
   const rows = brokersInOrder(board).map((broker): OverviewRow => {
     const tiles = partitions.flatMap((partition, column) => {
-      const replica = partition.replicas.find((one) => one.broker === broker.id);
+      const replica = partition.replicas.find((candidate) => candidate.broker === broker.id);
       return replica ? { column, tile: tileOf(partition, replica) } : [];
     });
     return { broker, stateLabel: brokerStateLabel(broker), tiles };
@@ -55,9 +55,9 @@ export function overviewScene(board: Board, page: OverviewPage): OverviewScene {
     return { name, column: partitions.findIndex(isOfTopic), span: partitions.filter(isOfTopic).length };
   });
   const columns = partitions.map((partition) => ({ partition, warning: warningOf(partition) }));
-  // Only the board of a large cluster has topic summaries.
-  const matches = board.topics.flatMap(({ name, matching }) => (isSearch(page) || name === page.topic ? matching : []));
-  return { columns, topics, rows, partitionCount: board.topics.length === 0 ? board.partitionCount : sum(matches) };
+  // Only the board of a large cluster has topic summaries. `matching` counts a topic's partitions that pass the filter.
+  const counts = board.topics.flatMap(({ name, matching }) => (isSearch(page) || name === page.topic ? matching : []));
+  return { columns, topics, rows, partitionCount: board.topics.length === 0 ? board.partitionCount : sum(counts) };
 }
 
 function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: PartitionView): string {
@@ -90,10 +90,11 @@ const cellPaths: Record<Health, (size: number) => string> = {
 
 /** A topic's map with one cell for each partition, as one SVG path for each state of health. */
 export function healthMapPaths({ health }: TopicView, cellsPerRow: number, cellPx: number): Record<Health, string> {
-  const [paths, gapPx] = [{ w: '', u: '', m: '', n: '' }, 3];
+  const paths = { w: '', u: '', m: '', n: '' };
+  const [insetPx, gapPx] = [1, 3];
   for (const [index, letter] of ([...health] as Health[]).entries()) {
     const [x, y] = [(index % cellsPerRow) * cellPx, Math.floor(index / cellsPerRow) * cellPx];
-    paths[letter] += `M${x + 1} ${y + 1}${cellPaths[letter](cellPx - gapPx)}`;
+    paths[letter] += `M${x + insetPx} ${y + insetPx}${cellPaths[letter](cellPx - gapPx)}`;
   }
   return paths;
 }

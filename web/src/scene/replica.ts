@@ -43,7 +43,7 @@ export function brokerStateLabel({ state, fenced, slowDisk }: BrokerView): strin
   return labels.filter(Boolean).join(', ');
 }
 
-/** A list of sentences. */
+/** A replica's description for screen readers, as sentences. `leaderKnows` is a follower's log end offset as the leader knows it. */
 export function describeReplica(frame: Frame, partition: PartitionView, replica: ReplicaView, broker: BrokerView) {
   const { leaderEpoch, membership, divergesAt } = replica;
   const flags = (['adding', 'removing', 'preferred', 'inElr'] as const).filter((flag) => replica[flag]);
@@ -55,7 +55,7 @@ export function describeReplica(frame: Frame, partition: PartitionView, replica:
     text.offsetsDescription(replica),
     frame.diskLayer && text.flushedDescription(replica.flushed),
     divergesAt !== null && text.divergenceDescription(divergesAt),
-    ...followers.map((one) => one.leaderKnows !== null && text.followerDescription(one.broker, one.leaderKnows)),
+    ...followers.map((peer) => peer.leaderKnows !== null && text.followerDescription(peer.broker, peer.leaderKnows)),
     ...consumers.map(({ node, position }) => text.consumerDescription(node, position)),
   ].filter(Boolean);
 }

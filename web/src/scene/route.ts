@@ -14,12 +14,13 @@ export function roundedRoute(corners: readonly Point[], radius: number): Route {
   const rounded = corners.flatMap((corner, index) => {
     const [before, after] = [corners[index - 1], corners[index + 1]];
     if (!before || !after) return corner;
-    const curveStart = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
-    const towards = (end: Point) => between(corner, end, curveStart / (distance(corner, end) || 1));
+    const cornerRadius = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
+    const towards = (end: Point) => between(corner, end, cornerRadius / (distance(corner, end) || 1));
     // Points of a quadratic Bézier curve whose control point is the corner.
     const curve = (t: number) => between(between(towards(before), corner, t), between(corner, towards(after), t), t);
     return [0, 0.25, 0.5, 0.75, 1].map(curve);
   });
+  // Drop points that coincide with their predecessor, since a segment of no length has no heading.
   const points = rounded.filter((point, index) => index === 0 || distance(point, rounded[index - 1] as Point) > 0.01);
   let length = 0;
   const lengths = points.map((point, index) => {
@@ -31,10 +32,10 @@ export function roundedRoute(corners: readonly Point[], radius: number): Route {
 
 /** The point and heading at a fraction (0 to 1) of the route. The heading is in degrees, with 0 pointing right. */
 export function pointAlong({ points, lengths }: Route, fraction: number): Point & { angle: number } {
-  const target = clamp(fraction, 0, 1) * (lengths.at(-1) ?? 0);
-  const end = lengths.findIndex((length, index) => index > 0 && length >= target);
-  const [from = { x: 0, y: 0 }, to = from] = points.slice(Math.max(0, end - 1));
-  const point = between(from, to, (target - (lengths[end - 1] ?? 0)) / (distance(from, to) || 1));
+  const targetPx = clamp(fraction, 0, 1) * (lengths.at(-1) ?? 0);
+  const segmentEnd = lengths.findIndex((length, index) => index > 0 && length >= targetPx);
+  const [from = { x: 0, y: 0 }, to = from] = points.slice(Math.max(0, segmentEnd - 1));
+  const point = between(from, to, (targetPx - (lengths[segmentEnd - 1] ?? 0)) / (distance(from, to) || 1));
   return { ...point, angle: (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI };
 }
 
@@ -56,6 +57,6 @@ export function trimRoute(route: Route, start: number, end: number): Route {
   const { points, lengths } = route;
   const total = lengths.at(-1) || 1;
   const [from, to] = [Math.min(start, total * 0.45), Math.max(total - end, total * 0.55)];
-  const kept = points.filter((_, index) => (lengths[index] ?? 0) > from && (lengths[index] ?? 0) < to);
-  return roundedRoute([pointAlong(route, from / total), ...kept, pointAlong(route, to / total)], 0);
+  const innerPoints = points.filter((_, index) => (lengths[index] ?? 0) > from && (lengths[index] ?? 0) < to);
+  return roundedRoute([pointAlong(route, from / total), ...innerPoints, pointAlong(route, to / total)], 0);
 }

@@ -4,7 +4,8 @@ import type { LinkState } from '../engine/view';
 
 const circle = (r: number) => `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
 
-/** Each symbol of a message, as paths by their style: `paper` is outlined, and `little` is a small record. Requests point right. */
+// The symbols of messages. Paths are keyed by style: `solid` is filled, `stroke` a line, `paper` outlined, and `little` a small record.
+// `request` is a fetch, `news` its response without records, `pulse` a heartbeat, and `proposal` a registration or an ISR change.
 export const glyphs = {
   request: { solid: 'M7 0L-5 -6V6Z' },
   records: { little: 'M-4 -4h8v8h-8Z' },

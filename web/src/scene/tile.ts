@@ -1,5 +1,5 @@
-// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The overview consists of tiles,
-// and the stage uses them for partitions whose logs do not fit.
+// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The overview (the grid of all
+// partitions) consists of tiles, and the stage uses them for partitions whose logs do not fit.
 
 import type { PartitionView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';

@@ -6,7 +6,6 @@ import { clamp } from './geometry';
 /** Times in µs. */
 type Countdown = { since: number; until: number };
 
-/** The share of the time that is left. */
 export const remainingShare = ({ since, until }: Countdown, time: number): number =>
   until <= since ? 0 : clamp((until - time) / (until - since), 0, 1);
 
@@ -16,7 +15,7 @@ const VISIBLE_AFTER = { session: 1 / 3, lag: 0.05 };
 /** Null while the broker's heartbeats arrive, or while no controller could end its session. */
 export function sessionCountdown({ time, controllers, quorum }: Board, broker: BrokerView): Countdown | null {
   const { state, fenced, lastHeartbeat: since, sessionEnds: until } = broker;
-  const hasController = quorum?.state !== 'no-majority' && controllers.some((one) => one.state === 'running');
+  const hasController = quorum?.state !== 'no-majority' && controllers.some(({ state }) => state === 'running');
   if (fenced || since === null || until === null || !hasController) return null;
   const isSilent = state === 'down' || state === 'paused' || time - since > (until - since) * VISIBLE_AFTER.session;
   return isSilent ? { since, until } : null;

@@ -4,12 +4,12 @@ import { packageUrl } from '../engine/package_url';
 import type { ShownRun } from '../model/state';
 import { language } from '../text/language';
 
-/** The address of the page that opens links. Only the playground's own page gives its element the attribute `fragment`. */
+/** The address of the page that opens links. That is this page if its element has the attribute `fragment`, else the package's own. */
 export function pageAddress(element: HTMLElement): string {
   if (!element.hasAttribute('fragment')) return packageUrl(language ? `./?lang=${language.code}` : './');
   const address = new URL(location.href);
   address.hash = '';
-  // The link replaces these parameters.
+  // These parameters are dropped, so that the link's fragment alone decides what opens.
   for (const name of ['story', 'at', 'controls', 'theme', 'learn']) address.searchParams.delete(name);
   return address.href;
 }

@@ -52,10 +52,10 @@ export class ShareDialog {
   }
 
   open(): void {
-    const { shown } = this.store.state;
-    if (shown === null) return;
+    const { shown: runOnScreen } = this.store.state;
+    if (runOnScreen === null) return;
     this.#shared?.free();
-    const shared = new SharedRun(this.store, shown);
+    const shared = new SharedRun(this.store, runOnScreen);
     this.#shared = shared;
     void makeLink(this.store).then((link) => {
       shared.link = link;
@@ -93,7 +93,7 @@ export class ShareDialog {
 
   #draw(status = ''): void {
     this.#status = status;
-    this.#dialog.draw(this.#shared && this.choices.tab);
+    this.#dialog.draw(this.#shared === null ? null : this.choices.tab);
   }
 
   #makeContent(shared: SharedRun): TabContent {
@@ -154,25 +154,26 @@ export class ShareDialog {
       </div>`;
   }
 
-  /** Runs the story again with neutral names, and shares that run. The old one stays as a branch. */
+  /** Runs the story again with neutral names, and shares that run. The old run is kept as a branch that the user can return to. */
   async #replacePastedNames(): Promise<void> {
     const { store } = this;
     const [text, userActsText = ''] =
       store.read((run) => store.engine.withReplacedNames(run.story, run.userActsText())) ?? [];
     if (text === undefined) return;
-    const head = { name: null, title: pastedNamesWords.title, summary: '' };
-    const error = await store.rerun({ text, userActsText }, head, 'here');
+    const storyInfo = { name: null, title: pastedNamesWords.title, summary: '' };
+    const error = await store.rerun({ text, userActsText }, storyInfo, 'here');
     if (error === null) this.open();
     else this.#draw(error.message);
   }
 }
 
+/** `fragment` is empty while the link is being made, and null if the link would be too long. */
 function linkTab(page: string, fragment: string | null): TabContent {
   const note = page.startsWith('file:') ? html`<p class="share-about">${words.localFileNote}</p>` : nothing;
   return { text: fragment ? page + fragment : '', error: fragment === null && words.tooLong, above: note };
 }
 
-/** With `color-scheme: light dark`, only the background shows which theme is in effect. Its red channel (0 to 255) tells. */
+/** With `color-scheme: light dark`, only the background shows which theme is in effect. It is dark if its red channel is below half. */
 function isDark(element: HTMLElement): boolean {
   const { colorScheme, backgroundColor } = getComputedStyle(element);
   const [red = '255'] = backgroundColor.match(/\d+/) ?? [];

@@ -14,7 +14,7 @@ export interface Embed {
   /** False where the site loads the script in every page already. */
   withScript: boolean;
   hasMinimalControls: boolean;
-  /** The URL fragment that leads to the moment. Markdown has the next three fields instead. */
+  /** The URL fragment that leads to the moment. Markdown uses `story`, `at` and `whatIf` instead. */
   link: string;
   /** The run as story text, the moment in it, and the change that *What if …?* compares the run with. */
   story: string;
@@ -35,7 +35,7 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
   // React runs a script that it renders only if the script is `async`.
   const scriptTag = `<script type="module" async src="${escapeMarkup(folder)}highwater-playground.js"></script>\n\n`;
   const script = withScript ? scriptTag : '';
-  // Base64 has no character that Markdown or a template would read.
+  // Base64 has no character that Markdown or a template would interpret.
   const pictureUrl = `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(picture))}`;
   const image = `<img alt="${escapeText(description)}" width="100%" src="${pictureUrl}" />`;
   const [startTag, endTag] = [`<highwater-playground${attribute('link', link)}${options}>`, '</highwater-playground>'];

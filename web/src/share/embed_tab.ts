@@ -39,7 +39,7 @@ export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices
       tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...readStored(), ...change })));
   };
   const form = html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>
-      ${embedFormats.map((one) => radio('format', words.formats[one], one === format, () => choose({ format: one })))}
+      ${embedFormats.map((name) => radio('format', words.formats[name], name === format, () => choose({ format: name })))}
     </div>
     <label class="share-folder">${words.folder}
       <input type="text" spellcheck="false" autocapitalize="off" aria-describedby="folder-hint" .value=${choices.folder}
@@ -54,6 +54,7 @@ export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices
   </div>`;
   const embed = { ...shared.embedContent(), folder, withScript, hasMinimalControls: bare, link: link ?? '' };
   return {
+    // `link` is empty while it is being made, and null if it would be too long.
     text: link === '' ? '' : embedCode(format, embed),
     // Markdown contains the story's text, so it needs no link.
     error: link === null && format !== 'markdown' && shareWords.tooLong,

@@ -26,10 +26,11 @@ export async function readLink(fragment: string): Promise<{ linked: LinkContent 
 
 /**
  * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a character outside base64url
- * either ends the link or was put into it. The checksum tells which reading is right.
+ * either was inserted into the link or ends it. This tries the joined pieces, then the first piece alone; the checksum decides.
  */
 async function unpackPasted(pasted: string) {
-  const pieces = pasted.replace(/[&?#].*/s, '').split(/%[0-9a-f]{2}|[^\w-]/i);
+  const withoutParameters = pasted.replace(/[&?#].*/s, '');
+  const pieces = withoutParameters.split(/%[0-9a-f]{2}|[^\w-]/i);
   const unpacked = await unpack(pieces.join(''));
   return 'error' in unpacked && pieces.length > 1 ? unpack(pieces[0] ?? '') : unpacked;
 }

@@ -24,7 +24,7 @@ export function parse(json: string): LinkContent | { invalidKey: string } {
   }
 }
 
-/** The object that a link stores. A key with its default value is undefined, so that JSON leaves it out. */
+/** The object that a link stores; `done` is the user's acts. A key with its default value is undefined, so JSON leaves it out. */
 export function toStored({ story, at, pace, whatIf, ...content }: LinkContent) {
   return {
     engine: content.engine,
@@ -58,13 +58,11 @@ function fromStored(stored: ReturnType<typeof toStored>): LinkContent {
   };
 }
 
-/** Null if this page does not offer the pace. */
+/** The pace (playback speed) of this kind and factor, or null if this page does not offer it. */
 function offeredPace(kind: Pace['kind'], factor: number): Pace | null {
   if (kind === 'event') return EVENT_SPEEDS.includes(factor) ? { kind, speed: factor } : null;
   return STEADY_RATES.includes(factor) ? { kind, rate: factor } : null;
 }
-
-// ── validation ──
 
 /** Whether a value is valid. `parent` is the object or array that contains it. */
 type Check = (value: unknown, parent: object) => boolean;

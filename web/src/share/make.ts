@@ -17,7 +17,7 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
   const content = store.read((run) => {
     const content = linkContentOf(run, store);
     if (content === null || failedCall === null) return content;
-    // The call either ran a story line, or played until a time.
+    // The call either ran a story line, which joins the user's acts (`byHand`), or played until a time.
     if ('line' in failedCall)
       return { ...content, at: { ...content.at, caption: null }, byHand: run.userActsTextWith(failedCall) };
     const time = Math.min(MAX_TIME_MICROS, Math.floor(failedCall.until) - run.timeline.begin.time);
@@ -28,19 +28,19 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
 }
 
 function linkContentOf(run: Run, { state, engine }: Store): LinkContent | null {
-  const { shown, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
-  if (shown === null) return null;
-  const { position, time, timeline } = shown;
-  // `back` counts the later steps that have the same time.
-  const { outcome, back } = run.outcomeAt(shown);
+  const { shown: onScreen, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
+  if (onScreen === null) return null;
+  const { position, time, timeline } = onScreen;
+  // `outcome` is the outcome digest. `back` counts the later steps that have the same time.
+  const { outcome, back } = run.outcomeAt(onScreen);
   const caption = captionAtPosition(timeline, position)?.id ?? null;
   const shipped = state.stories.find(({ name }) => name === state.story?.name);
-  const isUnchanged = shipped !== undefined && engine.storyText(shipped.name) === run.story;
+  const isShippedText = shipped !== undefined && engine.storyText(shipped.name) === run.story;
   const isDefaultPace = pace.kind === 'event' && pace.speed === 1;
   return {
     engine: engine.engineVersion(),
     outcome,
-    story: isUnchanged ? { name: shipped.name, hash: storyHash(run.story) } : { text: run.story },
+    story: isShippedText ? { name: shipped.name, hash: storyHash(run.story) } : { text: run.story },
     byHand: run.userActsText(),
     at: { time: Math.floor(time) - timeline.begin.time, back, caption },
     selected,

@@ -13,17 +13,17 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   const result = await readLink(fragment);
   if ('trouble' in result) return result;
   const { story, outcome: linkOutcome, engine: linkVersion } = result.linked;
-  const listing = 'name' in story ? engine.stories().find(({ name }) => name === story.name) : undefined;
-  if ('name' in story && listing === undefined) return { trouble: linkProblems.storyUnknown(story.name) };
+  const shippedStory = 'name' in story ? engine.stories().find(({ name }) => name === story.name) : undefined;
+  if ('name' in story && shippedStory === undefined) return { trouble: linkProblems.storyUnknown(story.name) };
   const text = 'text' in story ? story.text : engine.storyText(story.name);
-  // Links carry the text of free play as it was when they were made, so it is recognised by its caption's id.
+  // Free play's story text changes between versions, so a link to free play is recognised by the caption id `free-play`.
   const title = /^say free-play /m.test(text) ? pageWords.freePlay : '';
   const isSameStory = 'text' in story || storyHash(text) === story.hash;
   const differences = { made: linkVersion, here: engine.engineVersion(), isSameStory };
   return {
     content: result.linked,
     text,
-    head: listing ?? { name: null, title, summary: '' },
+    head: shippedStory ?? { name: null, title, summary: '' },
     isUnchanged: isSameStory && linkVersion === engine.engineVersion(),
     noticeForOutcome: (outcome) => linkDifferenceNotice({ ...differences, isSameOutcome: outcome === linkOutcome }),
     noticeForError: ({ code, message }) =>
@@ -35,6 +35,6 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
 export async function shippedStoryIn(fragment: string): Promise<{ name: string; hasActs: boolean } | null> {
   const result = await readLink(fragment);
   if ('trouble' in result) return null;
-  const { story, byHand } = result.linked;
-  return 'name' in story ? { name: story.name, hasActs: byHand !== '' } : null;
+  const { story, byHand: userActsText } = result.linked;
+  return 'name' in story ? { name: story.name, hasActs: userActsText !== '' } : null;
 }

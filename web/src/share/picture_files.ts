@@ -9,11 +9,11 @@ import { pictureTabWords as words } from '../text/picture';
 
 type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) => Promise<void>) => Promise<Blob>;
 
-/** The page gets a turn at least this often, to paint the progress and to handle *Stop*. */
+/** Encoding yields to the event loop after this long, to paint the progress and to handle *Stop*. */
 const SLICE_MS = 40;
 
 export class PictureFiles {
-  /** The file being made, and the share of it that is done, from 0 to 1. A job that is no longer this one has been stopped. */
+  /** The file being made, and the share of it that is done, from 0 to 1. `save` stops when this is no longer its job. */
   #job: { share: number } | null = null;
 
   /** `showStatus` redraws the dialog with a status message. */
@@ -44,7 +44,6 @@ export class PictureFiles {
     this.finish(words.saved(name, Math.ceil(file.size / 1000)));
   }
 
-  /** Loads the encoders, makes a file with them and downloads it. */
   async save(name: string, encode: Encode): Promise<void> {
     const job = { share: 0 };
     this.#job = job;

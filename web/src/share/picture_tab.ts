@@ -21,19 +21,19 @@ export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: C
   const capture: SharedRun['withCamera'] = (work) =>
     isInterval && from > to ? { error: words.intervalReversed } : shared.withCamera(work);
   const interval = (camera: Camera) => {
-    const marks = camera.interval(from, to);
-    // Other steps may follow the one on screen at the same time.
-    return to === shared.pictureTimes.now ? { ...marks, to: shared.place } : marks;
+    const bounds = camera.interval(from, to);
+    // Several steps can have the same time. An interval that ends now must end exactly at the step on screen.
+    return to === shared.pictureTimes.now ? { ...bounds, to: shared.place } : bounds;
   };
   const shots = (camera: Camera) =>
     isInterval ? captureStoryboard(camera, interval(camera)) : [camera.shot(shared.place)];
-  const { result: still, error } = capture((camera) => renderPicture(shots(camera), theme));
+  const { result: picture, error } = capture((camera) => renderPicture(shots(camera), theme));
   const animate = (camera: Camera) => captureAnimation(camera, interval(camera), speed);
   const { result: frames, error: gifError } = isInterval ? capture(animate) : {};
   const gifNote = frames ? words.gifDuration(frames.seconds, MAX_SECONDS) : gifError;
   const name = (shared.title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['highwater']).join('-');
-  const saveSvg = still && (() => files.download(`${name}.svg`, new Blob([still.svg], { type: 'image/svg+xml' })));
-  const savePng = still && (() => files.save(`${name}.png`, ({ pngFile }) => pngFile(still)));
+  const saveSvg = picture && (() => files.download(`${name}.svg`, new Blob([picture.svg], { type: 'image/svg+xml' })));
+  const savePng = picture && (() => files.save(`${name}.png`, ({ pngFile }) => pngFile(picture)));
   const saveGif =
     frames && (() => files.save(`${name}.gif`, ({ gifFile }, onProgress) => gifFile(frames, { theme, onProgress })));
   // A button without `onClick` is disabled. An animation needs an interval, so its button first asks for one.
@@ -43,16 +43,16 @@ export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: C
     ${button(isInterval ? words.download('GIF') : words.downloadGif, isInterval ? saveGif : () => choose({ isInterval: true }))}
     ${files.progressBar()}`;
   // It is parsed as XML, like the saved file, so that the preview shows malformed markup.
-  const svg = still && new DOMParser().parseFromString(still.svg, 'image/svg+xml').documentElement;
+  const svg = picture && new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement;
   const preview = svg && html`<div class="share-preview">${svg}</div>`;
-  return { text: still?.svg ?? '', error, above: [form(shared, choices, choose, gifNote), preview], buttons };
+  return { text: picture?.svg ?? '', error, above: [form(shared, choices, choose, gifNote), preview], buttons };
 }
 
 function form({ pictureTimes }: SharedRun, choices: PictureChoices, choose: Choose, gifNote?: string) {
   const { isInterval, theme, speed, from, to } = choices;
   const intervalChoices = html`<div class="share-choices">${rangeFields({ from, to }, pictureTimes, choose)}</div>
     <div class="share-choices" role="radiogroup" aria-label=${words.speed}><span class="quiet">${words.speed}</span>
-      ${GIF_SPEEDS.map((one) => radio('speed', `${one}×`, one === speed, () => choose({ speed: one })))}
+      ${GIF_SPEEDS.map((factor) => radio('speed', `${factor}×`, factor === speed, () => choose({ speed: factor })))}
     </div>
     <p class="share-about" aria-live="polite">${gifNote}</p>`;
   return html`<div class="share-choices">

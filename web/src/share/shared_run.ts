@@ -26,7 +26,7 @@ export class SharedRun {
   /** The times that text exports can cover, and those that pictures can. */
   readonly textTimes: RunTimes;
   readonly pictureTimes: RunTimes;
-  /** The moment on screen, as the camera addresses it. */
+  /** The position and time on screen, for the camera: the object that captures the moments that a picture shows. */
   readonly place: Mark;
   /** The link's URL fragment. It is empty until the dialog has made it, and null if it would be too long. */
   link: string | null = '';
@@ -34,22 +34,23 @@ export class SharedRun {
 
   constructor(
     readonly store: Store,
-    private readonly shown: ShownRun,
+    private readonly onScreen: ShownRun,
   ) {
-    const { timeline, board, position, time } = shown;
+    const { timeline, board, position, time } = onScreen;
     const { story } = store.state;
-    const untitled = shown.isFreePlay ? pageWords.freePlay : shareWords.ownStory;
-    this.title = story?.name || story?.level ? storyTitle(story.title) : untitled;
+    const untitled = onScreen.isFreePlay ? pageWords.freePlay : shareWords.ownStory;
+    const isShippedOrCourseLevel = story?.name || story?.level;
+    this.title = isShippedOrCourseLevel ? storyTitle(story.title) : untitled;
     const [begin, now] = [timeline.begin.time, Math.floor(time)];
     const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
     this.textTimes = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
     const { comparison } = store;
-    // A comparison has a time line of its own. Free play is computed further than its time bar goes, which is `shown.end`.
+    // A comparison has a time line of its own. Otherwise pictures end where the time bar does, though free play is computed further.
     this.pictureTimes = comparison
       ? { begin: 0, end: comparison.end, now: comparison.time, captionStart: 0 }
-      : { ...this.textTimes, end: Math.max(shown.end.time, now) };
+      : { ...this.textTimes, end: Math.max(onScreen.end.time, now) };
     this.place = comparison ? markAt(comparison.time) : { position, time };
   }
 
@@ -71,7 +72,6 @@ export class SharedRun {
     return outcome ?? { error: pictureTabWords.failed };
   }
 
-  /** Frees the camera's copy of the run. */
   free(): void {
     if (this.#camera instanceof RunCamera) this.#camera.run.free();
   }
@@ -81,7 +81,7 @@ export class SharedRun {
     const { result: shots } = this.withCamera((camera) => [camera.shot(this.place)]);
     const picture = shots ? renderPicture(shots, 'light', commonSizes(shots, EMBED_WIDTH_PX)).svg : '';
     const content = { story: storyText ?? '', picture };
-    if (comparison === null) return { ...content, at: atValueOf(this.shown), description: this.#describeMoment() };
+    if (comparison === null) return { ...content, at: atValueOf(this.onScreen), description: this.#describeMoment() };
     // A comparison can last longer than its story, and opens at its own end by default.
     const at = comparison.time < comparison.end ? `${comparison.time}us` : null;
     return { ...content, at, whatIf: state.whatIf?.change, description: say(comparison.report.headline) };
@@ -89,7 +89,7 @@ export class SharedRun {
 
   /** The moment's caption, or else the last event before it. */
   #describeMoment(): string {
-    const { caption, position } = this.shown;
+    const { caption, position } = this.onScreen;
     if (caption !== null) return `${caption.headline} ${caption.text}`;
     const lastEvent = this.store.read((run) => run.session.log(position, 1).at(-1));
     return lastEvent ? say(lastEvent.message) : this.title;
@@ -99,7 +99,7 @@ export class SharedRun {
   exportRange(from: number, to: number, write: (session: Run['session'], first: number, last: number) => string) {
     const text = this.store.read((run) => write(run.session, positionBefore(run, from), run.positionAtTime(to)));
     // Exporting has moved the session. This call moves it back to the position on screen.
-    this.store.read((run) => run.outcomeAt(this.shown));
+    this.store.read((run) => run.outcomeAt(this.onScreen));
     return text ?? '';
   }
 }

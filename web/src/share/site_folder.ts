@@ -9,7 +9,7 @@ const USUAL_FOLDER = '/highwater/';
 export function siteFolder(servedFrom: string | null): string {
   if (servedFrom === null || servedFrom.startsWith('file:')) return USUAL_FOLDER;
   if (!isLocalAddress(servedFrom)) return servedFrom;
-  // Readers cannot reach a local preview's host, but its path is that of the published site. `npm start` has no path.
+  // A site's visitors cannot reach a local preview, so only its path is kept, which the published site shares. `npm start` serves `/`.
   const { pathname } = new URL(servedFrom);
   return pathname === '/' ? USUAL_FOLDER : pathname;
 }
@@ -18,6 +18,7 @@ export function siteFolder(servedFrom: string | null): string {
 export function normaliseFolder(typed: string): string {
   const address = typed.replace(/^[\s"'“‘]+|[\s"'”’]+$/g, '').replaceAll('\\', '/');
   const folder = address.replace(/[?#].*/, '').replace(/[^/]*\.(js|html)$/i, '');
-  const withScheme = /^[\w-]+(\.[\w-]+)*\.[a-z]{2,}(\/|$)/i.test(folder) ? `https://${folder}` : folder;
+  const startsWithDomain = /^[\w-]+(\.[\w-]+)*\.[a-z]{2,}(\/|$)/i.test(folder);
+  const withScheme = startsWithDomain ? `https://${folder}` : folder;
   return withScheme.endsWith('/') ? withScheme : `${withScheme || '.'}/`;
 }

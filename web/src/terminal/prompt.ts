@@ -30,7 +30,7 @@ export function createPrompt(terminal: Terminal, view: PromptView) {
   let text = '';
   /** A candidate replaces the text from index `wordStart` up to the cursor. */
   let completion = { wordStart: 0, candidates: [] as Candidate[] };
-  /** How many commands back in the history the text is from. At 0 it is the user's new input. */
+  /** 0 while the text is the user's new input, 1 for the latest command in the history, 2 for the one before, and so on. */
   let historyDepth = 0;
   let textBeforeRecall = '';
   const stopJob = () => view.perform(() => terminal.stop());
@@ -64,7 +64,7 @@ export function createPrompt(terminal: Terminal, view: PromptView) {
     view.draw();
   }
 
-  /** By default replaces the whole text. */
+  /** Replaces a range of the text, by default all of it. */
   function replaceText(replacement: string, from = 0, to = text.length): void {
     view.textArea()?.setRangeText(replacement, from, to, 'end');
     refresh();
@@ -87,7 +87,6 @@ export function createPrompt(terminal: Terminal, view: PromptView) {
     view.perform(() => terminal.enter(entered));
   }
 
-  /** Acts on a key as a shell would. */
   function onKeyDown(event: KeyboardEvent): void {
     if (event.isComposing || event.shiftKey || event.altKey || event.metaKey) return;
     const { selectionStart: start, selectionEnd: end } = event.target as HTMLTextAreaElement;

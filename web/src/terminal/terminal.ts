@@ -1,6 +1,6 @@
 // A console session without its DOM: the transcript, the history and the file being edited. The engine's shell executes each
 // command on a copy of the run, and replies with what it did there. This class repeats that on the real run, through the store.
-// A job is a running console producer or consumer.
+// A job is a running console producer or consumer. `shown`, in the store's state, is the run at the position on screen.
 
 import type { Shell, ShellPlace } from '../engine/engine';
 import type { OutputSpan } from '../engine/explain';
@@ -20,6 +20,8 @@ import { storedLines } from '../model/tab_storage';
 import { terminalWords as words } from '../text/terminal';
 
 const MAX_ENTRIES = 200;
+/** The shell counts its entries from 1. */
+const NO_ENTRY_ID = 0;
 const MAX_STORED_COMMANDS = 500;
 
 /** One command of the transcript. */
@@ -39,7 +41,7 @@ export class Terminal {
   editor: ConsoleEditor | null = null;
   readonly #store: Store;
   #shell: Shell | undefined;
-  /** A copy of the shell's files, for a new shell after the engine has panicked. */
+  /** A copy of the shell's files as [name, text], for a new shell after the engine has panicked. */
   #files: [string, string][] = [];
   #queue: ShellCall[] = [];
   /** A long story line is being computed, and the queue waits for it. */
@@ -63,7 +65,7 @@ export class Terminal {
     return this.jobs.some(({ takesInput }) => takesInput);
   }
 
-  /** Whether an act lies in the past of the moment shown, in the run on screen. */
+  /** Whether an act belongs to the run on screen, and has happened by the position on screen. */
   isInEffect({ position, line }: ActMark): boolean {
     const { shown } = this.#store.state;
     if (shown === null || position > shown.position) return false;
@@ -86,8 +88,8 @@ export class Terminal {
 
   /** Runs what was typed or pasted. */
   enter(text: string): void {
-    const playing = this.#isComputing || this.#store.state.playing === 'forwards';
-    this.#runQueue((shell, place) => shell.enter(...place, text, playing));
+    const isPlaying = this.#isComputing || this.#store.state.playing === 'forwards';
+    this.#runQueue((shell, place) => shell.enter(...place, text, isPlaying));
   }
 
   /** Stops `job`, or without one acts as Ctrl+C. While a long story line is being computed, stops that instead. */
@@ -98,17 +100,16 @@ export class Terminal {
 
   saveFile(): void {
     if (this.editor === null) return;
-    const { name, text, pending } = this.editor;
+    const { name, text, pending: waitingCommand } = this.editor;
     this.#withShell((shell) => {
       shell.writeFile(name, text === '' || text.endsWith('\n') ? text : `${text}\n`);
       this.#files = shell.files();
     });
     this.editor = null;
-    // `pending` is the command that was waiting for this file.
-    if (pending !== null) this.enter(pending);
+    if (waitingCommand !== null) this.enter(waitingCommand);
   }
 
-  /** The entries of running jobs stay. */
+  /** Empties the transcript, except for the entries of running jobs. */
   clear(): void {
     this.entries = this.entries.filter(({ hasJob }) => hasJob);
   }
@@ -117,7 +118,7 @@ export class Terminal {
     if (isAlive(this.#shell)) this.#shell.free();
   }
 
-  /** Calls `work` with the shell and the place on screen. Returns null while there is no run or no engine. */
+  /** Calls `work` with the shell and the point of the run that is on screen. Returns null without a run or an engine. */
   #withShell<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
     return this.#store.read((run, { shown }) => {
       if (!isAlive(this.#shell)) this.#startShell();
@@ -127,29 +128,29 @@ export class Terminal {
     });
   }
 
-  /** After a panic the files are restored. Variables are lost, and running clients stay in the run without their jobs. */
+  /** Starts a shell. One that replaces a panicked shell gets its files, but not its variables, entry ids or jobs. */
   #startShell(): void {
     this.#shell = this.#store.engine.startShell?.();
     for (const [name, text] of this.#files) this.#shell?.writeFile(name, text);
-    for (const entry of this.entries) Object.assign(entry, { id: 0, hasJob: false });
+    for (const entry of this.entries) Object.assign(entry, { id: NO_ENTRY_ID, hasJob: false });
   }
 
   /** Adds calls to the queue, and works through it. Then starts playback, to show the consequences. */
   #runQueue(...shellCalls: ShellCall[]): void {
     this.#queue.push(...shellCalls);
     // Inside `read` the page is drawn only once, however many commands were pasted.
-    this.#store.read((_, { playing }) => {
+    this.#store.read((_, { playing: directionBefore }) => {
       while (!this.#isComputing && this.#queue.length > 0) {
         const reply = this.#withShell(this.#queue.shift() as ShellCall);
         if (reply !== null) this.#applyReply(reply);
       }
       this.#files = this.#withShell((shell) => shell.files()) ?? this.#files;
       if (this.#isComputing) return;
-      const wasInterrupted = playing === 'forwards' && this.#store.state.playing === null;
+      const wasInterrupted = directionBefore === 'forwards' && this.#store.state.playing === null;
       if (wasInterrupted || this.#hasActed) this.#store.send({ kind: 'play', direction: 'forwards' });
       this.#hasActed = false;
     });
-    // Calls are left over if the engine is missing, or has panicked.
+    // Drops the calls that could not be made because the engine is missing or has panicked.
     if (!this.#isComputing) this.#queue = [];
   }
 
@@ -179,12 +180,12 @@ export class Terminal {
 
   /** Adds an entry, or extends the one with the same id. When a job ends, its entry moves to the end. */
   #addToTranscript({ id, kind, command, output, failed, action: actPosition, hasJob }: ConsoleEntry): Entry {
-    const known = this.entries.find((entry) => entry.id === id);
-    const entry = known ?? { id, command, output: [], failed, act: undefined, hasJob };
-    if (known === undefined || kind === 'job-end') {
+    const existing = this.entries.find((entry) => entry.id === id);
+    const entry = existing ?? { id, command, output: [], failed, act: undefined, hasJob };
+    if (existing === undefined || kind === 'job-end') {
       const firstKept = this.entries.length - MAX_ENTRIES + 1;
-      const kept = this.entries.filter((other, index) => other !== entry && (index >= firstKept || other.hasJob));
-      this.entries = [...kept, entry];
+      const keptEntries = this.entries.filter(({ hasJob }, index) => index >= firstKept || hasJob);
+      this.entries = [...keptEntries.filter((candidate) => candidate !== entry), entry];
     }
     entry.output = entry.output.concat(output);
     entry.failed ||= failed;
@@ -214,7 +215,7 @@ export class Terminal {
         if (entry.act?.printed) entry.output.push({ kind: 'output', text: entry.act.printed });
         this.#hasActed = true;
       }
-      // A short line is done before `actInSlices` returns, and the loop over the queue is still running.
+      // A short line finishes before `actInSlices` returns. The queue has not been suspended then, and needs no restart.
       if (!this.#isComputing) return;
       this.#isComputing = false;
       this.#runQueue();

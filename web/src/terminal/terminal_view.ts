@@ -1,5 +1,5 @@
 // Draws the terminal (transcript, prompt and file editor) into the console panel's element `.terminal`. It is loaded on demand.
-// The panel can also show the output of a single tool; the transcript is shown while its `tool` is 'typed'.
+// The panel shows either the output of one Kafka tool or, while `state.console.tool` is 'typed', the transcript.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
@@ -23,19 +23,21 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
   const showTranscript = () => store.send({ kind: 'console', view: { ...initialConsole, tool: 'typed' } });
   const focus = () => container?.querySelector('textarea')?.focus();
 
-  /** Called for every state while the console is open; most frames change nothing here. */
+  /** Redraws if needed, and sets up a panel that has just opened. Called on every state change while the console is open. */
   function open(): void {
-    const { shown, console, progressPercent } = store.state;
+    const { shown: shownRun, console: consoleView, progressPercent } = store.state;
+    const isComputing = progressPercent !== null;
     const isJustOpened = !container?.isConnected;
-    const inputs = [shown?.position, shown?.timeline, console?.tool, progressPercent === null];
+    const inputs = [shownRun?.position, shownRun?.timeline, consoleView?.tool, isComputing];
     if (!isJustOpened && inputs.every((input, index) => input === drawnInputs[index])) return;
     drawnInputs = inputs;
     if (isJustOpened) container = root.querySelector('.terminal');
     draw();
     if (!isJustOpened) return;
-    if (console === initialConsole && terminal.entries.length > 0) showTranscript();
+    // If the panel opened without a particular tool, it returns to the earlier commands.
+    if (consoleView === initialConsole && terminal.entries.length > 0) showTranscript();
     prompt.refresh();
-    // On a touch screen the keyboard would cover the output.
+    // Takes the focus only with a mouse: on a touch screen the keyboard would cover the output.
     if (matchMedia('(pointer: fine)').matches) focus();
   }
 
@@ -51,7 +53,7 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
     draw();
     prompt.refresh();
     focus();
-    // Scrolling needs the layout, which would lengthen this task. The transcript's CSS puts its newest entry at scroll position 0.
+    // Scrolls to the newest entry, which the CSS puts at scroll position 0. Waiting for the frame avoids a forced layout.
     requestAnimationFrame(() => container?.querySelector('.transcript')?.scrollTo(0, 0));
   }
 

@@ -1,5 +1,6 @@
 // Draws the console's transcript: the commands that were entered with their output, and below them the jobs in the background.
 // A job is a running console producer or consumer. The foreground job is the producer that takes the typed lines.
+// `job.entry` is the id of the transcript entry whose command started the job.
 
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -10,22 +11,23 @@ import { button } from '../panel/controls';
 import { terminalWords as words } from '../text/terminal';
 import type { Entry, Terminal } from './terminal';
 
-/** Only this many last lines of an output are shown. Pipes and files get all lines. */
-const SHOWN_LINES = 400;
+/** A longer output is shown without its first lines. Pipes and files get all lines. */
+const MAX_SHOWN_LINES = 400;
 
 export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void): TemplateResult {
   const { jobs, entries } = terminal;
   const foreground = jobs.findLast(({ takesInput }) => takesInput);
   const background = jobs.filter((job) => job !== foreground);
-  const listed = entries.filter(({ id }) => !background.some((job) => job.entry === id));
+  const transcriptEntries = entries.filter(({ id }) => !background.some((job) => job.entry === id));
   const entryItem = (entry: Entry, index: number) => {
     const isUndone = entry.act !== undefined && !terminal.isInEffect(entry.act);
-    const isLast = index === listed.length - 1;
+    const isLast = index === transcriptEntries.length - 1;
     const [failureClass, failureLabel] = entry.failed ? ['failed', words.failed] : ['', ''];
     // Only the latest output gets explanations of its fields, because each explained field is a tab stop.
+    const annotator = isLast ? terminal : null;
     return html`<div class="typed ${isUndone ? 'undone' : failureClass}">
       <p class="typed-head"><b>${entry.command}</b> <span class="typed-status">${isUndone ? words.notInEffect : failureLabel}</span></p>
-      ${guard([entry.output.length, isLast], () => output(entry, isLast ? terminal : null))}
+      ${guard([entry.output.length, isLast], () => output(entry, annotator))}
       ${entry.id === foreground?.entry ? lastLines(foreground.output, terminal) : nothing}
     </div>`;
   };
@@ -40,7 +42,7 @@ export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void):
     </div>
   </div>`;
   return html`<div class="transcript scrollback" role="log" tabindex="0" aria-label=${words.transcript}>
-      <div>${repeat(listed, (entry) => entry, entryItem)}</div>
+      <div>${repeat(transcriptEntries, (entry) => entry, entryItem)}</div>
     </div>
     ${background.map(jobItem)}`;
 }
@@ -54,9 +56,9 @@ function output(entry: Entry, annotator: Terminal | null): TemplateResult[] {
 
 function lastLines(text: string, annotator: Terminal | null): TemplateResult {
   const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
-  const shown = [...lines.slice(-SHOWN_LINES), ''].join('\n');
-  return html`<pre>${annotator === null ? shown : explainedOutput(annotator.annotate(shown))}</pre>
-    ${lines.length > SHOWN_LINES ? note(words.earlierLines(lines.length - SHOWN_LINES)) : nothing}`;
+  const shownText = [...lines.slice(-MAX_SHOWN_LINES), ''].join('\n');
+  return html`<pre>${annotator === null ? shownText : explainedOutput(annotator.annotate(shownText))}</pre>
+    ${lines.length > MAX_SHOWN_LINES ? note(words.earlierLines(lines.length - MAX_SHOWN_LINES)) : nothing}`;
 }
 
 function note(text: string): TemplateResult {

@@ -18,13 +18,13 @@ const labelsByApi: Readonly<Record<string, readonly [string, string]>> = {
   OffsetForLeaderEpoch: ['where did my epoch end?', 'at this offset'],
 };
 
-/** The names of most other requests read well as words: ElectLeaders is "elect leaders". */
-export function apiLabel(api: string, isAnswer: boolean): string {
+/** An API that is not listed above is labelled with its name, split into words: ElectLeaders is "elect leaders". */
+export function apiLabel(api: string, isResponse: boolean): string {
   const [request, response] = labelsByApi[api] ?? [api.replace(/\B[A-Z]/g, ' $&').toLowerCase(), 'answer'];
-  return isAnswer ? response : request;
+  return isResponse ? response : request;
 }
 
-/** The error of an answer, whether it is about a partition or about the whole request. */
+/** The error of a response: that of its first partition (`parts[0]`), or else that of the whole request. */
 export function responseError({ parts, fields }: MessageView): string | null {
   const error = parts[0]?.error ?? fields.find(({ name }) => name === 'errorCode')?.value ?? 'NONE';
   return error === 'NONE' ? null : error;

@@ -6,7 +6,7 @@ import { formatDuration, plural } from './quantity';
 const list = (items: readonly (string | number)[]): string => items.join(', ');
 const range = (first: number, count: number) => (count > 1 ? `${first}–${first + count - 1}` : first);
 
-/** By a record's `nature`: how it relates to a transaction. */
+/** How a record relates to a transaction, by the field `nature` of the record. */
 const transactionRoles = {
   open: 'in an open transaction',
   committed: 'in a committed transaction',
@@ -52,7 +52,7 @@ export const boardText = {
   highWatermark: (offset: number) => `HW ${offset}`,
   savedOffset: (offset: number) => `saved ${offset}`,
   flushedOffset: (offset: number) => `${offset} flushed`,
-  /** A tile is a small box that stands for one replica whose log is not drawn. */
+  /** A tile is a small box that stands for one replica whose log is not drawn. `marks` are words for its role and state. */
   tileRole: {
     leader: 'leader',
     believes: 'believes it leads',
@@ -62,7 +62,7 @@ export const boardText = {
   tileSymbols: { leader: '★', believes: '☆', preferred: '◦', eligible: '◇', joining: '+' },
   tileDescription: (partition: string, broker: number, marks: readonly string[], end: number, behind: number) =>
     `${partition} on broker ${broker}: ${list(marks)}, log end offset ${end}${behind > 0 ? `, ${behind} behind` : ''}`,
-  /** Abbreviates a partition that is drawn as a slim column: "or2", or "p2" if `topic` is null (same topic as the log beside it). */
+  /** For a narrow column: orders-2 becomes "or2". `topic` is null if the column beside it names the topic, which gives "p2". */
   shortPartitionName: (topic: string | null, partition: number) =>
     `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`,
   brokers: 'brokers',
@@ -83,7 +83,7 @@ export const boardText = {
     [
       `Offset ${record.offset}, epoch ${record.epoch}`,
       record.name && record.name !== record.key && `record ${record.name}`,
-      // Such as lost or duplicate.
+      // What went wrong with the record, such as "lost" or "duplicate".
       record.mark,
       record.nature && transactionRoles[record.nature],
       record.key === null ? 'no key' : `key ${record.key}`,
@@ -100,6 +100,7 @@ export const boardText = {
   nothingNew: 'nothing new',
   acknowledgedRange: (first: number | null, count: number) =>
     first === null ? 'acknowledged' : `acknowledged ${range(first, count)}`,
+  /** A message that a fault keeps from being delivered for now. */
   held: 'held',
   addedLatency: (one: string, other: string, ms: number) => `${one} to ${other} and back: each message ${ms} ms longer`,
   connection: (one: string, other: string) => `Connection of ${one} and ${other}`,

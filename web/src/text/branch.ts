@@ -8,7 +8,7 @@ export const branchWords = {
   originalName: 'original',
   /** Describes the original run, which no action started. */
   originalDescription: 'the story without your actions',
-  /** Says at which time (µs) a run branches from the run named `from`. */
+  /** `from` is the name of the parent run, and `time` is in µs. */
   forkedFrom: (from: string, time: number) => `branches from “${from}” at ${formatSeconds(time)} s`,
   /** Follows `forkedFrom`, and counts the actions after the first. */
   laterActs: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
@@ -23,7 +23,7 @@ export const branchWords = {
   redo: 'Redo',
 } as const;
 
-/** The name that the user gave, or else the action that started the branch. */
+/** A run's name: the `title` that the user gave it, or else its first action. The original run has no `firstAct`. */
 export function runName({
   title,
   firstAct,

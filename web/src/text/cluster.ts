@@ -8,7 +8,6 @@ import { plural } from './quantity';
 export const clusterWords = {
   name: pageWords.yourCluster,
   headline: 'Bring your cluster, and ask what would happen.',
-  /** The subtitle: examples of questions that the page answers. */
   subtitle:
     'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
   /** Introduces a shell script that users run against their real cluster. */
@@ -52,14 +51,14 @@ export const clusterWords = {
   },
   rackFails: (rack: string) => `Rack ${rack} fails`,
   faults: { stop: 'Restart', crash: 'Crash', gone: 'Gone for good' } satisfies Record<Fault, string>,
-  /** Takes the place of Restart and Crash for a broker that is not running. */
+  /** Replaces the buttons Restart and Crash for a broker that is not running. */
   start: 'Start',
   whatIf: 'What if?',
   broker: (id: number) => `Broker ${id}`,
   rack: (name: string) => `rack ${name}`,
   /** The label, for screen readers, of a button that belongs to one broker. */
   brokerButtonLabel: (action: string, id: number) => `${action} (broker ${id})`,
-  /** This and `markDown` correct a guess about a broker. A late broker or copy is running, but out of the ISR. */
+  /** Buttons that correct the planner's guess about a broker. "Late" means running, but out of the ISR. */
   markLate: 'Mark as late',
   markDown: 'Mark as down',
   markCaughtUp: 'Mark caught up',
@@ -90,7 +89,7 @@ export const clusterWords = {
   },
   nothingToDo: 'Nothing to do',
   noSteps: 'No steps to offer',
-  /** Ends a list of partitions that was cut short. The text is the file that `saveAsText` downloads. */
+  /** Ends a shortened list of partitions, and refers to the file that the button `saveAsText` downloads. */
   restInSavedText: '… The saved text names all.',
   morePartitions: (count: number) => `and ${count} more`,
   copy: 'Copy',
@@ -117,7 +116,7 @@ export const clusterWords = {
     idTaken: 'Another broker has this id.',
     quorumSize: (count: number, combined: boolean) =>
       `${plural(count, 'controller')}${combined ? ' inside the brokers' : ''}`,
-    /** The choice beside `quorumSize` that sets no number of controllers. */
+    /** The alternative to a `quorumSize`: the controllers of the paste or, if it has none, one that never fails. */
     asPasted: 'as pasted, or one that never fails',
     done: 'Done',
   },

@@ -1,8 +1,8 @@
 // Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output fields.
 
 /**
- * The console's views, by the story command that prints their output. In `typed` the user types commands, and `ran` lists all
- * administrative requests of the run.
+ * The names of the console's views. A key is the story command that prints the view's output, except for `typed`, where the
+ * user types commands, and `ran`, which lists the administrative requests of the run.
  */
 export const toolNames = {
   describe: 'Topics',
@@ -21,7 +21,7 @@ export const toolNames = {
 
 export type Tool = keyof typeof toolNames;
 
-/** Each tool's options as a story line writes them, with their labels. The first is the default. */
+/** For each tool, the labels of its options, by their text in a story line. The empty key is the default: no option. */
 export const toolOptions: Partial<Record<Tool, Readonly<Record<string, string>>>> = {
   describe: {
     '': 'all partitions',

@@ -3,7 +3,7 @@
 import type { MessageView } from '../engine/view';
 import { apiLabel } from './api';
 
-/** By API name: [label of the request, label of its response]. */
+/** By API name: [label of the request, label of its response]. An empty string means no label. */
 const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
   FindCoordinator: ['who coordinates?', 'this broker'],
   JoinGroup: ['join', 'joined'],
@@ -22,7 +22,7 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
 
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
 
-/** The label is empty for routine traffic. A refusal is an error or a rejected vote. */
+/** An `idle` message, such as a routine heartbeat, gets an empty label. A refusal is an error or a rejected vote. */
 export function messageLabel(message: MessageView): { label: string; isRefusal: boolean } {
   const error = fieldOf(message, 'errorCode') ?? 'NONE';
   const isRejectedVote = isResponse(message) && message.api === 'Vote' && fieldOf(message, 'voteGranted') !== 'true';
@@ -39,5 +39,6 @@ function contentLabel(message: MessageView): string {
   if (api === 'Vote') return fieldOf(message, 'preVote') === 'true' ? 'would you vote for me?' : 'vote for me';
   if (kind === 'metadata-fetch') return `fetch ${fieldOf(message, 'fetchOffset')}`;
   if (kind === 'metadata-fetch-answer') return fieldOf(message, 'divergingEpoch') ? 'cut your log' : 'metadata';
-  return coordinatorApis[api]?.[isResponse(message) ? 1 : 0] ?? apiLabel(api, isResponse(message));
+  const [requestLabel, responseLabel] = coordinatorApis[api] ?? [];
+  return (isResponse(message) ? responseLabel : requestLabel) ?? apiLabel(api, isResponse(message));
 }

@@ -1,6 +1,6 @@
 // Decodes a text file that is in UTF-8, UTF-16 or Windows-1252.
 
-/** The file's text, with LF line ends as a text area has them. */
+/** The file's text, with every line end changed to LF, as in a text area. */
 export function fileText(bytes: Uint8Array): string {
   return decodeText(bytes).text.replace(/\r\n?/g, '\n');
 }
@@ -16,7 +16,7 @@ export function decodeText(bytes: Uint8Array): { text: string; encoding: string 
   const withEncoding = (encoding: string, options?: { fatal: boolean }) => {
     return { text: new TextDecoder(encoding, options).decode(bytes), encoding };
   };
-  // UTF-16 begins with a byte order mark, or with an ASCII character of which one byte is zero.
+  // UTF-16 begins with a byte order mark (FF FE or FE FF), or with an ASCII character, of whose two bytes one is zero.
   if (bytes[0] === 0xff || bytes[1] === 0) return withEncoding('utf-16le');
   if (bytes[0] === 0xfe || bytes[0] === 0) return withEncoding('utf-16be');
   try {

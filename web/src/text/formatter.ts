@@ -29,7 +29,7 @@ class List extends FluentType<string[]> {
 const numberOf = (value: FluentValue | undefined) => (value as FluentNumber).value;
 const itemsOf = (value: FluentValue | undefined) => (value as List).value;
 
-/** `sources` are the Fluent files of one language. The result throws if a message or an argument is missing. */
+/** `sources` are the Fluent files of one language. The returned function throws if a message or an argument is missing. */
 export function createFormatter(sources: readonly string[], locale = 'en'): (value: Arg) => string {
   const bundle = new FluentBundle(locale, {
     useIsolating: false,
@@ -60,15 +60,15 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
     return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
   }
 
-  /** Spells out a process such as `b1`, or a list of them. `styleFirst` applies to the first, unless it is a client's name. */
+  /** Turns `b1` into "broker 1", also in a list. `styleFirst` may capitalise the first name; a client's name never changes. */
   function nodeNames(value: FluentValue | undefined, styleFirst: (name: string) => string): string {
-    const words = (value instanceof List ? value.value : [String(value)]).map((name, index) => {
+    const names = (value instanceof List ? value.value : [String(value)]).map((name, index) => {
       const [, letter, id] = name.match(/^([bc])(\d+)$/) ?? [];
       if (id === undefined) return name;
-      const words = format({ id: letter === 'b' ? 'format-broker' : 'format-controller', args: { id } });
-      return index === 0 ? styleFirst(words) : words;
+      const fullName = format({ id: letter === 'b' ? 'format-broker' : 'format-controller', args: { id } });
+      return index === 0 ? styleFirst(fullName) : fullName;
     });
-    return joinWithAnd(words);
+    return joinWithAnd(names);
   }
 
   function format({ id, args = {} }: Message): string {

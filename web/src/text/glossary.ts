@@ -117,7 +117,7 @@ const otherForms: Partial<Record<Term, string[]>> = {
   'last stable offset': ['lastStableOffset'],
 };
 
-/** A translation adds its own forms. The English ones stay, for texts that are not translated. */
+/** Each term by its lower-case forms. A translated `language` adds forms; the English ones stay for untranslated texts. */
 const termByForm = new Map(
   [
     ...allTerms.flatMap((term) => [term, ...(otherForms[term] ?? [])].map((form) => ({ form, term }))),
@@ -128,7 +128,7 @@ const termByForm = new Map(
 /** The term as the heading of its definition, in the page's language. */
 export const headingOf = (term: Term): string => language?.terms[term]?.[0] ?? term;
 
-/** The term of which `name`, such as a field's name, is a form. */
+/** Looks up a term by any of its forms, such as the field name `logEndOffset`. */
 export const findTerm = (name: string): Term | undefined => termByForm.get(name.toLowerCase());
 
 /** A regular expression's alternatives. The longest come first, so that "leader epoch" wins over "leader". */
@@ -136,20 +136,20 @@ const alternatives = [...termByForm.keys()]
   .sort((a, b) => b.length - a.length)
   .map((form) => form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
   .join('|');
-/** Whole words only. Chinese characters are not word characters here, so a term is found in the middle of a sentence. */
+/** Matches a form, but not inside a word or a dotted name. À-ɏ are accented letters; Chinese characters may adjoin a form. */
 const anyForm = new RegExp(
   language ? `(?<![\\wÀ-ɏ.-])(${alternatives})(?![\\wÀ-ɏ-]|\\.\\w)` : `(?<![\\w.-])(${alternatives})(?![\\w-]|\\.\\w)`,
   'gi',
 );
 
-/** Splits a text into spans, and marks each term where it first occurs. It skips the terms in `marked`, and adds to them. */
-export function markTerms(text: string, marked = new Set<Term>()): { text: string; term?: Term }[] {
+/** Splits a text into spans, and marks each term where it first occurs. `markedTerms` are skipped, and new ones are added to it. */
+export function markTerms(text: string, markedTerms = new Set<Term>()): { text: string; term?: Term }[] {
   const spans = [];
   let from = 0;
   for (const match of text.matchAll(anyForm)) {
     const term = termMeantBy(match[0].toLowerCase(), text);
-    if (term === undefined || marked.has(term)) continue;
-    marked.add(term);
+    if (term === undefined || markedTerms.has(term)) continue;
+    markedTerms.add(term);
     spans.push({ text: text.slice(from, match.index) }, { text: match[0], term });
     from = match.index + match[0].length;
   }
@@ -164,6 +164,7 @@ function termMeantBy(form: string, text: string): Term | undefined {
   // A transaction, a group's offset and metadata are committed in other senses than a record.
   if (form === 'committed' && /transaction|group|member|majority|quorum|voter/i.test(text)) return undefined;
   if (form !== 'epoch') return term;
+  // A bare "epoch" has no entry if it is that of a coordinator, a group or the quorum. Otherwise it is a producer's or a leader's.
   if (/coordinator|group|quorum|vote|controller \d/i.test(text)) return undefined;
   return /sequence number|producer \d|its epoch/i.test(text) ? 'producer epoch' : 'leader epoch';
 }

@@ -19,18 +19,19 @@ export const groupText = {
   inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
   addMember: 'Add a member',
   moreMembers: (count: number) => `+${count} more`,
-  /** `position`, `saved` and `pending` label offsets in a log. Each returns [long form, short form]. */
+  /** These three label offsets in a log, as [long form, short form]. A pending offset was saved by an open transaction. */
   position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
   saved: (offset: number, group: string) => [`${group} saved ${offset}`, `saved ${offset}`],
   pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
 };
 
-/** The lines on a member's box. `state` is undefined while it runs; `listed` means that the coordinator counts it as a member. */
-export function memberLines({ state, partitions }: ConsumerView, { listed, owns, polling }: MemberView): string[] {
-  const held = owns.length === 0 ? [] : [`holds ${partitionList(owns)}`];
-  if (state !== undefined) return [boardText.state[state], ...held];
-  if (!polling) return ['does not poll', ...held];
-  if (partitions.length === 0) return [listed ? 'has no partition' : 'not a member'];
+/** The lines on a member's box. `state` is undefined while it runs. It reads `partitions`; the coordinator thinks it `owns` some. */
+export function memberLines({ state, partitions }: ConsumerView, member: MemberView): string[] {
+  const { listed: isKnownToCoordinator, owns, polling: isPolling } = member;
+  const ownershipLines = owns.length === 0 ? [] : [`holds ${partitionList(owns)}`];
+  if (state !== undefined) return [boardText.state[state], ...ownershipLines];
+  if (!isPolling) return ['does not poll', ...ownershipLines];
+  if (partitions.length === 0) return [isKnownToCoordinator ? 'has no partition' : 'not a member'];
   return [`reads ${partitionList(partitions.map(({ partition }) => partition))}`];
 }
 
@@ -39,8 +40,8 @@ function partitionList(names: readonly string[]): string {
   if (names.length === 1) return names.join();
   const prefix = names[0]?.replace(/\d+$/, '') ?? '';
   const numbers = names.map((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : ''));
-  const fits = names.length <= 3 && numbers.every((number) => /^\d+$/.test(number));
-  return fits ? prefix + numbers.join(', ') : plural(names.length, 'partition');
+  const canAbbreviate = names.length <= 3 && numbers.every((number) => /^\d+$/.test(number));
+  return canAbbreviate ? prefix + numbers.join(', ') : plural(names.length, 'partition');
 }
 
 export const transactionText = {
@@ -71,7 +72,7 @@ export const transactionText = {
   },
 };
 
-/** Words that equal their key are listed so that they are translated. */
+/** Maps each word to itself: the build translates the values, while the keys stay as the engine writes them. */
 const recordKinds: Readonly<Record<string, string>> = {
   empty: 'empty',
   open: 'open',
@@ -82,7 +83,7 @@ const recordKinds: Readonly<Record<string, string>> = {
   group: 'group',
 };
 
-/** The word on a coordinator's record. The engine writes a saved offset as `at 42`. */
+/** Translates the engine's summary of a coordinator's record, which is a word or, for a saved offset, such as `at 42`. */
 export function coordinatorRecordLabel(summary: string): string {
   return summary.startsWith('at ') ? `at ${summary.slice(3)}` : (recordKinds[summary] ?? summary);
 }

@@ -1,4 +1,4 @@
-// Texts of the Help dialog.
+// Texts of the Help dialog. The overview is the grid of all partitions, and a lane is one row of the expanded time line.
 
 export type KeyHelp = { keys: readonly string[]; effect: string };
 

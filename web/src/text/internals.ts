@@ -14,15 +14,16 @@ export const internalsText = {
   lastStable: (offset: number) => `LSO ${offset}`,
   logStart: (offset: number) => `starts at ${offset}`,
   notHeardYet: 'leader has not heard from it',
-  /** How long a follower has not been caught up. */
+  /** `micros` is the time since the follower was last caught up. */
   followerLag: (micros: number) => `late ${formatDuration(micros)}`,
   highWatermarkWaitsFor: (ids: readonly number[]) => `HW waits for ${ids.length === 0 ? 'no follower' : brokers(ids)}`,
+  /** A negative `offset` means that the follower has not fetched yet. */
   leaderKnowledge: (follower: number, offset: number) =>
     offset < 0
       ? `The leader has not heard from broker ${follower} in this epoch`
       : `Broker ${follower}'s last fetch told the leader that it has everything below ${offset}`,
 
-  /** The active controller, and how far each broker has read its metadata log. */
+  /** Labels for the active controller, and for how far each broker has read the metadata log. */
   active: 'active',
   metadata: 'metadata',
   metadataOffset: (offset: number) => `offset ${offset}`,
@@ -33,7 +34,7 @@ export const internalsText = {
   elr: (ids: readonly number[]) => `ELR ${ids.join(', ')}`,
   minInsync: (count: number) => `min.insync.replicas ${count}`,
 
-  /** A producer's counts of records, and a consumer's position and lag. */
+  /** Labels for a producer's counts of records, a consumer's position and lag, parked requests and connections. */
   sent: (count: number) => `sent ${count}`,
   acknowledged: (count: number) => `acked ${count}`,
   failed: (count: number) => `failed ${count}`,

@@ -1,4 +1,4 @@
-// The language of these scripts. Each translation is a build of its own, in which tools/translations/build.mjs replaces this
+// The language in which the page's scripts were built. Each translation is a build of its own, in which tools/translations/build.mjs replaces this
 // file. In the English build the bundler removes whatever depends on `language`.
 
 /** A language's `language.json`. docs/translations.md describes the fields. */

@@ -1,6 +1,7 @@
-// The translations that the page can switch to. tools/translations/build.mjs fills the list; the one-file script has none.
+// The translations that the page can switch to. tools/translations/build.mjs fills the list, except in the build
+// that packs everything into one script.
 
-/** A language on offer. Its name, the offer to switch to it and both answers are written in that language. */
+/** `offer` asks whether to switch to the language, and `accept` and `decline` answer. These and `name` are in that language. */
 export interface Translation {
   code: string;
   name: string;

@@ -60,7 +60,7 @@ export const challengeWords = {
   moveCount: (moves: number) =>
     moves === 0 ? 'No move yet.' : moves === 1 ? '1 move so far.' : `${moves} moves so far.`,
   solvedIn: (moves: number) => (moves === 1 ? 'Solved in 1 move.' : `Solved in ${moves} moves.`),
-  /** These three compare the learner's number of moves with the shortest solution. */
+  /** These three follow `solvedIn`: a search found a shorter solution, a shorter one is merely known, or the learner's is shortest. */
   fewest: (moves: number) => `It can be done in ${moves}.`,
   bestKnown: (moves: number) => `The best known is ${moves}.`,
   isFewest: 'A search found no shorter way.',

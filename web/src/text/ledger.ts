@@ -1,5 +1,5 @@
-// The labels and table cells of the ledger. The engine words its totals and each record's history. A record's fate is what has
-// become of it.
+// The labels and table cells of the ledger. The sentences about totals and about each record's history come from the engine.
+// A record's fate is what has become of it, such as committed or lost.
 
 import type { Fate, LedgerCopy, LedgerRow } from '../engine/view';
 import { formatDuration } from './quantity';
@@ -54,7 +54,7 @@ export const costWords = {
 /** `onceWith` has the settings that would have prevented a duplicate, and is null for any other record. */
 const isDuplicated = (row: LedgerRow) => row.onceWith !== null;
 
-/** Selects the symbol for a record's fate. */
+/** The name of the symbol that shows a record's fate. A duplicated record has its own symbol. */
 export type FateSign = Fate | 'twice';
 export const fateSign = (row: LedgerRow): FateSign => (isDuplicated(row) ? ('twice' as const) : row.fate);
 
@@ -76,10 +76,10 @@ const fates: Record<Fate, string> = {
 export const ledgerCells = {
   /** A record's whole key, or else the letter that it has on the stage. */
   name: ({ key, name }: LedgerRow) => key || name,
-  /** For example "orders-0 @ 4, 5". A record that no log holds any more shows its last offset. */
+  /** For example "orders-0 @ 4, 5". `places` are where it was appended. If the leader's log has none of them, the last is shown. */
   location({ partition, places, fate }: LedgerRow): string {
-    const current = places.filter(({ holds }) => holds);
-    const offsets = (current.length > 0 ? current : places.slice(-1)).map(({ offset }) => offset);
+    const placesInLog = places.filter(({ holds: isInLeaderLog }) => isInLeaderLog);
+    const offsets = (placesInLog.length > 0 ? placesInLog : places.slice(-1)).map(({ offset }) => offset);
     if (partition === null || offsets.length === 0) return partition ?? '–';
     return fate === 'lost' ? `${partition}, was @ ${offsets[0]}` : `${partition} @ ${offsets.join(', ')}`;
   },

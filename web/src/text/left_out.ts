@@ -9,7 +9,7 @@ export const leftOut = chapters.map((text) => ({
   points: text.split(/^- /m).slice(1).map(parsePoint),
 }));
 
-/** Drops the names of source files, which only a test of the list needs. */
+/** Splits a point into title and text. The source files named at its end are there for a test, and are dropped. */
 function parsePoint(markdown: string): { title: string; text: string } {
   const oneLine = markdown.replace(/\s+/g, ' ').trim();
   const withoutFiles = oneLine.replace(/ \((?:`[\w/]+\.rs`(?:, )?)+\)$/, '');

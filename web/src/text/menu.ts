@@ -4,7 +4,7 @@ import { joinWithAnd, nodeName, nodeTitle, sentenceCase } from './quantity';
 
 /** Capitalises only the first name: "Broker 1, broker 2 and broker 3". */
 const processList = (nodes: readonly string[]) =>
-  joinWithAnd(nodes.map((node, i) => (i === 0 ? nodeTitle : nodeName)(node)));
+  joinWithAnd(nodes.map((node, index) => (index === 0 ? nodeTitle(node) : nodeName(node))));
 
 export const menuWords = {
   actions: 'Actions',
@@ -15,7 +15,7 @@ export const menuWords = {
     to === null ? `All connections of ${nodeName(from)}` : `Between ${nodeName(from)} and ${nodeName(to)}`,
   processList,
   appliesOnlyTo: (nodes: readonly string[]) => `${processList(nodes)} only`,
-  /** This, `addMember` and `addTransactionalProducer` are menu entries: a label and a line of help. */
+  /** Here and below, a pair is a menu entry: [label, line of help]. */
   selectMore: ['Select others as well', 'The next action then applies to all of them.'],
   chooseMore: 'Now choose the others.',
   actOnAll: 'Act on all of them',
@@ -76,7 +76,7 @@ const fieldLabels: Readonly<Record<string, string>> = {
   from: 'From',
 };
 
-/** Kafka's settings keep their spelling. */
+/** The label of the form field for the argument `name`. The name of a Kafka setting is shown as it is. */
 export function fieldLabel(command: string, name: string): string {
   const isSetting = name.includes('.') || name === 'acks' || name === 'retries';
   const fromName = isSetting ? name : sentenceCase(name.replaceAll('-', ' '));
@@ -107,6 +107,7 @@ export const entryLabel = ({ label, choice }: { label: string; choice: string })
 
 /** Capitalises an engine text and ends it with a full stop. A setting's name at the start keeps its lower case. */
 export function asSentence(text: string): string {
-  const start = /^\S*[._=]\S/.test(text) ? text : sentenceCase(text);
-  return /[.!?]$/.test(text) ? start : `${start}.`;
+  const startsWithSetting = /^\S*[._=]\S/.test(text);
+  const sentence = startsWithSetting ? text : sentenceCase(text);
+  return /[.!?]$/.test(text) ? sentence : `${sentence}.`;
 }

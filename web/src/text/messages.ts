@@ -1,5 +1,5 @@
-// Turns the engine's messages into text. The catalog loads with the engine; a reel holds its sentences as text already, so
-// the first picture needs neither the catalog nor Fluent.
+// Turns the engine's messages (an id with arguments) into text. The catalog of Fluent templates loads with the engine. A reel's
+// sentences are text already, so the page can draw before the catalog has loaded.
 
 import type { Arg, LogLine } from '../engine/explain';
 
@@ -17,7 +17,7 @@ export function say(sentence: Arg): string {
   return format(sentence);
 }
 
-/** An event's sentence for a place that does not show which partition it is about. */
+/** An event's sentence, prefixed with the name of its partition if it has one. */
 export function withPartition({ partition, message }: Pick<LogLine, 'partition' | 'message'>): string {
   return partition === null ? say(message) : `${partition}: ${say(message)}`;
 }

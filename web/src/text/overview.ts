@@ -6,11 +6,11 @@ import { plural } from './quantity';
 
 /** For example " · 2 without a leader · 5 under-replicated". */
 function problemCounts(topics: readonly TopicView[]): string {
-  const note = (field: 'noLeader' | 'underMinIsr' | 'underReplicated', label: string = boardText[field]) => {
+  const countNote = (field: 'noLeader' | 'underMinIsr' | 'underReplicated', label: string = boardText[field]) => {
     const count = topics.reduce((sum, topic) => sum + topic[field], 0);
     return count === 0 ? '' : ` · ${count} ${label}`;
   };
-  return note('noLeader', 'without a leader') + note('underMinIsr') + note('underReplicated');
+  return countNote('noLeader', 'without a leader') + countNote('underMinIsr') + countNote('underReplicated');
 }
 
 const signs = boardText.tileSymbols;
@@ -23,7 +23,7 @@ export const overviewText = {
   summary: (all: number, found: number | null, topics: readonly TopicView[]) =>
     `${found === null ? '' : `${found} of `}${plural(all, 'partition')}${problemCounts(topics)}`,
   topicSummary: (topic: TopicView) => `${plural(topic.health.length, 'partition')}${problemCounts([topic])}`,
-  /** By the letter that the engine gives each partition in `TopicView.health`. */
+  /** `TopicView.health` has one letter for each partition of the topic. These are the letters' meanings. */
   health: { w: 'all replicas in sync', u: boardText.underReplicated, m: boardText.underMinIsr, n: boardText.noLeader },
   pageRange: (first: number, last: number, total: number) => `${first}–${last} of ${total}`,
   previous: 'Previous partitions',

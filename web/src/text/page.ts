@@ -1,4 +1,4 @@
-// Texts of the header, the caption, the time bar and the side panel.
+// Texts of the header, the caption, the time bar and the side panel. Free play is the mode in which the user acts without a story.
 
 /** The title of index.html, which a translation replaces. */
 export const documentTitle = 'Highwater: how Apache Kafka keeps copies of a partition';
@@ -51,7 +51,7 @@ export const pageWords = {
   nextStory: 'Next story',
   nextLevel: 'Next level',
   playOn: 'Play on',
-  /** Resumes free play after it has paused, while only the leader has a record. */
+  /** The button that resumes free play when it has paused at a record that the followers have yet to copy. */
   letItCopy: 'Let it copy',
   changesButton: (count: number) => `What changed (${count})`,
   changesTitle: 'What changed since your action, the most important first',
@@ -83,6 +83,7 @@ export const timeWords = {
   pace: 'Pace',
   eventPace: 'event pace',
   steadyPace: 'steady pace',
+  /** At event pace, playback lingers on each event, and `number` is a speed factor. At steady pace it is model seconds per second. */
   paceOption: (kind: 'event' | 'steady', number: number): string =>
     kind === 'event' ? `${timeWords.eventPace} ${number}×` : `${number} s per second`,
   scrubber: 'Place in the run',
@@ -131,7 +132,7 @@ export const produceWords = {
   noTopic: 'This cluster has no topic to produce to.',
 } as const;
 
-/** The table of each replica's offsets. */
+/** Texts of the table that lists each replica's offsets. */
 export const positionWords = {
   title: 'Positions',
   replica: 'Replica',

@@ -1,4 +1,4 @@
-// Texts of an exported picture, and of Share → Picture.
+// Texts of an exported picture, and of the Picture tab of the Share dialog. `time` is in µs, and `most` is a limit.
 
 import { formatSeconds, plural } from './quantity';
 

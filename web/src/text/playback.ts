@@ -16,7 +16,7 @@ export function eventBurstNote(burst: { kind: string; count: number; durationMic
   return burst.durationMicros === 0 ? events : `${events}, within ${formatDuration(burst.durationMicros)}`;
 }
 
-/** For when playback stops by itself. */
+/** The notes that say why playback has stopped by itself. */
 export const idleStopWords = {
   nothingScheduled: 'Playing stopped: nothing is scheduled any more. Start a process, or produce a record.',
   runLimitReached: 'Playing stopped: a run is limited to one hour of simulated time, or a million steps.',
@@ -25,7 +25,7 @@ export const idleStopWords = {
   goToTimer: 'Go there',
 } as const;
 
-/** By story command. Words that equal their key are listed too, so that they are translated. */
+/** The verb for each story command that acts on processes. The build translates the values, but not the keys. */
 const processVerbs: Record<string, string> = {
   crash: 'crash',
   stop: 'stop',
@@ -41,7 +41,7 @@ const processVerbs: Record<string, string> = {
 /** For example "crash broker 1" or "stop controllers 1 and 2". Null for a command that is not in `processVerbs`. */
 export function describeProcessAct({ command, processes }: Pick<ActMark, 'command' | 'processes'>): string | null {
   const verb = processVerbs[command];
-  // `as const` keeps the replacement from being translated.
+  // Shortens "controller 1 and controller 2". `as const` tells the translation build that the string is not a text.
   const names = joinWithAnd(processes.map(nodeName)).replace(
     /^controller (.*) controller /,
     'controllers $1 ' as const,

@@ -12,16 +12,17 @@ const symbols = { microseconds: 'µs', milliseconds: 'ms', seconds: 's' };
 export function durationParts(
   micros: number,
 ): { unit: keyof typeof symbols; value: string } | { unit: 'minutes'; minutes: number; seconds: number } {
-  const length = Math.abs(micros);
-  if (length < 1000) return { unit: 'microseconds', value: String(Math.round(length)) };
-  // The limits lie just below 1 s and 2 min, where rounding to one decimal reaches them.
-  if (length < 999_950) return { unit: 'milliseconds', value: threeDigits(length / 1000) };
-  if (length < 119_950_000) return { unit: 'seconds', value: threeDigits(length / 1_000_000) };
-  const seconds = Math.round(length / 1_000_000);
+  const absoluteMicros = Math.abs(micros);
+  if (absoluteMicros < 1000) return { unit: 'microseconds', value: String(Math.round(absoluteMicros)) };
+  // The unit changes at 1 s and at 2 min. Both limits are slightly lower, to allow for rounding.
+  if (absoluteMicros < 999_950) return { unit: 'milliseconds', value: roundedText(absoluteMicros / 1000) };
+  if (absoluteMicros < 119_950_000) return { unit: 'seconds', value: roundedText(absoluteMicros / 1_000_000) };
+  const seconds = Math.round(absoluteMicros / 1_000_000);
   return { unit: 'minutes', minutes: Math.floor(seconds / 60), seconds: seconds % 60 };
 }
 
-function threeDigits(value: number): string {
+/** Rounds to one decimal, or from 100 on to a whole number. */
+function roundedText(value: number): string {
   if (value >= 99.95) return String(Math.round(value));
   return String(Math.round(value * 10) / 10);
 }

@@ -4,7 +4,7 @@ import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberVie
 import { boardText } from './board';
 import { nodeName, offsetRange, plural } from './quantity';
 
-/** For each kind of metadata change: the two lines on its cell, and a description. `%` stands for its broker or topic. */
+/** For each kind of metadata change: the two lines on its cell, and a description. `%` is the topic, process or ISR that it names. */
 const changes: Record<MetadataChange, [string, string, string]> = {
   elected: ['new', 'leader', '% leads the quorum'],
   voters: ['voters', '%', 'the voters are %'],
@@ -22,7 +22,7 @@ const changes: Record<MetadataChange, [string, string, string]> = {
   'producer-ids': ['producer', 'ids', '% gets a block of producer ids'],
 };
 
-/** The entry of `changes` with its subject filled in: [first line, second line, description]. */
+/** The entry of `changes` with `%` filled in: [first line, second line, description]. */
 function wordsFor({ change, subject }: MetadataBatchView): string[] {
   const isTopic = ['topic', 'deleted', 'replicas'].includes(change);
   return changes[change].map((words) => words.replace('%', () => (isTopic ? subject : nodeName(subject))));
@@ -50,10 +50,11 @@ export const quorumText = {
 
 function commitNote({ committed, diverges }: MetadataBatchView): string {
   if (diverges) return '; will be cut';
-  return committed === null ? '' : committed ? '; committed' : '; not known to be committed';
+  if (committed === null) return '';
+  return committed ? '; committed' : '; not known to be committed';
 }
 
-/** A controller's role in the quorum, in two or three words. A leader that is cut off from the majority only acts as one. */
+/** A controller's role in the quorum, in two or three words. A leader that has been replaced or has no majority "acts as leader". */
 export function controllerRoleLabel(controller: ControllerView, member: QuorumMemberView, quorum: QuorumView): string {
   if (controller.state !== 'running' || member.role === null) return boardText.state[controller.state];
   const labels = {

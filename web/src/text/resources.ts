@@ -5,7 +5,7 @@ import { formatDuration } from './quantity';
 /** Bytes with three digits, in powers of ten: 500 KB, 1.25 MB. */
 export function formatBytes(bytes: number): string {
   const rounded = Number(bytes.toPrecision(3));
-  // 0 for bytes, up to 4 for terabytes.
+  // The power of 1000: 0 for bytes, up to 4 for terabytes.
   const power = Math.min(4, Math.floor(Math.log10(Math.max(1, rounded)) / 3));
   return `${Number((rounded / 1000 ** power).toPrecision(3))} ${(['B', 'KB', 'MB', 'GB', 'TB'] as const)[power]}`;
 }
@@ -21,7 +21,7 @@ export const resourceText = {
   splitDescription: (one: string, other: string) => `Network split between ${one} and ${other}`,
 
   resources: { networkIn: 'network in', networkOut: 'network out', disk: 'disk speed', both: 'bandwidth' },
-  /** Limits and rates are bytes per second. `replication` and `clients` are percentages of the limit. */
+  /** `name` is one of `resources`. `limit`, `rate` and `writes` are bytes per second; `replication` and `clients` are % of `limit`. */
   idle: (name: string, limit: number) => [`${name} ${formatBytes(limit)}/s, idle`],
   inUse: (name: string, limit: number, replication: number, clients: number) => [
     `${name} ${formatBytes(limit)}/s: replication ${replication} %, clients ${clients} %`,

@@ -37,7 +37,7 @@ export const linkProblems = {
   }),
 };
 
-/** The notice for a link whose engine version, story or result differs. `made` is the link's engine version, `here` this page's. */
+/** Says how a link's engine version, story or result differs; null if none does. `made` is the link's version, `here` this page's. */
 export function linkDifferenceNotice(link: {
   made: string;
   here: string;
@@ -52,11 +52,11 @@ export function linkDifferenceNotice(link: {
   const outcome = isSameOutcome
     ? 'The result at this moment matches the one stored in the link.'
     : 'The result at this moment differs from the one stored in the link, so its author saw something else.';
-  const differs =
+  const titleIfDifferent =
     made === here
       ? 'This link gives a different result than when it was made.'
       : 'This link is from another version, and gives a different result.';
-  const title = isSameOutcome ? 'This link is from another version, and gives the same result.' : differs;
+  const title = isSameOutcome ? 'This link is from another version, and gives the same result.' : titleIfDifferent;
   return { title, text: [...facts, outcome].join(' '), recovery: null, isNotice: isSameOutcome };
 }
 

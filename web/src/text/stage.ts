@@ -1,27 +1,29 @@
-// Texts on the stage. They use everyday words first, with Kafka's term beside them.
+// Texts on the stage. They use everyday words first, with Kafka's term beside them. An array holds wordings of one text, from the
+// longest to the shortest. A verb is the label of an action button, and a link is the connection between two processes.
 
 import { formatDuration, nodeName, plural } from './quantity';
 
 const brokers = (ids: readonly number[]) =>
   ids.length === 0 ? 'nobody' : `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
-const some = (names: readonly string[]) => (names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', '));
-/** Long times are rounded to whole seconds. */
-const roughly = (micros: number) => formatDuration(micros < 2e6 ? micros : Math.round(micros / 1e6) * 1e6);
+const abbreviatedList = (names: readonly string[]) =>
+  names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', ');
+/** From 2 s on, a duration is rounded to whole seconds. */
+const roundedDuration = (micros: number) => formatDuration(micros < 2e6 ? micros : Math.round(micros / 1e6) * 1e6);
 
 export const stageText = {
   stage: 'The cluster: a row for each broker, a column for each partition',
   noTopic: 'no topic',
   morePartitions: (count: number) => `+${count}`,
   showPartition: (name: string) => `Show ${name}`,
-  /** Here and below, an array holds wordings of one text, from the longest to the shortest. */
   isr: (ids: readonly number[]) => [
     `in sync (ISR): ${brokers(ids)}`,
     `ISR: ${brokers(ids)}`,
     `ISR: b${ids.join(' b')}`,
   ],
+  /** Follows the wording of `isr` with the same index. `needed` is min.insync.replicas. */
   tooFew: (needed: number) => [`too few, needs ${needed} copies`, 'too few', 'too few'],
   needs: (needed: number) => `needs ${needed}`,
-  later: (micros: number) => `${roughly(micros)} later`,
+  later: (micros: number) => `${roundedDuration(micros)} later`,
 
   verbs: { crash: 'Crash', start: 'Start it again', resume: 'Resume' },
   verbOn: (verb: string, node: string) => `${verb}: ${nodeName(node)}`,
@@ -46,10 +48,11 @@ export const stageText = {
   linksBriefly: { cut: 'cut link', held: 'held link', slow: 'slow link' },
 
   leader: '★ leader',
+  /** The broker is down, but the controller still lists it as the leader. */
   stillNamed: 'still named leader',
   leaderInOldEpoch: (epoch: number) => `★ leader, still in epoch ${epoch}`,
   down: 'down',
-  /** By how the process ended. A gauge explains that a broker has halted. */
+  /** By how the process ended. `halted` (its disk is full) gives no reason, because the disk gauge shows it. */
   downBy: {
     stopped: 'down: stopped',
     crashed: 'down: crashed',
@@ -63,14 +66,14 @@ export const stageText = {
   stillInIsr: 'still in the ISR',
   eligible: 'may lead (ELR)',
   ledLast: 'last known leader',
-  writeDelay: (micros: number) => `${roughly(micros)} per write`,
-  linkDelay: (micros: number) => `link +${roughly(micros)}`,
+  writeDelay: (micros: number) => `${roundedDuration(micros)} per write`,
+  linkDelay: (micros: number) => `link +${roundedDuration(micros)}`,
   logStart: (offset: number) => `deleted before ${offset}`,
   sizeOfEach: (size: string) => `${size} each`,
   commitMarkerKey: '✓ commit marker',
-  copiesInBursts: (micros: number) => `copies in bursts, ${roughly(micros)} left`,
+  copiesInBursts: (micros: number) => `copies in bursts, ${roundedDuration(micros)} left`,
 
-  /** Labels of the flag that marks the high watermark; the first that fits is shown. */
+  /** The label of the flag that marks the high watermark. */
   flag: ['safe up to here: high watermark', 'safe: high watermark', 'high watermark'],
   flagAt: (offset: number) => `high watermark ${offset}`,
 
@@ -78,7 +81,7 @@ export const stageText = {
   leaderKnows: (offset: number) => `leader knows ${offset}`,
   sequence: (number: number) => `#${number}`,
   lastStable: 'last stable offset',
-  /** A cell's visible words are part of its spoken name, for those who control the page by voice. */
+  /** Introduces a record's visible text within its accessible name, so that users of voice control can say what they see. */
   shownAs: 'shown as',
   onlyHere: 'only here',
   lost: 'lost',
@@ -87,9 +90,9 @@ export const stageText = {
   differs: 'differs',
   truncated: 'cut',
   span: {
-    lost: (names: readonly string[]) => `${some(names)} lost`,
-    duplicate: (names: readonly string[]) => `${some(names)} twice`,
-    reordered: (names: readonly string[]) => `${some(names)} out of order`,
+    lost: (names: readonly string[]) => `${abbreviatedList(names)} lost`,
+    duplicate: (names: readonly string[]) => `${abbreviatedList(names)} twice`,
+    reordered: (names: readonly string[]) => `${abbreviatedList(names)} out of order`,
   },
   lag: (node: string, records: number) => `${node} lag ${records}`,
   behind: (records: number) => `${plural(records, 'record')} behind`,
@@ -100,6 +103,7 @@ export const stageText = {
   answerHeld: 'answer held',
   refused: 'refused',
   ackWaits: 'ack waits',
+  /** This and `lagTime` label countdowns, and are followed by `seconds`. */
   session: 'session ends in',
   lagTime: 'out of sync in',
   seconds: (micros: number) => `${micros > 0 ? Math.ceil(micros / 1e6) : 0} s`,
@@ -111,6 +115,7 @@ export const stageText = {
   readsFrom: (broker: number) => `from broker ${broker}`,
   readsNext: (positions: readonly number[]) => (positions.length === 0 ? '' : `next offset ${positions.join(', ')}`),
   took: (result: string, micros: number) => `${result} in ${formatDuration(micros)}`,
+  /** These two introduce a producer's results (`told`) and the records that a consumer has read. */
   wasTold: 'was told',
   hasRead: 'has read',
   told: {

@@ -1,4 +1,4 @@
-// Texts of the story finder, and the word lists of its search.
+// Texts of the dialog that finds a shipped story, and the word lists of its search.
 
 import { plural } from './quantity';
 
@@ -22,7 +22,7 @@ export const fillerWords: ReadonlySet<string> = new Set(
   need use work works`.split(/\s+/),
 );
 
-/** Phrases that the search replaces with one keyword. */
+/** Phrases that the search replaces with one keyword. URP is short for under-replicated partitions. */
 export const phrases: readonly (readonly [RegExp, string])[] = [
   [/data[ -]cent(er|re)s?|availability zones?/g, 'zone'],
   [/under[ -]?replicat\w+/g, 'urp'],

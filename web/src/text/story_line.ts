@@ -8,26 +8,26 @@ export interface ProduceFields {
   partition: 'auto' | number | string;
   acks: string;
   headers: string;
-  /** How many; one when it is empty. */
+  /** The number of records. Empty means one. */
   count: string;
-  /** Records per second; all at once when it is empty. */
+  /** Records per second. Empty means all at once. */
   rate: string;
   /** The size of each value, such as `500KB`. */
   size?: string;
-  /** The producer that sends it; the story's own one when there is none. */
+  /** The name of the producer. Null means the story's default producer. */
   from: string | null;
 }
 
-export function produceLine({ topic, key, value, acks, from, ...typed }: ProduceFields): string {
-  const [headers, count, rate] = [typed.headers.trim(), typed.count.trim(), typed.rate.trim()];
-  const partition = String(typed.partition).trim();
+export function produceLine({ topic, key, value, acks, from, ...fields }: ProduceFields): string {
+  const [headers, count, rate] = [fields.headers.trim(), fields.count.trim(), fields.rate.trim()];
+  const partition = String(fields.partition).trim();
   const isSeveral = count !== '' && count !== '1';
   const words = ['produce', topic, ...keyOptions(key, isSeveral)];
   words.push(`value=${quoted(value)}`);
   if (headers !== '') words.push(`headers=${quoted(headers)}`);
   if (isSeveral || rate !== '') words.push(`count=${quoted(count === '' ? '1' : count)}`);
   if (rate !== '') words.push(`rate=${quoted(rate)}`);
-  if (typed.size?.trim()) words.push(`size=${quoted(typed.size.trim())}`);
+  if (fields.size?.trim()) words.push(`size=${quoted(fields.size.trim())}`);
   if (partition !== 'auto' && partition !== '') words.push(`partition=${quoted(partition)}`);
   words.push(`acks=${acks}`);
   if (from !== null) words.push(`from=${from}`);
@@ -38,8 +38,8 @@ export function produceLine({ topic, key, value, acks, from, ...typed }: Produce
 function keyOptions(key: string, isSeveral: boolean): string[] {
   const [, stem, digits] = (isSeveral && /^(.*?)(\d{1,18})$/.exec(key)) || [];
   if (digits === undefined) return key === '' ? [] : [`key=${quoted(key)}`];
-  const padding = /^0\d/.test(digits) ? [`digits=${digits.length}`] : [];
-  return [`key=${quoted(`${stem}{n}`)}`, `first=${BigInt(digits)}`, ...padding];
+  const zeroPadding = /^0\d/.test(digits) ? [`digits=${digits.length}`] : [];
+  return [`key=${quoted(`${stem}{n}`)}`, `first=${BigInt(digits)}`, ...zeroPadding];
 }
 
 /** Quotes a value unless it is one plain word. */

@@ -48,7 +48,7 @@ export const describe = {
   leader: (band: Band, end?: number) =>
     `${leaderLabel(band)}${band.leader === null ? '' : ', leads'} ${interval(band.time, end)}.`,
   isr: (isr: string, start: number, end?: number) => `ISR ${isr}, ${interval(start, end)}.`,
-  /** One mark may stand for `count` events of the kind `sign`. */
+  /** One mark stands for `count` events with `records` records in all. `sign` is their kind, a key of `clientEvents`. */
   clientEvent({ sign, count, records, time }: { sign: string; count: number; records: number; time: number }) {
     const event = clientEvents[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
     return `${event}${count === 1 ? '' : `, ${count} times from here on`}, ${formatSeconds(time)} s.`;
@@ -58,7 +58,7 @@ export const describe = {
   violation: ({ invariant, partition, statement, time }: Timeline['findings'][number]) =>
     `${invariant} does not hold in ${partition}: ${statement}, ${formatSeconds(time)} s.`,
   fork: (name: string, time: number) => `The run “${name}” branches off at ${formatSeconds(time)} s.`,
-  /** For example "orders-1, led by broker 2, from 9.204 s by broker 3". */
+  /** Describes the one-line lane of a partition that is not shown in full: "orders-1, led by broker 2, from 9.204 s by broker 3". */
   thinLane(partition: string, bands: readonly Band[]) {
     const who = (leader: number | null) => (leader === null ? 'nobody' : `broker ${leader}`);
     const first = bands[0] === undefined ? '' : `, led by ${who(bands[0].leader)}`;
@@ -76,7 +76,7 @@ export const describe = {
   },
 };
 
-/** Under the pointer: 9.204 s · broker 2, epoch 1 · ISR 2, 3 · HW 45 · LEO 46 */
+/** The text for the time under the pointer: 9.204 s · broker 2, epoch 1 · ISR 2, 3 · HW 45 · LEO 46 */
 export function hoverReadout(time: number, band: Band | undefined, offsets: LaneOffsets | undefined): string {
   const parts = [`${formatSeconds(time)} s`];
   if (band !== undefined) parts.push(leaderLabel(band), `ISR ${idList(band.isr)}`);

@@ -9,14 +9,14 @@ import type { Ask, Caption, Challenge, TimelinePart } from '../engine/view';
 /** Translations, by the `dictionaryKey` of their English text. */
 export type Dictionary = Readonly<Record<string, string>>;
 
-/** The fields that are shown as text: in the engine's lists of commands, settings and rules, in questions, and in challenges. */
+/** The fields to translate: in the engine's lists of commands, settings and rules, in prediction questions, and in challenges. */
 const LISTING_FIELDS = ['label', 'summary', 'help', 'meaning', 'says', 'without'];
 const QUESTION_FIELDS = ['question', 'text', 'explanation'];
 const CHALLENGE_FIELDS = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
 
 /**
  * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the text is
- * part of: a caption's id, a question, or a challenge's task.
+ * part of: a caption's id, a question, a challenge's title, or '' for any other text.
  */
 export function dictionaryKey(scope: string, english: string): string {
   let hash = 0x811c9dc5;
@@ -26,7 +26,7 @@ export function dictionaryKey(scope: string, english: string): string {
 
 let engineDictionary: Dictionary = {};
 
-/** The catalog calls this as it loads, which is before the engine answers. */
+/** Sets the translations of the engine's texts. The message catalog calls this as it loads, before the engine is first used. */
 export function setEngineDictionary(dictionary: Dictionary): void {
   engineDictionary = dictionary;
 }
@@ -42,23 +42,23 @@ export function translatedCaption(caption: Caption, dictionary: Dictionary): Cap
   return { ...caption, headline, text, english: englishTextOf(caption) };
 }
 
-/** A caption's original English text. Record names and the reading time are taken from it. */
+/** A caption's original English text. The page looks for record names in it, and computes the reading time from it. */
 export function englishTextOf(caption: CaptionText | null): string {
   return caption?.english ?? `${caption?.headline} ${caption?.text}`;
 }
 
-/** Translates fetched files into language `code`; one without a dictionary counts as missing. */
-export function withTranslatedFiles(stored: ReelFiles, code: string): ReelFiles {
+/** Wraps `files` so that a fetched file is translated into the language `code`. A file without a dictionary counts as missing. */
+export function withTranslatedFiles(files: ReelFiles, code: string): ReelFiles {
   return {
-    ...stored,
+    ...files,
     async fetch(file) {
-      const [text, dictionary] = await Promise.all([stored.fetch(file), stored.fetch(dictionaryFile(file, code))]);
+      const [text, dictionary] = await Promise.all([files.fetch(file), files.fetch(dictionaryFile(file, code))]);
       return text === null || dictionary === null ? null : translatedJson(text, JSON.parse(dictionary));
     },
   };
 }
 
-/** `free_play_reel.es` for `free_play.reel`. */
+/** The name of a file's dictionary: `free_play_reel.es` for `free_play.reel`. */
 export const dictionaryFile = (file: string, code: string): string => `${file.replace('.', '_')}.${code}`;
 
 export function translatedJson(text: string, dictionary: Dictionary): string {
@@ -68,19 +68,19 @@ export function translatedJson(text: string, dictionary: Dictionary): string {
   });
 }
 
-const translatedClasses = new WeakSet<object>();
+const patchedPrototypes = new WeakSet<object>();
 
 export function translatedEngine(engine: Engine): Engine {
-  // Sessions come from `open`, `fork` and `finish`, so patching their prototype translates them all.
+  // A session is the engine's object for one run. Several methods create sessions, so their common prototype is patched.
   const { prototype } = (engine as Engine & { Session: { prototype: Session } }).Session;
-  if (!translatedClasses.has(prototype)) {
-    translatedClasses.add(prototype);
+  if (!patchedPrototypes.has(prototype)) {
+    patchedPrototypes.add(prototype);
     translateResult<TimelinePart>(prototype, 'timeline', (part) => ({
       ...part,
       captions: part.captions.map((caption) => translatedCaption(caption, engineDictionary)),
     }));
-    translateResult<Ask[]>(prototype, 'predictionQuestions', (asks) =>
-      asks.map((ask) => withTranslatedFields(ask, QUESTION_FIELDS, ask.question)),
+    translateResult<Ask[]>(prototype, 'predictionQuestions', (predictions) =>
+      predictions.map((prediction) => withTranslatedFields(prediction, QUESTION_FIELDS, prediction.question)),
     );
     translateResult<Challenge | null>(prototype, 'challenge', (challenge) =>
       challenge ? withTranslatedFields(challenge, CHALLENGE_FIELDS, challenge.title) : challenge,

@@ -4,7 +4,7 @@
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;
 
-/** Custom properties for the style sheet of any root of the page. */
+/** CSS that defines the custom properties, for the style sheet of a shadow root. `--hw-text` is the font size. */
 export const tokens = `
 :host {
   --hw-paper: light-dark(#fdfcf9, #15181d);
@@ -52,7 +52,7 @@ export const tokens = `
     --hw-error: CanvasText;
     --good: CanvasText;
     --hw-on-epoch: Canvas;
-${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, tone) => `    --hw-epoch-${tone}: CanvasText;`).join('\n')}
+${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${index}: CanvasText;`).join('\n')}
   }
 }
 /* Black on white. */

@@ -101,7 +101,7 @@ export function playToNextChange(page, times) {
         if (shadowRoot) observer.observe(shadowRoot, everything);
       let played = 0;
       for (; !hasChanged && played < mostMs; played += strideMs)
-        for (let ms = 0; ms < strideMs; ms += frameMs) await nextFrame(frameMs);
+        for (let ms = 0; ms < strideMs; ms += frameMs) await Reflect.get(globalThis, 'nextFrame')(frameMs);
       observer.disconnect();
       return played;
     },

@@ -1,5 +1,6 @@
-// Branches (the alternative runs left by acting in the past): when they arise, their names, switching between them, and that none is lost.
-// The engine is a fake whose story begins at `firstPosition`. Its lines fail if they name the broker b9.
+// Tests branches, the alternative runs that arise when the user acts in the past: when they arise, their names, switching between
+// them, and that none is lost. The engine is a fake. Its default story, the_life_of_a_batch, begins at `firstPosition`, and
+// it refuses any story line that names the broker b9.
 
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../src/model/branch';
@@ -13,70 +14,91 @@ function openStore(faults: Faults = {}): Store {
   return store;
 }
 
+/** No branch has this id, so a failed look-up makes the test fail. */
+const NO_BRANCH = -1;
+
+/** The number of steps from the beginning of the story to the position on screen. */
 const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 const goToStep = (store: Store, step: number) => store.send({ kind: 'go', position: firstPosition + step });
 const act = (store: Store, line: string) => store.send({ kind: 'act', line });
 const pause = (store: Store) => store.send({ kind: 'pause' });
-const nameOf = ({ title, firstAct: act }: Branch) => title ?? act?.label ?? 'original';
-const otherBranches = ({ state: { branches, currentBranch: branch } }: Store) =>
-  branches.filter(({ id }) => id !== branch).map(nameOf);
-const currentBranch = ({ state: { branches, currentBranch: branch } }: Store) =>
-  branches.filter(({ id }) => id === branch).map(nameOf)[0];
+const nameOf = ({ title, firstAct }: Branch) => title ?? firstAct?.label ?? 'original';
+const otherBranchNames = ({ state: { branches, currentBranch: currentId } }: Store) =>
+  branches.filter(({ id }) => id !== currentId).map(nameOf);
+const currentBranchName = ({ state: { branches, currentBranch: currentId } }: Store) =>
+  branches.filter(({ id }) => id === currentId).map(nameOf)[0];
 const switchTo = (store: Store, name: string) =>
-  store.send({ kind: 'return-to', branch: store.state.branches.find((one) => nameOf(one) === name)?.id ?? -1 });
+  store.send({
+    kind: 'return-to',
+    branch: store.state.branches.find((branch) => nameOf(branch) === name)?.id ?? NO_BRANCH,
+  });
 
 describe('acting in the past', () => {
   it('forks the run: the old branch keeps its name, and the new one is named after the act', () => {
     const store = openStore();
     goToStep(store, 2);
     act(store, 'crash b1');
-    expect([currentBranch(store), otherBranches(store)]).toEqual(['crash b1', ['original']]);
+    expect([currentBranchName(store), otherBranchNames(store)]).toEqual(['crash b1', ['original']]);
     const [original, crashed] = store.state.branches;
     expect(original?.forkPoint).toBeNull();
+    // The story's second step happens at 4,000 µs.
     expect(crashed?.forkPoint).toEqual({ from: original?.id, position: firstPosition + 2, time: 4_000 });
     pause(store);
     goToStep(store, 1);
     act(store, 'cut b1-b2');
-    expect([currentBranch(store), otherBranches(store)]).toEqual(['cut b1-b2', ['original', 'crash b1']]);
+    expect([currentBranchName(store), otherBranchNames(store)]).toEqual(['cut b1-b2', ['original', 'crash b1']]);
   });
 
-  it('makes no branch of a future that has no acts and was never shown', () => {
+  it('does not fork if the steps that it replaces have no acts and were never shown', () => {
     const store = openStore();
     store.send({ kind: 'end' });
     act(store, 'crash b1');
     pause(store);
     act(store, 'start b1');
-    expect([currentBranch(store), otherBranches(store)]).toEqual(['crash b1', []]);
+    expect([currentBranchName(store), otherBranchNames(store)]).toEqual(['crash b1', []]);
     expect(store.state.branches[0]?.laterActCount).toBe(1);
   });
 
   it('changes nothing if the line has an error', () => {
     const store = openStore();
-    const original = store.storyText;
+    const originalText = store.storyText;
     act(store, 'crash b9');
-    expect([currentBranch(store), otherBranches(store), store.storyText]).toEqual(['original', [], original]);
+    expect([currentBranchName(store), otherBranchNames(store), store.storyText]).toEqual([
+      'original',
+      [],
+      originalText,
+    ]);
   });
 });
 
 describe('switching branches', () => {
-  it('keeps the time in both directions', () => {
+  it('keeps the model time on screen, when leaving a branch and when returning', () => {
     const store = openStore();
-    const original = store.storyText;
+    const originalText = store.storyText;
     goToStep(store, 1);
     act(store, 'crash b1');
     pause(store);
-    const crashed = store.storyText;
-    const placeBefore = [stepsShown(store), store.state.shown?.time];
+    const crashedText = store.storyText;
+    const [stepsBefore, timeBefore] = [stepsShown(store), store.state.shown?.time];
+    // The new branch is compared with the original one, which is the one without an act.
     expect(store.state.branches.find(({ id }) => id === store.state.comparedBranch)?.firstAct).toBeNull();
     switchTo(store, 'original');
-    expect([currentBranch(store), otherBranches(store), store.storyText]).toEqual(['original', ['crash b1'], original]);
-    expect(store.state.shown?.time).toBe(placeBefore[1]);
+    expect([currentBranchName(store), otherBranchNames(store), store.storyText]).toEqual([
+      'original',
+      ['crash b1'],
+      originalText,
+    ]);
+    expect(store.state.shown?.time).toBe(timeBefore);
     switchTo(store, 'crash b1');
-    expect([currentBranch(store), otherBranches(store), store.storyText]).toEqual(['crash b1', ['original'], crashed]);
-    expect([stepsShown(store), store.state.shown?.time]).toEqual(placeBefore);
+    expect([currentBranchName(store), otherBranchNames(store), store.storyText]).toEqual([
+      'crash b1',
+      ['original'],
+      crashedText,
+    ]);
+    expect([stepsShown(store), store.state.shown?.time]).toEqual([stepsBefore, timeBefore]);
   });
 
-  it('keeps the position before the fork', () => {
+  it('keeps the position on screen, if that is before the fork', () => {
     const store = openStore();
     goToStep(store, 4);
     act(store, 'crash b1');
@@ -92,6 +114,7 @@ describe('switching branches', () => {
   it('replays an unloaded branch with all its acts', () => {
     const store = openStore();
     const texts = new Map<string, string | null>();
+    // Five branches are more than the engine keeps in memory, so the oldest are unloaded.
     for (const step of [1, 2, 3, 4, 5]) {
       goToStep(store, 0);
       switchTo(store, 'original');
@@ -100,7 +123,7 @@ describe('switching branches', () => {
       pause(store);
       texts.set(`crash b${step}`, store.storyText);
     }
-    expect(otherBranches(store)).toHaveLength(5);
+    expect(otherBranchNames(store)).toHaveLength(5);
     for (const [name, text] of texts) {
       switchTo(store, name);
       expect(store.storyText).toBe(text);
@@ -114,20 +137,25 @@ describe('nothing is lost', () => {
     goToStep(store, 2);
     act(store, 'crash b1');
     pause(store);
-    const crashed = store.storyText;
+    const crashedText = store.storyText;
     store.open({ name: 'another' });
-    expect([store.state.story?.name, currentBranch(store), otherBranches(store)]).toEqual([
+    expect([store.state.story?.name, currentBranchName(store), otherBranchNames(store)]).toEqual([
       'another',
       'original',
       ['original', 'crash b1'],
     ]);
+    // Above, the other branches were those of the first story. Opening that story again resumes its original branch.
     store.open({ name: 'the_life_of_a_batch' });
-    expect([currentBranch(store), otherBranches(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 0]);
+    expect([currentBranchName(store), otherBranchNames(store), stepsShown(store)]).toEqual([
+      'original',
+      ['crash b1'],
+      0,
+    ]);
     switchTo(store, 'crash b1');
-    expect(store.storyText).toBe(crashed);
+    expect(store.storyText).toBe(crashedText);
     store.open({ name: 'another' });
     switchTo(store, 'crash b1');
-    expect([store.state.story?.name, store.storyText]).toEqual(['the_life_of_a_batch', crashed]);
+    expect([store.state.story?.name, store.storyText]).toEqual(['the_life_of_a_batch', crashedText]);
   });
 
   it('when a broken story is opened', () => {
@@ -137,7 +165,7 @@ describe('nothing is lost', () => {
     store.open({ text: 'crash b9' });
     expect(store.state.problem?.kind).toBe('story-broken');
     store.send({ kind: 'recover' });
-    expect(otherBranches(store)).toContain('crash b1');
+    expect(otherBranchNames(store)).toContain('crash b1');
   });
 
   it('when the engine panics', () => {
@@ -146,16 +174,20 @@ describe('nothing is lost', () => {
     goToStep(store, 2);
     act(store, 'crash b1');
     pause(store);
-    const crashed = store.storyText;
+    const crashedText = store.storyText;
     switchTo(store, 'original');
     goToStep(store, 1);
     // The engine panics in the next act.
     faults.trapOnce = 'act';
     act(store, 'crash b2');
     expect(store.state.problem?.kind).toBe('engine-stopped');
-    expect([currentBranch(store), otherBranches(store), stepsShown(store)]).toEqual(['original', ['crash b1'], 1]);
+    expect([currentBranchName(store), otherBranchNames(store), stepsShown(store)]).toEqual([
+      'original',
+      ['crash b1'],
+      1,
+    ]);
     switchTo(store, 'crash b1');
-    expect(store.storyText).toBe(crashed);
+    expect(store.storyText).toBe(crashedText);
   });
 });
 
@@ -163,10 +195,10 @@ describe("a branch's name", () => {
   it('can be set and cleared', () => {
     const store = openStore();
     act(store, 'crash b1');
-    const { currentBranch: branch } = store.state;
-    store.send({ kind: 'rename', branch: branch ?? -1, title: '  What if it crashed?  ' });
-    expect(currentBranch(store)).toBe('What if it crashed?');
-    store.send({ kind: 'rename', branch: branch ?? -1, title: '' });
-    expect(currentBranch(store)).toBe('crash b1');
+    const branch = store.state.currentBranch ?? NO_BRANCH;
+    store.send({ kind: 'rename', branch, title: '  What if it crashed?  ' });
+    expect(currentBranchName(store)).toBe('What if it crashed?');
+    store.send({ kind: 'rename', branch, title: '' });
+    expect(currentBranchName(store)).toBe('crash b1');
   });
 });

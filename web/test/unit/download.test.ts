@@ -1,4 +1,4 @@
-// A download is given up when it stalls, and only then.
+// Tests that a download fails if no byte arrives for `STALL_TIMEOUT_MS` (20 s), however long it takes in total.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { download, STALL_TIMEOUT_MS } from '../../src/engine/download';
@@ -9,13 +9,13 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** A server that sends one byte after each of these pauses. Returns the signals of its requests. */
-function serve(pauses: number[]): AbortSignal[] {
+/** Replaces `fetch` with a server that sends an "x" after each pause. The returned list collects each request's abort signal. */
+function serve(pausesMs: number[]): AbortSignal[] {
   const signals: AbortSignal[] = [];
   vi.stubGlobal('fetch', async (_: string, { signal }: { signal: AbortSignal }) => {
     signals.push(signal);
     const pull = async (stream: ReadableStreamDefaultController) => {
-      const pause = pauses.shift();
+      const pause = pausesMs.shift();
       if (pause === undefined) return stream.close();
       await new Promise((resolve) => setTimeout(resolve, pause));
       stream.enqueue(Uint8Array.of('x'.charCodeAt(0)));
@@ -26,7 +26,7 @@ function serve(pauses: number[]): AbortSignal[] {
 }
 
 /** Downloads a file, and returns its text or the error as a string. */
-async function outcome(): Promise<string> {
+async function downloadTextOrError(): Promise<string> {
   const text = download('/module')
     .then((body) => new Response(body).text())
     .catch(String);
@@ -36,16 +36,16 @@ async function outcome(): Promise<string> {
 
 test('a slow file may take longer than the limit while bytes keep arriving', async () => {
   serve([STALL_TIMEOUT_MS - 1, STALL_TIMEOUT_MS - 1, STALL_TIMEOUT_MS - 1]);
-  expect(await outcome()).toBe('xxx');
+  expect(await downloadTextOrError()).toBe('xxx');
 });
 
 test('a file that stalls halfway fails, and its request is ended', async () => {
   const signals = serve([1, 2 * STALL_TIMEOUT_MS]);
-  expect(await outcome()).toBe('Error: no answer for /module in 20 s');
+  expect(await downloadTextOrError()).toBe('Error: no answer for /module in 20 s');
   expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
 });
 
 test('a server that never answers fails', async () => {
   vi.stubGlobal('fetch', () => new Promise(() => {}));
-  expect(await outcome()).toBe('Error: no answer for /module in 20 s');
+  expect(await downloadTextOrError()).toBe('Error: no answer for /module in 20 s');
 });

@@ -1,4 +1,5 @@
-// Dragging a connection on the stage sideways adds latency to it.
+// Dragging a connection on the stage adds latency to it. A drag below 12 px adds none; from there on the latency in ms is
+// pixels² / 100, rounded to at most two significant digits.
 
 import { expect, it } from 'vitest';
 import { latencyAt } from '../../src/render/drag';
@@ -11,6 +12,6 @@ it.each([
   [100, 100],
   [123, 150],
   [320, 1000],
-])('a line dragged %d px sideways takes %d ms longer', (pixels, ms) => {
+])('dragging a connection by %d px adds %d ms', (pixels, ms) => {
   expect(latencyAt(pixels)).toBe(ms);
 });

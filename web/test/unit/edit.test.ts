@@ -1,4 +1,5 @@
-// The settings tab: which values are in effect, and the story line that changes one.
+// Tests the logic of the settings tab: which values are in effect, and the story line that changes one.
+// A setting's owner is the topic or process that it is set for.
 
 import { describe, expect, it } from 'vitest';
 import { matchesQuery } from '../../src/edit/search';
@@ -6,11 +7,15 @@ import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner 
 import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
 import { rangeLabel } from '../../src/text/edit';
 
+/** The owner that stands for the whole cluster. */
+const CLUSTER = '';
+
+/** Describes a numeric setting with a minimum (`least`) of 1 and no maximum (`most`), unless `overrides` says otherwise. */
 const setting = (
   scope: ConfigScope,
   name: string,
-  initial: string,
-  change: Partial<ConfigListing> = {},
+  defaultValue: string,
+  overrides: Partial<ConfigListing> = {},
 ): ConfigListing => ({
   scope,
   name,
@@ -19,16 +24,16 @@ const setting = (
   least: '1',
   most: '',
   choices: [],
-  default: initial,
+  default: defaultValue,
   meaning: '',
   dynamic: scope === 'topic',
-  ...change,
+  ...overrides,
 });
 
-/** The settings that are set for the topic or process `of`. An empty `of` means the whole cluster. */
-const view = (scope: ConfigScope, of: string, values: Record<string, string> = {}): ConfigView => ({
+/** The values that are set explicitly for one owner. */
+const explicitValues = (scope: ConfigScope, owner: string, values: Record<string, string> = {}): ConfigView => ({
   scope,
-  of,
+  of: owner,
   values: Object.entries(values).map(([name, value]) => ({ name, value })),
 });
 
@@ -37,55 +42,58 @@ const lag = setting('broker', 'replica.lag.time.max.ms', '30000');
 const rack = setting('broker', 'broker.rack', '', { kind: 'text' });
 
 describe('the value of a setting', () => {
-  const views = [
-    view('topic', '', { 'min.insync.replicas': '2' }),
-    view('topic', 'orders'),
-    view('topic', 'payments', { 'min.insync.replicas': '3' }),
-    view('broker', 'b1', { 'replica.lag.time.max.ms': '5000', 'broker.rack': 'a' }),
-    view('broker', 'b2', { 'broker.rack': 'b' }),
+  const configs = [
+    explicitValues('topic', CLUSTER, { 'min.insync.replicas': '2' }),
+    explicitValues('topic', 'orders'),
+    explicitValues('topic', 'payments', { 'min.insync.replicas': '3' }),
+    explicitValues('broker', 'b1', { 'replica.lag.time.max.ms': '5000', 'broker.rack': 'a' }),
+    explicitValues('broker', 'b2', { 'broker.rack': 'b' }),
   ];
 
   it('of a topic is its own, else that of the cluster, else the default', () => {
-    expect(effectiveValues(views, minIsr, 'payments')).toEqual(['3']);
-    expect(effectiveValues(views, minIsr, 'orders')).toEqual(['2']);
-    expect(effectiveValues([view('topic', '')], minIsr, 'orders')).toEqual(['1']);
-    expect([isSetExplicitly(views, minIsr, 'payments'), isSetExplicitly(views, minIsr, 'orders')]).toEqual([
+    expect(effectiveValues(configs, minIsr, 'payments')).toEqual(['3']);
+    expect(effectiveValues(configs, minIsr, 'orders')).toEqual(['2']);
+    expect(effectiveValues([explicitValues('topic', CLUSTER)], minIsr, 'orders')).toEqual(['1']);
+    expect([isSetExplicitly(configs, minIsr, 'payments'), isSetExplicitly(configs, minIsr, 'orders')]).toEqual([
       true,
       false,
     ]);
   });
 
-  it('of every broker is one or several; racks are one list', () => {
-    expect(effectiveValues(views, lag, '')).toEqual(['5000', '30000']);
-    expect(effectiveValues(views, lag, 'b1')).toEqual(['5000']);
-    expect(effectiveValues(views, lag, 'b2')).toEqual(['30000']);
-    expect(effectiveValues(views, rack, '')).toEqual(['a,b']);
-    expect(effectiveValues([view('broker', 'b1'), view('broker', 'b2')], rack, '')).toEqual(['']);
+  it('of all brokers together lists each distinct value, but joins racks into one text', () => {
+    expect(effectiveValues(configs, lag, CLUSTER)).toEqual(['5000', '30000']);
+    expect(effectiveValues(configs, lag, 'b1')).toEqual(['5000']);
+    expect(effectiveValues(configs, lag, 'b2')).toEqual(['30000']);
+    expect(effectiveValues(configs, rack, CLUSTER)).toEqual(['a,b']);
+    expect(effectiveValues([explicitValues('broker', 'b1'), explicitValues('broker', 'b2')], rack, CLUSTER)).toEqual([
+      '',
+    ]);
   });
 
   it('has only owners that exist', () => {
-    expect(ownersIn(views, 'broker')).toEqual(['', 'b1', 'b2']);
-    expect(ownersIn(views, 'topic')).toEqual(['', 'orders', 'payments']);
-    expect(ownersIn(views, 'producer')).toEqual([]);
+    expect(ownersIn(configs, 'broker')).toEqual([CLUSTER, 'b1', 'b2']);
+    expect(ownersIn(configs, 'topic')).toEqual([CLUSTER, 'orders', 'payments']);
+    expect(ownersIn(configs, 'producer')).toEqual([]);
   });
 });
 
 describe('a new value', () => {
+  // Each row: setting, owner, new value (empty restores the default), and the line, or null if no line can change it.
   it.each([
     [minIsr, 'orders', '2', 'config topic orders min.insync.replicas=2'],
     [minIsr, 'orders', '', 'config topic orders min.insync.replicas='],
-    [minIsr, '', '2', 'config cluster min.insync.replicas=2'],
+    [minIsr, CLUSTER, '2', 'config cluster min.insync.replicas=2'],
     [lag, 'b2', '5000', 'config process b2 replica.lag.time.max.ms=5000'],
-    [lag, '', '5000', null],
+    [lag, CLUSTER, '5000', null],
     [rack, 'b2', 'x', null],
     [setting('producer', 'acks', 'all'), 'app', '1', 'config producer app acks=1'],
     [setting('consumer', 'client.rack', ''), 'r', 'a b', 'config consumer r client.rack="a b"'],
-  ])('becomes a story line, if it can change while running: %#', (listing, of, value, line) => {
-    expect(configLine(listing, of, value)).toBe(line);
+  ])('becomes a story line, if it can change while running: %#', (listing, owner, value, line) => {
+    expect(configLine(listing, owner, value)).toBe(line);
   });
 
-  it('of the controller goes on the cluster line', () => {
-    expect(setupLineOwner(setting('controller', 'num.partitions', '1'), 'c1')).toBe('');
+  it('of a controller is written on the story setup’s `cluster` line, unlike that of a broker', () => {
+    expect(setupLineOwner(setting('controller', 'num.partitions', '1'), 'c1')).toBe(CLUSTER);
     expect(setupLineOwner(lag, 'b2')).toBe('b2');
   });
 

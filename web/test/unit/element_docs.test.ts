@@ -1,4 +1,5 @@
-// The package's types, manifest and README agree with the element's code.
+// Tests that the npm package's types, its custom-elements manifest and its README (docs/embedding.md) agree with the code of
+// the <highwater-playground> element.
 
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import readme from '../../../docs/embedding.md?raw';
@@ -8,32 +9,37 @@ import type { HighwaterPlayground as Actual } from '../../src/element/highwater_
 import type { Problem } from '../../src/text/problem';
 import { tokens } from '../../src/tokens/tokens';
 
-type Own<Element> = Omit<
+/** The members that an element adds to HTMLElement, without the lifecycle callbacks. */
+type OwnMembers<Element> = Omit<
   Element,
   keyof HTMLElement | 'connectedCallback' | 'disconnectedCallback' | 'attributeChangedCallback'
 >;
 /** `true` if both types are equal, otherwise `never`, so that the assignments below fail to compile. */
 type Same<A, B> = [A] extends [B] ? ([B] extends [A] ? true : never) : never;
-const typesAgree: Same<Own<Published>, Own<Actual>> = true;
-const troublesAgree: Same<HighwaterTrouble['kind'], Problem['kind']> = true;
+const typesAgree: Same<OwnMembers<Published>, OwnMembers<Actual>> = true;
+// The package calls a problem a "trouble".
+const problemKindsAgree: Same<HighwaterTrouble['kind'], Problem['kind']> = true;
 
 const [manifest] = manifestFile.modules.flatMap(({ declarations }) => declarations);
 if (manifest === undefined) throw new Error('the manifest declares the element');
 const sortedNames = (all: readonly { name: string }[]) => all.map(({ name }) => name).sort();
 const sources = Object.values(import.meta.glob('../../src/**/*.ts', { query: '?raw', import: 'default', eager: true }));
 const source = sources.join('\n');
-const inSource = (pattern: RegExp) => [...new Set([...source.matchAll(pattern)].map((match) => match[1]))].sort();
+/** The distinct values that the pattern's first group captures in web/src, sorted. */
+const capturesInSource = (pattern: RegExp) =>
+  [...new Set([...source.matchAll(pattern)].map((match) => match[1]))].sort();
 
-/** The names in the first column of the table in docs/embedding.md (the README) whose first header cell is `head`. */
-function table(head: string): string[] {
+/** The names in the first column of the table in the README whose first header cell is `head`. */
+function namesInReadmeTable(head: string): string[] {
+  // The table ends at a blank line. Its first two lines, the header and the rule, are dropped.
   const rows = readme.split(`\n| ${head} |`)[1]?.split('\n\n')[0]?.split('\n').slice(2) ?? [];
   return rows.flatMap((row) => {
     const [, first = ''] = row.split('|');
     // Expands a range such as `--hw-epoch-0` … `--hw-epoch-5` to all its names.
-    const spread = first.replace(/`(--hw-\w+-)(\d)` … `\1(\d)`/, (_, name, from, to) =>
+    const expanded = first.replace(/`(--hw-\w+-)(\d)` … `\1(\d)`/, (_, name, from, to) =>
       Array.from({ length: Number(to) - Number(from) + 1 }, (_, i) => `\`${name}${Number(from) + i}\``).join(),
     );
-    return [...spread.matchAll(/`([\w-]+)/g)].map(([, name = '']) => name);
+    return [...expanded.matchAll(/`([\w-]+)/g)].map(([, name = '']) => name);
   });
 }
 
@@ -45,19 +51,19 @@ beforeAll(async () => {
 });
 
 it('the published types are those of the code', () => {
-  expect([typesAgree, troublesAgree]).toEqual([true, true]);
+  expect([typesAgree, problemKindsAgree]).toEqual([true, true]);
 });
 
 describe('attributes', () => {
   it('are those that the code looks at', () => {
     const observed = element.observedAttributes;
-    const styled = [...tokens.matchAll(/:host\(\[(\w+)=/g)].map(([, name]) => name);
-    const asked = inSource(/(?:\bthis|host)\.hasAttribute\('(\w+)'\)/g);
-    expect(sortedNames(manifest.attributes)).toEqual([...new Set([...observed, ...styled, ...asked])].sort());
+    const usedInCss = [...tokens.matchAll(/:host\(\[(\w+)=/g)].map(([, name]) => name);
+    const testedInCode = capturesInSource(/(?:\bthis|host)\.hasAttribute\('(\w+)'\)/g);
+    expect(sortedNames(manifest.attributes)).toEqual([...new Set([...observed, ...usedInCss, ...testedInCode])].sort());
   });
 
   it('are listed in the README', () => {
-    expect(table('attribute').sort()).toEqual(sortedNames(manifest.attributes));
+    expect(namesInReadmeTable('attribute').sort()).toEqual(sortedNames(manifest.attributes));
   });
 });
 
@@ -68,7 +74,7 @@ describe('properties and methods', () => {
     expect(sortedNames(manifest.members)).toEqual(members.sort());
   });
 
-  it('can be written where they are not read only', () => {
+  it('have a setter unless the manifest marks them read-only', () => {
     for (const member of manifest.members.filter(({ kind }) => kind === 'field')) {
       const { set } = Object.getOwnPropertyDescriptor(element.prototype, member.name) ?? {};
       expect(set === undefined, member.name).toBe('readonly' in member);
@@ -76,26 +82,29 @@ describe('properties and methods', () => {
   });
 
   it('are listed in the README', () => {
-    const ofAttributes = manifest.attributes.flatMap((attribute) => ('fieldName' in attribute ? attribute.name : []));
-    const listed = [...table('property'), ...table('method'), ...ofAttributes];
+    // A property that mirrors an attribute is listed only in the table of attributes.
+    const mirroredAttributes = manifest.attributes.flatMap((attribute) =>
+      'fieldName' in attribute ? attribute.name : [],
+    );
+    const listed = [...namesInReadmeTable('property'), ...namesInReadmeTable('method'), ...mirroredAttributes];
     expect(listed.sort()).toEqual(sortedNames(manifest.members));
   });
 });
 
 it('events are those that are dispatched, and are listed in the README', () => {
-  expect(sortedNames(manifest.events)).toEqual(inSource(/(?:Event|dispatch)\('(highwater-\w+)'/g));
-  expect(table('event').sort()).toEqual(sortedNames(manifest.events));
+  expect(sortedNames(manifest.events)).toEqual(capturesInSource(/(?:Event|dispatch)\('(highwater-\w+)'/g));
+  expect(namesInReadmeTable('event').sort()).toEqual(sortedNames(manifest.events));
 });
 
 it('custom properties are those of the tokens, with their defaults, and are listed in the README', () => {
-  // What follows the first media query is for forced colours and paper.
+  // `tokens` is the style sheet that declares them. Its media queries override the defaults for forced colours and printing.
   const [defaults = ''] = tokens.split('@media');
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): (.*);/g)].map(([, name, value]) => [name, value]);
   expect(manifest.cssProperties.map((property) => [property.name, property.default])).toEqual(declared);
-  expect(table('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
+  expect(namesInReadmeTable('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
 });
 
 it('parts are those of the templates, and are listed in the README', () => {
-  expect(sortedNames(manifest.cssParts)).toEqual(inSource(/\bpart="([\w-]+)"/g));
-  expect(table('part').sort()).toEqual(sortedNames(manifest.cssParts));
+  expect(sortedNames(manifest.cssParts)).toEqual(capturesInSource(/\bpart="([\w-]+)"/g));
+  expect(namesInReadmeTable('part').sort()).toEqual(sortedNames(manifest.cssParts));
 });

@@ -3,7 +3,7 @@
 // it would have computed without the recording.
 
 import { beforeAll, expect, test } from 'vitest';
-import type { Engine, EngineHost } from '../../src/engine/engine';
+import { type Engine, type EngineHost, hostWithoutRestart } from '../../src/engine/engine';
 import { parseFirstActs, parseReel } from '../../src/engine/reel';
 import { hostForReel } from '../../src/engine/reel_engine';
 import type { Mark } from '../../src/engine/view';
@@ -24,10 +24,10 @@ let [reelText, actsText] = ['', ''];
 
 beforeAll(async () => {
   const { engine, files }: { engine: Engine; files: Map<string, Uint8Array<ArrayBuffer>> } = await engineAndReels();
-  const unpacked = (file: string) =>
+  const unzip = (file: string) =>
     new Response(new Blob([files.get(file) ?? '']).stream().pipeThrough(new DecompressionStream('gzip'))).text();
-  host = { engine, restart() {}, onRestart: () => () => {}, isPanic: () => false };
-  [reelText, actsText] = await Promise.all([unpacked('free_play.reel'), unpacked('free_play.acts')]);
+  host = hostWithoutRestart(engine);
+  [reelText, actsText] = await Promise.all([unzip('free_play.reel'), unzip('free_play.acts')]);
   await loadMessages();
 });
 
@@ -43,9 +43,11 @@ function freePlayOnReel() {
   return { store, finishRecordingsDownload };
 }
 
-const shownOf = (store: Store) => store.state.shown as ShownRun;
-const placeOf = (store: Store): Mark => ({ position: shownOf(store).position, time: shownOf(store).time });
-const userActsOf = (store: Store) => shownOf(store).timeline.acts.filter(({ byHand }) => byHand);
+/** The part of the run that is on screen. Its acts are marked `byHand` if they are the user's. */
+const runOnScreen = (store: Store) => store.state.shown as ShownRun;
+const placeOf = (store: Store): Mark => ({ position: runOnScreen(store).position, time: runOnScreen(store).time });
+const userActsOf = (store: Store) => runOnScreen(store).timeline.acts.filter(({ byHand }) => byHand);
+// An intent is a request of the user to the store. A `draft` intent edits the produce form.
 const sendRecord: Intent = { kind: 'send-record', partition: 'orders-0' };
 const sendWith = (acks: '0' | '1' | 'all'): Intent[] => [{ kind: 'draft', change: { acks } }, sendRecord];
 const crash = (id: number): Intent[] => [{ kind: 'act', line: `crash b${id}` }];
@@ -71,33 +73,35 @@ test.each([
     expect(store.state).toMatchObject({ isWaitingForDownload: false, playing: 'forwards', branches: [{}] });
     expect(userActsOf(store)).toHaveLength(1);
     const { time } = placeOf(store);
-    expect(time - shownOf(store).timeline.begin.time).toBe(RECORDED_ACT_MICROS);
+    expect(time - runOnScreen(store).timeline.begin.time).toBe(RECORDED_ACT_MICROS);
     playFor(msAfterAct);
 
-    const onReel = shownOf(store);
+    const onReel = runOnScreen(store);
     store.engineLoaded(host);
-    const { board, caption, recentEvents: happened } = shownOf(store);
+    const { board, caption, recentEvents } = runOnScreen(store);
     expect(placeOf(store)).toEqual({ position: onReel.position, time: onReel.time });
-    expect([board, caption, happened]).toEqual([onReel.board, onReel.caption, onReel.recentEvents]);
+    expect([board, caption, recentEvents]).toEqual([onReel.board, onReel.caption, onReel.recentEvents]);
     // Play is pressed twice, because free play pauses by itself while a crash could lose an acknowledged record.
     for (let i = 0; i < 2; i++) {
       store.send({ kind: 'play', direction: 'forwards' });
       playFor(15_000);
     }
     store.send({ kind: 'pause' });
-    expect(shownOf(store).time).toBeGreaterThan(onReel.time + 1_000_000);
+    expect(runOnScreen(store).time).toBeGreaterThan(onReel.time + 1_000_000);
 
     // For comparison: the same act at the same time, on the engine from the start.
     const engineOnly = new Store(host, () => {});
     engineOnly.open({ text: FREE_PLAY });
+    // 50 ms is `RECORDED_ACT_MICROS`.
     engineOnly.send({ kind: 'at', at: '50ms' });
     for (const intent of intents) engineOnly.send(intent);
     // `go-ahead` computes the run up to that time; `go` then shows the same position.
-    engineOnly.send({ kind: 'go-ahead', time: shownOf(store).time });
+    engineOnly.send({ kind: 'go-ahead', time: runOnScreen(store).time });
     engineOnly.send({ kind: 'go', ...placeOf(store) });
     expect(store.digest).toMatch(/^[0-9a-f]{16}$/);
     expect(store.digest).toBe(engineOnly.digest);
-    for (const one of [store, engineOnly]) one.close();
+    store.close();
+    engineOnly.close();
   }
 });
 
@@ -131,11 +135,11 @@ test('a recording that ends before the engine is there waits for it, and then pl
   finishRecordingsDownload();
   store.send({ kind: 'act', line: 'crash b1' });
   playFor(60_000);
-  const { time, board } = shownOf(store);
+  const { time, board } = runOnScreen(store);
   expect(store.state.isWaitingForDownload).toBe(true);
   // The recording reaches the election: the controller has named broker 2 as leader.
-  expect(board.partitions[0]?.replicas.find(({ named }) => named)?.broker).toBe(2);
+  expect(board.partitions[0]?.replicas.find(({ named: isNamedLeader }) => isNamedLeader)?.broker).toBe(2);
   store.engineLoaded(host);
   playFor(2_000);
-  expect(shownOf(store).time).toBeGreaterThan(time);
+  expect(runOnScreen(store).time).toBeGreaterThan(time);
 });

@@ -1,18 +1,19 @@
 // The formatter of Fluent messages.
 
 import { expect, it } from 'vitest';
-import words from '../../../messages/en/format.ftl?raw';
+import sharedMessages from '../../../messages/en/format.ftl?raw';
 import examples from '../../../messages/examples.json';
 import type { Arg } from '../../src/engine/explain';
 import { createFormatter } from '../../src/text/formatter';
 
 // crates/explain/tests/all/catalog.rs runs the same examples through the command line's formatter.
+// Each example is a Fluent pattern, its arguments and the expected text.
 it.each(examples as unknown as [string, Record<string, Arg>, string][])('%j with %j', (pattern, args, expected) => {
-  expect(createFormatter([words, `example = ${pattern}`])({ id: 'example', args })).toBe(expected);
+  expect(createFormatter([sharedMessages, `example = ${pattern}`])({ id: 'example', args })).toBe(expected);
 });
 
 it('refuses a missing message or argument', () => {
-  const format = createFormatter([words, 'example = { $a }']);
+  const format = createFormatter([sharedMessages, 'example = { $a }']);
   expect(() => format({ id: 'other' })).toThrow(/no message other/);
   expect(() => format({ id: 'example' })).toThrow(/\$a/);
 });

@@ -1,12 +1,15 @@
-// The frame loop can delay frames while little moves.
+// Tests the scheduler of animation frames. It can wait before it requests a frame, which saves work while little moves.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { FrameScheduler } from '../../src/model/playback';
 
+/** The fake display runs a frame this long after it is requested. */
+const DISPLAY_LATENCY_MS = 10;
+
 beforeEach(() => {
   vi.useFakeTimers();
   vi.stubGlobal('requestAnimationFrame', (work: (now: number) => void) =>
-    setTimeout(() => work(performance.now()), 10),
+    setTimeout(() => work(performance.now()), DISPLAY_LATENCY_MS),
   );
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
 });
@@ -16,34 +19,34 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A loop that has run for a second with this delay between frames, on a display that draws 10 ms after it is asked. */
+/** Starts a loop in which each frame requests the next after `delayMs`, and lets it run for a second. */
 function runLoop(delayMs: number) {
-  const times: number[] = [];
-  const frames = new FrameScheduler((now) => {
-    times.push(now);
-    frames.request(delayMs);
+  const frameTimes: number[] = [];
+  const scheduler = new FrameScheduler((now) => {
+    frameTimes.push(now);
+    scheduler.request(delayMs);
   });
-  frames.request();
+  scheduler.request();
   vi.advanceTimersByTime(1000);
-  return { frames, times };
+  return { scheduler, frameTimes };
 }
 
 test('a delay lengthens the time between frames', () => {
   for (const delayMs of [0, 40]) {
-    const { frames, times } = runLoop(delayMs);
-    expect(Number(times.at(-1)) - Number(times.at(-2))).toBe(delayMs + 10);
-    frames.cancel();
+    const { scheduler, frameTimes } = runLoop(delayMs);
+    expect(Number(frameTimes.at(-1)) - Number(frameTimes.at(-2))).toBe(delayMs + DISPLAY_LATENCY_MS);
+    scheduler.cancel();
   }
 });
 
-test('a request cancels the delay, and cancelling ends the loop', () => {
-  const { frames, times } = runLoop(80);
+test('a request without delay replaces a delayed one, and `cancel` ends the loop', () => {
+  const { scheduler, frameTimes } = runLoop(80);
   vi.advanceTimersToNextTimer();
-  const before = times.length;
-  frames.request();
-  vi.advanceTimersByTime(10);
-  expect(times).toHaveLength(before + 1);
-  frames.cancel();
+  const frameCountBefore = frameTimes.length;
+  scheduler.request();
+  vi.advanceTimersByTime(DISPLAY_LATENCY_MS);
+  expect(frameTimes).toHaveLength(frameCountBefore + 1);
+  scheduler.cancel();
   vi.advanceTimersByTime(1000);
-  expect(times).toHaveLength(before + 1);
+  expect(frameTimes).toHaveLength(frameCountBefore + 1);
 });

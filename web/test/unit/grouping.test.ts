@@ -1,15 +1,19 @@
-// Which moments are shown separately and which as one group at event pace, the playback mode that lingers on each event.
-// The fixture is `moment(position, time in µs, kind, weight, partition)`; weight is importance.
+// Tests which moments playback shows separately and which as one group. With many partitions, it shows only the moments of
+// the partitions in focus, which a caption or an act of the user chooses. The fixtures (times in µs) are:
+// - `moment(position, time, kind, weight, partition)`. Weight is importance, from 1 to 10. The partition defaults to `p0`.
+// - `caption(position, time, focus)` and `userAct(position, time, story line)`.
+// A moment of kind `pulled` is a follower copying records; `fetched` is a leader receiving a fetch.
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
 import { focusAt, groupMoments } from '../../src/model/grouping';
 import { caption, moment, p0, p1, timeline, userAct } from '../fixtures/moments';
 
-/** [position, number of moments] of each group. A caption alone is a group of 0. `open` is the partition that the user picked. */
-const positionsAndCounts = (line: Timeline, open: string | null = null) =>
-  groupMoments(line, line.end, open).map(({ place, count }) => [place.position, count]);
+/** [position, number of moments] of each group. A caption alone is a group of 0. `openPartition` is the one that the user picked. */
+const positionsAndCounts = (history: Timeline, openPartition: string | null = null) =>
+  groupMoments(history, history.end, openPartition).map(({ place, count }) => [place.position, count]);
 
+// A group is placed at its last moment, but a retry loop at its first.
 describe('a group', () => {
   it('holds the moments of one step', () => {
     expect(positionsAndCounts(timeline([moment(3, 100, 'fetched'), moment(3, 100, 'high-watermark-moved')]))).toEqual([
@@ -18,29 +22,32 @@ describe('a group', () => {
   });
 
   it('holds moments of one kind within a millisecond of the first', () => {
-    const line = timeline([moment(3, 100, 'pulled'), moment(4, 900, 'pulled'), moment(5, 1101, 'pulled')]);
-    expect(positionsAndCounts(line)).toEqual([
+    const history = timeline([moment(3, 100, 'pulled'), moment(4, 900, 'pulled'), moment(5, 1101, 'pulled')]);
+    expect(positionsAndCounts(history)).toEqual([
       [4, 2],
       [5, 1],
     ]);
   });
 
   it('may be interleaved with another group', () => {
-    const line = timeline([
+    const history = timeline([
       moment(3, 100, 'pulled'),
       moment(4, 200, 'fetched'),
       moment(5, 300, 'pulled', 5, p1),
       moment(6, 400, 'fetched', 5, p1),
     ]);
-    expect(positionsAndCounts(line)).toEqual([
+    expect(positionsAndCounts(history)).toEqual([
       [5, 2],
       [6, 2],
     ]);
   });
 
   it('has a count, a duration, and the weight of its most important moment', () => {
-    const line = timeline([moment(3, 100, 'pulled', 5), moment(4, 100, 'x', 2), moment(5, 700, 'pulled', 5)]);
-    expect(groupMoments(line, line.end)).toMatchObject([{ kind: 'pulled', weight: 5, count: 2, durationMicros: 600 }]);
+    const history = timeline([moment(3, 100, 'pulled', 5), moment(4, 100, 'x', 2), moment(5, 700, 'pulled', 5)]);
+    // The moment of weight 2 is too unimportant to be shown, so it is not counted.
+    expect(groupMoments(history, history.end)).toMatchObject([
+      { kind: 'pulled', weight: 5, count: 2, durationMicros: 600 },
+    ]);
     const step = timeline([moment(3, 100, 'fetched', 4), moment(3, 100, 'isr-changed', 8)]);
     expect(groupMoments(step, step.end)).toMatchObject([{ kind: 'isr-changed', weight: 8, count: 2 }]);
   });
@@ -49,32 +56,33 @@ describe('a group', () => {
 describe('a retry loop', () => {
   const sent = (position: number, time: number) => moment(position, time, 'produce-sent', 4);
   const refused = (position: number, time: number) => moment(position, time, 'produce-refused', 7);
-  const second = 1_000_000;
+  const SECOND = 1_000_000;
 
   it('is one group from the first refusal on', () => {
     const tries = Array.from({ length: 30 }, (_, i) => [
-      sent(4 + 2 * i, (i + 1) * second),
-      refused(5 + 2 * i, (i + 1) * second + 3000),
+      sent(4 + 2 * i, (i + 1) * SECOND),
+      refused(5 + 2 * i, (i + 1) * SECOND + 3000),
     ]);
-    const line = timeline([sent(1, 0), refused(2, 3000), ...tries.flat()]);
-    expect(positionsAndCounts(line)).toEqual([
+    const history = timeline([sent(1, 0), refused(2, 3000), ...tries.flat()]);
+    expect(positionsAndCounts(history)).toEqual([
       [1, 1],
+      // The first refusal, and 30 retries of two moments each.
       [2, 61],
     ]);
-    expect(groupMoments(line, line.end)[1]?.durationMicros).toBe(30 * second);
+    expect(groupMoments(history, history.end)[1]?.durationMicros).toBe(30 * SECOND);
   });
 
   it('ends with an acknowledgement', () => {
-    const acknowledged = moment(6, 2 * second + 9000, 'acknowledged', 6);
-    const line = timeline([
+    const acknowledged = moment(6, 2 * SECOND + 9000, 'acknowledged', 6);
+    const history = timeline([
       refused(2, 0),
-      sent(4, second),
-      refused(5, second + 3000),
+      sent(4, SECOND),
+      refused(5, SECOND + 3000),
       acknowledged,
-      sent(7, 3 * second),
-      refused(8, 3 * second + 3000),
+      sent(7, 3 * SECOND),
+      refused(8, 3 * SECOND + 3000),
     ]);
-    expect(positionsAndCounts(line)).toEqual([
+    expect(positionsAndCounts(history)).toEqual([
       [2, 3],
       [6, 1],
       [7, 1],
@@ -83,20 +91,20 @@ describe('a retry loop', () => {
   });
 
   it('ends after two seconds without an attempt', () => {
-    expect(positionsAndCounts(timeline([refused(2, 0), refused(3, 2 * second), refused(4, 4 * second + 1)]))).toEqual([
+    expect(positionsAndCounts(timeline([refused(2, 0), refused(3, 2 * SECOND), refused(4, 4 * SECOND + 1)]))).toEqual([
       [2, 2],
       [4, 1],
     ]);
   });
 
   it('is tracked per partition', () => {
-    const line = timeline([
+    const history = timeline([
       refused(2, 0),
       moment(3, 5000, 'produce-refused', 7, p1),
-      refused(4, second),
-      moment(5, second + 5000, 'produce-refused', 7, p1),
+      refused(4, SECOND),
+      moment(5, SECOND + 5000, 'produce-refused', 7, p1),
     ]);
-    expect(positionsAndCounts(line)).toEqual([
+    expect(positionsAndCounts(history)).toEqual([
       [2, 2],
       [3, 2],
     ]);
@@ -104,8 +112,14 @@ describe('a retry loop', () => {
 
   it('may consist of lost connections', () => {
     const lost = (position: number, time: number) => moment(position, time, 'connection-lost', 3, null);
-    const line = timeline([lost(3, 0), lost(4, 100_000), lost(5, 1_100_000), moment(6, 1_200_000), lost(7, 1_300_000)]);
-    expect(positionsAndCounts(line)).toEqual([
+    const history = timeline([
+      lost(3, 0),
+      lost(4, 100_000),
+      lost(5, 1_100_000),
+      moment(6, 1_200_000),
+      lost(7, 1_300_000),
+    ]);
+    expect(positionsAndCounts(history)).toEqual([
       [3, 4],
       [6, 1],
     ]);
@@ -124,11 +138,11 @@ describe('playback does not pause for', () => {
   });
 
   it('partitions that the caption does not name, except for leader changes', () => {
-    const line = timeline(
+    const history = timeline(
       [moment(3, 100, 'appended', 5, p1), moment(4, 5000, 'leader-changed', 9, p1), moment(5, 9000, 'appended', 5, p0)],
       { captions: [caption(0, 0, [p0, 'b1'])] },
     );
-    expect(positionsAndCounts(line)).toEqual([
+    expect(positionsAndCounts(history)).toEqual([
       [0, 0],
       [4, 1],
       [5, 1],
@@ -139,6 +153,7 @@ describe('playback does not pause for', () => {
     const partitions = Array.from({ length: 9 }, (_, i) => `t-${i}`);
     const moments = partitions.map((name, i) => moment(i + 1, i * 5000, 'appended', 6, name));
     expect(positionsAndCounts(timeline(moments, { partitions }), 't-4')).toEqual([[5, 1]]);
+    // Eight partitions are not yet "many", so all nine moments are shown.
     expect(positionsAndCounts(timeline(moments, { partitions: partitions.slice(1) }), 't-4')).toHaveLength(9);
     const captioned = timeline(moments, { partitions, captions: [caption(0, 0, ['t-2'])] });
     expect(positionsAndCounts(captioned, 't-4')).toEqual([
@@ -149,22 +164,22 @@ describe('playback does not pause for', () => {
 });
 
 describe('after an act of the user', () => {
-  const line = timeline([moment(3, 100, 'acted', 10, null), moment(5, 9000, 'appended', 5, p1)], {
+  const history = timeline([moment(3, 100, 'acted', 10, null), moment(5, 9000, 'appended', 5, p1)], {
     captions: [caption(0, 0, [p0])],
   });
-  const acted = { ...line, acts: [userAct(3, 100, 'produce t')] };
+  const withUserAct = { ...history, acts: [userAct(3, 100, 'produce t')] };
 
   it('the caption no longer limits the focus', () => {
-    expect(positionsAndCounts(line)).not.toContainEqual([5, 1]);
-    expect(positionsAndCounts(acted)).toContainEqual([5, 1]);
+    expect(positionsAndCounts(history)).not.toContainEqual([5, 1]);
+    expect(positionsAndCounts(withUserAct)).toContainEqual([5, 1]);
   });
 
   it('the focus is the first partition that the act affected', () => {
-    expect([focusAt(acted, 2), focusAt(acted, 3)]).toEqual([[p0], [p1]]);
+    expect([focusAt(withUserAct, 2), focusAt(withUserAct, 3)]).toEqual([[p0], [p1]]);
   });
 
   it('the next caption takes the focus back', () => {
-    const later = { ...acted, captions: [...acted.captions, caption(4, 500, [p0])] };
+    const later = { ...withUserAct, captions: [...withUserAct.captions, caption(4, 500, [p0])] };
     expect(focusAt(later, 4)).toEqual([p0]);
   });
 
@@ -184,10 +199,10 @@ describe('after an act of the user', () => {
   });
 });
 
-it('captions are among the groups, each with what happens at its place', () => {
-  const line = timeline([moment(3, 100), moment(7, 9000)], { captions: [caption(3, 100), caption(5, 400)] });
+it('a caption joins the group at its position, or else forms a group of its own', () => {
+  const history = timeline([moment(3, 100), moment(7, 9000)], { captions: [caption(3, 100), caption(5, 400)] });
   expect(
-    groupMoments(line, line.end).map(({ place, captionCount: captions, count }) => [place.position, captions, count]),
+    groupMoments(history, history.end).map(({ place, captionCount, count }) => [place.position, captionCount, count]),
   ).toEqual([
     [3, 1, 1],
     [5, 1, 0],

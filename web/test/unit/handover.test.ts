@@ -1,4 +1,5 @@
-// The switch from a reel to the (fake) engine: which intents (requests of the user) wait for the engine, and which the reel serves by itself.
+// Tests the switch from a reel to the engine, here a fake whose story begins at `firstPosition`: which intents (requests of the
+// user) the reel serves by itself, and which wait for the engine. A host is what gives the store an engine, or a reel in its place.
 
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../src/engine/explain';
@@ -10,8 +11,8 @@ import { playFor, runFrames } from '../fixtures/animation_frames';
 import { fakeHost, firstPosition } from '../fixtures/fake_engine';
 import { viewport } from '../fixtures/viewport';
 
-/** The fake engine's story on a reel, without the position `missing`. */
-function reelWithout(missing: number | null): Reel {
+/** Records the fake engine's story on a reel. Like a real reel, it can omit a position, which only the engine can then show. */
+function reelWithout(omittedPosition: number | null): Reel {
   const { engine } = fakeHost({});
   const [listing, next] = engine.stories();
   if (listing === undefined) throw new Error('the fake engine has a story');
@@ -20,11 +21,12 @@ function reelWithout(missing: number | null): Reel {
   const frames: Reel['frames'] = [];
   for (let position = timeline.begin.position; position <= timeline.end.position; position++) {
     const board = session.board(position, viewport);
-    const before = frames.at(-1);
-    if (position === missing) {
-      if (before !== undefined) before.validUntil = board.time;
+    const previousFrame = frames.at(-1);
+    if (position === omittedPosition) {
+      if (previousFrame !== undefined) previousFrame.validUntil = board.time;
       continue;
     }
+    // A reel also holds the answers to "why is the high watermark here?", and each step's lines of the event log.
     const why = Object.fromEntries(
       board.partitions.map(({ name }) => [name, session.answer({ kind: 'high-watermark', partition: name }) as Answer]),
     );
@@ -36,7 +38,8 @@ function reelWithout(missing: number | null): Reel {
       content: () => ({ board, why, lines }),
     });
   }
-  const happened = session.latestEvents(timeline.end.position, 1000);
+  const allEvents = session.latestEvents(timeline.end.position, 1000);
+  // The time line's row for every partition, in full detail.
   const lanes = session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array());
   const [kinds, text] = [engine.momentKinds(), session.text()];
   return {
@@ -47,33 +50,35 @@ function reelWithout(missing: number | null): Reel {
     kinds,
     timeline,
     lanes,
-    happened,
+    happened: allEvents,
     frames,
   };
 }
 
 /** A store on a reel. `host` is the engine that may take over from it. */
-function openStore(missing: number | null = null) {
+function openStore(omittedPosition: number | null = null) {
   let engineRequestCount = 0;
   const requestedStories: string[] = [];
-  const reel = reelWithout(missing);
-  const engineWanted = () => {
+  const reel = reelWithout(omittedPosition);
+  const requestEngine = () => {
     engineRequestCount += 1;
   };
   const store = new Store(
-    hostForReel(reel, [], { requestEngine: engineWanted, requestStory: (name) => requestedStories.push(name) }),
+    hostForReel(reel, [], { requestEngine, requestStory: (name) => requestedStories.push(name) }),
     () => {},
   );
   store.open({ name: reel.listing.name });
   return { store, engineRequests: () => engineRequestCount, requestedStories, host: fakeHost({}) };
 }
 
+/** The number of steps from the beginning of the story to the position on screen. */
 const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 
 describe('before the engine has loaded', () => {
   it('the story plays to its end and back without asking for the engine', () => {
     const { store, engineRequests } = openStore();
     store.send({ kind: 'details', open: true });
+    // The details panel shows the fake's answer, a chain of one reason.
     expect(store.state.shown?.answer?.chain).toHaveLength(1);
     store.send({ kind: 'end' });
     const end = stepsShown(store);
@@ -89,7 +94,7 @@ describe('before the engine has loaded', () => {
     expect(store.digest).toBeNull();
   });
 
-  it('what is selected is shown, and asks for the engine', () => {
+  it('a selection shows at once, and starts the download of the engine', () => {
     const { store, engineRequests } = openStore();
     store.send({ kind: 'select', entity: { kind: 'broker', id: 1 } });
     expect(store.state.selected).toEqual({ kind: 'broker', id: 1 });
@@ -112,15 +117,14 @@ describe('before the engine has loaded', () => {
     store.engineLoaded(host);
     expect(store.state.isWaitingForDownload).toBe(false);
     playFor(1000);
-    expect({ ...store.state, at: stepsShown(store) }).toMatchObject(
-      {
-        menu: { menu: { target: { kind: 'broker', id: 1 } } },
-        produce: { playing: 'forwards' },
-        step: { at: 1 },
-        go: { at: 1 },
-        console: { console: { topic: null } },
-      }[intent.kind],
-    );
+    const expectedByIntent = {
+      menu: { menu: { target: { kind: 'broker', id: 1 } } },
+      produce: { playing: 'forwards' },
+      step: { stepsShown: 1 },
+      go: { stepsShown: 1 },
+      console: { console: { topic: null } },
+    };
+    expect({ ...store.state, stepsShown: stepsShown(store) }).toMatchObject(expectedByIntent[intent.kind]);
   });
 
   it('another story is asked for by its name, and shown in the place of this one', () => {
@@ -129,6 +133,7 @@ describe('before the engine has loaded', () => {
     store.send({ kind: 'produce' });
     store.send({ kind: 'story', listing });
     expect([requestedStories, engineRequests(), store.state.isWaitingForDownload]).toEqual([['another'], 1, true]);
+    // The download has ended: open the new host's default story at its beginning. The waiting `produce` is dropped.
     store.open(null, null, host);
     expect([store.state.isWaitingForDownload, store.state.playing, stepsShown(store)]).toEqual([false, null, 0]);
   });
@@ -142,11 +147,13 @@ describe('before the engine has loaded', () => {
     expect([engineRequests(), store.state.isWaitingForDownload, stepsShown(store)]).toEqual([1, true, end]);
     store.engineLoaded(host);
     runFrames();
+    // The engine has played on, and has stopped because nothing more happens.
     expect(store.state.idleStop).not.toBeNull();
   });
 
   it('a place that is not on the reel is found by the engine', () => {
     const { store, engineRequests, host } = openStore(firstPosition + 2);
+    // The omitted step happens at 4 ms.
     store.open({ name: 'the_life_of_a_batch' }, '4ms');
     expect([stepsShown(store), engineRequests()]).toEqual([1, 1]);
     expect(store.state.shown?.time).toBeLessThan(4_000);
@@ -167,7 +174,7 @@ describe('the engine takes over', () => {
     expect(store.digest).not.toBeNull();
   });
 
-  it('not while the story plays', () => {
+  it('only once playback pauses', () => {
     const { store, host } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     playFor(100);
@@ -190,7 +197,7 @@ describe('the engine takes over', () => {
     expect(store.digest).not.toBeNull();
   });
 
-  it('or fails to load, which is not reported while nothing waits for it', () => {
+  it('never if it fails to load, which is reported only if an intent waits for it', () => {
     const { store } = openStore();
     store.engineFailed({ kind: 'no-webassembly' });
     expect(store.state.problem).toBeNull();

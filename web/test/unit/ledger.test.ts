@@ -1,5 +1,8 @@
-// The texts in the ledger's table, for rows that the test writes. A row's `fate` is what became of the record, `told` the
-// producer's result, `places` the offsets at which it was appended, and `onceWith` is set for a duplicate. Times are in µs.
+// Tests the texts in the ledger's table, on hand-written rows. Times are in µs. The fields of a row:
+// - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0).
+// - `places` are the offsets at which it was appended; `holds` says that the current leader still has it there.
+// - `keptWith` and `onceWith` list settings that would have prevented a loss or a duplicate. `onceWith` is null without a duplicate.
+// - `promised` says that the producer had reported success for a lost record.
 
 import { describe, expect, it } from 'vitest';
 import type { LedgerCopy, LedgerRow } from '../../src/engine/view';
@@ -7,6 +10,7 @@ import { recordEntityOf } from '../../src/model/ledger';
 import { ledgerCells as cells } from '../../src/text/ledger';
 import { withThousandsSeparators } from '../../src/text/quantity';
 
+/** A replica's copy of the record. `offset` is null if the replica does not have the record. */
 const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> = {}): LedgerCopy => ({
   broker,
   process: 'running',
@@ -42,7 +46,7 @@ const onOneBroker: LedgerRow = {
 };
 
 /** The same after broker 1 has crashed, broker 2 was elected, and broker 1 has come back. */
-const lost: LedgerRow = {
+const lostRow: LedgerRow = {
   ...onOneBroker,
   fate: 'lost',
   places: [{ offset: 1, epoch: 0, broker: 1, at: 625_374, holds: false }],
@@ -67,7 +71,8 @@ describe('a row of the ledger', () => {
   });
 
   it('says where a lost record was', () => {
-    expect([cells.fate(lost), cells.location(lost), recordEntityOf(lost)]).toEqual([
+    // `recordEntityOf` is the record that a click on the row selects on the stage. A lost record has none.
+    expect([cells.fate(lostRow), cells.location(lostRow), recordEntityOf(lostRow)]).toEqual([
       'lost',
       'orders.placed-0, was @ 1',
       null,
@@ -81,6 +86,7 @@ describe('a row of the ledger', () => {
       'broker 2: in the page cache',
       'broker 3: in the page cache, process down',
     ]);
+    // The leader's copy is the one that is selected.
     expect(recordEntityOf({ ...onOneBroker, copies })).toEqual({
       kind: 'record',
       partition: 'orders.placed-0',
@@ -108,6 +114,6 @@ describe('a row of the ledger', () => {
   });
 });
 
-it('byte counts are grouped', () => {
+it('numbers get thousands separators', () => {
   expect([0, 999, 1_000, 1_234_567].map(withThousandsSeparators)).toEqual(['0', '999', '1,000', '1,234,567']);
 });

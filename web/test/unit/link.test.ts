@@ -1,5 +1,6 @@
-// A link is a URL fragment with packed JSON: a story, the user's acts (`byHand`), a moment (`at`) and view options. These tests
+// A link is a URL fragment with compressed JSON: a story, the user's acts (`byHand`), a moment (`at`) and view options. These tests
 // check that any content is read back as it was written, and that an invalid link is refused with the faulty part named.
+// `readLink` returns `{ linked }` with the content, or `{ trouble }` with the message for the user.
 
 import { describe, expect, it } from 'vitest';
 import type { Entity } from '../../src/model/entity';
@@ -17,6 +18,7 @@ const minimalContent: LinkContent = {
   outcome: '0123456789abcdef',
   story: { name: 'the_life_of_a_batch', hash: 'fedcba9876543210' },
   byHand: '',
+  // `back` counts positions back from the last one at this time.
   at: { time: 0, back: 0, caption: null },
   selected: null,
   openPartition: null,
@@ -66,7 +68,7 @@ function randomContent(random: (below: number) => number): LinkContent {
 const linkWith = async (value: unknown) =>
   `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
 
-/** The JSON inside a valid link. Tests spoil one field at a time. */
+/** The JSON inside a valid link. Its keys differ from `LinkContent`'s: `done` is the user's acts, and `at` is [time, back?]. */
 const validFields = {
   engine: '0.1.0',
   outcome: '0123456789abcdef',
@@ -74,6 +76,10 @@ const validFields = {
   hash: 'fedcba9876543210',
   at: [0],
 };
+
+const MAX_STORY_BYTES = 1024 * 1024;
+const MAX_NAME_LENGTH = 400;
+const MAX_TIME_MICROS = 3_600_000_000;
 
 describe('a link', () => {
   it('is read as it was written', async () => {
@@ -113,8 +119,8 @@ describe('a link', () => {
 
   it('holds the longest story there may be', async () => {
     const random = seeded(3);
-    const words = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
-    const linked: LinkContent = { ...minimalContent, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
+    const lines = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
+    const linked: LinkContent = { ...minimalContent, story: { text: lines.join('\n').slice(0, MAX_STORY_BYTES) } };
     const link = await writeLink(linked);
     expect(link.length).toBeLessThan(MAX_PACKED_LENGTH);
     expect(await readLink(link)).toEqual({ linked });
@@ -148,17 +154,17 @@ describe('an invalid link', () => {
     const random = seeded(11);
     for (let i = 0; i < 500; i++) {
       const at = '#v1.'.length + random(link.length - '#v1.'.length);
-      const other = 'ABCDEFGHIJabcdefghij0123456789-_'[random(32)] as string;
+      const letter = 'ABCDEFGHIJabcdefghij0123456789-_'[random(32)] as string;
       const changed = [
         link.slice(0, at) + link.slice(at + 1),
         link.slice(0, at),
-        link.slice(0, at) + other + link.slice(at),
-        link.slice(0, at) + other + link.slice(at + 1),
+        link.slice(0, at) + letter + link.slice(at),
+        link.slice(0, at) + letter + link.slice(at + 1),
       ][i % 4] as string;
-      const read = await readLink(changed);
+      const result = await readLink(changed);
       // A changed link may still be readable, since its last character has unused bits. Its content must then be the same.
-      if ('linked' in read) expect(read.linked).toEqual(minimalContent);
-      else expect([linkProblems.damaged, linkProblems.tooLong]).toContain(read.trouble);
+      if ('linked' in result) expect(result.linked).toEqual(minimalContent);
+      else expect([linkProblems.damaged, linkProblems.tooLong]).toContain(result.trouble);
     }
   });
 
@@ -170,6 +176,7 @@ describe('an invalid link', () => {
     expect(await unpack(await pack(' '.repeat(MAX_UNPACKED_BYTES)))).toEqual({ text: ' '.repeat(MAX_UNPACKED_BYTES) });
   });
 
+  // Each row: JSON with one fault, and the field that the message must name.
   it.each<[unknown, string]>([
     ['{', 'JSON'],
     ['', 'JSON'],
@@ -190,8 +197,8 @@ describe('an invalid link', () => {
     [{ ...validFields, story: undefined }, 'story'],
     [{ ...validFields, text: 'cluster brokers=1' }, 'story'],
     [{ ...validFields, hash: undefined }, 'hash'],
-    [{ ...validFields, story: undefined, hash: undefined, text: 'x'.repeat(1024 * 1024 + 1) }, 'text'],
-    [{ ...validFields, done: 'x'.repeat(1024 * 1024 + 1) }, 'done'],
+    [{ ...validFields, story: undefined, hash: undefined, text: 'x'.repeat(MAX_STORY_BYTES + 1) }, 'text'],
+    [{ ...validFields, done: 'x'.repeat(MAX_STORY_BYTES + 1) }, 'done'],
     [{ ...validFields, done: null }, 'done'],
     [{ ...validFields, at: undefined }, 'at'],
     [{ ...validFields, at: [] }, 'at'],
@@ -200,18 +207,19 @@ describe('an invalid link', () => {
     [{ ...validFields, at: [1e300] }, 'at'],
     [{ ...validFields, at: ['0'] }, 'at'],
     [{ ...validFields, at: [0, -1] }, 'at'],
-    [{ ...validFields, at: [3_600_000_001] }, 'at'],
-    [{ ...validFields, caption: 'x'.repeat(401) }, 'caption'],
+    [{ ...validFields, at: [MAX_TIME_MICROS + 1] }, 'at'],
+    [{ ...validFields, caption: 'x'.repeat(MAX_NAME_LENGTH + 1) }, 'caption'],
     [{ ...validFields, selected: 'b1' }, 'selected'],
     [{ ...validFields, selected: { kind: 'constructor' } }, 'selected'],
     [{ ...validFields, selected: { kind: 'broker' } }, 'selected'],
     [{ ...validFields, selected: { kind: 'broker', id: '1' } }, 'selected'],
     [{ ...validFields, selected: { kind: 'broker', id: 1, more: 1 } }, 'selected'],
     [{ ...validFields, selected: { kind: 'record', partition: 'p', broker: 1, offset: -1 } }, 'selected'],
-    [{ ...validFields, selected: { kind: 'message', key: 'x'.repeat(401) } }, 'selected'],
+    [{ ...validFields, selected: { kind: 'message', key: 'x'.repeat(MAX_NAME_LENGTH + 1) } }, 'selected'],
     [{ ...validFields, open: 1 }, 'open'],
     [{ ...validFields, pace: 'event' }, 'pace'],
     [{ ...validFields, pace: ['warp', 9] }, 'pace'],
+    // A flag is either `true` or absent.
     [{ ...validFields, idle: 1 }, 'idle'],
     [{ ...validFields, disk: false }, 'disk'],
     [{ ...validFields, whatIf: ['acks=1'] }, 'whatIf'],
@@ -221,8 +229,8 @@ describe('an invalid link', () => {
   });
 
   it('leaves out a pace that the page does not offer', async () => {
-    const read = await readLink(await linkWith({ ...validFields, pace: ['event', 3] }));
-    expect(read).toMatchObject({ linked: { pace: null } });
+    const result = await readLink(await linkWith({ ...validFields, pace: ['event', 3] }));
+    expect(result).toMatchObject({ linked: { pace: null } });
   });
 });
 

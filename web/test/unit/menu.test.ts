@@ -1,5 +1,6 @@
-// Which entries the menu of an entity has, and the story lines that they run. `start` and `produced` are boards of a cluster with
-// the brokers b1 to b3, the controller c1, the topic orders.placed and the producer order-service.
+// Tests the menu of a thing on the stage (its target): which entries it has, and the story lines that they run.
+// `start` and `produced` are boards of a cluster with the brokers b1 to b3, the controller c1, the topic orders.placed and the
+// producer order-service. In `start`, fetches are parked (waiting) at b1; in `produced`, a batch is on its way.
 
 import { describe, expect, it } from 'vitest';
 import type { ArgListing, Board, CommandListing, ProcessState } from '../../src/engine/view';
@@ -16,7 +17,7 @@ import { menuTargetOf, type Target } from '../../src/model/target';
 import { asSentence } from '../../src/text/menu';
 import { produced, start } from '../fixtures/boards';
 
-/** An optional argument of a command. `must` makes it required, and `many` lets it take several values. */
+/** An optional argument of a command. In `more`, `many: true` lets it take several values. */
 const optional = (name: string, kind: ArgListing['kind'], more: Partial<ArgListing> = {}): ArgListing => ({
   name,
   kind,
@@ -40,7 +41,7 @@ const command = (
 ): CommandListing => ({
   name,
   chapter: '',
-  menus: menus.map((of) => ({ of, label: name })),
+  menus: menus.map((entityKind) => ({ of: entityKind, label: name })),
   help: '',
   summary: '',
   usage: name,
@@ -49,8 +50,9 @@ const command = (
   settings: settings.map((name) => ({ name, default: '1', meaning: '', choices: [] })),
 });
 
-const server = required('process', 'server', { many: true });
-const broker = required('broker', 'broker', { many: true });
+/** A server is a broker or a controller. */
+const serversArg = required('process', 'server', { many: true });
+const brokersArg = required('broker', 'broker', { many: true });
 const commands = [
   command(
     'topic',
@@ -66,10 +68,10 @@ const commands = [
     [optional('key', 'text'), optional('partition', 'count'), optional('from', 'text')],
   ),
   command('commit', ['consumer'], [required('partition', 'partition')], [optional('by', 'consumer')]),
-  command('crash', ['broker'], [server]),
-  command('start', ['broker'], [broker]),
-  command('resume', ['broker'], [server]),
-  command('slow-disk', ['broker'], [broker], [required('by', 'duration')]),
+  command('crash', ['broker'], [serversArg]),
+  command('start', ['broker'], [brokersArg]),
+  command('resume', ['broker'], [serversArg]),
+  command('slow-disk', ['broker'], [brokersArg], [required('by', 'duration')]),
   command('config process', ['broker'], [required('process', 'server')], [], ['replica.lag.time.max.ms']),
   command('cut', ['connection'], [required('connection', 'connection')]),
   command(
@@ -88,6 +90,7 @@ function entriesOf(target: Target, board: Board = start, formValues = {}): MenuE
   );
 }
 
+/** The entry for the command `name`. A command such as `elect` has one entry for each `choice`. */
 function entryOf(name: string, target: Target, choice = ''): MenuEntry {
   const found = entriesOf(target).find((entry) => entry.command.name === name && entry.choice === choice);
   if (found === undefined) throw new Error(`${name} is not offered`);
@@ -122,12 +125,12 @@ describe('a menu', () => {
     expect(runsWithoutForm(entryOf('elect', p0, 'preferred'))).toBe(true);
   });
 
-  it('of a replica is that of its broker and that of its partition', () => {
+  it('of a replica joins the menus of its broker and its partition', () => {
     const all = commandNames({ kind: 'replica', partition: 'orders.placed-0', broker: 1 });
     expect(all).toEqual(['crash', 'slow-disk', 'config process', 'produce', 'elect', 'elect', 'config topic']);
   });
 
-  it('offers partitions and topics that are outside the viewport too', () => {
+  it('offers partitions and topics that the board does not include', () => {
     const partitions = ['orders.placed-0', 'orders.placed-1', 'a-b-0', 'a-b-63'];
     const consumer: Target = { kind: 'consumer', node: start.consumers[0]?.node ?? '' };
     const offered = menuOf({ board: start, partitions, acts: [] }, commands, consumer, {}).sections[0]?.entries ?? [];
@@ -139,34 +142,40 @@ describe('a menu', () => {
 
   it('leads to the connections with every other process', () => {
     const { connections } = menuOf({ board: start, partitions, acts: [] }, commands, b1, {});
+    // `to: null` stands for all connections of b1.
     expect(connections.map(({ to }) => to)).toEqual(expect.arrayContaining(['b2', 'b3', 'c1', 'order-service', null]));
     expect(connections.some(({ to }) => to === 'b1')).toBe(false);
   });
 });
 
-describe('of several processes', () => {
+describe('the menu of several selected processes', () => {
   const several: Target = { kind: 'several', nodes: ['b1', 'b2', 'c1'] };
-  const line = (name: string, board?: Board, formValues = {}) => {
+  // `applicableNodes` is empty if the command applies to all selected processes.
+  const resultOf = (name: string, board?: Board, formValues = {}) => {
     const entry = entriesOf(several, board).find(({ command }) => command.name === name);
     return entry && { line: storyLineOf(entry, formValues), applicableNodes: entry.applicableNodes };
   };
 
   it('one line names all that the command applies to', () => {
-    expect(line('crash')).toEqual({ line: 'crash b1 b2 c1', applicableNodes: [] });
-    expect(line('crash', withBroker1('down'))).toEqual({ line: 'crash b2 c1', applicableNodes: ['b2', 'c1'] });
-    expect(line('start', withBroker1('down'))).toEqual({ line: 'start b1', applicableNodes: ['b1'] });
-    expect(line('start')).toBeUndefined();
+    expect(resultOf('crash')).toEqual({ line: 'crash b1 b2 c1', applicableNodes: [] });
+    expect(resultOf('crash', withBroker1('down'))).toEqual({ line: 'crash b2 c1', applicableNodes: ['b2', 'c1'] });
+    expect(resultOf('start', withBroker1('down'))).toEqual({ line: 'start b1', applicableNodes: ['b1'] });
+    expect(resultOf('start')).toBeUndefined();
   });
 
   it('broker commands skip controllers, and commands for one process are not offered', () => {
-    const by = { [formValueKey('slow-disk several', 'by')]: '20ms' };
-    expect(line('slow-disk', start, by)).toEqual({ line: 'slow-disk b1 b2 by=20ms', applicableNodes: ['b1', 'b2'] });
-    expect(line('config process')).toBeUndefined();
+    const entryKey = 'slow-disk several';
+    const formValues = { [formValueKey(entryKey, 'by')]: '20ms' };
+    expect(resultOf('slow-disk', start, formValues)).toEqual({
+      line: 'slow-disk b1 b2 by=20ms',
+      applicableNodes: ['b1', 'b2'],
+    });
+    expect(resultOf('config process')).toBeUndefined();
   });
 });
 
-describe('a line', () => {
-  it("fills in the menu's subject", () => {
+describe('the story line of an entry', () => {
+  it("fills in the menu's target", () => {
     expect(storyLineOf(entryOf('crash', b1), {})).toBe('crash b1');
     const producer: Target = { kind: 'producer', node: 'order-service' };
     expect(storyLineOf(entryOf('produce', producer), {})).toBe('produce orders.placed key="k{n}" from=order-service');
@@ -181,6 +190,7 @@ describe('a line', () => {
   });
 
   it.each([
+    // The form's `way` is the direction, and its `purpose` is the kind of traffic.
     [{}, 'cut b1-b2'],
     [{ [CONNECTION_FIELDS.way]: 'there' }, 'cut b1>b2'],
     [{ [CONNECTION_FIELDS.way]: 'back', [CONNECTION_FIELDS.purpose]: 'fetch' }, 'cut b2>b1:fetch'],

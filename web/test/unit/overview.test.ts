@@ -1,15 +1,18 @@
 // The overview, a grid of brokers by partitions with a tile for each replica: its columns and rows, and what its tiles say.
 
 import { describe, expect, it } from 'vitest';
+import type { PartitionView } from '../../src/engine/view';
 import { healthMapPaths, type OverviewPage, overviewScene, tileLabel } from '../../src/scene/overview';
 import { tileOf } from '../../src/scene/tile';
 import * as boards from '../fixtures/boards';
 import { paginatedBoard } from '../fixtures/paginated_board';
 
+/** The part of the grid on screen: `count` partitions from index `first`, of one topic, filtered by name (`find`) or health. */
 const page: OverviewPage = { first: 0, count: 40, topic: null, find: '', troubled: false };
 
 describe('the overview of 1,024 partitions in four topics on 32 brokers', () => {
   it('a page has the columns that were asked for, and every broker has a row', () => {
+    // The board also has the two `open` partitions. They are not on the page, so they must get no column.
     const board = paginatedBoard(32, 1024, {
       first: 80,
       count: 40,
@@ -19,6 +22,7 @@ describe('the overview of 1,024 partitions in four topics on 32 brokers', () => 
     const { columns, topics, rows, partitionCount } = overviewScene(board, { ...page, first: 80, topic: 'orders' });
     expect(columns.map(({ partition }) => partition.partition)).toEqual(Array.from({ length: 40 }, (_, i) => 80 + i));
     expect(topics).toEqual([{ name: 'orders', column: 0, span: 40 }]);
+    // 32 brokers, three replicas of each of the 40 partitions, and 256 partitions in the topic.
     expect([rows.length, rows.flatMap(({ tiles }) => tiles).length, partitionCount]).toEqual([32, 120, 256]);
     // In the fixture, partitions 7, 57, 107 and so on lack a member of their ISR.
     expect(columns.flatMap(({ partition, warning }) => (warning ? [[partition.name, warning]] : []))).toEqual([
@@ -27,34 +31,36 @@ describe('the overview of 1,024 partitions in four topics on 32 brokers', () => 
   });
 
   it('a search counts its matches in all topics', () => {
-    const sought = { ...page, topic: 'audit', find: 'payments-1' };
-    const { columns, partitionCount } = overviewScene(paginatedBoard(32, 1024, sought), sought);
+    const searchPage = { ...page, topic: 'audit', find: 'payments-1' };
+    const { columns, partitionCount } = overviewScene(paginatedBoard(32, 1024, searchPage), searchPage);
     // payments-1, -10 to -19, -100 to -199
     expect(partitionCount).toBe(111);
     expect(columns.slice(0, 2).map(({ partition }) => partition.name)).toEqual(['payments-1', 'payments-10']);
   });
 
-  it('a map has a cell for each partition, line by line', () => {
+  it('a topic’s health map has a cell for each partition, line by line', () => {
     const [topic] = paginatedBoard(32, 1024).topics;
-    const paths = topic && healthMapPaths(topic, 100, 10);
+    const [cellsPerRow, cellPx] = [100, 10];
+    const paths = topic && healthMapPaths(topic, cellsPerRow, cellPx);
     // `w` is the SVG path of the healthy partitions, `u` of the under-replicated ones. Each cell begins with an M.
     expect(paths?.w.match(/M/g)).toHaveLength(251);
+    // Partitions 7, 57, 107, 157 and 207. A cell is drawn 1 px inside its corner.
     expect(paths?.u.match(/M\d+ \d+/g)).toEqual(['M71 1', 'M571 1', 'M71 11', 'M571 11', 'M71 21']);
   });
 });
 
 describe('tiles', () => {
   /** The tiles of a partition whose logs have these end offsets. The first replica acts as leader. */
-  const tiles = (more: Parameters<typeof boards.partition>[3], ...ends: number[]) => {
+  const tilesOf = (ends: number[], overrides: Partial<PartitionView> = {}) => {
     const replicas = ends.map((end, index) =>
       boards.replica(index + 1, end, end, index === 0 ? { role: 'leader' } : {}),
     );
-    const partition = boards.partition('a-0', [1, 2, 3], replicas, more);
+    const partition = boards.partition('a-0', [1, 2, 3], replicas, overrides);
     return partition.replicas.map((replica) => tileOf(partition, replica));
   };
 
   it('are emptier for a replica that is further behind', () => {
-    const [leader, near, far] = tiles({}, 100, 99, 60).map(({ filledShare }) => filledShare) as [
+    const [leader, near, far] = tilesOf([100, 99, 60]).map(({ filledShare }) => filledShare) as [
       number,
       number,
       number,
@@ -63,17 +69,17 @@ describe('tiles', () => {
   });
 
   it('say as much as there is room for, and everything to a screen reader', () => {
-    const labels = (columnWidth: number) => tiles({}, 100, 100, 60).map((tile) => tileLabel(tile, columnWidth));
+    const labels = (columnWidthEm: number) => tilesOf([100, 100, 60]).map((tile) => tileLabel(tile, columnWidthEm));
     expect(labels(12)).toEqual(['★ 100', '100', '60 (−40)']);
     expect(labels(2.5)).toEqual(['★', '100', '−40']);
     expect(labels(1.5)).toEqual(['★', '', '']);
-    expect(tiles({}, 100, 100, 60)[2]?.description).toBe(
+    expect(tilesOf([100, 100, 60])[2]?.description).toBe(
       'a-0 on broker 3: follower, in ISR, log end offset 60, 40 behind',
     );
   });
 
-  it('tell a leader that the controller has replaced from the one it has named', () => {
-    expect(tiles({ leader: 2, leaderEpoch: 1 }, 10, 10, 10)[0]).toMatchObject({ role: 'believes', symbol: '☆' });
+  it('mark a replica that still believes it leads, after the controller has named another', () => {
+    expect(tilesOf([10, 10, 10], { leader: 2, leaderEpoch: 1 })[0]).toMatchObject({ role: 'believes', symbol: '☆' });
   });
 
   it('stand in the rows of their brokers, those of a rack together', () => {

@@ -20,6 +20,7 @@ const caption = {
 
 const ALLOWED_ELEMENTS = ['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'];
 
+/** `hasOverview` adds the grid of brokers by partitions. A frame is a board with the view options for drawing it. */
 interface Options extends Partial<Pick<Shot, 'caption' | 'story'>> {
   theme?: Theme;
   hasOverview?: boolean;
@@ -31,13 +32,14 @@ function svgOf(board: Board, { theme = 'light', hasOverview = false, frameOption
   return renderPicture([{ caption, story: 'The life of a batch', panes, ...shot }], theme).svg;
 }
 
+/** The boards of a short story, in which a batch is replicated and brokers fail. */
 const storyBoards = boards.allBoards;
 /** One of two followers has copied the records at offsets 42 to 44. */
 const halfCopied = boards.confirmedByOneFollower;
 
 function textsOf(element: XmlElement): string[] {
-  const own = element.name === 'text' ? [element.text] : [];
-  return [...own, ...element.children.flatMap(textsOf)];
+  const ownTexts = element.name === 'text' ? [element.text] : [];
+  return [...ownTexts, ...element.children.flatMap(textsOf)];
 }
 
 function allElements(element: XmlElement): XmlElement[] {
@@ -64,7 +66,7 @@ describe('a picture of a moment', () => {
     expect(attributes.filter(([, value]) => value.includes('url('))).toEqual([]);
   });
 
-  it('draws the stage with a row for each broker, and copies below their originals', () => {
+  it('draws the stage with a row for each broker, and the copies of a record in one column', () => {
     for (const board of storyBoards)
       expect(svgOf(board, { theme: 'dark' })).not.toMatch(/NaN|undefined| (style|class|id)=/);
     const all = allElements(parseXml(svgOf(halfCopied)));
@@ -75,6 +77,7 @@ describe('a picture of a moment', () => {
           .filter(({ name, text }) => name === 'text' && words.test(text))
           .map(({ attributes }) => attributes.get(axis)),
       ).size;
+    // One x and three y coordinates: a column, for the brokers' names and for the record at offset 41.
     expect([countPlaces(/^broker \d$/, 'x'), countPlaces(/^broker \d$/, 'y')]).toEqual([1, 3]);
     expect([countPlaces(/^41$/, 'x'), countPlaces(/^41$/, 'y')]).toEqual([1, 3]);
   });
@@ -106,8 +109,9 @@ describe('a picture of a moment', () => {
   });
 
   it('keeps every element inside its view box', () => {
+    // `largeBoard` takes the numbers of brokers, partitions and messages. Its topic is named "big".
     for (const board of [...storyBoards, boards.largeBoard(5, 9, 6), boards.largeBoard(12, 3, 0)]) {
-      const root = parseXml(svgOf(numbered(board), { hasOverview: board.partitionCount > 2 }));
+      const root = parseXml(svgOf(withRowNumbers(board), { hasOverview: board.partitionCount > 2 }));
       const [, , width = 0, height = 0] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number);
       for (const { attributes } of allElements(root)) {
         if (!attributes.has('x') || !attributes.has('y')) continue;
@@ -125,18 +129,18 @@ describe('a picture of a moment', () => {
   });
 
   it('shows many partitions as tiles in the rows of their brokers, and the picked one on the stage', () => {
-    const svg = svgOf(numbered(boards.largeBoard(32, 32, 8)), {
+    const svg = svgOf(withRowNumbers(boards.largeBoard(32, 32, 8)), {
       hasOverview: true,
       frameOptions: { openPartition: 'big-4' },
     });
     const texts = textsOf(parseXml(svg));
     for (const words of ['big', '31', 'broker 32', 'big-4']) expect(texts).toContain(words);
-    // Each partition has one leader; two followers, of which one is a record behind and one two.
+    // Each of the 32 partitions has a leader, marked with a star, and two followers that are behind.
     expect(texts.filter((words) => words === '★')).toHaveLength(32);
     // The bar of a follower that is behind has this opacity.
     const bars = allElements(parseXml(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
-    // After the overview's 32 brokers come those on the stage.
+    // The first 32 broker names belong to the overview. The rest are on the stage: the three that hold big-4.
     expect(texts.filter((words) => words.startsWith('broker ')).slice(32)).toEqual([
       'broker 5',
       'broker 6',
@@ -163,7 +167,7 @@ describe('a picture of a moment', () => {
 });
 
 /** Gives each partition its index as its `row`, which is its place in the overview. */
-function numbered(board: Board): Board {
+function withRowNumbers(board: Board): Board {
   return { ...board, partitions: board.partitions.map((partition, row) => ({ ...partition, row })) };
 }
 
@@ -183,7 +187,7 @@ const hostileTexts = [
 
 describe('a text that tries to inject markup', () => {
   it.each(hostileTexts)('%j stays text wherever it stands', (words) => {
-    const board = renamed(halfCopied, words);
+    const board = withUserTexts(halfCopied, words);
     const svg = svgOf(board, { caption: { headline: words, text: words }, story: words, hasOverview: true });
     const root = parseXml(svg);
     const names = new Set(allElements(root).map(({ name }) => name));
@@ -203,18 +207,19 @@ describe('a text that tries to inject markup', () => {
 });
 
 /** Replaces with `words` every name and text on the board that a user may have chosen. */
-function renamed(board: Board, words: string): Board {
+function withUserTexts(board: Board, words: string): Board {
   const userFields = new Set(['node', 'rack', 'key', 'value', 'name', 'topic', 'partition', 'from', 'api', 'error']);
   const isProcessName = (value: string) => /^[bc]\d$/.test(value);
   const walk = (value: unknown, key: string): unknown => {
     if (typeof value === 'string') return userFields.has(key) && !isProcessName(value) ? words : value;
-    if (Array.isArray(value)) return value.map((one) => walk(one, key));
+    if (Array.isArray(value)) return value.map((item) => walk(item, key));
     if (typeof value !== 'object' || value === null) return value;
-    return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, walk(one, name)]));
+    return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, walk(field, name)]));
   };
   return walk(board, '') as Board;
 }
 
+// `truncate` and `wrapLines` take the text, the available width and the font size, both in px.
 describe('texts', () => {
   it('are cut where there is no room', () => {
     expect(truncate('orders.placed', 1000, 13)).toBe('orders.placed');

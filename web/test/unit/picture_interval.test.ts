@@ -1,5 +1,5 @@
-// Tests pictures of runs of the real engine. A camera captures shots, which are moments to draw. A storyboard has a shot for
-// each caption of an interval, and an animation has one for each frame.
+// Tests pictures of runs of the real engine. A camera turns a place in a run into a shot, the data from which one picture is
+// drawn. A storyboard has a shot for each caption of an interval, and an animation has a shot for each frame.
 
 import { GifReader } from 'omggif';
 import { describe, expect, it } from 'vitest';
@@ -24,16 +24,17 @@ const cameraOf = (text: string, userActs = '') => new RunCamera(engine, new Run(
 const wholeRun = (camera: RunCamera) => ({ from: camera.run.timeline.begin, to: camera.endOfPlay });
 const textsOf = (element: XmlElement): string[] =>
   element.name === 'text' ? [element.text] : element.children.flatMap(textsOf);
+/** A story with the captions "Step 0.", "Step 1." and so on, one second apart. */
 const storyWithCaptions = (count: number) =>
   `cluster brokers=1\ntopic t assignment=1\nbegin\n${Array.from({ length: count }, (_, n) => `say s${n} "Step ${n}." "Text."\nrun 1s\n`).join('')}`;
 
-it('draws the last step of every story with its whole caption', () => {
+it('draws every story where its last caption stops, with the whole text of that caption', () => {
   for (const { name } of engine.stories()) {
     const camera = cameraOf(engine.storyText(name));
     const caption = camera.run.timeline.captions.at(-1);
     if (caption === undefined) continue;
     const { svg } = renderPicture([camera.shot(captionStop(caption))], 'dark');
-    // The last alternative is a rectangle with a negative height.
+    // The pattern's last alternative matches a rectangle with a negative height.
     expect(svg, name).not.toMatch(/NaN|Infinity|undefined|="-[\d.]+" rx/);
     expect(textsOf(parseXml(svg)).join(' '), name).toContain(`${caption.headline} ${caption.text}`);
     camera.run.free();
@@ -55,7 +56,7 @@ describe('a storyboard', () => {
     expect(() => captureStoryboard(many, wholeRun(many))).toThrow(/at most 12 captions/);
   });
 
-  it('of free play tells what follows an act, with one producer', () => {
+  it('of free play narrates what follows an act, and draws its three producers (one per acks value) as one', () => {
     const camera = cameraOf(FREE_PLAY, 'run to 50000us\ncrash b1\nrun 12s');
     const texts = textsOf(parseXml(renderPicture(captureStoryboard(camera, wholeRun(camera)), 'light').svg));
     expect(texts).toContain('Broker 2 leads now.');
@@ -80,35 +81,39 @@ describe('an animation', () => {
 
   it('is refused beyond a minute, unless it is played faster', () => {
     const camera = cameraOf(storyWithCaptions(30));
-    expect(() => captureAnimation(camera, wholeRun(camera), 1)).toThrow(/the limit is 60 s/);
-    expect(captureAnimation(camera, wholeRun(camera), 4).seconds).toBeLessThan(60);
+    const captureAtSpeed = (speed: number) => captureAnimation(camera, wholeRun(camera), speed);
+    expect(() => captureAtSpeed(1)).toThrow(/the limit is 60 s/);
+    expect(captureAtSpeed(4).seconds).toBeLessThan(60);
   });
 
   it('decodes to the pixels that were drawn, and lasts as long as its frames', async () => {
     const camera = cameraOf(storyWithCaptions(2));
-    const frames = captureAnimation(camera, wholeRun(camera), 8);
-    const colours = ['paper', 'card', 'epoch-0 8% card', 'ink'].map((name) => [
+    const speed = 8;
+    const frames = captureAnimation(camera, wholeRun(camera), speed);
+    // Four opaque RGBA colours of the picture's palette. The third is a mix of two.
+    const [paper = [], ...pixelColours] = ['paper', 'card', 'epoch-0 8% card', 'ink'].map((name) => [
       ...rgbOf(hexColour(name, 'light')),
       255,
     ]);
-    const drawn: Uint8Array[] = [];
+    const drawnFrames: Uint8Array[] = [];
     // A fake rasteriser: each frame has the paper's colour, and one pixel that moves and changes its colour.
     const rasterise = async ({ width, height }: Picture) => {
       const rgba = new Uint8Array(4 * width * height);
-      new Uint32Array(rgba.buffer).fill(new Uint32Array(Uint8Array.from(colours[0] ?? []).buffer)[0] ?? 0);
-      rgba.set(colours[1 + (drawn.length % 3)] ?? [], 4 * drawn.length);
-      drawn.push(rgba);
+      const [paperAsUint32 = 0] = new Uint32Array(Uint8Array.from(paper).buffer);
+      new Uint32Array(rgba.buffer).fill(paperAsUint32);
+      rgba.set(pixelColours[drawnFrames.length % pixelColours.length] ?? [], 4 * drawnFrames.length);
+      drawnFrames.push(rgba);
       return rgba;
     };
     const reader = new GifReader(
       await encodeGif(frames, { theme: 'light', width: 600, rasterise, onProgress: () => {} }),
     );
-    expect(reader.numFrames()).toBe(drawn.length);
-    expect(drawn.length).toBeGreaterThan(3);
-    expect(drawn.length, 'identical frames are merged').toBeLessThan(frames.count);
+    expect(reader.numFrames()).toBe(drawnFrames.length);
+    expect(drawnFrames.length).toBeGreaterThan(3);
+    expect(drawnFrames.length, 'identical frames are merged').toBeLessThan(frames.count);
     const screen = new Uint8Array(4 * reader.width * reader.height);
     let milliseconds = 0;
-    for (const [index, expected] of drawn.entries()) {
+    for (const [index, expected] of drawnFrames.entries()) {
       reader.decodeAndBlitFrameRGBA(index, screen);
       expect(screen.every((value, at) => value === expected[at])).toBe(true);
       // A GIF counts delays in hundredths of a second.
@@ -122,14 +127,14 @@ describe('an animation', () => {
   it('keeps one size while captions grow', () => {
     const camera = cameraOf(`${storyWithCaptions(1)}say long "${'A long headline. '.repeat(9)}" "Text."\nrun 1s`);
     const shots = captureStoryboard(camera, wholeRun(camera));
-    const heightsWith = (sizes?: ReturnType<typeof commonSizes>) =>
+    const distinctHeights = (sizes?: ReturnType<typeof commonSizes>) =>
       new Set(shots.map((shot) => renderPicture([shot], 'light', sizes).height));
-    expect(heightsWith().size).toBe(2);
-    expect(heightsWith(commonSizes(shots)).size).toBe(1);
+    expect(distinctHeights().size).toBe(2);
+    expect(distinctHeights(commonSizes(shots)).size).toBe(1);
   });
 });
 
-it('makes a PNG at twice the size, at its own size, or not at all', () => {
+it('doubles a PNG if that stays within 16 million pixels, and refuses one that exceeds them undoubled', () => {
   const scale = (height: number) => pngScale({ svg: '', width: 1000, height });
   expect([scale(4000), scale(4001), scale(16_000)]).toEqual([2, 1, 1]);
   expect(() => scale(16_001)).toThrow(/the limit is 16 million/);

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { describeProcessAct } from '../../src/text/playback';
 
-it('names what the story is about to do to a process, and nothing else that it does', () => {
+it('describes an act that crashes or stops processes, but not one that produces', () => {
   expect(describeProcessAct({ command: 'crash', processes: ['b1'] })).toBe('crash broker 1');
   expect(describeProcessAct({ command: 'stop', processes: ['b1', 'b2'] })).toBe('stop broker 1 and broker 2');
   expect(describeProcessAct({ command: 'stop', processes: ['c1', 'c2'] })).toBe('stop controllers 1 and 2');

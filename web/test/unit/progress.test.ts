@@ -1,14 +1,16 @@
-// Progress in the course is never lost: not to another tab, another browser, damage or a newer version.
+// Tests that the user's progress in the course is never lost: not through a second tab, a merge, damaged data or data of a newer
+// version. Progress has an entry for each level: whether it is done, its solutions, and which questions were answered right.
 
 import { expect, test } from 'vitest';
 import { mergeProgress, type Progress, progressOf, readProgress, SavedProgress } from '../../src/model/progress';
 
-/** As version 1 stores it. A later version has to read this text. */
+/** Progress in the levels "refused" and "gone", as version 1 stores it. Every later version has to read this text. */
 const VERSION_1 =
   '{"version":1,"levels":{"refused":{"done":true,"solutions":[{"text":"stop b2\\nstop b3","moves":2}],"answers":{}},' +
   '"gone":{"done":false,"solutions":[],"answers":{"who":true}}}}';
 
-function browser(stored?: string) {
+/** A fake local storage that holds `stored`. Each `openTab` reads it as a new browser tab would. */
+function fakeBrowser(stored?: string) {
   const items = new Map(stored === undefined ? [] : [['key', stored]]);
   const storage = {
     getItem: (key: string) => items.get(key) ?? null,
@@ -18,17 +20,17 @@ function browser(stored?: string) {
   return { items, storage, openTab: () => new SavedProgress(() => storage, 'key') };
 }
 
-test('version 1 opens whole, and saving keeps levels that the course no longer has', () => {
-  const { openTab } = browser(VERSION_1);
+test('version 1 is read completely, and saving keeps levels that the course no longer has', () => {
+  const { openTab } = fakeBrowser(VERSION_1);
   openTab().record('new', { done: true });
   expect(openTab().all).toEqual({ ...JSON.parse(VERSION_1).levels, new: { done: true, solutions: [], answers: {} } });
 });
 
 test('two tabs do not undo each other', () => {
-  const { openTab } = browser();
-  const [one, other] = [openTab(), openTab()];
-  one.record('a', { done: true });
-  other.record('b', { done: true });
+  const { openTab } = fakeBrowser();
+  const [firstTab, secondTab] = [openTab(), openTab()];
+  firstTab.record('a', { done: true });
+  secondTab.record('b', { done: true });
   expect(Object.keys(openTab().all)).toEqual(['a', 'b']);
 });
 
@@ -37,10 +39,14 @@ test('merging keeps every solution, the shortest first, and every right answer',
     { text: 'crash b1', moves: 1 },
     { text: 'crash b2\ncrash b1', moves: 2 },
   ];
-  const one: Progress = { a: { done: true, solutions: [long], answers: { x: true, y: false } } };
-  const other: Progress = { a: { done: false, solutions: [short, long], answers: { x: false, z: false } } };
-  const both = { a: { done: true, solutions: [short, long], answers: { x: true, y: false, z: false } } };
-  expect([mergeProgress(one, other), mergeProgress(other, one), mergeProgress(both, both)]).toEqual([both, both, both]);
+  const left: Progress = { a: { done: true, solutions: [long], answers: { x: true, y: false } } };
+  const right: Progress = { a: { done: false, solutions: [short, long], answers: { x: false, z: false } } };
+  const merged = { a: { done: true, solutions: [short, long], answers: { x: true, y: false, z: false } } };
+  expect([mergeProgress(left, right), mergeProgress(right, left), mergeProgress(merged, merged)]).toEqual([
+    merged,
+    merged,
+    merged,
+  ]);
 });
 
 test.each([
@@ -52,17 +58,18 @@ test.each([
   ['damaged', '{"version":1,"levels":{"a":null}}'],
   ['damaged', '{"version":1,"levels":{"a":{"done":true,"solutions":[3],"answers":{}}}}'],
 ])('%s progress is left alone until it is set aside: %s', (problem, stored) => {
-  const { items, openTab } = browser(stored);
+  const { items, openTab } = fakeBrowser(stored);
   const tab = openTab();
   tab.record('a', { done: true });
   expect([tab.problem, [...items.values()]]).toEqual([problem, [stored]]);
+  // `setAside` moves the unreadable text to another storage key, so that saving works again.
   tab.setAside();
   expect([tab.problem, progressOf(openTab().all, 'a').done]).toEqual([null, true]);
   expect([...items.values()]).toContain(stored);
 });
 
 test('a browser that refuses to store says so, and the tab keeps the progress', () => {
-  const { storage, openTab } = browser();
+  const { storage, openTab } = fakeBrowser();
   storage.setItem = () => {
     throw new Error('quota');
   };
@@ -71,7 +78,7 @@ test('a browser that refuses to store says so, and the tab keeps the progress', 
   expect([tab.problem, progressOf(tab.all, 'a').done]).toEqual(['refused', true]);
 });
 
-test("names of Object's own members are ordinary names", () => {
+test('a level may be named like a member of Object.prototype', () => {
   const text = VERSION_1.replace('"refused"', '"__proto__"').replace('"gone"', '"constructor"');
   const merged = mergeProgress({}, readProgress(text) as Progress);
   expect(Object.keys(merged)).toEqual(['__proto__', 'constructor']);

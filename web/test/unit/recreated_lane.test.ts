@@ -1,16 +1,21 @@
-// A lane is a partition's row on the time line; its bands say who led, with null for nobody. Partitions are given by index: 0 and 2 are both t-0.
+// A lane is a partition's row on the time line. Each of its bands is an interval with one leader, or with none (null).
+// Lanes refer to partitions by their index in the time line's list of names.
 
 import { expect, test } from 'vitest';
 import { joinRecreatedTopic, laneRowsOf } from '../../src/model/lanes';
 
 test('a topic created again continues the lane of the deleted one', () => {
-  const lane = (partition: number, ...leaders: (number | null)[]) => ({
+  const lane = (partition: number, leaders: (number | null)[]) => ({
     partition,
     bands: leaders.map((leader) => ({ position: 0, time: 0, leader, leaderEpoch: 0, isr: [] })),
     offsets: [],
   });
-  const rows = laneRowsOf(['t-0', 'u-0', 't-0'], 't-0', 0);
-  expect(rows.others).toEqual([1]);
-  const { lanes } = joinRecreatedTopic({ lanes: [lane(0, 1, null), lane(2, 3), lane(1, 2)], clients: [] }, rows);
-  expect(lanes).toEqual([lane(0, 1, null, 3), lane(1, 2)]);
+  const names = ['t-0', 'u-0', 't-0'];
+  const [deleted, unrelated, recreated] = [0, 1, 2];
+  const [openPartition, firstVisibleRow] = ['t-0', 0];
+  const rows = laneRowsOf(names, openPartition, firstVisibleRow);
+  expect(rows.others).toEqual([unrelated]);
+  const separateLanes = [lane(deleted, [1, null]), lane(recreated, [3]), lane(unrelated, [2])];
+  const { lanes } = joinRecreatedTopic({ lanes: separateLanes, clients: [] }, rows);
+  expect(lanes).toEqual([lane(deleted, [1, null, 3]), lane(unrelated, [2])]);
 });

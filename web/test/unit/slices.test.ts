@@ -1,27 +1,30 @@
-// Long actions on the real engine: they run in slices, give the same run as at once, and change nothing if they are stopped.
-// A slice is a short piece of computing between which the page can respond. `state.progressPercent` is null unless slices are running.
+// Tests long computations on the real engine. They run in slices, short pieces between which the page can respond. They must give
+// the same run as computing at once, and change nothing if they are stopped. `store.send` may compute in slices; `store.act` never
+// does. `state.progressPercent` is null unless slices are running. A branch is an alternative run that the user can return to.
 
 import { expect, test, vi } from 'vitest';
 import type { Store } from '../../src/model/store';
 import { openTerminal } from '../fixtures/terminal';
 
 const STORY = 'cluster brokers=3\ntopic t partitions=3 replication-factor=3\nbegin';
+/** A story line that takes more than one slice to compute. */
 const LONG_LINE = 'run 300s';
 
 const untilSlicesEnd = (store: Store) =>
   vi.waitUntil(() => store.state.progressPercent === null, { timeout: 60_000, interval: 5 });
 const snapshot = (store: Store) => [store.storyText, store.state.shown?.position, store.digest];
 
-test('a long line acts where it was given, even if the user looks elsewhere meanwhile', async () => {
-  const [{ store }, { store: atOnce }] = [openTerminal(`${STORY}\nrun 2s`), openTerminal(`${STORY}\nrun 2s`)];
-  atOnce.act(LONG_LINE);
+test('a long line acts at the position where it was entered, even if the user seeks meanwhile', async () => {
+  const [{ store }, { store: unslicedStore }] = [openTerminal(`${STORY}\nrun 2s`), openTerminal(`${STORY}\nrun 2s`)];
+  unslicedStore.act(LONG_LINE);
   store.send({ kind: 'act', line: LONG_LINE });
   expect(store.state.progressPercent).not.toBeNull();
   store.send({ kind: 'at', at: '1s' });
   await untilSlicesEnd(store);
-  expect(snapshot(store)).toEqual(snapshot(atOnce));
+  expect(snapshot(store)).toEqual(snapshot(unslicedStore));
 });
 
+// `stop-opening` is the request to cancel a long computation.
 test.each(['stop-opening', 'undo'] as const)('%s ends a long line and leaves the run as it was', (kind) => {
   const { store } = openTerminal(STORY);
   store.act('crash b3');
@@ -38,7 +41,7 @@ test('another action takes the place of a long line', () => {
   expect([store.state.progressPercent, store.storyText]).toEqual([null, `${STORY}\ncrash b3\n`]);
 });
 
-test('the console runs what is pasted or typed after a long line when that has ended', async () => {
+test('the console queues further commands until a long line has ended', async () => {
   const { store, enter } = openTerminal(STORY);
   enter(`${LONG_LINE}\ncrash b1`);
   enter('crash b2');
@@ -54,6 +57,7 @@ test('the console reports a long line that fails or is interrupted', async () =>
   await untilSlicesEnd(store);
   enter(`${LONG_LINE}\ncrash b1`);
   terminal.stop();
+  // The first command fails because b1 is still running after 300 s; the second was interrupted.
   expect(terminal.entries.map(({ failed, output }) => [failed, output[0]?.text])).toEqual([
     [true, expect.stringContaining('running')],
     [true, expect.stringContaining('Stopped')],
@@ -70,10 +74,10 @@ test('a branch that was left long ago is replayed in slices, also after a stop',
     store.open({ text: `${STORY}\nrun ${seconds}s`, title: `Story ${seconds}` });
     store.act('crash b2');
   }
-  const elsewhere = snapshot(store);
+  const lastStorySnapshot = snapshot(store);
   store.send({ kind: 'return-to', branch });
   store.send({ kind: 'stop-opening' });
-  expect(snapshot(store)).toEqual(elsewhere);
+  expect(snapshot(store)).toEqual(lastStorySnapshot);
   store.send({ kind: 'return-to', branch });
   await untilSlicesEnd(store);
   expect(snapshot(store)).toEqual(before);
@@ -87,5 +91,6 @@ test('a short branch catches up with the time on screen in slices', async () => 
   store.send({ kind: 'return-to', branch });
   expect(store.state.progressPercent).not.toBeNull();
   await untilSlicesEnd(store);
+  // The two long lines have moved the time on screen to 600 s, given here in µs.
   expect([store.state.currentBranch, store.state.shown?.time]).toEqual([branch, 600_000_000]);
 });

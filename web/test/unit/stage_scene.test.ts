@@ -1,6 +1,9 @@
-// The scene (the data from which the stage is drawn): logs, messages, timers, what is left out for lack of room, and the
-// optional layer of internals. In the fixture boards, broker 1 leads, every log ends at offset 42, and a batch of three records is
-// then written. Times are in µs. `largeBoard` takes the numbers of brokers, partitions and messages.
+// Tests the scene, the data from which the stage is drawn: logs, messages, timers, what is left out for lack of room, and the
+// "internals", an optional layer with offsets, metadata and single messages. A frame is a board with view options; its `focus` is
+// what the caption names. Idle messages are heartbeats and empty fetches. Times are in µs.
+// In the fixture boards, broker 1 leads, every log ends at offset 42, and a batch of three records is then written. In `elected`,
+// broker 1 is down and broker 2 leads. `largeBoard` takes the numbers of brokers, partitions (big-0, big-1…) and messages, and
+// `message` takes kind, sender, receiver, and the times of sending and delivery.
 
 import { describe, expect, it } from 'vitest';
 import type { Board, Caption, LinkState, ReplicaView } from '../../src/engine/view';
@@ -24,17 +27,22 @@ import { frame } from '../fixtures/frame';
 const desktop = { width: 1232, height: 600, fontSize: 14 };
 const phone = { width: 366, height: 560, fontSize: 14 };
 
+/** Values for the parameter `reducedMotion`. */
+const [FULL_MOTION, REDUCED_MOTION] = [false, true];
+
 const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) =>
   stageScene(frame(board, more), stageLayout(room, contentsOf(frame(board, more))));
 /** The drawn log of a broker's first replica. */
-const panel = (board: Board, broker: number, more: Partial<Frame> = {}) =>
+const drawnLog = (board: Board, broker: number, more: Partial<Frame> = {}) =>
   scene(board, more).rows.find((row) => row.broker.id === broker)?.replicas[0];
 
 /** The board with one replica of its first partition changed. */
 function withReplica(board: Board, broker: number, change: Partial<ReplicaView>): Board {
   const partitions = board.partitions.map((partition, index) => ({
     ...partition,
-    replicas: partition.replicas.map((one) => (index === 0 && one.broker === broker ? { ...one, ...change } : one)),
+    replicas: partition.replicas.map((replica) =>
+      index === 0 && replica.broker === broker ? { ...replica, ...change } : replica,
+    ),
   }));
   return { ...board, partitions };
 }
@@ -42,14 +50,15 @@ function withReplica(board: Board, broker: number, change: Partial<ReplicaView>)
 describe('logs', () => {
   it('are solid below the high watermark that each replica knows, and do not guess on a broker that is down', () => {
     const states = (board: Board, broker: number) =>
-      panel(board, broker)?.records.flatMap(({ offset, state }) => (offset > 40 ? `${offset} ${state}` : []));
+      drawnLog(board, broker)?.records.flatMap(({ offset, state }) => (offset > 40 ? `${offset} ${state}` : []));
     expect(states(boards.copiedByOneFollower, 2)).toEqual(['41 below', '42 above', '43 above', '44 above']);
     expect(states(boards.copiedByOneFollower, 3)).toEqual(['41 below']);
     expect(states(boards.elected, 1)?.at(-1)).toBe('45 unknown');
   });
 
   it('colour records by their epoch, and mark those that the leader does not have', () => {
-    const last = (broker: number) => panel(boards.elected, broker)?.records.slice(-2);
+    const last = (broker: number) => drawnLog(boards.elected, broker)?.records.slice(-2);
+    // A record is doomed if the leader does not have it.
     expect(last(2)?.map(({ epochColor, isDoomed }) => `${epochColor} ${isDoomed}`)).toEqual(['0 false', '1 false']);
     expect(last(1)?.map(({ isDoomed }) => isDoomed)).toEqual([false, true]);
   });
@@ -58,14 +67,14 @@ describe('logs', () => {
     const event = { kind: 'truncated', broker: 3, partition: 'orders.placed-0', from: 44, to: 42 } as const;
     const recentEvents = [{ position: 103, time: boards.copiedByOneFollower.time, event, rule: 'cut-where-logs-part' }];
     expect(
-      panel(boards.copiedByOneFollower, 3, { recentEvents })?.truncatedRecords.map(({ offset }) => offset),
+      drawnLog(boards.copiedByOneFollower, 3, { recentEvents })?.truncatedRecords.map(({ offset }) => offset),
     ).toEqual([42, 43]);
   });
 
-  it('tell a leader that the controller has replaced from the one it has named', () => {
+  it('distinguish a replaced leader from its successor, while neither knows of the change', () => {
     const replicas = [boards.replica(1, 45, 45, { role: 'leader' }), boards.replica(2, 45, 45)];
     const partitions = [boards.partition('a-0', [1, 2], replicas, { leader: 2, leaderEpoch: 1 })];
-    const roles = [1, 2].map((broker) => panel({ ...boards.start, partitions }, broker)?.role);
+    const roles = [1, 2].map((broker) => drawnLog({ ...boards.start, partitions }, broker)?.role);
     expect(roles).toEqual(['believes it leads, epoch 0', 'named leader, unaware']);
   });
 
@@ -79,11 +88,11 @@ describe('logs', () => {
   });
 
   it('are read out in full, with what is flushed only where that is shown', () => {
-    expect(panel(boards.confirmedByOneFollower, 1)?.description).toBe(
+    expect(drawnLog(boards.confirmedByOneFollower, 1)?.description).toBe(
       'orders.placed-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 42, ' +
         'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. Consumer reporting is at 42.',
     );
-    const flushed = panel(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
+    const flushed = drawnLog(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
     expect(flushed?.description).toContain('Flushed to disk below 40.');
   });
 });
@@ -92,25 +101,27 @@ describe('messages', () => {
   it('travel exactly as far as the time says, and stand halfway when held or when motion is reduced', () => {
     const fetch = scene(boards.copiedByOneFollower).messages.find(({ glyph }) => glyph === 'request');
     if (!fetch) throw new Error('no fetch');
-    expect([5000, 5250, 9000].map((time) => routeProgress(fetch, time, false))).toEqual([0, 0.25, 1]);
-    expect(positionAt(fetch, 6000, false).y).toBeLessThan(positionAt(fetch, 5000, false).y);
+    // The fetch leaves at 5,000 µs and arrives at 6,000 µs.
+    expect([5000, 5250, 9000].map((time) => routeProgress(fetch, time, FULL_MOTION))).toEqual([0, 0.25, 1]);
+    expect(positionAt(fetch, 6000, FULL_MOTION).y).toBeLessThan(positionAt(fetch, 5000, FULL_MOTION).y);
     expect([
-      routeProgress(fetch, 5900, true),
-      routeProgress({ ...fetch, view: { ...fetch.view, held: true } }, 5900, false),
+      routeProgress(fetch, 5900, REDUCED_MOTION),
+      routeProgress({ ...fetch, view: { ...fetch.view, held: true } }, 5900, FULL_MOTION),
     ]).toEqual([0.5, 0.5]);
   });
 
-  it('under a bandwidth limit are as far as their bytes, and stand there while nothing is transferred', () => {
+  it('under a bandwidth limit have travelled as far as the share of bytes sent, and stand there while nothing is transferred', () => {
     const [fetch] = scene(boards.copiedByOneFollower).messages;
     if (!fetch) throw new Error('no message');
+    // `progress` is in thousandths.
     const transfer = { progress: 250, bytesLeft: 750, rate: 1000, bottleneck: null };
     const limited = (deliverAt: number | null) => ({
       ...fetch,
       boardTime: 1000,
       view: { ...fetch.view, bytes: 1000, transfer, deliverAt },
     });
-    expect([1000, 2000, 4000].map((time) => routeProgress(limited(4000), time, false))).toEqual([0.25, 0.5, 1]);
-    expect(routeProgress(limited(null), 3000, false)).toBe(0.25);
+    expect([1000, 2000, 4000].map((time) => routeProgress(limited(4000), time, FULL_MOTION))).toEqual([0.25, 0.5, 1]);
+    expect(routeProgress(limited(null), 3000, FULL_MOTION)).toBe(0.25);
   });
 
   it('that are idle are hidden unless asked for, and an error has its name', () => {
@@ -122,7 +133,7 @@ describe('messages', () => {
 
   it('that refuse a whole request say so', () => {
     const answer = boards.message('registration-answer', 'c1', 'b1', 0, 10);
-    const drawn = (value: string) => {
+    const glyphsAndLabels = (value: string) => {
       const message = {
         ...answer,
         api: 'BrokerRegistration',
@@ -135,12 +146,17 @@ describe('messages', () => {
         label,
       ]);
     };
-    expect(drawn('NONE')).toEqual([['done', 'registered']]);
-    expect(drawn('DUPLICATE_BROKER_REGISTRATION')).toEqual([['error', 'DUPLICATE_BROKER_REGISTRATION']]);
+    expect(glyphsAndLabels('NONE')).toEqual([['done', 'registered']]);
+    expect(glyphsAndLabels('DUPLICATE_BROKER_REGISTRATION')).toEqual([['error', 'DUPLICATE_BROKER_REGISTRATION']]);
   });
 
   it('follow their route at a steady pace round its corners', () => {
-    const corners = [0, 100, 100].map((y, index) => ({ x: index === 2 ? 100 : 0, y }));
+    // Down from (0, 0) to (0, 100), then right to (100, 100).
+    const corners = [
+      { x: 0, y: 0 },
+      { x: 0, y: 100 },
+      { x: 100, y: 100 },
+    ];
     expect([0, 0.5, 0.75, 2].map((share) => pointAlong(roundedRoute(corners, 0), share))).toEqual([
       { x: 0, y: 0, angle: 90 },
       { x: 0, y: 100, angle: 90 },
@@ -156,6 +172,7 @@ describe('a countdown on the stage', () => {
 
   it('shows how long a fetch stays parked', () => {
     const [fetch] = scene(boards.start).waits;
+    // The fetch was parked at −100 ms, and may wait for 500 ms.
     expect([-100_000, 150_000, 900_000].map((time) => fetch && remainingShare(fetch, time))).toEqual([1, 0.5, 0]);
   });
 
@@ -178,12 +195,9 @@ describe('a countdown on the stage', () => {
 
 describe('when the stage is short of room', () => {
   it('on a phone, the other partitions are slim columns beside the log', () => {
-    const {
-      headings,
-      rows,
-      hiddenPartitions: more,
-    } = scene(boards.largeBoard(3, 3, 0), { openPartition: 'big-1' }, phone);
-    expect([headings.map(({ partition }) => partition.name), more]).toEqual([['big-1'], null]);
+    const { headings, rows, hiddenPartitions } = scene(boards.largeBoard(3, 3, 0), { openPartition: 'big-1' }, phone);
+    expect([headings.map(({ partition }) => partition.name), hiddenPartitions]).toEqual([['big-1'], null]);
+    // One text for each broker: a tile for each other partition, with a star where the broker leads it.
     expect(rows.map(({ tiles }) => tiles.map(({ lines, tile }) => lines[0] + tile.symbol).join(' '))).toEqual([
       'p0★ p2',
       'p0 p2',
@@ -191,25 +205,28 @@ describe('when the stage is short of room', () => {
     ]);
     for (const { panels, tiles } of rows)
       for (const { rect } of tiles) {
-        expect(panels.every((one) => right(one) <= rect.x) && right(rect) <= phone.width).toBe(true);
+        expect(panels.every((panel) => right(panel) <= rect.x) && right(rect) <= phone.width).toBe(true);
         expect(rect.width).toBeGreaterThanOrEqual(24);
       }
   });
 
-  it('the partitions that a caption speaks of come first, also if they are no neighbours', () => {
+  it('the partitions that a caption speaks of are on the stage, even if they are not neighbours', () => {
     const focus = ['big-7', 'big-1'];
     expect(partitionsOnStage(frame(boards.largeBoard(3, 9, 0), { focus }))).toEqual(['big-1', 'big-6', 'big-7']);
   });
 
   it('a picked partition does not displace those of the caption, except from a single column', () => {
-    const shown = frame(boards.largeBoard(3, 9, 0), { openPartition: 'big-1', focus: ['big-7'] });
-    expect([partitionsOnStage(shown), partitionsOnStage(shown, 1)]).toEqual([['big-0', 'big-1', 'big-7'], ['big-1']]);
+    const stageFrame = frame(boards.largeBoard(3, 9, 0), { openPartition: 'big-1', focus: ['big-7'] });
+    expect([partitionsOnStage(stageFrame), partitionsOnStage(stageFrame, 1)]).toEqual([
+      ['big-0', 'big-1', 'big-7'],
+      ['big-1'],
+    ]);
   });
 
   it('the controls that add a fourth broker stay on a phone that has no room for it', () => {
-    const low = { ...phone, height: 460 };
+    const lowPhone = { ...phone, height: 460 };
     for (const brokers of [3, 4])
-      expect(scene(boards.largeBoard(brokers, 1, 0), { isFreePlay: true }, low).layout.topicBar).not.toBeNull();
+      expect(scene(boards.largeBoard(brokers, 1, 0), { isFreePlay: true }, lowPhone).layout.topicBar).not.toBeNull();
   });
 
   it("a client's records that have no room leave an ellipsis, and those that the caption names stay", () => {
@@ -246,7 +263,7 @@ describe('the facts that captions state', () => {
     return { id: headline, position, time, headline, text: '', focus: [], subjects };
   };
 
-  it('include the time since the previous step, once a step has stopped and unless it is short', () => {
+  it('include the time since the previous caption, once playback has reached the caption, unless it is short', () => {
     const elapsed = (micros: number, position: number) => {
       const captions = [caption('first'), caption('second', micros, position)];
       const timeline = { partitions: [], acts: [], captions };
@@ -273,7 +290,9 @@ describe('the facts that captions state', () => {
   });
 
   it('do not call a follower joining once the ISR lists it', () => {
-    expect(panel(withReplica(boards.start, 3, { membership: 'joining' }), 3)?.roleDetails).toContain('leader unaware');
+    expect(drawnLog(withReplica(boards.start, 3, { membership: 'joining' }), 3)?.roleDetails).toContain(
+      'leader unaware',
+    );
   });
 
   it('tell a held fetch from a held answer, and draw neither on a cut connection', () => {
@@ -291,11 +310,13 @@ describe('the facts that captions state', () => {
 });
 
 describe('the layer of internals', () => {
-  const layer = (board: Board, more: Partial<Frame> = {}) => {
-    const shown = frame(board, { internals: true, ...more });
-    return withInternals(stageScene(shown, stageLayout(desktop, contentsOf(shown))));
+  const sceneWithInternals = (board: Board, more: Partial<Frame> = {}) => {
+    const stageFrame = frame(board, { internals: true, ...more });
+    return withInternals(stageScene(stageFrame, stageLayout(desktop, contentsOf(stageFrame))));
   };
-  const bands = (board: Board) => bandsOf(layer(board)).filter(({ panel }) => panel.partition.partition === 0);
+  // A band is the strip of internals that belongs to one replica's log. These are the bands of partition 0.
+  const bands = (board: Board) =>
+    bandsOf(sceneWithInternals(board)).filter(({ panel }) => panel.partition.partition === 0);
   const lines = (facts: { name: string; details: string }[]) =>
     facts.map(({ name, details }) => `${name} ${details}`.trim());
 
@@ -312,9 +333,10 @@ describe('the layer of internals', () => {
   });
 
   it('says that a follower is late, or has not been heard', () => {
-    const known = (change: Partial<ReplicaView>) => bands(withReplica(boards.start, 3, change))[2];
-    expect(known({ behindSince: boards.start.time - 3e6 })?.leaderKnowledge).toBe('leader knows 42 · late 3 s');
-    expect(known({ leaderKnows: -1 })).toMatchObject({
+    const thirdBandWith = (change: Partial<ReplicaView>) => bands(withReplica(boards.start, 3, change))[2];
+    expect(thirdBandWith({ behindSince: boards.start.time - 3e6 })?.leaderKnowledge).toBe('leader knows 42 · late 3 s');
+    // −1 means that the follower has not fetched in this epoch.
+    expect(thirdBandWith({ leaderKnows: -1 })).toMatchObject({
       leaderKnowledge: 'leader has not heard from it',
       knownOffsetX: null,
     });
@@ -325,12 +347,14 @@ describe('the layer of internals', () => {
       ...boards.start,
       brokers: [1, 2, 3].map((id) => boards.broker(id, { metadataBehind: id === 2 ? 2 : 0 })),
     };
-    expect(layer(board).rows.map(({ stateLabel }) => stateLabel)).toEqual(['', 'metadata −2', '']);
-    expect(lines(factsOf(layer(board))).join('\n')).toMatch(/^metadata offset \d+ · broker 2 lacks 2 records$/m);
+    expect(sceneWithInternals(board).rows.map(({ stateLabel }) => stateLabel)).toEqual(['', 'metadata −2', '']);
+    expect(lines(factsOf(sceneWithInternals(board))).join('\n')).toMatch(
+      /^metadata offset \d+ · broker 2 lacks 2 records$/m,
+    );
   });
 
   it('lists partitions, clients and broken connections', () => {
-    const facts = lines(factsOf(layer(boards.followerCutOff))).join('\n');
+    const facts = lines(factsOf(sceneWithInternals(boards.followerCutOff))).join('\n');
     expect(facts).toMatch(/^orders.placed-0 epoch \d · ISR [\d, ]+ · min.insync.replicas 2/);
     expect(facts).toMatch(/^order-service acks=all · sent \d+/m);
     expect(facts).toMatch(/^reporting orders.placed-0: position \d+, saved 30/m);
@@ -341,10 +365,10 @@ describe('the layer of internals', () => {
     const fetch = boards.message('fetch', 'b3', 'b1', 0, 10, { fetchOffset: 42 }, { partition: 'orders.placed-1' });
     const beat = boards.message('heartbeat', 'b1', 'c1', 0, 10);
     const board = { ...boards.start, messages: [{ ...fetch, idle: false }, beat], parked: [] };
-    expect(lines(trafficOf(layer(board)))).toEqual(['Fetch from broker 3 to broker 1: fetch at 42']);
-    expect(trafficOf(layer(board, { idleMessages: true }))).toHaveLength(2);
-    expect(trafficOf(layer(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(2);
-    expect(lines(trafficOf(layer(boards.start)))[0]).toMatch(/: fetch at 42 waits, for 100 ms so far$/);
+    expect(lines(trafficOf(sceneWithInternals(board)))).toEqual(['Fetch from broker 3 to broker 1: fetch at 42']);
+    expect(trafficOf(sceneWithInternals(board, { idleMessages: true }))).toHaveLength(2);
+    expect(trafficOf(sceneWithInternals(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(2);
+    expect(lines(trafficOf(sceneWithInternals(boards.start)))[0]).toMatch(/: fetch at 42 waits, for 100 ms so far$/);
   });
 });
 
@@ -357,7 +381,7 @@ describe('arrow keys', () => {
       nearestInDirection(stops, 'a', 'right'),
       nearestInDirection(stops, 'a', 'down'),
       nearestInDirection(stops, 'd', 'left'),
-    ]).toEqual([...'bcc']);
+    ]).toEqual(['b', 'c', 'c']);
     expect([nearestInDirection(stops, 'a', 'left'), nearestInDirection(stops, 'nothing', 'left')]).toEqual([
       null,
       null,
@@ -366,10 +390,13 @@ describe('arrow keys', () => {
 });
 
 describe('racks, splits and gauges', () => {
-  const resources = (board: Board, size = desktop) => {
-    const shown = frame(board);
-    const found = resourcesOf(shown);
-    return withResources(stageScene(shown, stageLayout(size, withResourceSpace(contentsOf(shown), found))), found);
+  const sceneWithResources = (board: Board, size = desktop) => {
+    const stageFrame = frame(board);
+    const resourceViews = resourcesOf(stageFrame);
+    return withResources(
+      stageScene(stageFrame, stageLayout(size, withResourceSpace(contentsOf(stageFrame), resourceViews))),
+      resourceViews,
+    );
   };
 
   it('writes bytes with three digits, in powers of ten', () => {
@@ -384,12 +411,14 @@ describe('racks, splits and gauges', () => {
   });
 
   it('draws a split wherever neighbouring rows are on different sides', () => {
+    // For a network split into two sides: the broker directly below each dividing line.
     const rowsBelow = (sides: [string[], string[]]) => {
-      const { dividers, rows } = resources({ ...boards.start, splits: [{ sides, heal: 'heal' }] });
+      const { dividers, rows } = sceneWithResources({ ...boards.start, splits: [{ sides, heal: 'heal' }] });
       return dividers.map(({ rect }) => rows.find(({ card }) => card.y > rect.y)?.broker.id);
     };
     expect(rowsBelow([['b1', 'b2'], ['b3']])).toEqual([3]);
     expect(rowsBelow([['b1', 'b3'], ['b2']])).toEqual([2, 3]);
+    // The controller is drawn above the first broker.
     expect(rowsBelow([['c1'], ['b2']])).toEqual([1]);
   });
 
@@ -399,9 +428,12 @@ describe('racks, splits and gauges', () => {
     const backlog = { ...rates, bytes: 30_000_000, outlook: 'catching-up', endsAt } as const;
     const behind = withReplica(boards.start, 3, { backlog, logBytes: 10_000_000 });
     const board = { ...behind, partitions: behind.partitions.slice(0, 1) };
-    expect(resources(board).gauges).toMatchObject([
+    expect(sceneWithResources(board).gauges).toMatchObject([
+      // The bar is a quarter full: the follower has 10 of 40 MB.
       { broker: 3, label: '30 MB behind, copies 1.5 MB/s, 30 s left', shares: [0.25] },
     ]);
-    expect(resources(board, { ...phone, width: 296 }).gauges[0]?.label).toBe('30 MB behind, 1.5 MB/s, 30 s left');
+    expect(sceneWithResources(board, { ...phone, width: 296 }).gauges[0]?.label).toBe(
+      '30 MB behind, 1.5 MB/s, 30 s left',
+    );
   });
 });

@@ -1,5 +1,6 @@
-// What each intent (a request of the user) does to the store's state. The engine is a fake with one short story, which begins at
-// `firstPosition` and has six steps, the last after a long wait. Its lines fail if they name the broker b9.
+// Tests what each intent (a request of the user) does to the store's state; `state.shown` is the part of the run on screen.
+// The engine is a fake that refuses any story line naming the broker b9. Its default story begins at `firstPosition` and has six
+// steps, the last after a long wait. Steps 0, 2 (at 4 ms), 3 (at 5 ms, with the id `pulled`) and 5 have captions.
 
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../src/model/branch';
@@ -27,10 +28,12 @@ describe('opening', () => {
     expect(store.state.playing).toBeNull();
     store.send({ kind: 'details', open: true });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
+    // The fake's answer is a chain of one reason.
     expect(store.state.shown?.answer?.chain).toHaveLength(1);
   });
 
   it.each([
+    // `at` is a time or the id of a caption.
     ['4ms', 2],
     ['0.0055s', 3],
     ['pulled', 3],
@@ -57,10 +60,12 @@ describe('opening', () => {
 });
 
 /** The names of the branches (runs that the user can return to) besides the one on screen. */
-const otherBranches = ({ branches, currentBranch: branch }: State) =>
-  branches.filter(({ id }) => id !== branch).map(branchName);
-const branchName = ({ firstAct: act, laterActCount: more }: Branch) =>
-  act === null ? 'original' : `${act.label}${more === 0 ? '' : ` and ${more} more`}`;
+const otherBranches = ({ branches, currentBranch }: State) =>
+  branches.filter(({ id }) => id !== currentBranch).map(branchName);
+const branchName = ({ firstAct, laterActCount }: Branch) => {
+  if (firstAct === null) return 'original';
+  return laterActCount === 0 ? firstAct.label : `${firstAct.label} and ${laterActCount} more`;
+};
 
 describe('undoing', () => {
   const undoState = ({ state, storyText }: Store) => ({
@@ -69,7 +74,7 @@ describe('undoing', () => {
     redo: state.branches.filter(({ id }) => id === state.branchToRedo).map(branchName)[0] ?? null,
   });
 
-  it('goes to just before the last act, brings back what was there, and keeps what was undone', () => {
+  it('goes to just before the last act, restores the earlier run, and keeps the undone one as a branch', () => {
     const { store } = openStore();
     const original = store.storyText;
     store.send({ kind: 'go', position: firstPosition + 2 });
@@ -92,6 +97,7 @@ describe('undoing', () => {
     store.send({ kind: 'undo' });
     store.send({ kind: 'undo' });
     expect(undoState(store)).toMatchObject({ branches: ['original', 'crash b1 and 2 more'] });
+    // The fake's story text is one line, followed by the user's acts.
     expect(store.storyText?.split('\n').slice(1)).toEqual(['crash b1']);
     store.send({ kind: 'redo' });
     expect(store.storyText?.split('\n').slice(1)).toEqual(['crash b1', 'crash b2']);
@@ -160,6 +166,7 @@ describe('acting by a menu', () => {
   it('an error is shown in its menu, and the input is kept', () => {
     const { store } = openStore();
     store.send({ kind: 'menu', target: b1 });
+    // Opens the form of the menu entry x, and types into its field `by`.
     store.send({ kind: 'menu-form', key: 'x' });
     store.send({ kind: 'menu-input', key: 'x | by', value: 'soon' });
     store.send({ kind: 'act', line: 'crash b9' });
@@ -213,12 +220,12 @@ describe('playing', () => {
     const { store, states } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
-    const folds = new Set(states.flatMap(({ skipping }) => skipping?.waitMicros ?? []));
+    const skippedWaits = new Set(states.flatMap(({ skipping }) => skipping?.waitMicros ?? []));
     // The wait lasts from 7 ms to 22.931 s. Its first 3 ms and last 4 ms are played.
-    expect([...folds]).toEqual([22_931_000 - 7_000 - (3_000 + 4_000)]);
+    expect([...skippedWaits]).toEqual([22_931_000 - 7_000 - (3_000 + 4_000)]);
   });
 
-  it('looks six minutes ahead, then stops and says so', () => {
+  it('searches six minutes past the end for another event, then stops and says so', () => {
     const { store } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
@@ -227,7 +234,7 @@ describe('playing', () => {
     expect(stepsShown(store)).toBe(6);
   });
 
-  it('jumps from segment to segment under reduced motion', () => {
+  it('under reduced motion, shows a few fixed times instead of animating', () => {
     const { store, states } = openStore();
     store.set({ reducedMotion: true });
     store.send({ kind: 'play', direction: 'forwards' });
@@ -238,7 +245,7 @@ describe('playing', () => {
   });
 });
 
-describe('next', () => {
+describe('the Next button', () => {
   it('plays from caption to caption', () => {
     const { store } = openStore();
     const stops: number[] = [];
@@ -250,7 +257,7 @@ describe('next', () => {
     expect(stops).toEqual([2, 3, 5]);
   });
 
-  it('jumps there when it is pressed again on the way', () => {
+  it('jumps to the next caption when it is pressed again during playback', () => {
     const { store } = openStore();
     store.send({ kind: 'next' });
     runFrames(() => elapsedMs() > 200);
@@ -292,7 +299,7 @@ describe('stepping', () => {
 });
 
 describe('acting', () => {
-  it('sends the draft as a story line and plays on until it is answered', () => {
+  it('sends the draft (the content of the produce form) as a story line and plays on until it is answered', () => {
     const { store } = openStore();
     store.send({ kind: 'draft', change: { key: 'ord-7', value: 'x y', partition: 0, acks: '1' } });
     store.send({ kind: 'produce' });
@@ -317,12 +324,13 @@ describe('acting', () => {
 });
 
 describe('when the engine panics', () => {
-  it('the run is built again with the acts before, and the page says so', () => {
+  it('the run is rebuilt with the earlier acts, and the page says so', () => {
     // The engine panics once, when the run is extended.
     const { store } = openStore({ trapOnce: 'run-on' });
     store.send({ kind: 'produce' });
     const before = store.storyText;
     runFrames();
+    // `rebuilt` is the position up to which the run was restored.
     expect(store.state.problem).toMatchObject({ kind: 'engine-stopped', rebuilt: firstPosition + 1 });
     expect(store.storyText).toBe(before);
     expect(store.state.shown).not.toBeNull();

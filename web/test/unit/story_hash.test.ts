@@ -1,18 +1,21 @@
-// A link names a shipped story with a hash, and shows a notice if that has changed. These tests say which edits change it.
+// A link to a shipped story holds the story's hash, and the page shows a notice if the story no longer has that hash.
+// These tests check that only edits which affect the run change the hash.
 
 import { expect, it } from 'vitest';
 import { storyHash } from '../../src/share/story_hash';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
-import released from '../fixtures/released_stories.json';
+import releasedHashes from '../fixtures/released_stories.json';
 
+// The # signs in the `produce` line are part of a key and a value; they do not start comments.
 const story = '# About.\ncluster brokers=3\ntopic t\nbegin\nsay a "One."\nproduce t k#1 value="a # b"\nrun 1s\n';
 
+// Each row: what is edited, the text to replace, and its replacement.
 it.each([
   ['a comment', '# About.', '# About "this.\n\n# More.'],
   ['a comment after a command', 'run 1s', 'run   1s  # wait'],
   ['a caption', 'say a "One."', 'say b "Two." "More."\nfocus b1'],
-  ['where a step stops', 'say a "One."', 'say a "One."\nshow until t-0 hw=1'],
+  ['where playback stops for a caption', 'say a "One."', 'say a "One."\nshow until t-0 hw=1'],
   ['an expectation', 'run 1s', 'run 1s\nexpect t-0 hw=1'],
   ['a question', 'run 1s', 'ask q "Q?"\nanswer right A "t-0 hw=1" Why\nanswer wrong B "t-0 hw=0" If\nrun 1s\nreveal'],
   ['line ends', '\n', '\r\n'],
@@ -32,6 +35,6 @@ it.each([
 
 it('every story of version 0.1.0 still has the hash that its links hold', () => {
   const engine = startEngine();
-  const currentHashes = Object.keys(released).map((name) => [name, storyHash(engine.storyText(name))]);
-  expect(Object.fromEntries(currentHashes)).toEqual(released);
+  const currentHashes = Object.keys(releasedHashes).map((name) => [name, storyHash(engine.storyText(name))]);
+  expect(Object.fromEntries(currentHashes)).toEqual(releasedHashes);
 });

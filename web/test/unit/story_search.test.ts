@@ -1,4 +1,5 @@
-// The catalogue of stories, and finding one by what people type.
+// Tests the search for stories by what people type. It searches the engine's listing of each story (title and summary), joined
+// with the story's entry in the catalogue, stories.json (the question that it answers, and keywords).
 
 import { expect, it } from 'vitest';
 import catalogue from '../../../crates/scenario/stories.json';
@@ -9,7 +10,9 @@ import { startEngine } from '../fixtures/engine_in_node.mjs';
 
 const listings: StoryListing[] = startEngine().stories();
 const entries = catalogue.flatMap(({ group, stories }) => stories.map((entry) => ({ ...entry, group })));
-const search = storySearch(listings.map((one) => ({ ...one, ...entries.find(({ name }) => name === one.name) })));
+const search = storySearch(
+  listings.map((listing) => ({ ...listing, ...entries.find(({ name }) => name === listing.name) })),
+);
 const names = (stories: readonly { name: string }[] | null) => stories?.map(({ name }) => name) ?? [];
 
 it('stories.json has one entry for every shipped story', () => {
@@ -36,6 +39,7 @@ it.each([
   ['org.apache.kafka.common.errors.NotEnoughReplicasException', 'min_isr_refuses_before_the_append'],
   ['replica.lag.time.max.ms', 'a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time'],
   ['split-brain', 'isolated_leader_is_a_zombie_until_it_learns'],
+  // Misspelt on purpose.
   ['idempotense', 'a_retry_after_a_lost_answer_is_recognised'],
   ['lag stuck at 1', 'a_commit_marker_leaves_a_lag_of_1'],
   ['exactly once', 'exactly_once_covers_output_and_offsets'],
@@ -73,7 +77,7 @@ it.each([
   expect(names(search(query))[0]).toBe(name);
 });
 
-it('a query without a subject searches nothing, and an unknown word finds nothing', () => {
+it('a query of only filler words gives null (no search), and an unknown word gives no results', () => {
   expect(search(' why is ? ')).toBeNull();
   expect(search('giraffe')).toEqual([]);
 });

@@ -1,4 +1,5 @@
-// What the page adds to the engine's shell, whose own tests are in crates/scenario/tests/console.
+// Tests the page's console: undo, running consumers, the file editor and completion. The engine's shell, which runs the commands,
+// has its own tests in crates/scenario/tests/console. `enter` runs commands and returns their output and the page's notes.
 
 import { expect, it, vi } from 'vitest';
 import { emptyViewport } from '../../src/engine/viewport';
@@ -8,15 +9,16 @@ import { engine, openTerminal } from '../fixtures/terminal';
 
 const STORY =
   'cluster brokers=4\ntopic orders assignment=1,2,3 min.insync.replicas=2\ntopic payments assignment=2,3/3,1\nbegin';
-const READ = 'kafka-console-consumer --topic orders --from-beginning --timeout-ms 1000 2>/dev/null';
+const READ_ALL_ORDERS = 'kafka-console-consumer --topic orders --from-beginning --timeout-ms 1000 2>/dev/null';
 const open = () => openTerminal(STORY);
 
 it('applies pasted commands to the run, and replaying the recorded actions gives the same state', () => {
   const { enter, store } = open();
-  const paste = `kafka-topics --delete --topic payments\nstop b3\nsleep 5\nseq 3 | kafka-console-producer --topic orders; ${READ}`;
+  const paste = `kafka-topics --delete --topic payments\nstop b3\nsleep 5\nseq 3 | kafka-console-producer --topic orders; ${READ_ALL_ORDERS}`;
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
   const replayed = engine.open(STORY, store.read((run) => run.userActsText()) ?? '');
+  // Requesting a board moves the replayed run to the position on screen.
   replayed.board(store.state.shown?.position ?? 0, emptyViewport);
   // The format is topic:partition:end offset, and `seq 3` produced three records.
   expect(replayed.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
@@ -29,7 +31,7 @@ it('reports an undone command as no longer in effect', () => {
   expect(enter('kafka-topics --list').output).toBe('payments\n');
   store.send({ kind: 'undo' });
   expect(enter('kafka-topics --list').output).toBe('orders\npayments\n');
-  // The deletion was undone (false). The two listings never changed the run, so they have no `act` (undefined).
+  // Each entry is a command. The deletion was undone (false); the two listings never changed the run, so they have no `act`.
   expect(terminal.entries.map(({ act }) => act && terminal.isInEffect(act))).toEqual([false, undefined, undefined]);
 });
 
@@ -50,6 +52,7 @@ it('shows what a running consumer had read by the moment on screen, even after `
   enter('one'); // A record for the producer, not a command, so it stays out of the history.
   terminal.stop(); // Ctrl+C stops the producer; the consumer keeps running.
   enter('sleep 1\nclear');
+  // A job is a command that keeps running, here the consumer.
   expect(terminal.jobs.map(({ output }) => output)).toEqual(['one\n']);
   expect(terminal.history).not.toContain('one');
   store.send({ kind: 'go', position: beforeProducing });

@@ -1,7 +1,8 @@
-// The helpers in src/text: durations, titles, glossary terms, story lines, errors, and the list of what the model leaves out.
+// Tests the helpers in src/text: durations, titles, the terms of the page's Kafka glossary, story lines, errors, and the list of
+// what the model leaves out.
 
 import { describe, expect, it } from 'vitest';
-import replicaFields from '../../../crates/explain/src/inspector/partition.rs?raw';
+import inspectorSource from '../../../crates/explain/src/inspector/partition.rs?raw';
 import { allTerms, definitions, findTerm, markTerms } from '../../src/text/glossary';
 import { leftOut } from '../../src/text/left_out';
 import { storyTitle } from '../../src/text/page';
@@ -24,6 +25,7 @@ describe('durations', () => {
   it.each([
     [450, '450 µs'],
     [1200, '1.2 ms'],
+    // The largest duration that is still written in ms.
     [999_949, '1000 ms'],
     [31_200_000, '31.2 s'],
     [8_600_000, '8.6 s'],
@@ -34,6 +36,7 @@ describe('durations', () => {
   });
 
   it('a range of one offset is one offset', () => {
+    // The arguments are the first offset and the number of records.
     expect([offsetRange(44, 1), offsetRange(42, 3)]).toEqual(['offset 44', 'offsets 42–44']);
   });
 });
@@ -74,21 +77,25 @@ describe('glossary terms', () => {
     }
   });
 
-  it('tell the epoch of a leader from that of a producer, and leave alone that of a coordinator', () => {
-    const marked = (text: string) => markTerms(text).find(({ text }) => /^epochs?$/.test(text))?.term;
-    expect(marked('Broker 2 became the leader in epoch 3.')).toBe('leader epoch');
-    expect(marked('The batch had sequence number 4 in epoch 1 of producer 1000.')).toBe('producer epoch');
-    expect(marked('web raised its epoch to 2. It numbers from 0 again.')).toBe('producer epoch');
-    expect(marked('The marker came from an earlier coordinator than the one before, of epoch 3.')).toBeUndefined();
+  it('distinguish leader epoch from producer epoch, and do not mark a coordinator’s epoch', () => {
+    const termOfEpochIn = (text: string) => markTerms(text).find(({ text }) => /^epochs?$/.test(text))?.term;
+    expect(termOfEpochIn('Broker 2 became the leader in epoch 3.')).toBe('leader epoch');
+    expect(termOfEpochIn('The batch had sequence number 4 in epoch 1 of producer 1000.')).toBe('producer epoch');
+    expect(termOfEpochIn('web raised its epoch to 2. It numbers from 0 again.')).toBe('producer epoch');
+    expect(
+      termOfEpochIn('The marker came from an earlier coordinator than the one before, of epoch 3.'),
+    ).toBeUndefined();
   });
 
-  it('that a panel names directly are defined', () => {
-    const asked = Object.values(sources).flatMap((source) => [...source.matchAll(/\btermButton\([^,]+, '([^']+)'\)/g)]);
-    expect(asked.length).toBeGreaterThan(2);
-    for (const [, name] of asked) expect(allTerms).toContain(name);
+  it('are defined if a panel passes them to `termButton`', () => {
+    const termButtonCalls = Object.values(sources).flatMap((source) => [
+      ...source.matchAll(/\btermButton\([^,]+, '([^']+)'\)/g),
+    ]);
+    expect(termButtonCalls.length).toBeGreaterThan(2);
+    for (const [, name] of termButtonCalls) expect(allTerms).toContain(name);
   });
 
-  it('that learners need are defined', () => {
+  it('include those that learners need', () => {
     const terms = ['producer id', 'producer epoch', 'sequence number', 'session', 'linger.ms', 'last stable offset'];
     for (const name of [...terms, 'ELR', 'last known ELR', 'unclean election', 'broker epoch', 'partition epoch'])
       expect(findTerm(name)).toBe(name);
@@ -98,9 +105,9 @@ describe('glossary terms', () => {
     const otherSources = Object.entries(sources).filter(([file]) => !file.endsWith('/glossary.ts'));
     // Only string literals count, since users do not see identifiers.
     const texts = otherSources.flatMap(([, source]) => source.match(/'[^'\n]*'|`[^`]*`/g) ?? []);
-    // So do the Fluent messages, without comments and ids, and the field names that the inspector shows.
+    // Users also see the Fluent messages, without comments and ids, and the field names that the inspector shows.
     texts.push(...Object.values(messages).flatMap((source) => source.replace(/^#.*|^[\w-]+ =/gm, '').split('\n')));
-    texts.push(...(replicaFields.match(/(?<=field\(&")[^"]+/g) ?? []));
+    texts.push(...(inspectorSource.match(/(?<=field\(&")[^"]+/g) ?? []));
     const found = new Set(texts.flatMap((text) => markTerms(text).flatMap(({ term }) => term ?? [])));
     expect(allTerms.filter((term) => !found.has(term))).toEqual([]);
   });
@@ -125,6 +132,7 @@ describe('the story line for the Produce form', () => {
   });
 
   it.each([
+    // A key that ends in a number counts up from it. An invalid count is passed on, for the engine to refuse.
     [{ key: 'ord-0099', count: '3' }, 'produce t key="ord-{n}" first=99 digits=4 value=v count=3 acks=1'],
     [{ key: 'k', count: '3', rate: '50' }, 'produce t key=k value=v count=3 rate=50 acks=1'],
     [{ key: 'k1', rate: '5' }, 'produce t key=k1 value=v count=1 rate=5 acks=1'],

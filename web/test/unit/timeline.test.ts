@@ -1,4 +1,6 @@
-// Joining time line parts: earlier content stays, and each part replaces everything from its start.
+// Tests how the page joins the parts of a time line that the engine sends, and which lanes (rows of partitions) it draws.
+// `mergeTimeline(known, part, from, kinds)` keeps what precedes the position `from`, and takes the rest from the new part.
+// The fixtures `caption` and `userAct` take a position and a time.
 
 import { describe, expect, it } from 'vitest';
 import { captionStop, mergeTimeline } from '../../src/engine/timeline';
@@ -18,14 +20,15 @@ function part(moments: number[], more: Partial<TimelinePart> = {}): TimelinePart
 }
 
 describe('a time line', () => {
-  it('has its moments by name', () => {
+  it('unpacks the numbers of a moment into names', () => {
     expect(mergeTimeline(null, part([3, 100, 0, 1, 5, 200, 1, -1]), 0, kinds).moments).toEqual([
       { position: 3, time: 100, kind: 'appended', weight: 6, partition: 't-1' },
       { position: 5, time: 200, kind: 'acted', weight: 10, partition: null },
     ]);
   });
 
-  it('forgets where a step stopped if the run was cut before that', () => {
+  it('forgets a caption’s stop if the new part begins before it', () => {
+    // The stop is where playback pauses for a caption. Without one, it pauses at the caption's own place.
     const stop = { position: 7, time: 250 };
     const known = mergeTimeline(null, part([], { captions: [{ ...caption(2, 50), stop }] }), 0, kinds);
     expect(mergeTimeline(known, part([]), 7, kinds).captions.map(captionStop)).toEqual([stop]);
@@ -42,19 +45,19 @@ describe('a time line', () => {
       0,
       kinds,
     );
-    const again = mergeTimeline(
+    const merged = mergeTimeline(
       known,
       part([5, 200, 1, -1], { acts: [userAct(5, 200)], partitions: ['t-0', 't-1', 'u-0'] }),
       5,
       kinds,
     );
-    expect(again.moments.map(({ position, kind }) => [position, kind])).toEqual([
+    expect(merged.moments.map(({ position, kind }) => [position, kind])).toEqual([
       [3, 'appended'],
       [5, 'acted'],
     ]);
-    expect(again.captions.map(({ position }) => position)).toEqual([2]);
-    expect(again.acts.map(({ position }) => position)).toEqual([4, 5]);
-    expect(again.partitions).toHaveLength(3);
+    expect(merged.captions.map(({ position }) => position)).toEqual([2]);
+    expect(merged.acts.map(({ position }) => position)).toEqual([4, 5]);
+    expect(merged.partitions).toHaveLength(3);
     expect(known.moments).toHaveLength(3);
   });
 });
@@ -62,19 +65,21 @@ describe('a time line', () => {
 describe('the rows of the time line', () => {
   const names = ['t-10', 't-2', 'a-0', 't-0', 'with-dash-1', 't-1'];
 
-  it('are the open one and the others by topic and number', () => {
+  it('are the open partition, and the others sorted by topic and number', () => {
+    // `laneRowsOf` takes the names, the partition that the user has opened and the first visible row. It returns indexes of names.
     const { open, others } = laneRowsOf(names, 't-2', 0);
     expect(open).toBe(1);
-    expect(others.map((place) => names[place])).toEqual(['a-0', 't-0', 't-1', 't-10', 'with-dash-1']);
+    expect(others.map((index) => names[index])).toEqual(['a-0', 't-0', 't-1', 't-10', 'with-dash-1']);
     expect(laneRowsOf(names, null, 0)).toMatchObject({ open: null });
   });
 
   it('are fetched only around the visible ones', () => {
     const many = Array.from({ length: 1000 }, (_, i) => `t-${i}`);
     const rows = laneRowsOf(many, 't-0', 500);
-    const shown = drawnLanes(rows).map(({ row }) => row);
-    expect(shown.length).toBeLessThan(12);
-    for (let row = 500; row < 500 + VISIBLE_LANES; row++) expect(shown).toContain(row);
+    const drawnRows = drawnLanes(rows).map(({ row }) => row);
+    expect(drawnRows.length).toBeLessThan(12);
+    for (let row = 500; row < 500 + VISIBLE_LANES; row++) expect(drawnRows).toContain(row);
+    // Scrolling too far stops at the last of the 999 other partitions.
     expect(laneRowsOf(many, 't-0', 5000).first).toBe(999 - VISIBLE_LANES);
     expect(drawnLanes(laneRowsOf(['t-0'], 't-0', 0))).toEqual([]);
   });

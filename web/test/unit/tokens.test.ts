@@ -1,10 +1,12 @@
-// Every pair of colours that text uses reaches WCAG AA (4.5 to 1) in both themes. The axe checker misses text in drawings.
+// Tests the design tokens, the page's CSS colours: each pair of text and background colour must reach the contrast of WCAG AA
+// (4.5 to 1) in both themes. This is tested here because the axe accessibility checker misses text in drawings.
 
 import { describe, expect, it } from 'vitest';
 import { EPOCH_COLOUR_COUNT, tokens } from '../../src/tokens/tokens';
 
 const themes = ['light', 'dark'] as const;
 
+/** The red, green and blue of the token `--hw-NAME`, each from 0 to 1. */
 function colour(name: string, theme: (typeof themes)[number]): number[] {
   const [, light, dark] = tokens.match(new RegExp(`--hw-${name}: light-dark\\(#(\\w{6}), #(\\w{6})\\)`)) ?? [];
   const hex = theme === 'light' ? light : dark;
@@ -18,14 +20,16 @@ function luminance(channels: number[]): number {
   return 0.2126 * r + 0.7152 * g + 0.0722 * b;
 }
 
-function contrast(one: number[], other: number[]): number {
-  const [dark = 0, light = 0] = [luminance(one), luminance(other)].sort((a, b) => a - b);
+/** The contrast ratio, by the formula of WCAG. */
+function contrast(first: number[], second: number[]): number {
+  const [dark = 0, light = 0] = [luminance(first), luminance(second)].sort((a, b) => a - b);
   return (light + 0.05) / (dark + 0.05);
 }
 
 const backgrounds = ['paper', 'raised', 'panel'];
 const textColours = ['ink', 'quiet', 'accent', 'warning', 'error'];
-const epochs = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, tone) => `epoch-${tone}`);
+/** Records are coloured by their leader epoch. A token named `on-X` is the colour of text on X. */
+const epochs = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `epoch-${index}`);
 /** [text, background] */
 const pairs = [
   ...backgrounds.flatMap((background) => textColours.map((text) => [text, background])),

@@ -1,5 +1,5 @@
 // Renders the clients of the stage, and the form that sends a record. A client lists its records as chips: small boxes with their
-// names. `.interaction` tells input.ts what a node stands for.
+// names. A `…Scene` is a laid-out part. `.interaction` tells input.ts what a node stands for.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -32,17 +32,17 @@ function client({ kind, node, name, lines, recordLines = [], rect, isHighlighted
   </div>`;
 }
 
-/** The send button with its choice of acks. It sends to the picked partition, else to the one in focus, else to the first. */
-function sender({ sendForm: place, headings }: StageScene, context: RenderContext): unknown {
+/** The send button with its choice of acks. It sends to the partition that the user opened, else to the caption's, else to the first. */
+function sender({ sendForm: form, headings }: StageScene, context: RenderContext): unknown {
   const { frame } = context;
   const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
   const partition = [frame.openPartition, ...frame.focus].find((name) => names.includes(name ?? '')) ?? names[0];
-  if (place === null || partition === undefined) return nothing;
-  const inputs = [rectStyle(place.rect), place.hasAcks, partition, frame.acks, frame.isFreePlay, names.length];
-  return guard(inputs, () => sendForm(place, partition, names.length > 1, context));
+  if (form === null || partition === undefined) return nothing;
+  const redrawInputs = [rectStyle(form.rect), form.hasAcks, partition, frame.acks, frame.isFreePlay, names.length];
+  return guard(redrawInputs, () => sendForm(form, partition, names.length > 1, context));
 }
 
-function sendForm(place: SendScene, partition: string, hasSeveralPartitions: boolean, { frame, send }: RenderContext) {
+function sendForm(form: SendScene, partition: string, hasSeveralPartitions: boolean, { frame, send }: RenderContext) {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ kind: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
@@ -50,22 +50,22 @@ function sendForm(place: SendScene, partition: string, hasSeveralPartitions: boo
   // There is no response to lose with acks=0 or without a leader.
   const expectsResponse =
     frame.acks !== '0' && frame.board.partitions.some(({ name, leader }) => name === partition && leader !== null);
-  const lose = () => expectsResponse && send({ kind: 'send-record', partition, losesAnswer: true });
-  return html`<div class="st-sender" ?data-live=${frame.isFreePlay} ${styled(rectStyle(place.rect))}>
+  const sendAndLoseResponse = () => expectsResponse && send({ kind: 'send-record', partition, losesAnswer: true });
+  return html`<div class="st-sender" ?data-live=${frame.isFreePlay} ${styled(rectStyle(form.rect))}>
     <span class="st-sender-name">${hasSeveralPartitions ? text.producerTo(partition) : text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ kind: 'send-record', partition })}>${text.send}</button>
-    <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!place.hasAcks}>
+    <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!form.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
     </div>
-    ${frame.isFreePlay ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!expectsResponse} @click=${lose}>${text.loseAnswer}</button>` : nothing}
+    ${frame.isFreePlay ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!expectsResponse} @click=${sendAndLoseResponse}>${text.loseAnswer}</button>` : nothing}
   </div>`;
 }
 
 /** The results of the records sent with the send button. "Why?" asks about the newest one. */
 function sendResults({ rect, recordLines }: SendResults, { frame, send }: RenderContext): unknown {
-  // `told` lists what a producer was told about each record, and `n` is the record's number.
-  const all = frame.board.producers.flatMap(({ node, told = [] }) => told.map((one) => ({ ...one, node })));
-  const last = all.sort((a, b) => a.act - b.act).at(-1);
+  // `told` has a producer's result for each record. `act` is the position at which it was sent, and `n` its number at that producer.
+  const results = frame.board.producers.flatMap(({ node, told = [] }) => told.map((result) => ({ ...result, node })));
+  const last = results.sort((a, b) => a.act - b.act).at(-1);
   if (recordLines.length === 0 || last === undefined) return nothing;
   const question = { kind: last.mark === 'lost' ? 'loss' : 'acknowledgement', producer: last.node, n: last.n } as const;
   return html`<div class="st-told" ${styled(rectStyle(rect))}>

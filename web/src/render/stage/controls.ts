@@ -1,4 +1,5 @@
-// The controls of free play on the stage: the topic's settings, and slow, cut and heal at each fetch arrow.
+// The controls of free play on the stage: steppers (− and + buttons) for the topic's settings, and buttons at each fetch arrow
+// that slow, cut or heal its connection (link).
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -15,7 +16,7 @@ export function topicControls({ layout, headings }: StageScene, { frame, send }:
   const topic = headings.find(({ partition }) => !isInternal(partition.name))?.partition.topic;
   if (layout.topicBar === null || topic === undefined) return nothing;
   return html`<div class="st-topic" role="group" aria-label=${text.topic(topic)} ${styled(rectStyle(layout.topicBar))}>
-    ${topicSteppers(frame.board, topic).map((one) => stepper(one, send))}
+    ${topicSteppers(frame.board, topic).map((setting) => stepper(setting, send))}
   </div>`;
 }
 
@@ -32,14 +33,14 @@ function stepper({ name, value, decrease, increase }: Stepper, send: Send): Temp
 export function linkControls({ arrows }: StageScene, { send }: RenderContext): unknown {
   const controls = ({ follower, leader, linkFault, controlsRect }: ArrowScene, index: number) => {
     // The partitions that two brokers share also share their connection, so it gets its controls once.
-    const ends = [follower.broker, leader.broker];
-    const first = arrows.findIndex(
-      (one) => one.controlsRect && ends.includes(one.follower.broker) && ends.includes(one.leader.broker),
+    const brokers = [follower.broker, leader.broker];
+    const firstArrowIndex = arrows.findIndex(
+      (arrow) => arrow.controlsRect && brokers.includes(arrow.follower.broker) && brokers.includes(arrow.leader.broker),
     );
-    if (controlsRect === null || first !== index) return nothing;
-    const lines = connectionLines(`${follower.broker.node}-${leader.broker.node}`);
-    const button = (verb: keyof typeof lines) =>
-      html`<button type="button" data-link-verb=${verb} aria-label=${text.linkVerbOn(linkVerbs[verb], follower.broker.id, leader.broker.id)} @click=${() => send({ kind: 'act', line: lines[verb] })}>${linkVerbs[verb]}</button>`;
+    if (controlsRect === null || firstArrowIndex !== index) return nothing;
+    const storyLines = connectionLines(`${follower.broker.node}-${leader.broker.node}`);
+    const button = (verb: keyof typeof storyLines) =>
+      html`<button type="button" data-link-verb=${verb} aria-label=${text.linkVerbOn(linkVerbs[verb], follower.broker.id, leader.broker.id)} @click=${() => send({ kind: 'act', line: storyLines[verb] })}>${linkVerbs[verb]}</button>`;
     return html`<span class="st-link-controls" ${styled(rectStyle(controlsRect))}>
       ${linkFault === 'cut' ? nothing : button(linkFault === 'slow' ? 'heal' : 'slow')}${button(linkFault === 'cut' ? 'heal' : 'cut')}
     </span>`;

@@ -1,4 +1,5 @@
-// Renders the stage's Internals layer. This is the entry point of a script that loads when the layer is first switched on.
+// Renders the stage's Internals layer: a band of details below each log, and lists of internal state and of messages in flight.
+// This is the entry point of a script that loads when the layer is first switched on.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isSelected } from '../../scene/frame';
@@ -16,22 +17,22 @@ export { default as style } from './internals.css?inline';
 export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
   contents,
   scene: (layout) => internals.withInternals(scene(layout)),
-  extras: (shown, context) => html`${extras?.(shown, context)}${layer(shown, context)}`,
+  extras: (builtScene, context) => html`${extras?.(builtScene, context)}${layer(builtScene, context)}`,
 });
 
 function layer(scene: StageScene, context: RenderContext): TemplateResult {
   const traffic = internals.trafficOf(scene);
   return html`${internals.bandsOf(scene).map(band)}
     <section class="st-internals" tabindex="0" aria-label=${text.title}>
-      <ul>${recycled(internals.factsOf(scene), (one) => line(one, context))}</ul>
+      <ul>${recycled(internals.factsOf(scene), (entry) => line(entry, context))}</ul>
       <div>
         <b>${text.messagesHeading}</b>${traffic.length === 0 ? `: ${text.noMessages}` : nothing}
-        <ul class="st-traffic">${recycled(traffic, (one) => line(one, context))}</ul>
+        <ul class="st-traffic">${recycled(traffic, (entry) => line(entry, context))}</ul>
       </div>
     </section>`;
 }
 
-/** The two lines below a log. They are hidden from screen readers, because the replica's label has the same facts. */
+/** A band says what the leader knows of a replica, and its offsets. Screen readers skip it: the replica's label has the same facts. */
 function band({ panel, rect, leaderKnowledge, description, knownOffsetX, offsets }: internals.BandScene) {
   const { partition, replica } = panel;
   const entity = { kind: 'replica', partition: partition.name, broker: replica.broker } as const;

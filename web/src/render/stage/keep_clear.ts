@@ -1,5 +1,6 @@
-// When a story step stops, a message may happen to cover a text. This file moves it along its route to the nearest free place. It
-// measures the DOM, which is slow, so it runs only at such stops.
+// When playback rests at a caption, a message may cover some text. `keepClear` moves the message's element (its sprite) along its
+// route to the nearest free place. Measuring the DOM is slow, so it does so only at such stops. A changed element gets
+// `data-moved`, whose value is `small` if it was shrunk, `away` if it was hidden, and otherwise empty.
 
 import { captionStop } from '../../engine/timeline';
 import type { Mark } from '../../engine/view';
@@ -12,7 +13,7 @@ import type { StageScene } from '../../scene/stage/scene';
 /** Besides text, messages must not cover these elements. */
 const OBSTACLES = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
 
-/** Whether playback rests at a caption: at its stop (after Next or Back) or its beginning (after a link or `at`). */
+/** Whether playback rests at a caption: where Next and Back stop, or at its beginning, where a link or an embed may open. */
 function isAtStop({ timeline, board, time, animates }: Frame): boolean {
   const isHere = (mark: Mark) => mark.position === board.position && mark.time === Math.round(time);
   return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(captionStop(caption)));
@@ -26,28 +27,27 @@ export function keepClear(stage: HTMLElement, { messages, layout }: StageScene, 
   if (messages.length === 0 || !isAtStop(frame)) return;
 
   const origin = stage.getBoundingClientRect();
-  // The host page may scale the stage.
+  // The embedding page may scale the stage.
   const scale = origin.width / stage.offsetWidth;
-  const onStage = ({ x, y, width, height }: DOMRect): Rect => ({
+  const toStageRect = ({ x, y, width, height }: DOMRect): Rect => ({
     x: (x - origin.x) / scale,
     y: (y - origin.y) / scale,
     width: width / scale,
     height: height / scale,
   });
-  const measure = (element: Element) => onStage(element.getBoundingClientRect());
-  const space = freeSpace(
-    layout,
-    [...stage.querySelectorAll(OBSTACLES)].map(measure).concat(textBoxes(stage).map(onStage)),
-  );
+  const measure = (element: Element) => toStageRect(element.getBoundingClientRect());
+  const occupied = [...stage.querySelectorAll(OBSTACLES)].map(measure).concat(textBoxes(stage).map(toStageRect));
+  const space = freeSpace(layout, occupied);
   const sprites = [...stage.querySelectorAll<HTMLElement & { scene: MessageScene }>('.st-mover')];
   for (const sprite of sprites.sort((a, b) => placementPriority(b.scene) - placementPriority(a.scene))) {
     const [body, label] = [...sprite.children] as [Element, HTMLElement?];
     let from = measure(body);
-    const to = space.placeMessage(sprite.scene, from, () => {
+    const shrink = () => {
       sprite.dataset.moved = 'small';
       from = measure(body);
       return from;
-    });
+    };
+    const to = space.placeMessage(sprite.scene, from, shrink);
     move(sprite, from, to);
     const labelBox = to && label && measure(label);
     if (labelBox) move(label, labelBox, space.placeLabel(labelBox, to));

@@ -1,4 +1,4 @@
-// Helpers shared by the stage's templates.
+// Helpers shared by the stage's templates. A frame is the board with the time and the user's options; a scene is its layout.
 
 import type { Send } from '../../model/intent';
 import type { Frame } from '../../scene/frame';
@@ -12,7 +12,7 @@ export interface RenderContext {
   send: Send;
 }
 
-/** The stage for one frame: what it needs space for, how it builds its scene, and what it draws besides brokers and clients. */
+/** The stage for one frame: `contents` is what needs space, `scene` lays it out, and `extras` draws what optional layers add. */
 export interface StageVariant {
   contents: StageContents;
   scene(layout: StageLayout): StageScene;

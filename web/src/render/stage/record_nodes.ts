@@ -1,6 +1,5 @@
 // A Lit directive that reuses the DOM nodes of a log's records. A record keeps its node while it is visible, so it can animate
-// and keep the focus. After a jump to other offsets the existing nodes are reused in place, which is cheaper than creating new
-// ones.
+// and keep the focus. After a jump to other offsets the existing nodes are reused in place, which costs less than new nodes.
 
 import { Directive, directive } from 'lit/directive.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -10,17 +9,17 @@ type Records = PanelScene['records'];
 
 export const recordNodes = directive(
   class extends Directive {
-    #drawn: Records = [];
+    #drawnRecords: Records = [];
     /** A node's key is its record's offset minus this. */
-    #shift = 0;
+    #keyShift = 0;
 
     render(records: Records, template: (record: Records[number]) => unknown) {
-      const [oldFirst, newFirst] = [this.#drawn[0], records[0]];
-      const moved = oldFirst === undefined || newFirst === undefined ? 0 : newFirst.offset - oldFirst.offset;
+      const [oldFirst, newFirst] = [this.#drawnRecords[0], records[0]];
+      const offsetChange = oldFirst === undefined || newFirst === undefined ? 0 : newFirst.offset - oldFirst.offset;
       // If no drawn record stays visible, shift the keys so that the new records take over the old nodes.
-      if (moved >= this.#drawn.length || -moved >= records.length) this.#shift += moved;
-      this.#drawn = records;
-      return repeat(records, ({ offset }) => offset - this.#shift, template);
+      if (offsetChange >= this.#drawnRecords.length || -offsetChange >= records.length) this.#keyShift += offsetChange;
+      this.#drawnRecords = records;
+      return repeat(records, ({ offset }) => offset - this.#keyShift, template);
     }
   },
 );

@@ -20,9 +20,9 @@ export function extend({ contents, scene, extras }: StageVariant, frame: Frame):
   return {
     contents: withResourceSpace(contents, resources),
     scene: (layout) => withResources(scene(layout), resources),
-    extras: (shown: ResourceScene, context) => html`${extras?.(shown, context)}
-      ${shown.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(rectStyle(area))}></div>` : nothing))}
-      ${shown.dividers.map((heading) => divider(heading, rectStyle(heading.rect), context))}${shown.gauges.map((one) => gauge(one, context))}`,
+    extras: (builtScene: ResourceScene, context) => html`${extras?.(builtScene, context)}
+      ${builtScene.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(rectStyle(area))}></div>` : nothing))}
+      ${builtScene.dividers.map((heading) => divider(heading, rectStyle(heading.rect), context))}${builtScene.gauges.map((gaugeScene) => gauge(gaugeScene, context))}`,
   };
 }
 
@@ -31,9 +31,9 @@ function gauge(scene: ResourceScene['gauges'][number], { frame, send }: RenderCo
   const onActivate = question && frame.canAct ? () => send({ kind: 'ask', question }) : undefined;
   // `shares` are the filled fractions of the bar. Only a bandwidth gauge has two: clients' traffic, then replication.
   const replicationShare = shares[1] ?? 0;
-  const bar = `background-size:${100 * replicationShare}% 100%,${100 * sum(shares)}% 100%`;
+  const barStyle = `background-size:${100 * replicationShare}% 100%,${100 * sum(shares)}% 100%`;
   return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${color} data-of-broker=${broker}
     ${styled(rectStyle(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
-    <span>${label}</span><i ?hidden=${shares.length === 0} ${styled(bar)}></i>
+    <span>${label}</span><i ?hidden=${shares.length === 0} ${styled(barStyle)}></i>
   </div>`;
 }

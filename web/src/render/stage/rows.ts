@@ -1,6 +1,6 @@
 // Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full description. A card is
-// a broker's row, a panel the box of one replica's log, and a span a labelled bracket along a log. `.interaction` tells input.ts what
-// a node stands for.
+// a broker's row, a panel the box of one replica's log, and a span a labelled bracket along a log. A tile is a replica drawn
+// without its records, and a verb the action on a broker's button, such as crash. `.interaction` tells input.ts what a node stands for.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -18,26 +18,26 @@ import { type RenderContext, rectStyle } from './parts';
 import { recordNodes } from './record_nodes';
 import { tile } from './tile';
 
-/** px, as in rows.css. */
-const CELL_MARGIN = 2;
+/** The margin on each side of a record's box. It must match rows.css. */
+const CELL_MARGIN_PX = 2;
 
 export function rows({ headings, rows, hiddenPartitions }: StageScene, context: RenderContext): TemplateResult {
-  const heads = headings.map((one) => heading(one, one === headings.at(-1) ? hiddenPartitions : null, context));
+  const heads = headings.map((head) => heading(head, head === headings.at(-1) ? hiddenPartitions : null, context));
   const byBroker = ({ broker }: RowScene) => broker.id;
   return html`<div role="grid" aria-label=${text.stage}>
     <div role="row"><span role="columnheader" class="unseen">${boardText.brokers}</span>${heads}</div>
-    ${repeat(rows, byBroker, (one) => row(one, context))}
+    ${repeat(rows, byBroker, (rowScene) => row(rowScene, context))}
   </div>`;
 }
 
-/** A partition's heading. The last one has a button for the partitions that do not fit (`more`). */
-function heading(scene: HeadingScene, more: StageScene['hiddenPartitions'], { send }: RenderContext) {
+/** A partition's heading. The last one has a button for the partitions that do not fit (`hidden`). */
+function heading(scene: HeadingScene, hidden: StageScene['hiddenPartitions'], { send }: RenderContext) {
   const { partition, rect, isrLabel, isWarning } = scene;
   const { name, topic } = scene.partition;
   return html`<div class="st-heading" role="columnheader" ${styled(rectStyle(rect))}>
     <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} .interaction=${{ entity: { kind: 'partition', name } }}><span>${topic}</span>-${partition.partition}</span>
     <span class="st-isr" ?data-warns=${isWarning}>${isrLabel}</span>
-    ${more === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(more.next)} @click=${() => send({ kind: 'open-partition', partition: more.next })}>${text.morePartitions(more.count)}<span class="unseen"> ${text.showPartition(more.next)}</span></button>`}
+    ${hidden === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(hidden.next)} @click=${() => send({ kind: 'open-partition', partition: hidden.next })}>${text.morePartitions(hidden.count)}<span class="unseen"> ${text.showPartition(hidden.next)}</span></button>`}
   </div>`;
 }
 
@@ -45,7 +45,7 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
   const { broker, card, name, panels, replicas, tiles, stateLabel, verb, isHighlighted } = scene;
   const entity: Entity = { kind: 'broker', id: broker.id };
   const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
-  const empty = (column: number, label: string) =>
+  const emptyCell = (column: number, label: string) =>
     html`<div class="st-empty" role="gridcell" ${styled(rectStyle(panels[column] as Rect, card))}><span>${label}</span></div>`;
   return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${isHighlighted} ${styled(rectStyle(card))}>
     <div class="st-broker" role="rowheader" aria-selected=${isSelected(context.frame, entity) || nothing} ${styled(rectStyle(name, card))}>
@@ -57,11 +57,11 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
     </div>
     ${repeat(
       replicas,
-      (one, column) => one?.partition.name ?? column,
-      (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card)),
+      (replica, column) => replica?.partition.name ?? column,
+      (replica, column) => (replica === null ? emptyCell(column, boardText.noReplica) : panel(replica, card)),
     )}
-    ${tiles.map((one) => tile(one.tile, rectStyle(one.rect, card), one.lines.join('\n'), { isFolded: true }))}
-    ${replicas.length === 0 ? empty(0, text.noTopic) : nothing}
+    ${tiles.map((placed) => tile(placed.tile, rectStyle(placed.rect, card), placed.lines.join('\n'), { isFolded: true }))}
+    ${replicas.length === 0 ? emptyCell(0, text.noTopic) : nothing}
   </div>`;
 }
 
@@ -83,17 +83,17 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
   const location = { partition: partition.name, broker: replica.broker };
   const entity: Entity = { kind: 'replica', ...location };
   const styleAt = (x: number) => `translate:${roundPx(x - rect.x)}px`;
-  // The width is set on each cell. It changes with the number of digits, and on the panel it would restyle all children.
-  const cellStyleAt = (x: number) => `${styleAt(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
+  // The width is set on each cell, not as a CSS variable of the panel: changing such a variable would restyle all its children.
+  const cellStyleAt = (x: number) => `${styleAt(x)};width:${grid.cellWidth - 2 * CELL_MARGIN_PX}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${roundPx(grid.cellsTop)}px;--digits:${roundPx(grid.fontSize)}px`;
-  const record = (one: PanelScene['records'][number]) => {
-    const { view, offset, epochColor, state, isDoomed, kindLabel } = one;
+  const record = (cell: PanelScene['records'][number]) => {
+    const { view, offset, epochColor, state, isDoomed, kindLabel } = cell;
     const facts = boardText.recordFacts(view);
     const entity: Entity = { kind: 'record', ...location, offset };
-    return html`<span class="st-record hw-record-stop epoch-${epochColor}" role="button" tabindex="-1" aria-label=${`${facts.join(', ')}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${view.nature ?? nothing} data-word=${kindLabel ?? nothing} data-name=${view.name ?? nothing} ?data-lit=${one.isHighlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${isDoomed} ?data-selected=${isSelected(frame, entity)} ${styled(cellStyleAt(grid.xOf(offset)))} .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(one)}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${epochColor}" role="button" tabindex="-1" aria-label=${`${facts.join(', ')}, ${text.shownAs} ${cell.name} ${offset}`} data-state=${state} data-nature=${view.nature ?? nothing} data-word=${kindLabel ?? nothing} data-name=${view.name ?? nothing} ?data-lit=${cell.isHighlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${isDoomed} ?data-selected=${isSelected(frame, entity)} ${styled(cellStyleAt(grid.xOf(offset)))} .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(cell)}</span>`;
   };
   const span = ({ kind, label, x, width, labelX }: SpanScene) =>
-    html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${styleAt(x)};width:${Math.max(0, width - 2 * CELL_MARGIN)}px`)}></span>
+    html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${styleAt(x)};width:${Math.max(0, width - 2 * CELL_MARGIN_PX)}px`)}></span>
       ${labelX === null ? nothing : html`<span class="st-span-label" data-span=${kind} ${styled(styleAt(labelX))}>${label}</span>`}`;
   return html`<div class="st-panel epoch-${scene.epochColor}" role="gridcell" tabindex="-1" aria-selected=${isSelected(frame, entity) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.isHighlighted} ?data-inline=${grid.isInline}
@@ -102,7 +102,7 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.isWarning} ${styled(`--indent:${scene.roleIndent}px`)}><b>${scene.role}</b>${scene.roleDetails}</span>
-      ${scene.truncatedRecords.map((one) => html`<span class="st-record" data-state="truncated" data-name=${one.fullName ?? nothing} ${styled(cellStyleAt(one.x))}>${cellText(one)}</span>`)}
+      ${scene.truncatedRecords.map((truncated) => html`<span class="st-record" data-state="truncated" data-name=${truncated.fullName ?? nothing} ${styled(cellStyleAt(truncated.x))}>${cellText(truncated)}</span>`)}
       ${scene.hasHiddenRecords ? html`<span class="st-earlier" ${styled(styleAt(grid.xOf(grid.firstOffset)))}>…</span>` : nothing}
       ${scene.spans.map(span)}
       ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellStyleAt(grid.xOf(replica.logEndOffset)))}></span>` : nothing}

@@ -1,5 +1,5 @@
-// Keeps the stage's DOM in step with the frames that it is given. The scene is rebuilt when the board or the size changes;
-// otherwise only messages and countdown rings are redrawn.
+// Keeps the stage's DOM in step with each frame: a board with the time and the user's options. The scene, which is the frame laid
+// out, is rebuilt when the size or anything but the time changes; otherwise only messages and countdown rings are redrawn.
 
 import { html, render } from 'lit/html.js';
 import { needsExtension } from '../../model/picture';
@@ -18,8 +18,8 @@ import { elapsed, rows } from './rows';
 import { arrows, motion } from './traffic';
 
 /**
- * The number of records requested per log is a multiple of this, so that a small resize needs no new board. One step is also
- * enough for an exported picture, which is wider than a phone's stage.
+ * The number of records requested per log is a multiple of this, so that a small resize needs no new board. This many are
+ * also enough for an exported picture, which is wider than a phone's stage.
  */
 const RECORDS_STEP = 8;
 
@@ -47,13 +47,13 @@ export class StageView {
   readonly #intents: PictureIntents;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
   readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
-  #available: StageSize | null = null;
+  #availableSize: StageSize | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   /** The last requested viewport (the part of the board that the engine sends), as JSON. */
-  #viewport = '';
+  #viewportJson = '';
   #recordsPerLog = 1;
-  /** By name; null while one is loading. */
+  /** The scripts of `LAYERS` by name; null while one is loading. */
   readonly #layers = new Map<string, LayerScript | null>();
 
   constructor(host: HTMLElement, intents: PictureIntents) {
@@ -71,7 +71,7 @@ export class StageView {
       const scene = variant.scene(this.#layoutFor(variant.contents));
       this.#scene = null;
       this.#requestViewport(frame, scene);
-      // Changing the viewport has already delivered and drawn a newer frame.
+      // Requesting another viewport may call `update` again at once. If so, a newer frame is drawn already.
       if (this.#frame !== frame) return;
       this.#draw(frame, scene, variant);
     } else render(motion(this.#scene, frame), this.#movingParts);
@@ -111,26 +111,26 @@ export class StageView {
     this.update(this.#frame);
   }
 
-  /** In the stage's own px, which a transform or zoom of the host page does not change. */
+  /** The size in the stage's own px, which a transform or zoom of the embedding page does not change. */
   #measure(): StageSize {
     const { clientWidth: width, clientHeight: height } = this.#root;
     return { width, height, fontSize: this.#fontSizeProbe.clientWidth };
   }
 
-  /** Tells the host which heights the stage wants, and lays it out in the size that it then has. */
+  /** Sets the minimum and preferred heights as CSS variables on the parent element, and lays the stage out in the size it then has. */
   #layoutFor(contents: StageContents) {
-    const { minimum, preferred } = heightsFor(this.#available ?? this.#measure(), contents);
+    const { minimum, preferred } = heightsFor(this.#availableSize ?? this.#measure(), contents);
     this.#root.parentElement?.style.setProperty('--least', `${minimum}`);
     this.#root.parentElement?.style.setProperty('--liked', `${preferred}`);
-    this.#available ??= this.#measure();
-    return stageLayout(this.#available, contents);
+    this.#availableSize ??= this.#measure();
+    return stageLayout(this.#availableSize, contents);
   }
 
   #resize(): void {
     const available = this.#measure();
-    const isSameSize = JSON.stringify(available) === JSON.stringify(this.#available);
+    const isSameSize = JSON.stringify(available) === JSON.stringify(this.#availableSize);
     if (this.#frame === null || available.width === 0 || isSameSize) return;
-    this.#available = available;
+    this.#availableSize = available;
     this.#scene = null;
     this.update({ ...this.#frame, animates: false });
     // Forces a layout, so that the new positions apply before the next frame turns transitions on again.
@@ -138,13 +138,13 @@ export class StageView {
   }
 
   #requestViewport(frame: Frame, { panels, headings }: StageScene): void {
-    const cells = panels.map(({ rect, grid }) => Math.floor((rect.width - grid.labelWidth) / grid.cellWidth));
+    const cellsPerLog = panels.map(({ rect, grid }) => Math.floor((rect.width - grid.labelWidth) / grid.cellWidth));
     // The count never shrinks: cell widths vary with the offsets, and each change would cost a second board.
-    this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cells) / RECORDS_STEP) * RECORDS_STEP;
-    const drawn = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
-    const viewport = viewportOf(frame, drawn, this.#recordsPerLog);
-    if (JSON.stringify(viewport) === this.#viewport) return;
-    this.#viewport = JSON.stringify(viewport);
+    this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cellsPerLog) / RECORDS_STEP) * RECORDS_STEP;
+    const partitions = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
+    const viewport = viewportOf(frame, partitions, this.#recordsPerLog);
+    if (JSON.stringify(viewport) === this.#viewportJson) return;
+    this.#viewportJson = JSON.stringify(viewport);
     this.#intents.setViewport(viewport);
   }
 

@@ -29,7 +29,7 @@ export function arrows({ arrows, messages, layout }: StageScene): TemplateResult
     html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${description} data-phase=${phase} data-link=${linkFault ?? nothing} ${styled(rectStyle(labelRect))} .interaction=${{ entity }}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
       <path class="st-trail" d=${messages.map(({ hasTrail, route }) => (hasTrail ? svgPath(route) : '')).join('')} />
-      ${repeat(arrows, byKey, (one) => arrow(one, layout.em / SYMBOL_FONT_SIZE))}
+      ${repeat(arrows, byKey, (line) => arrow(line, layout.em / SYMBOL_FONT_SIZE))}
     </svg>
     ${repeat(arrows, byKey, label)}`;
 }
@@ -47,10 +47,10 @@ export function arrow(scene: ArrowLine, scale: number) {
 
 /** The parts that move with the time: countdown rings and messages. */
 export function motion({ messages, waits, layout }: StageScene, frame: Frame): TemplateResult {
-  return html`${recycled(waits, (one) => ring(one, frame))}${recycled(messages, (one) => sprite(one, layout, frame))}`;
+  return html`${recycled(waits, (wait) => countdownRing(wait, frame))}${recycled(messages, (message) => sprite(message, layout, frame))}`;
 }
 
-/** One message: the records that it carries, or else its symbol, and its label. */
+/** One message: its records or else its symbol (glyph), and its label. `view` is the engine's message; `part` is one partition's share. */
 function sprite(scene: MessageScene, layout: StageLayout, frame: Frame): TemplateResult {
   const { view, part, glyph, recordLabels, cell, label } = scene;
   const { x, y, angle } = spritePosition(scene, frame);
@@ -69,7 +69,7 @@ function sprite(scene: MessageScene, layout: StageLayout, frame: Frame): Templat
   </span>`;
 }
 
-function ring(wait: WaitScene, { time }: Frame): TemplateResult {
+function countdownRing(wait: WaitScene, { time }: Frame): TemplateResult {
   const { kind, x, y, radius, entity, description } = wait;
   const label = waitLabel(wait, time);
   return html`<span class="st-wait" role="button" tabindex="-1" aria-label=${`${description} ${label}`} data-kind=${kind}

@@ -14,7 +14,7 @@ import type { PanelScene } from './replica';
 
 export interface ArrowLine {
   route: Route;
-  /** The fetch is on its way, parked at the leader, or being answered; `resting` is none of these. */
+  /** `asking`: the request travels. `waiting`: it is parked at the leader. `answered`: the response travels. `resting`: no fetch. */
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
   linkFault: LinkState | null;
   entity: Entity;
@@ -34,7 +34,7 @@ export interface ArrowScene extends ArrowLine {
   description: string;
 }
 
-const MIN_TARGET_PX = 24;
+const MIN_CLICKABLE_PX = 24;
 
 /** Where an arrow's head goes, and the symbol of a fault on its connection. */
 export const arrowSigns = ({ route }: ArrowLine) => ({ tip: pointAlong(route, 1), faultSign: pointAlong(route, 0.2) });
@@ -69,10 +69,11 @@ function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Re
   const { rect: panel, grid, role, roleDetails, roleIndent, notes, em } = follower;
   const smallEm = smallFontSize(em);
   const width = Math.min(label.width + 1.5 * em, 6.4 * smallEm);
-  const height = clamp(grid.cellHeight / 2, MIN_TARGET_PX, 1.9 * smallEm);
+  const height = clamp(grid.cellHeight / 2, MIN_CLICKABLE_PX, 1.9 * smallEm);
   const x = Math.min(label.x, right(panel) - width - 0.7 * em);
   const cell = cellRect(follower, 0);
-  if (leader.row !== follower.row + 1) {
+  const isLeaderInNextRow = leader.row === follower.row + 1;
+  if (!isLeaderInNextRow) {
     const y = Math.min(bottom(cell) + 0.5 * em, bottom(panel) - height);
     return y >= bottom(label) && notes.every(({ endsAtX }) => endsAtX) ? { x, y, width, height } : null;
   }
@@ -86,29 +87,29 @@ function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Re
 function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, replica }: PanelScene) {
   if (replica.role !== 'follower') return null;
   const fetch = (node: string, phase: ArrowLine['phase'], offset = replica.logEndOffset) => ({ node, phase, offset });
-  const isOurs = (part: { partition: string }) => part.partition === partition.name;
+  const isOfPartition = (part: { partition: string }) => part.partition === partition.name;
   for (const { kind, from, to, parts } of board.messages) {
-    const part = parts.find(isOurs);
+    const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(to, 'asking', part.fetchOffset ?? undefined);
     if (part && kind === 'fetch-answer' && to === broker.node) return fetch(from, 'answered');
   }
   for (const { kind, from, broker: parkedAt, parts } of board.parked) {
-    const part = parts.find(isOurs);
+    const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(`b${parkedAt}`, 'waiting', part.offset);
   }
   const leader = panels.find((panel) => panel.partition === partition && panel.broker.id === partition.leader)?.broker;
   if (leader === undefined || replica.standing !== 'follows') return null;
-  // An answer without news leaves the partition out (KIP-227).
+  // A response without news omits the partition (KIP-227), so any response from the leader counts as its answer.
   const answers = board.messages.filter(({ kind, to }) => kind === 'fetch-answer' && to === broker.node);
   return fetch(leader.node, answers.some(({ from }) => from === leader.node) ? 'answered' : 'resting');
 }
 
-/** Between neighbouring rows the arrow is straight. It goes around other rows, so that no follower seems to pass records on. */
+/** An arrow to a neighbouring row goes directly. Others detour around the rows between, so that no follower seems to relay records. */
 function arrowRoutes({ panels }: BaseScene, follower: PanelScene, leader: PanelScene, offset: number) {
   const { grid, em, rect: panel, replica, truncatedRecords } = follower;
   const [followerCell, leaderCell] = [cellRect(follower, offset), cellRect(leader, offset)];
   const { y } = middle(followerCell);
-  const height = clamp(grid.cellHeight, MIN_TARGET_PX, 1.9 * em);
+  const height = clamp(grid.cellHeight, MIN_CLICKABLE_PX, 1.9 * em);
   const afterLog = grid.xOf(replica.logEndOffset) + truncatedRecords.length * grid.cellWidth + 0.35 * em;
   const labelX = Math.min(afterLog, right(panel) - grid.labelWidth);
   const labelRect = { x: labelX, y: y - height / 2, width: grid.labelWidth, height };
@@ -124,9 +125,9 @@ function arrowRoutes({ panels }: BaseScene, follower: PanelScene, leader: PanelS
     const route = roundedRoute([start, { x: start.x, y: turnY }, { x, y: turnY }, { x, y: tipY }], em);
     return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
   }
-  // This tip is right of a neighbour's tip, and the detour keeps clear of records that were just truncated.
+  // The tip is further right than that of a direct arrow, and the detour keeps clear of records that were just truncated.
   const x = leaderCell.x + Math.max(leaderCell.width * 0.8, 2 * em);
-  const truncatedWidth = Math.max(...panels.map((one) => one.truncatedRecords.length)) * grid.cellWidth;
+  const truncatedWidth = Math.max(...panels.map((other) => other.truncatedRecords.length)) * grid.cellWidth;
   const detourX = clamp(grid.detourX + truncatedWidth, right(labelRect) + 0.4 * em, right(panel));
   const detour = [...[y, turnY].map((cornerY) => ({ x: detourX, y: cornerY })), { x, y: turnY }];
   return {

@@ -1,5 +1,6 @@
 // Places everything around the brokers: producers, consumers, a single controller, and the send form (the send button with its
 // choice of acks). Each client has a name, some lines of text and a list of records. `em` is the font size in px.
+// `layout.body` is the area of the brokers' rows. `hasSign(frame, x)` says whether the caption is about x.
 
 import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
@@ -64,44 +65,44 @@ const MAX_RECORD_LINES = 8;
 const WIDTH_SAFETY_FACTOR = 1.07;
 
 /** `reword` lets a caller change the text of each producer and consumer. */
-export function clientsScene(around: Surroundings, reword = (client: Client) => client): ClientsScene {
-  const { frame, layout } = around;
-  const { board } = around.frame;
-  const { body, em, shape } = around.layout;
+export function clientsScene(surroundings: Surroundings, reword = (client: Client) => client): ClientsScene {
+  const { frame, layout } = surroundings;
+  const { board } = frame;
+  const { body, em, shape } = layout;
   const hasFreePlayForm = frame.isFreePlay && frame.canAct;
   // Free play's own producers are not drawn: the send button stands for them.
   const formProducers = board.producers.filter(({ node }) => hasFreePlayForm && FREE_PLAY_PRODUCERS.includes(node));
   const producers = [
-    ...board.producers.flatMap((one) => (formProducers.includes(one) ? [] : reword(producerOf(one)))),
-    ...(board.rawClients ?? []).flatMap((one) => rawProducerOf(one, frame)),
+    ...board.producers.flatMap((view) => (formProducers.includes(view) ? [] : reword(producerOf(view)))),
+    ...(board.rawClients ?? []).flatMap((view) => rawProducerOf(view, frame)),
   ];
-  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, around)));
+  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, surroundings)));
   // The controller is above the brokers, except on a narrow stage.
-  const controllers = controllersOf(around);
+  const controllers = controllersOf(surroundings);
   const controllerRect = { x: body.x, y: 0, width: CONTROLLER_WIDTH * em, height: body.y - CLIENT_GAP * em };
-  const above = shape === 'narrow' ? [] : controllers.map((one) => ({ ...one, rect: controllerRect }));
+  const above = shape === 'narrow' ? [] : controllers.map((client) => ({ ...client, rect: controllerRect }));
   const below = [...producers, ...(shape === 'narrow' ? controllers : []), ...consumers];
   const { placed, resultsRect, ...arrangement } =
-    shape === 'wide' ? placeBeside(around, producers, consumers) : placeBelow(around, below);
+    shape === 'wide' ? placeBeside(surroundings, producers, consumers) : placeBelow(surroundings, below);
 
   const fontSize = smallFontSize(em);
   const captionText = language ? englishTextOf(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
   const namesInCaption = frame.isFreePlay ? [] : (captionText.match(/[\w-]+/g) ?? []);
   /** `textHeight` is what the text above the records takes, in em of the small text. */
-  const listIn = ({ width, height }: Rect, records: lists.ListedRecord[] = [], textHeight = TEXT_LINE) => {
+  const recordLinesIn = ({ width, height }: Rect, records: lists.ListedRecord[] = [], textHeight = TEXT_LINE) => {
     const maxLines = Math.floor((height / fontSize - textHeight) / lists.RECORD_LINE_HEIGHT + 0.01);
     return lists.arrangeRecords(records, { width: width - PADDING_X * fontSize, maxLines, fontSize, namesInCaption });
   };
   const clients = [...placed, ...above].map((client): ClientScene => {
     const { kind, node, rect, records, lines } = client;
     const isOnlyOne = placed.filter((other) => other.kind === kind).length === 1;
-    const isSubject = isHighlighted(frame, node) || (isOnlyOne && kind !== 'controller' && hasSign(frame, kind));
-    const recordLines = listIn(rect, records, shape === 'wide' ? (1 + lines.length) * TEXT_LINE + 0.7 : TEXT_LINE);
-    const scene = { ...client, isHighlighted: isSubject, recordLines };
+    const isInCaption = isHighlighted(frame, node) || (isOnlyOne && kind !== 'controller' && hasSign(frame, kind));
+    const textHeight = shape === 'wide' ? (1 + lines.length) * TEXT_LINE + 0.7 : TEXT_LINE;
+    const scene = { ...client, isHighlighted: isInCaption, recordLines: recordLinesIn(rect, records, textHeight) };
     return shape === 'wide' ? scene : { ...scene, lines: linesFittingBelow(scene, layout) };
   });
   const results = lists.sentRecords(formProducers.flatMap(sentSinceBegin));
-  const sendResults = resultsRect ? { rect: resultsRect, recordLines: listIn(resultsRect, results) } : null;
+  const sendResults = resultsRect ? { rect: resultsRect, recordLines: recordLinesIn(resultsRect, results) } : null;
   return { ...arrangement, clients, sendResults };
 }
 
@@ -114,7 +115,7 @@ function linesFittingBelow({ name, lines, rect, recordLines }: ClientScene, { sh
 
 /** The point on a client's edge where its messages begin and end. */
 export function clientAnchor(scene: ClientsScene & { layout: StageLayout }, node: string): Point {
-  const { rect, kind } = scene.clients.find((one) => one.node === node) ?? {};
+  const { rect, kind } = scene.clients.find((client) => client.node === node) ?? {};
   const { shape, em } = scene.layout;
   if (rect === undefined) return scene.defaultAnchor;
   if (kind === 'controller' && shape !== 'narrow') return { x: rect.x + em, y: bottom(rect) };
@@ -128,7 +129,7 @@ const textHeightOf = ({ lines }: Client, em: number) =>
 /** Stacks as many clients as fit into a column. Each gets the height of its text, and an equal share of the rest for records. */
 function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
   const fontSize = smallFontSize(em);
-  const spareHeight = (column.height - sum(clients.map((one) => textHeightOf(one, em)))) / clients.length;
+  const spareHeight = (column.height - sum(clients.map((client) => textHeightOf(client, em)))) / clients.length;
   const space = { width: column.width - PADDING_X * fontSize, maxLines: MAX_RECORD_LINES, fontSize };
   let y = column.y;
   return clients.flatMap((client) => {
@@ -158,28 +159,26 @@ function placeConsumers({ layout, cards, groupsBottom = 0 }: Surroundings, consu
 }
 
 /** On a wide stage, producers and the send form share the left column. The form is at its top in free play, else at its bottom. */
-function placeBeside(around: Surroundings, producers: Client[], consumers: Client[]): Arrangement {
-  const { frame, buttonsHeight = 0 } = around;
-  const { body, em } = around.layout;
+function placeBeside(surroundings: Surroundings, producers: Client[], consumers: Client[]): Arrangement {
+  const { frame, buttonsHeight = 0 } = surroundings;
+  const { body, em } = surroundings.layout;
   const { buttonOnly, withAcks, minInFreePlay, maxInFreePlay } = SEND_FORM_HEIGHT;
   const column = (y: number, height: number) => ({ x: 0, y, width: body.x - COLUMN_GAP * em, height });
   const withProducersIn = (y: number, height: number) => ({
-    placed: [...stack(producers, column(y, height), em), ...placeConsumers(around, consumers)],
+    placed: [...stack(producers, column(y, height), em), ...placeConsumers(surroundings, consumers)],
     defaultAnchor: { x: body.x - COLUMN_GAP * em, y: body.y + (buttonOnly / 2) * em },
   });
   if (frame.isFreePlay && frame.canAct) {
     const [minResultsHeight, gap] = [5 * em, 0.8 * em];
     const rect = column(body.y, clamp(body.height - 1.1 * minResultsHeight, minInFreePlay * em, maxInFreePlay * em));
     const freeHeight = bottom(body) - bottom(rect) - gap;
-    const resultsRect = column(
-      bottom(rect) + gap,
-      producers.length === 0 ? freeHeight : Math.min(minResultsHeight, freeHeight),
-    );
+    const resultsHeight = producers.length === 0 ? freeHeight : Math.min(minResultsHeight, freeHeight);
+    const resultsRect = column(bottom(rect) + gap, resultsHeight);
     const y = bottom(resultsRect);
     return { ...withProducersIn(y, bottom(body) - y - buttonsHeight), sendForm: { rect, hasAcks: true }, resultsRect };
   }
   const threeRecordLines = 3 * lists.RECORD_LINE_HEIGHT * smallFontSize(em);
-  const neededHeight = sum(producers.map((one) => textHeightOf(one, em) + threeRecordLines)) + buttonsHeight;
+  const neededHeight = sum(producers.map((client) => textHeightOf(client, em) + threeRecordLines)) + buttonsHeight;
   const hasAcks = body.height >= neededHeight + withAcks * em;
   const formHeight = (hasAcks ? withAcks : buttonOnly) * em;
   const sendForm = frame.canAct ? { rect: column(bottom(body) - formHeight, formHeight), hasAcks } : null;
@@ -195,22 +194,22 @@ function placeBelow({ frame, layout, groupsBottom = 0 }: Surroundings, clients: 
   const [y, formY] = [top + 0.2 * em, top + CLIENTS_HEIGHT * em];
   const line = { x: 0, y, width, height: hasForm ? (CLIENTS_HEIGHT - 0.1) * em : height - y };
   const [clientsWidth, minClientWidth] = [hasForm ? 9.5 * em : width, 5.8 * em];
-  const shown = clients.slice(-Math.max(1, Math.floor(clientsWidth / minClientWidth)));
+  const visible = clients.slice(-Math.max(1, Math.floor(clientsWidth / minClientWidth)));
   // Each client gets a share of the width in proportion to its longest text.
-  const weights = shown.map(({ name, lines, records = [] }) => {
+  const weights = visible.map(({ name, lines, records = [] }) => {
     const labels = records.length > 0 ? records.map(({ label }) => label) : lines;
     const labelWidths = labels.map((label) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR);
     return Math.max(4 * em, labelWidth(name, em, { bold: true }), ...labelWidths) + em;
   });
   const xOf = (index: number) => width - (clientsWidth * sum(weights.slice(index))) / sum(weights);
-  const placed = shown.map((one, i) => ({ ...one, rect: { ...line, x: xOf(i), width: xOf(i + 1) - xOf(i) } }));
+  const placed = visible.map((client, i) => ({ ...client, rect: { ...line, x: xOf(i), width: xOf(i + 1) - xOf(i) } }));
   const defaultAnchor = { x: 6 * em, y: hasForm ? formY : y };
   if (!hasForm) return { placed, defaultAnchor, sendForm: null };
   const sendForm = { rect: { x: 0, y: formY, width, height: height - formY }, hasAcks: true };
   return { placed, defaultAnchor, sendForm, resultsRect: { ...line, width: width - clientsWidth } };
 }
 
-/** A story's set-up runs before time 0 and only prepares the log. Its records matter only once they are marked, as lost for example. */
+/** A story's set-up runs before time 0 and only prepares the log. Its records (in `told`) are listed only if marked, for example as lost. */
 const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
   told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null);
 
@@ -223,7 +222,7 @@ function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
 
 /** A client that sends bare requests. Each has its own acks, which are shown while the caption is about that setting. */
 function rawProducerOf(client: RawClientView, frame: Frame): Client[] {
-  // A record has the position before its act, and the time line the one after it.
+  // A record's `act` is the position before the act that sent it; the time line lists that act at the position after.
   const acksOf = ({ act }: SentRecordView) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(/ acks=(\w+)/)?.[1];
   const records = lists.sentRecords(sentSinceBegin(client), namesSetting(frame, 'acks=') ? acksOf : undefined);

@@ -8,11 +8,10 @@ import type { MessageScene } from './messages';
 /** The number of candidate places along a route. */
 const CANDIDATE_COUNT = 60;
 /** How far beside its route a shrunken message is tried, in em (multiples of the font size). */
-const SHIFTS = [0, 0.5, -0.5, 1, -1, 2, -2];
-/** px between a message and its label. */
-const LABEL_GAP = 4;
+const SHIFTS_EM = [0, 0.5, -0.5, 1, -1, 2, -2];
+const LABEL_GAP_PX = 4;
 
-/** Each method that finds a place adds it to `occupied`, and returns undefined if there is none. */
+/** Each method returns a free place and adds it to `occupied`, or returns undefined if there is none. */
 export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) {
   const isOnStage = (rect: Rect) => rect.x >= 0 && rect.y >= 0 && right(rect) <= width && bottom(rect) <= height;
   const isFree = (rect: Rect) => isOnStage(rect) && !occupied.some((other) => overlaps(rect, other));
@@ -35,15 +34,15 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
           { ...point, x: point.x + ems * em },
           { ...point, y: point.y + ems * em },
         ]);
-      return claimFirstFree(box, nearestFirst.filter(isNear)) ?? claimFirstFree(shrink(), SHIFTS.flatMap(shiftedBy));
+      return claimFirstFree(box, nearestFirst.filter(isNear)) ?? claimFirstFree(shrink(), SHIFTS_EM.flatMap(shiftedBy));
     },
     /** A free place for a label next to its message. */
     placeLabel(label: Rect, message: Rect) {
       const { x, y } = middle(message);
-      const across = (message.width + label.width) / 2 + LABEL_GAP;
-      const down = (message.height + label.height) / 2;
-      const row = (dy: number) => [across, -across, 0].map((dx) => ({ x: x + dx, y: y + dy }));
-      return claimFirstFree(label, [0, -down, down].flatMap(row));
+      const shiftX = (message.width + label.width) / 2 + LABEL_GAP_PX;
+      const shiftY = (message.height + label.height) / 2;
+      const centresInRow = (dy: number) => [shiftX, -shiftX, 0].map((dx) => ({ x: x + dx, y: y + dy }));
+      return claimFirstFree(label, [0, -shiftY, shiftY].flatMap(centresInRow));
     },
   };
 }

@@ -14,7 +14,7 @@ export const [CELL_EDGES, TWO_LINES_HEIGHT] = [12, 37];
 /** In em: the panel heights that have room for one and two lines of notes, and the widths of kinds of panel. */
 const MIN_PANEL_HEIGHT = { oneNote: 5.7, twoNotes: 8.4 };
 const PANEL_WIDTH = { narrow: 17, wide: 28, withWaitLabel: 34 };
-/** Cells shrink, and long names are shortened, until so many fit. */
+/** Cells shrink, and long names are shortened, until this many cells fit into a panel. */
 const MIN_CELLS = 4;
 
 /** Shortens a name to `maxLength` characters. A name that ends in a digit keeps its end, which tells neighbours apart. */
@@ -77,40 +77,42 @@ function squareSide({ width }: Rect, { em, shape }: StageLayout): number {
 export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: StageLayout, focus: string[]): Grid {
   const { em, shape } = layout;
   const smallEm = smallFontSize(layout.em);
-  const end = Math.max(0, ...replicas.map(({ logEndOffset }) => logEndOffset));
-  const start = Math.min(end, ...replicas.map(({ logStartOffset }) => logStartOffset));
+  const endOffset = Math.max(0, ...replicas.map(({ logEndOffset }) => logEndOffset));
+  const startOffset = Math.min(endOffset, ...replicas.map(({ logStartOffset }) => logStartOffset));
   const [above, below] = marginsOf(panel, layout);
   const freeHeight = panel.height - above - below;
   const side = squareSide(panel, layout);
   const cellHeight = Math.floor(Math.min(freeHeight, 4.4 * em, Math.max(side, TWO_LINES_HEIGHT)));
   const isInline = cellHeight < TWO_LINES_HEIGHT;
 
-  const fetchLabelWidth = labelWidth(stageText.fetch(end), em, { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
-  const logWidth = panel.width - fetchLabelWidth - (panel.width > PANEL_WIDTH.withWaitLabel * em ? 6.65 : 1.55) * em;
+  const fetchLabelWidth =
+    labelWidth(stageText.fetch(endOffset), em, { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
+  const paddingAndWaitLabelWidth = (panel.width > PANEL_WIDTH.withWaitLabel * em ? 6.65 : 1.55) * em;
+  const logWidth = panel.width - fetchLabelWidth - paddingAndWaitLabelWidth;
   const charWidth = MONO_CHAR_WIDTH * smallEm;
-  const widthBesideName = CELL_EDGES + (isInline ? (String(end).length + 0.5) * charWidth : 0);
+  const widthBesideName = CELL_EDGES + (isInline ? (String(endOffset).length + 0.5) * charWidth : 0);
   const isWide = panel.width > PANEL_WIDTH.wide * em;
   const [maxNameLength, wordWidth] = isWide ? [10, 4.9 * smallEm] : [5, 3.9 * smallEm];
-  // A coordinator's record has a word (`gist`), and so has a transactional one (`nature`) in a wide panel.
+  // A cell needs `wordWidth` if it shows its record's kind: always for a coordinator's (`gist`), in a wide panel for a transaction's (`nature`).
   const widthFor = ({ name = '', gist, nature }: RecordView) => {
     const nameWidth = Math.min(name.length, maxNameLength) * charWidth + widthBesideName;
     const limit = name.length > 2 ? Math.floor(logWidth / MIN_CELLS) : logWidth;
     return Math.max(Math.min(nameWidth, limit), (gist ?? (isWide && nature)) ? wordWidth : 0);
   };
-  const offsetWidth = labelWidth(String(end), em, { mono: true }) + 0.7 * em;
+  const offsetWidth = labelWidth(String(endOffset), em, { mono: true }) + 0.7 * em;
   const recordWidths = replicas.flatMap(({ records }) => records.map(widthFor));
   const cellWidth = Math.ceil(Math.max(Math.min(cellHeight, side), offsetWidth, ...recordWidths));
 
   const visibleCells = Math.max(1, Math.floor(logWidth / cellWidth));
-  const hiddenCells = Math.max(0, end - start - visibleCells);
+  const hiddenCells = Math.max(0, endOffset - startOffset - visibleCells);
   const ellipsisWidth = hiddenCells > 0 ? clamp(logWidth - visibleCells * cellWidth + 0.2 * em, 0.2 * em, 0.6 * em) : 0;
   const left = panel.x + 0.65 * em + ellipsisWidth;
   // The window over a long log advances by several cells at once, so that most new records do not move the others.
   const stride = Math.max(1, Math.floor(visibleCells / 3));
-  const firstByStride = start + Math.ceil(hiddenCells / stride) * stride;
+  const firstByStride = startOffset + Math.ceil(hiddenCells / stride) * stride;
   // A record that the caption names stays in sight as long as the end of the log does.
-  const focusedOffsets = focus.flatMap((one) => (one.startsWith(`${name}@`) ? Number(one.split('@')[1]) : []));
-  const firstOffset = Math.max(start + hiddenCells, Math.min(firstByStride, ...focusedOffsets));
+  const focusedOffsets = focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
+  const firstOffset = Math.max(startOffset + hiddenCells, Math.min(firstByStride, ...focusedOffsets));
   const xOf = (offset: number) => left + clamp(offset - firstOffset, 0, visibleCells) * cellWidth;
   return {
     firstOffset,
@@ -122,7 +124,7 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
     cellsTop: above + (freeHeight - cellHeight) * 0.6,
     hasNotes: panel.height >= MIN_PANEL_HEIGHT.oneNote * em,
     labelWidth: fetchLabelWidth,
-    detourX: Math.min(right(panel) - 0.4 * em, xOf(end) + fetchLabelWidth + 2.2 * em),
+    detourX: Math.min(right(panel) - 0.4 * em, xOf(endOffset) + fetchLabelWidth + 2.2 * em),
     xOf,
   };
 }

@@ -1,5 +1,6 @@
 // Data for the stage's Internals layer. Below each log it adds the offsets and what the leader knows of the replica. Below the
-// stage it lists the metadata, the clients' counters and every message.
+// stage it lists the metadata, the clients' counters and every message. A panel is the box of one replica's log, an entity is
+// something that the user can select, and an idle message is routine traffic. `em` is the font size in px.
 
 import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
 import { type Entity, sameEntity } from '../../model/entity';
@@ -22,7 +23,7 @@ export interface BandScene {
   rect: Rect;
   /** What the leader knows of this follower, or whom this leader waits for. */
   leaderKnowledge: string;
-  /** The same in a sentence. */
+  /** `leaderKnowledge` as a full sentence. */
   description: string;
   /** px from the band's left edge to the offset that the leader knows. */
   knownOffsetX: number | null;
@@ -41,7 +42,7 @@ export interface ListEntry {
 const MIN_LATENESS_MICROS = 1e6;
 const MAX_LISTED = 40;
 
-const joined = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ');
+const joinDetails = (...parts: (string | false | null | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
 function entry(entity: Entity | null, name: string, details = ''): ListEntry {
   return { key: entity && 'key' in entity ? entity.key : `${entity?.kind}|${name}`, entity, name, details };
@@ -52,7 +53,7 @@ export function withInternals<Scene extends StageScene>(scene: Scene): Scene {
   const rows = scene.rows.map((row) => {
     const { state, metadataBehind } = row.broker;
     const isBehind = state !== 'down' && metadataBehind > 0;
-    return { ...row, stateLabel: joined(row.stateLabel, isBehind && text.metadataBehind(metadataBehind)) };
+    return { ...row, stateLabel: joinDetails(row.stateLabel, isBehind && text.metadataBehind(metadataBehind)) };
   });
   const messages = scene.messages.map((message) => {
     const { view, part, recordLabels, label } = message;
@@ -68,19 +69,19 @@ function bandOf(panel: PanelScene): BandScene {
   const { frame, em, partition, replica, grid } = panel;
   const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
   const lateness = behindSince === null ? 0 : frame.board.time - behindSince;
-  // `counts` marks the followers that the high watermark waits for.
-  const awaited = partition.replicas.flatMap(({ counts, broker }) => (counts ? broker : [])).sort((a, b) => a - b);
-  const leaderText = replica.standing === 'leads' ? text.highWatermarkWaitsFor(awaited) : '';
+  const awaitedIds = partition.replicas.flatMap(({ counts: isAwaited, broker }) => (isAwaited ? broker : []));
+  const leaderText = replica.standing === 'leads' ? text.highWatermarkWaitsFor(awaitedIds.sort((a, b) => a - b)) : '';
+  // `leaderKnows` is a follower's log end offset as its leader knows it: -1 before the first fetch, and null on a leader.
   const hasLeaderHeard = leaderKnows !== null && leaderKnows >= 0;
   const knownText = hasLeaderHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
-  const followerText = joined(knownText, lateness >= MIN_LATENESS_MICROS && text.followerLag(lateness));
+  const followerText = joinDetails(knownText, lateness >= MIN_LATENESS_MICROS && text.followerLag(lateness));
   return {
     panel,
     rect: { ...panel.rect, y: bottom(panel.rect), height: BAND_HEIGHT * em },
     leaderKnowledge: leaderKnows === null ? leaderText : followerText,
     description: leaderKnows === null ? leaderText : text.leaderKnowledge(replica.broker, leaderKnows),
     knownOffsetX: hasLeaderHeard ? grid.xOf(leaderKnows) - panel.rect.x : null,
-    offsets: joined(
+    offsets: joinDetails(
       text.logEnd(replica.logEndOffset),
       highWatermark !== null && boardText.highWatermark(highWatermark),
       lastStableOffset !== null && lastStableOffset !== highWatermark && text.lastStable(lastStableOffset),
@@ -99,12 +100,12 @@ export function factsOf({ headings, frame }: StageScene): ListEntry[] {
     metadataFact(frame.board),
     ...controllers.map((controller) => {
       const { node, active, state } = controller;
-      const member = quorum?.members.find((one) => one.node === node);
+      const member = quorum?.members.find((member) => member.node === node);
       const role = quorum && member && controllerRoleLabel(controller, member, quorum);
       return entry(
         { kind: 'controller', node },
         nodeName(node),
-        role ?? joined(active && text.active, boardText.state[state]),
+        role ?? joinDetails(active && text.active, boardText.state[state]),
       );
     }),
     ...producers.map(producerFact),
@@ -113,7 +114,7 @@ export function factsOf({ headings, frame }: StageScene): ListEntry[] {
     ...faultyLinks(frame).map(({ from, to, state, purpose }) =>
       entry(
         { kind: 'connection', from, to },
-        joined(text.connectionState(nodeName(from), nodeName(to), state), purpose),
+        joinDetails(text.connectionState(nodeName(from), nodeName(to), state), purpose),
       ),
     ),
   ];
@@ -121,7 +122,7 @@ export function factsOf({ headings, frame }: StageScene): ListEntry[] {
 
 function partitionFact(partition: PartitionView): ListEntry {
   const { name, leader, leaderEpoch, isr, elr, minInsyncReplicas, underMinIsr, underReplicated } = partition;
-  const details = joined(
+  const details = joinDetails(
     leader === null && boardText.noLeader,
     boardText.epoch(leaderEpoch),
     boardText.isr(isr),
@@ -136,7 +137,7 @@ function metadataFact({ brokers, controllers, quorum }: Board): ListEntry {
   const active = controllers.find((controller) => controller.active);
   const running = brokers.filter(({ state }) => state !== 'down');
   const behind = running.filter(({ metadataBehind }) => metadataBehind > 0);
-  const details = joined(
+  const details = joinDetails(
     quorum && quorumText.state(quorum),
     active && text.metadataOffset(active.metadataOffset),
     active && running.length > 0 && behind.length === 0 && text.everyBrokerHasMetadata,
@@ -152,11 +153,11 @@ function producerFact(producer: ProducerView): ListEntry {
     .filter((count) => producer[count] > 0 && (count !== 'acknowledged' || acks !== '0'))
     .map((count) => text[count](producer[count]));
   const states = [state && boardText.state[state], transaction?.state && transactionText.state[transaction.state]];
-  return entry({ kind: 'producer', node }, node, joined(boardText.acks(acks), ...states, ...counts));
+  return entry({ kind: 'producer', node }, node, joinDetails(boardText.acks(acks), ...states, ...counts));
 }
 
 function consumerFact({ node, state, partitions }: ConsumerView): ListEntry {
-  const places = partitions.map(({ partition, position, saved, lag }) => {
+  const partitionDetails = partitions.map(({ partition, position, saved, lag }) => {
     const facts = [
       text.position(position),
       saved !== null && boardText.savedOffset(saved),
@@ -164,24 +165,24 @@ function consumerFact({ node, state, partitions }: ConsumerView): ListEntry {
     ];
     return `${partition}: ${facts.filter(Boolean).join(', ')}`;
   });
-  return entry({ kind: 'consumer', node }, node, joined(state && boardText.state[state], ...places));
+  return entry({ kind: 'consumer', node }, node, joinDetails(state && boardText.state[state], ...partitionDetails));
 }
 
 function groupFact(group: GroupView): ListEntry {
-  const members = groupText.members(group.members.filter(({ listed }) => listed).length);
-  const details = joined(groupText.state(group) || members, groupText.lag(group), groupText.coordinator(group));
+  const members = groupText.members(group.members.filter(({ listed: isRegistered }) => isRegistered).length);
+  const details = joinDetails(groupText.state(group) || members, groupText.lag(group), groupText.coordinator(group));
   return entry({ kind: 'group', name: group.name }, groupText.name(group.name), details);
 }
 
-/** The messages in flight, then the requests that brokers hold. Those that concern only partitions off the stage are left out. */
+/** Messages in flight, then requests parked at brokers. Each has a part per partition; those only about unseen partitions are left out. */
 export function trafficOf({ headings, frame: { board, idleMessages, selected } }: StageScene): ListEntry[] {
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
     parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));
   const messages = board.messages.flatMap((message): ListEntry[] => {
     const entity = { kind: 'message', key: message.key } as const;
     const part = partOnStage(message.parts) ?? null;
-    const isWanted = (idleMessages || !message.idle) && (part !== null || message.parts.length === 0);
-    if (!isWanted && !sameEntity(selected, entity)) return [];
+    const isHidden = (message.idle && !idleMessages) || (message.parts.length > 0 && part === null);
+    if (isHidden && !sameEntity(selected, entity)) return [];
     return [entry(entity, describeMessage(message, part), message.held ? boardText.held : '')];
   });
   const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): ListEntry[] => {
@@ -191,6 +192,6 @@ export function trafficOf({ headings, frame: { board, idleMessages, selected } }
     return [entry({ kind: 'parked', key }, name + text.waitedFor(board.time - since))];
   });
   const all = [...messages, ...parked];
-  const rest = all.length - MAX_LISTED;
-  return rest > 0 ? [...all.slice(0, MAX_LISTED), entry(null, '', text.more(rest))] : all;
+  const omittedCount = all.length - MAX_LISTED;
+  return omittedCount > 0 ? [...all.slice(0, MAX_LISTED), entry(null, '', text.more(omittedCount))] : all;
 }

@@ -1,4 +1,4 @@
-// Computes the rows and columns of the stage from its size alone, so drawing measures nothing and a host page may scale the
+// Computes the rows and columns of the stage from its size alone, so drawing measures nothing and an embedding page may scale the
 // stage. Each broker has a card (its row), and in it a panel (the box of a log) for each partition. Constants and reserved space are
 // in em, multiples of the stage's font size; results are in px.
 
@@ -14,7 +14,7 @@ export interface StageContents {
   brokerCount: number;
   partitionCount: number;
   hasConsumers: boolean;
-  /** Brokers have buttons. */
+  /** The user can act on the cluster, so brokers have buttons. */
   canAct: boolean;
   isFreePlay: boolean;
   /** The Internals layer is on: each log gets a band (two lines of details) below it. */
@@ -25,11 +25,12 @@ export interface StageContents {
   reserve?(shape: Shape, width: number): Reserved;
 }
 
+/** Space in em for the controller quorum, consumer groups, racks and gauges. */
 interface Reserved {
   top?: number;
   belowRows?: number;
   besideRows?: number;
-  /** In em of the small text. */
+  /** In multiples of `smallFontSize`. */
   consumersWidth?: number;
   minRowsHeight?: number;
   /** The space above each row, for the heading of a rack or a network split. */
@@ -88,7 +89,7 @@ const FREE_PLAY_INITIAL_BROKERS = 3;
 const ROW_HEIGHT = { min: 4.5, minIfNarrow: 5.6, comfortable: 6, low: 6.4, max: 17 };
 const PREFERRED_ROW_HEIGHT = { usual: 8.4, withMarks: 11, ofFiveOrMore: 5.5 };
 const NAME_WIDTH = { narrow: 6.3, withoutButton: 9, buttonBelow: 10.2, buttonBeside: 15.5 };
-/** In em of the small text. */
+/** In multiples of `smallFontSize`. */
 const [PRODUCERS_WIDTH, CONSUMERS_WIDTH] = [14, 9.2];
 
 const hasFreePlayControls = ({ isFreePlay, canAct }: StageContents) => isFreePlay && canAct;
@@ -96,7 +97,7 @@ const topicBarHeight = (contents: StageContents) => (hasFreePlayControls(content
 
 /** The shape of a stage `width` em wide, and the space in em that it needs for everything but logs. */
 function spaceFor(width: number, contents: StageContents) {
-  const shape = (['wide', 'medium'] as const).find((one) => width >= MIN_STAGE_WIDTH[one]) ?? ('narrow' as Shape);
+  const shape = (['wide', 'medium'] as const).find((name) => width >= MIN_STAGE_WIDTH[name]) ?? ('narrow' as Shape);
   const reserved = contents.reserve?.(shape, width) ?? {};
   const { top = 0, belowRows = 0, dividerHeights = [], gaugeHeights = [] } = reserved;
   const [extraForClients, sendFormHeight] = [1.9, shape === 'narrow' ? 6.9 : 3.4];
@@ -107,7 +108,7 @@ function spaceFor(width: number, contents: StageContents) {
     outsideRows: top + HEADING_HEIGHT + belowRows + (shape === 'wide' ? 0 : clientsHeight),
     betweenRows: sum([...dividerHeights, ...gaugeHeights]),
     // To save width, a narrow stage without buttons has a broker's name above its log.
-    nameLine: shape === 'narrow' && !contents.canAct ? 1.8 : 0,
+    nameLineHeight: shape === 'narrow' && !contents.canAct ? 1.8 : 0,
   };
 }
 
@@ -119,29 +120,29 @@ function nameWidthOf(shape: Shape, { canAct }: StageContents, hasLowRows: boolea
 
 /** The stage's height in px, with the topic's controls, if each broker's log is `logHeight` em high. */
 function heightFor(width: number, em: number, contents: StageContents, logHeight: number): number {
-  const { shape, outsideRows, betweenRows, nameLine, minRowsHeight = 0 } = spaceFor(width / em, contents);
-  const withName = Math.max(logHeight + nameLine, shape === 'narrow' ? ROW_HEIGHT.minIfNarrow : 0);
-  const rowsHeight = contents.brokerCount * (withName + (contents.hasBands ? BAND_HEIGHT : 0)) + betweenRows;
+  const { shape, outsideRows, betweenRows, nameLineHeight, minRowsHeight = 0 } = spaceFor(width / em, contents);
+  const rowHeight = Math.max(logHeight + nameLineHeight, shape === 'narrow' ? ROW_HEIGHT.minIfNarrow : 0);
+  const rowsHeight = contents.brokerCount * (rowHeight + (contents.hasBands ? BAND_HEIGHT : 0)) + betweenRows;
   return (outsideRows + Math.max(minRowsHeight, rowsHeight) + topicBarHeight(contents)) * em;
 }
 
 /** The stage's minimum and preferred height in px. They depend only on the width, so applying them cannot cause a resize loop. */
 export function heightsFor({ width, fontSize }: StageSize, contents: StageContents) {
   const em = clamp(Math.max(fontSize, width / USUAL_STAGE.width), MIN_FONT_SIZE, width / MIN_STAGE_WIDTH.narrow);
-  // A low stage omits the topic's controls. They stay if they may have added a broker, so that the user can remove it again.
-  const omitted = contents.brokerCount > FREE_PLAY_INITIAL_BROKERS ? 0 : topicBarHeight(contents);
+  // The minimum leaves no room for the topic's controls, unless the user may have added a broker and needs them to remove it.
+  const omittedBar = contents.brokerCount > FREE_PLAY_INITIAL_BROKERS ? 0 : topicBarHeight(contents);
   const { usual, withMarks, ofFiveOrMore } = PREFERRED_ROW_HEIGHT;
-  const ofFewRows = contents.markLines ? withMarks : usual;
+  const ofUpToFour = contents.markLines ? withMarks : usual;
   return {
-    minimum: Math.ceil(heightFor(width, MIN_FONT_SIZE, contents, ROW_HEIGHT.min) - omitted * MIN_FONT_SIZE),
-    preferred: Math.ceil(heightFor(width, em, contents, contents.brokerCount >= 5 ? ofFiveOrMore : ofFewRows)),
+    minimum: Math.ceil(heightFor(width, MIN_FONT_SIZE, contents, ROW_HEIGHT.min) - omittedBar * MIN_FONT_SIZE),
+    preferred: Math.ceil(heightFor(width, em, contents, contents.brokerCount >= 5 ? ofFiveOrMore : ofUpToFour)),
   };
 }
 
 /** The font size in px: the user's, or larger on a large stage, but reduced until all logs fit. */
 function fontSizeFor({ width, height, fontSize }: StageSize, contents: StageContents): number {
-  const grown = Math.max(fontSize, Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height));
-  let em = Math.floor(Math.min(grown, width / MIN_STAGE_WIDTH.narrow));
+  const largestSize = Math.max(fontSize, Math.min(width / USUAL_STAGE.width, height / USUAL_STAGE.height));
+  let em = Math.floor(Math.min(largestSize, width / MIN_STAGE_WIDTH.narrow));
   while (em > MIN_FONT_SIZE && heightFor(width, em, contents, ROW_HEIGHT.comfortable) > height) em -= 1;
   return Math.max(MIN_FONT_SIZE, em);
 }
@@ -180,7 +181,7 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
   // There is one gap fewer than there are rows, so the rows share the spare one.
   const rowHeight = Math.min(heightPerRow - gap + gap / Math.max(1, brokerCount), ROW_HEIGHT.max * em);
   const nameWidth = Math.max(inset, nameWidthOf(shape, contents, hasLowRows) * em);
-  const nameHeight = Math.max(inset, space.nameLine * em);
+  const nameHeight = Math.max(inset, space.nameLineHeight * em);
 
   const { logCount, foldedCount } = columnCounts((body.width - nameWidth) / em, contents);
   const logsWidth = body.width - nameWidth - foldedCount * FOLDED_WIDTH * em;
@@ -197,7 +198,7 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
     return {
       card: { ...card, height: rowHeight + gauges.height },
       gauges,
-      name: space.nameLine > 0 ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
+      name: space.nameLineHeight > 0 ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
       panels: logColumns.map(inThisRow),
       folded: foldedColumns.map(inThisRow),
     };

@@ -1,5 +1,6 @@
 // Lays out the messages in flight: their routes, symbols (glyphs) and labels. An idle message is routine traffic without news, and
-// a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the font size in px.
+// a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the font size in px. A message
+// has a part for each partition. Each follower has an arrow to its leader, which is `resting` while no fetch is under way.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
 import { apiLabel, responseError } from '../../text/api';
@@ -22,7 +23,7 @@ export interface MessageScene extends Flight {
   /** The message's entry for the partition whose column it is drawn in. */
   part: MessagePartView | null;
   glyph: Glyph;
-  /** The text on each record that it carries, and how these are drawn. */
+  /** The text on each record that it carries. `recordState` styles the records as below or above the high watermark. */
   recordLabels: string[];
   recordState: RecordState;
   cell: { width: number; height: number; fontSize: number };
@@ -40,7 +41,6 @@ const CONSUMER_RECORD_SCALE = 0.7;
 /** The share of a route between two held messages in a queue. */
 const QUEUE_SPACING = 0.2;
 
-/** Where a message is drawn at the frame's time. */
 export function spritePosition(message: MessageScene, { time, reducedMotion }: Frame) {
   const position = positionAt(message, time, reducedMotion);
   const widthRightOfCentre = Math.max(0, message.recordLabels.length - 0.5) * message.cell.width;
@@ -72,14 +72,16 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
   const { requester, responder } = endpointsOf(message);
   const { em } = scene.layout;
   const arrows = allArrows.filter(
-    (one) => one.follower.broker.node === requester && one.leader.broker.node === responder && one.phase !== 'resting',
+    ({ follower, leader, phase }) =>
+      follower.broker.node === requester && leader.broker.node === responder && phase !== 'resting',
   );
   const onArrows = arrows.flatMap(({ follower, leader, route, recordRoute, linkFault }): MessageScene[] => {
-    // On a cut connection it would stay in the picture until the cut ends, and look as if it were getting through.
+    // A message held on a cut connection is hidden, because it would look as if it were getting through.
     if (linkFault === 'cut' && message.held && !scene.frame.idleMessages) return [];
     const part = message.parts.find(({ partition }) => partition === follower.partition.name) ?? null;
     const drawn = { ...messageScene(scene, message, part, leader, trimRoute(route, em, 1.5 * em)), hasTrail: false };
     if (drawn.recordLabels.length > 0) return [{ ...drawn, route: recordRoute }];
+    // An empty response borrows the `question` glyph, which is a hollow dot.
     return [isResponse(message) && (message.idle || part === null) ? { ...drawn, glyph: 'question' } : drawn];
   });
   if (!isResponse(message) || message.idle) return onArrows;
@@ -103,24 +105,24 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   const queue = scene.frame.board.messages.filter(
     ({ held, from, to }) => held && from === message.from && to === message.to,
   );
-  const placeInQueue = message.held ? (queue.length - 1) / 2 - queue.indexOf(message) : 0;
-  const restingProgress = 0.5 + placeInQueue * QUEUE_SPACING;
-  const along = (route: Route) => [{ ...messageScene(scene, message, part, target, route), restingProgress }];
+  const placesFromMiddle = message.held ? (queue.length - 1) / 2 - queue.indexOf(message) : 0;
+  const restingProgress = 0.5 + placesFromMiddle * QUEUE_SPACING;
+  const drawAlong = (route: Route) => [{ ...messageScene(scene, message, part, target, route), restingProgress }];
   if (shape !== 'wide') {
-    // From below, the route follows the right side of the card, and arrives after the last cell.
+    // The clients are below the brokers. The route follows the right side of the card, and arrives after the last cell.
     const x = Math.min(right(target.rect) - 1.2 * em, target.grid.detourX + 3 * em);
-    return along(routeVia(anchor, x, middle(cellRect(target, target.replica.logEndOffset)), cornerRadius));
+    return drawAlong(routeVia(anchor, x, middle(cellRect(target, target.replica.logEndOffset)), cornerRadius));
   }
-  // From the side, it follows the top edge of the card.
+  // The clients are beside the brokers. The route follows the top edge of the card.
   const offset = message.kind === 'consumer-fetch-answer' ? part.baseOffset : part.fetchOffset;
   const cell = middle(cellRect(target, offset ?? target.replica.logEndOffset));
   const corner = { x: anchor.x < cell.x ? body.x - 0.4 * em : anchor.x, y: target.rect.y - 0.4 * em };
   const toCard = [anchor, { ...corner, y: anchor.y }, corner];
   // Held records stay outside the panel, and a response starts outside the log, so that a still picture is not misread.
   if (message.held && message.kind === 'produce')
-    return along(roundedRoute([...toCard, { ...corner, x: target.rect.x }], cornerRadius));
+    return drawAlong(roundedRoute([...toCard, { ...corner, x: target.rect.x }], cornerRadius));
   const route = roundedRoute([...toCard, { ...corner, x: cell.x }, cell], cornerRadius);
-  return along(trimRoute(route, 0, isResponse(message) ? target.grid.cellHeight * 0.9 : 0));
+  return drawAlong(trimRoute(route, 0, isResponse(message) ? target.grid.cellHeight * 0.9 : 0));
 }
 
 /** Messages about the cluster itself travel along the left edge of the brokers. */
@@ -130,7 +132,7 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   const { requester, responder } = endpointsOf(message);
   const { idle, kind } = message;
   const isServer = (node: string) => /^[bc]\d+$/.test(node);
-  const isOffStage = (node: string) => isServer(node) && !cards.has(node) && !clients.some((one) => one.node === node);
+  const isOffStage = (node: string) => isServer(node) && !cards.has(node) && !clients.some((box) => box.node === node);
   const isRoutine = idle || kind.startsWith('metadata') || (frame.isFreePlay && kind.startsWith('other'));
   if ((isRoutine && !frame.idleMessages) || isOffStage(requester) || isOffStage(responder)) return [];
   const anchorOf = (node: string) => {
@@ -163,14 +165,14 @@ export function messageScene(
   const count = glyph === 'records' ? (part?.records ?? 0) : 0;
   // A record has no offset before a leader has appended it.
   const baseOffset = view.kind === 'produce' ? null : (part?.baseOffset ?? null);
-  const fitted = (name = '') => (target === null ? { name: '', fontSize: 0 } : cellName(name, target));
+  const fitToCell = (name = '') => (target === null ? { name: '', fontSize: 0 } : cellName(name, target));
   const recordLabels = Array.from({ length: Math.min(count, MAX_RECORD_LABELS) }, (_, index) => {
     if (index === MAX_RECORD_LABELS - 1 && count > MAX_RECORD_LABELS) return `+${count - index}`;
-    return fitted(part?.names?.[index]).name || (baseOffset === null ? '•' : String(baseOffset + index));
+    return fitToCell(part?.names?.[index]).name || (baseOffset === null ? '•' : String(baseOffset + index));
   });
   const [longest = ''] = recordLabels.toSorted((a, b) => b.length - a.length);
   const { cellWidth = 0, cellHeight = 0 } = target?.grid ?? {};
-  const fontSize = Math.max(MIN_FONT_SIZE, fitted(longest).fontSize * scale);
+  const fontSize = Math.max(MIN_FONT_SIZE, fitToCell(longest).fontSize * scale);
   return {
     key: `${view.key}|${target?.partition.name}`,
     view,

@@ -1,5 +1,6 @@
 // The list of records shown at a client: a producer's results, or what a consumer has read. Each record is a chip, a small box
-// with its name. Consecutive records with the same result share a line. A record's `mark` says that it is lost, duplicated or the like.
+// with its name. Consecutive records with the same result share a line. A record's `mark` says that it is lost,
+// duplicated or the like. `text.told` words the result that a producer got, and `text.toldMark` the mark that follows it.
 
 import type { ConsumerView, RecordMark, SentRecordView } from '../../engine/view';
 import { boardText } from '../../text/board';
@@ -29,7 +30,7 @@ export interface RecordLine extends Pick<ListedRecord, 'label' | 'error' | 'isWa
   ellipsis?: 'before' | 'after' | null;
 }
 
-/** In em of the small text, as in clients.css. */
+/** These three are multiples of the list's font size, as in clients.css. */
 export const RECORD_LINE_HEIGHT = 1.75;
 const CHIP = { minWidth: 1.5, padding: 0.6, margin: 0.2 };
 const ELLIPSIS_WIDTH = 1.1;
@@ -40,7 +41,7 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
   const oldestFirst = sent.toSorted((a, b) => a.sentAt - b.sentAt || a.act - b.act);
   return oldestFirst.map((record): ListedRecord => {
     const { name, epoch, result, error, mark } = record;
-    // After a mark's longer label, the acks would push other records out of the list.
+    // A marked record omits its acks, because so long a label would push other records out of the list.
     const acks = mark === null && acksOf?.(record);
     const label = resultLabel(record) + (acks ? ` (${boardText.acks(acks)})` : '');
     const [isWarning, isDone] = [mark !== null || result === 'failed', result === 'written'];
@@ -50,7 +51,7 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
 
 function resultLabel({ result, mark, attempts }: SentRecordView): string {
   if (mark === null) return text.told[result] + (result === 'written' && attempts > 1 ? text.onTry(attempts) : '');
-  // "Written, but lost" is a contradiction, and "failed, lost" is not.
+  // A lost record reads "written, but lost". After "failed" the loss is no surprise, so the "but" is dropped.
   return `${text.told[result]}, ${mark === 'lost' && result === 'failed' ? text.lost : text.toldMark[mark]}`;
 }
 
@@ -64,7 +65,7 @@ export function readRecords({ read = [] }: ConsumerView, partitions: readonly st
   });
 }
 
-/** With the margin to the next chip, in px. */
+/** A chip's width in px, including the margin to the next chip. */
 export const chipWidth = (name: string, fontSize: number): number =>
   Math.max(CHIP.minWidth, textWidth(name, 1, { mono: true }) + CHIP.padding) * fontSize + CHIP.margin * fontSize;
 
@@ -91,23 +92,23 @@ function fittingLines(all: ListedRecord[], { width, maxLines, fontSize, namesInC
   // A group is a run of records with the same text. A single line is filled from the newest record, several from the oldest.
   const groups: RecordLine[] = [];
   const isOldestFirst = maxLines > 1;
-  const add = <Item>(list: Item[], item: Item) => (isOldestFirst ? list.push(item) : list.unshift(item));
-  for (const one of isOldestFirst ? all : all.toReversed()) {
-    const { label, error = null, isWarning } = one;
-    const last = groups.at(isOldestFirst ? -1 : 0);
-    const record = { ...one, shortName: shortName(one.name, MAX_NAME_LENGTH) };
-    if (last?.label === label && last.error === error && fits([record, ...last.records], label))
-      add(last.records, record);
-    else add(groups, { records: [record], label, error, isWarning });
+  const addInTimeOrder = <Item>(list: Item[], item: Item) => (isOldestFirst ? list.push(item) : list.unshift(item));
+  for (const listed of isOldestFirst ? all : all.toReversed()) {
+    const { label, error = null, isWarning } = listed;
+    const openGroup = groups.at(isOldestFirst ? -1 : 0);
+    const record = { ...listed, shortName: shortName(listed.name, MAX_NAME_LENGTH) };
+    if (openGroup?.label === label && openGroup.error === error && fits([record, ...openGroup.records], label))
+      addInTimeOrder(openGroup.records, record);
+    else addInTimeOrder(groups, { records: [record], label, error, isWarning });
   }
   // Text breaks after a space, and the name of an error after an underscore or before a capital.
   const wrap = (label: string) => fillLines(label.match(/[A-Z][a-z]+|[^_ ]+[_ ]?/g) ?? [], width, fontSize);
   const linesOf = (group: RecordLine): RecordLine[] => {
     const [besideChips, belowChips] = fits(group.records, group.label) ? [group.label, ''] : ['', group.label];
-    const rest = [belowChips, group.error ?? '']
+    const textLines = [belowChips, group.error ?? '']
       .flatMap(wrap)
       .map((label) => ({ ...group, records: [], label, ellipsis: null }));
-    return [{ ...group, label: besideChips }, ...rest].slice(0, maxLines);
+    return [{ ...group, label: besideChips }, ...textLines].slice(0, maxLines);
   };
   const isUrgent = (group: RecordLine) => group.isWarning || (group === groups.at(-1) && !group.records[0]?.isDone);
   const isInCaption = ({ records }: RecordLine) => records.some(({ name }) => namesInCaption.includes(name));

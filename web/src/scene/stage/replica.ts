@@ -1,6 +1,7 @@
 // Lays out one replica's panel, the box of its log: a line with its role and details, a cell for each record, the flag of its high
 // watermark, and notes below the cells. `em` is the font size in px. In the engine's view, `replica.named` means that the
 // controller names it as the leader, and `replica.standing` compares its own idea of its role with the controller's.
+// `hasSign` asks whether the caption is about a kind of element. Spans are labelled brackets along the log.
 
 import type { PartitionView, RecordView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/recent_events';
@@ -35,7 +36,7 @@ export interface RecordScene extends CellName {
 export interface Note {
   label: string;
   x: number;
-  /** Otherwise it begins at `x`. */
+  /** Whether the label ends at `x` instead of beginning there. */
   endsAtX: boolean;
   isWarning: boolean;
 }
@@ -55,7 +56,7 @@ export interface PanelScene extends PlacedReplica {
   /** Records that were truncated a moment ago. */
   truncatedRecords: (CellName & { offset: number; x: number; fullName: string | undefined })[];
   spans: SpanScene[];
-  /** Both are null if that offset is out of view. */
+  /** Each is null if its offset is out of view. `lastStableX` is also null if it equals `highWatermarkX`. */
   highWatermarkX: number | null;
   lastStableX: number | null;
   notes: Note[];
@@ -73,7 +74,6 @@ export function cellName(fullName: string, { grid, em }: PlacedReplica): CellNam
   return { name, fontSize: Math.max(smallFontSize(em), Math.min(grid.fontSize, fittingSize)) };
 }
 
-/** Everything that is drawn in one replica's panel. */
 export function panelScene(placed: PlacedReplica): PanelScene {
   const { frame, em, partition, replica, broker, grid } = placed;
   const { highWatermark, lastStableOffset, logEndOffset } = replica;
@@ -85,21 +85,21 @@ export function panelScene(placed: PlacedReplica): PanelScene {
 
   const warning = tailWarning(placed, records, truncatedRecords[0]?.offset);
   const note = lastStableX === null ? logNote(placed, highWatermarkX) : noteAt(placed, [text.lastStable], lastStableX);
-  const isNoteClear = warning === null || (note?.endsAtX && note.x <= warning.x);
-  const notes = [isNoteClear ? note : null, warning].filter((one) => one !== null);
+  const noteAvoidsWarning = warning === null || (note?.endsAtX && note.x <= warning.x);
+  const notes = [noteAvoidsWarning ? note : null, warning].filter((candidate) => candidate !== null);
   const spans = spansOf(placed, { hasNoteBelow: notes.length > 0 });
 
   const role = roleOf(placed);
   // Fetch arrows pass just after the end of the log. "In sync" is left out where they would cross it.
   const logWidth = grid.xOf(logEndOffset) - grid.xOf(grid.firstOffset);
-  const isCrossed = logWidth < labelWidth(`${role} · ${text.membership.in}`, em);
+  const arrowCrossesDetail = logWidth < labelWidth(`${role} · ${text.membership.in}`, em);
   const isFlagUnlabelled = replica.role === 'leader' && note === null && replica.records.length > 0;
-  const isFlagSubject = !frame.isFreePlay && hasSign(frame, 'high-watermark') && replica.role === 'follower';
+  const isCaptionAboutFlag = !frame.isFreePlay && hasSign(frame, 'high-watermark') && replica.role === 'follower';
   // Labels that found no place of their own follow the role too.
   const details = [
     ...spans.flatMap(({ label, labelX }) => (labelX === null ? label : [])),
-    ...roleDetailsOf(placed).filter((detail) => !isCrossed || detail !== text.membership.in),
-    ...(highWatermark !== null && (isFlagUnlabelled || isFlagSubject) ? [text.flagAt(highWatermark)] : []),
+    ...roleDetailsOf(placed).filter((detail) => !arrowCrossesDetail || detail !== text.membership.in),
+    ...(highWatermark !== null && (isFlagUnlabelled || isCaptionAboutFlag) ? [text.flagAt(highWatermark)] : []),
     ...(grid.hasNotes ? [] : notes.map(({ label }) => label)),
   ];
   const roleIndent = logWidth === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
@@ -135,7 +135,7 @@ export function panelScene(placed: PlacedReplica): PanelScene {
 const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
   mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
 
-/** The longest wording that fits left of `x`; otherwise the shortest, right of it. */
+/** The longest wording that fits left of `x`, with 4% and half an em to spare; otherwise the shortest, right of it. */
 function noteAt({ rect, em }: PlacedReplica, wordings: readonly string[], x: number): Note {
   const fitting = wordings.find((label) => labelWidth(label, em) * 1.04 + 0.5 * em < x - rect.x);
   return { label: fitting ?? wordings.at(-1) ?? '', x, endsAtX: fitting !== undefined, isWarning: false };
@@ -148,12 +148,12 @@ function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | n
   if (logEndOffset <= grid.firstOffset && replica.records.length > 0)
     return noteAt(placed, [text.endsOutOfSight(logEndOffset)], grid.xOf(0));
   if (replica.role === 'leader' && highWatermark !== null) {
-    const lagging = partition.replicas.filter((one) => one.role === 'follower' && one.logEndOffset < highWatermark);
+    const lagging = partition.replicas.filter((peer) => peer.role === 'follower' && peer.logEndOffset < highWatermark);
     const wouldHideArrow = lagging.some(({ broker }) => isRowAbove(frame.board, replica.broker, broker));
     const note = highWatermarkX === null ? null : noteAt(placed, text.flag, highWatermarkX);
     return note?.endsAtX && grid.hasNotes && !wouldHideArrow ? note : null;
   }
-  // A negative offset means that the follower has not fetched yet.
+  // `leaderKnows` is the follower's log end offset as the leader knows it, or -1 before its first fetch.
   const isOutdated = leaderKnows !== null && leaderKnows >= 0 && leaderKnows !== logEndOffset;
   if (!isOutdated || frame.isFreePlay || frame.internals) return null;
   return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.xOf(leaderKnows));
@@ -172,18 +172,19 @@ function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonl
 /** The note for records that were truncated, are lost, diverge, or exist only on this offline replica. */
 function tailWarning({ frame, partition, replica, grid }: PlacedReplica, records: RecordView[], truncatedAt?: number) {
   const warningAt = (offset: number, label: string): Note => {
-    const name = records.find((one) => one.offset === offset)?.name ?? offsetRange(offset, 1);
+    const name = records.find((record) => record.offset === offset)?.name ?? offsetRange(offset, 1);
     return { label: grid.hasNotes ? label : `${name} ${label}`, x: grid.xOf(offset), endsAtX: false, isWarning: true };
   };
   if (truncatedAt !== undefined) return warningAt(truncatedAt, text.truncated);
   const doomed = records.find((record) => isDoomed(partition, record));
+  // With one of Kafka's safety rules switched off, a diverging record may stay, so its label promises no truncation.
   const divergenceLabel = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
   if (doomed !== undefined) return warningAt(doomed.offset, doomed.mark === 'lost' ? text.lost : divergenceLabel);
   if (replica.role !== 'offline') return null;
   // A record is identified by its producer and its number `n` among that producer's records.
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
   const onlyHere = records.find(
-    ({ producer, n }) => !elsewhere.some((one) => one.producer === producer && one.n === n),
+    ({ producer, n }) => !elsewhere.some((copy) => copy.producer === producer && copy.n === n),
   );
   return onlyHere === undefined ? null : warningAt(onlyHere.offset, text.onlyHere);
 }
@@ -203,7 +204,7 @@ function truncatedRecordsOf(placed: PlacedReplica): PanelScene['truncatedRecords
   return offsets
     .filter((offset) => offset >= grid.firstOffset)
     .map((offset, index) => {
-      const fullName = replica.cut?.find((one) => one.offset === offset)?.name;
+      const fullName = replica.cut?.find((truncated) => truncated.offset === offset)?.name;
       return { offset, x: grid.xOf(newEnd) + index * grid.cellWidth, fullName, ...cellName(fullName ?? '', placed) };
     });
 }

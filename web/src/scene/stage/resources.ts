@@ -1,5 +1,6 @@
 // Lays out what limits a cluster physically. Racks and network splits get a divider: a heading above a broker's row. Bandwidth, disk
-// space, throttles, log recovery and a follower's backlog are gauges: labelled bars at the bottom of its row.
+// space, throttles, log recovery and a follower's backlog are gauges: labelled bars at the bottom of a broker's row.
+// A panel is the box of one replica's log, and `em` is the font size in px.
 
 import type { Question } from '../../engine/question';
 import type { BacklogView, BandwidthView, BrokerView, RackView, SplitView } from '../../engine/view';
@@ -17,7 +18,7 @@ import type { RowScene, StageScene } from './scene';
 import { brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { racksOnStage } from './subjects';
 
-/** `controls` are its buttons, with the story lines that they run. */
+/** A divider's `controls` are its buttons, with the story lines that they run. */
 export interface Divider extends Pick<RackView, 'controls'> {
   rack?: string;
   title: string;
@@ -31,7 +32,7 @@ interface Gauge {
   /** The filled parts of the bar, from 0 to 1. A second one is the share of replication. */
   shares: number[];
   color: 'accent' | 'warning' | 'error';
-  /** What a click asks. Without it, a click opens the broker's menu. */
+  /** The question that a click asks the engine. Without one, a click opens the broker's menu. */
   question?: Question;
 }
 
@@ -46,7 +47,7 @@ export interface ResourceScene extends StageScene {
 
 /** In em. `CLIENTS_WIDTH` is roughly what the clients take beside the rows of a wide stage. */
 const [DIVIDER_HEIGHT, CLIENTS_WIDTH] = [2.1, 23];
-const GAUGE = { height: 1.8, minWidth: 24, gap: 0.8 };
+const GAUGE = { height: 1.8, minWidth: 24, gap: 0.8, textSafetyFactor: 1.04 };
 const MAX_GAUGE_LINES = 2;
 const DISK_WARNING_SHARE = 0.8;
 
@@ -55,9 +56,9 @@ export function resourcesOf(frame: Frame): Resources {
   const racks = racksOnStage(frame);
   const { splits = [] } = frame.board;
   // A rack's own heading already says that it is cut off.
-  const isRack = (side: string[]) =>
+  const isWholeRack = (side: string[]) =>
     racks.some((rack) => `${rack.brokers.map((id) => `b${id}`).sort()}` === `${side.toSorted()}`);
-  const drawnSplits = splits.filter(({ sides }) => !sides.some(isRack));
+  const drawnSplits = splits.filter(({ sides }) => !sides.some(isWholeRack));
   return brokers.map((broker, row) => {
     const splitsAbove = drawnSplits.filter((split) => rowsBelowSplit(split, brokers).includes(row));
     const newRacks = racks.filter(({ name }) => name === broker.rack && name !== brokers[row - 1]?.rack);
@@ -70,7 +71,7 @@ export function resourcesOf(frame: Frame): Resources {
 
 /** The rows whose broker is on the other side than the one above. If there are none, the split is drawn above the first row. */
 function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
-  // 0 or 1, or -1 for a broker on neither side.
+  // A side is 0 or 1, so `1 - side` is the opposite one. -1 means that the broker is on neither side.
   const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
   const sideAbove = (row: number) => sides.slice(0, row).findLast((side) => side >= 0);
   const rows = sides.flatMap((side, row) => (side >= 0 && sideAbove(row) === 1 - side ? row : []));
@@ -84,13 +85,13 @@ export function rackDivider({ name, state, isolated, controls }: RackView): Divi
 }
 
 function splitDivider({ sides, heal }: SplitView): Divider {
-  const [one = '', other = ''] = sides.map((side) => side.map(nodeName).join(', '));
+  const [firstSide = '', secondSide = ''] = sides.map((side) => side.map(nodeName).join(', '));
   const state = sides.map((side) => side.join(' ')).join(' | ');
-  const description = text.splitDescription(one, other);
+  const description = text.splitDescription(firstSide, secondSide);
   return { title: text.split, state, controls: [{ command: 'heal', line: heal }], description };
 }
 
-/** A broker's gauges, the most important first. */
+/** A broker's gauges, the most important first. A `halted` broker is down because its disk was full. */
 function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, bandwidth, throttle }: BrokerView) {
   const { time } = frame.board;
   const gauges = [] as Gauge[];
@@ -121,7 +122,8 @@ function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, ban
 }
 
 function outlookWordings({ outlook, rate, writeRate, endsAt, throttled, bottleneck }: BacklogView, time: number) {
-  // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict the throttle's gauge.
+  // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict the throttle's
+  // gauge, so a burst gets only a wording without rates: the last of `notCatchingUp`, or `copiesInBursts`.
   const isBurst = throttled && rate > (bottleneck?.limit ?? rate);
   if (outlook === 'not-catching-up') return text.notCatchingUp(rate, writeRate).slice(isBurst ? -1 : 0);
   if (endsAt === null) return [];
@@ -141,7 +143,6 @@ function bandwidthGauge(bandwidth: BandwidthView): Gauge {
   return { wordings: clients + copying > 0 ? inUse : idle, shares: [clients, copying], color: 'accent' };
 }
 
-/** Adds the space for dividers and gauges. */
 export function withResourceSpace(contents: StageContents, resources: Resources): StageContents {
   const reserve: StageContents['reserve'] = (shape, width) => {
     const reserved = contents.reserve?.(shape, width);
@@ -160,10 +161,11 @@ function placeGauges(gauges: Gauge[], { broker, gauges: strip }: RowScene, em: n
   const lines = Math.round(strip.height / height);
   const columns = clamp(Math.ceil(gauges.length / lines), 1, Math.round(strip.width / (GAUGE.minWidth * em)));
   const width = (strip.width - gap) / columns - gap;
+  const fits = (wording: string) => labelWidth(wording, em) * GAUGE.textSafetyFactor < width;
   return gauges.slice(0, columns * lines).map((gauge, index) => {
     const x = strip.x + gap + (index % columns) * (width + gap);
     const y = strip.y + Math.floor(index / columns) * height;
-    const label = gauge.wordings.find((one) => labelWidth(one, em) * 1.04 < width) ?? gauge.wordings.at(-1) ?? '';
+    const label = gauge.wordings.find(fits) ?? gauge.wordings.at(-1) ?? '';
     const description = `${boardText.broker(broker.id)}: ${gauge.wordings[0]}`;
     return { ...gauge, broker: broker.id, rect: { x, y, width, height }, label, description };
   });
@@ -179,7 +181,7 @@ function withRecordSize(panel: PanelScene | null): PanelScene | null {
 
 export function withResources(scene: StageScene, resources: Resources): ResourceScene {
   const { em } = scene.layout;
-  const height = DIVIDER_HEIGHT * scene.layout.em;
+  const height = DIVIDER_HEIGHT * em;
   const rows = scene.rows.map((row) => ({ ...row, replicas: row.replicas.map(withRecordSize) }));
   const dividers = rows.flatMap(({ card }, row) =>
     (resources[row]?.dividers ?? []).map((divider, index, all) => {
@@ -190,9 +192,10 @@ export function withResources(scene: StageScene, resources: Resources): Resource
   );
   const gauges = rows.flatMap((row, index) => placeGauges(resources[index]?.gauges ?? [], row, em));
   // A large message shows its size. If it is drawn in several columns, the one with records gets the label.
-  const messages = scene.messages.map((one) => {
-    const main = scene.messages.find(({ view, recordLabels }) => view === one.view && recordLabels.length > 0) ?? one;
-    return one.view.bytes && one === main ? { ...one, label: one.label || formatBytes(one.view.bytes) } : one;
+  const messages = scene.messages.map((message) => {
+    const { view, label } = message;
+    const labelCarrier = scene.messages.find((copy) => copy.view === view && copy.recordLabels.length > 0) ?? message;
+    return view.bytes && message === labelCarrier ? { ...message, label: label || formatBytes(view.bytes) } : message;
   });
   return { ...scene, rows, dividers, gauges, messages: dedupeLabels(messages) };
 }

@@ -1,5 +1,6 @@
 // The line above a replica's log, such as "follower · in sync · epoch 2": its role, and the details that follow it. Some details
 // appear only while the caption is about them (`hasSign`). `replica.named` means that the controller names it as the leader.
+// `replica.standing` compares the replica's own idea of its role with the controller's. `em` is the font size in px.
 
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
@@ -10,14 +11,17 @@ import { hasSign } from './subjects';
 
 /** The space around the line, in em. */
 const PADDING = 1.4;
+/** Text widths are estimates, so they are enlarged by these factors. */
+const SAFETY_FACTOR = { role: 1.15, line: 1.05 };
 
-/** If the role does not fit, the part after its comma is dropped. */
+/** The words for the replica's role. If they do not fit, the part after their comma is dropped. */
 export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
   if (replica.standing === 'leads') return text.leader;
   if (replica.standing === 'offline' && replica.named) return text.stillNamed;
   const hasMissedEpoch = replica.standing === 'believes-to-lead' && replica.named;
   const role = hasMissedEpoch ? text.leaderInOldEpoch(replica.leaderEpoch) : roleLabel(replica, broker);
-  return labelWidth(role, em, { bold: true }) * 1.15 + PADDING * em < rect.width ? role : role.replace(/,.*/, '');
+  const neededWidth = labelWidth(role, em, { bold: true }) * SAFETY_FACTOR.role + PADDING * em;
+  return neededWidth < rect.width ? role : role.replace(/,.*/, '');
 }
 
 function membershipDetails({ partition, replica }: PlacedReplica): string[] {
@@ -25,15 +29,15 @@ function membershipDetails({ partition, replica }: PlacedReplica): string[] {
   if (inElr) return [text.eligible];
   if (named) return [];
   if (membership === 'in' && role === 'offline') return [text.stillInIsr];
-  // For the leader it is joining until the controller's answer arrives.
+  // The controller has added the follower to the ISR, but the leader treats it as joining until the controller's answer arrives.
   if (membership === 'joining' && partition.isr.includes(broker)) return [text.joined, text.leaderUnaware];
   return [text.membership[membership]];
 }
 
-/** The most important first. */
+/** The details that may follow the role, the most important first. */
 export function roleDetailsOf(placed: PlacedReplica): string[] {
   const { frame, partition, replica, broker } = placed;
-  const slowLink = frame.board.links.find(({ from, to }) => from === broker.node && to === `b${partition.leader}`);
+  const linkToLeader = frame.board.links.find(({ from, to }) => from === broker.node && to === `b${partition.leader}`);
   return [
     replica.adding && boardText.adding,
     replica.removing && boardText.removing,
@@ -43,7 +47,7 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
     replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
     (frame.diskLayer || hasSign(frame, 'disks')) && boardText.flushedOffset(replica.flushed),
     broker.slowDisk > 0 && text.writeDelay(broker.slowDisk),
-    !frame.isFreePlay && slowLink?.delay !== undefined && text.linkDelay(slowLink.delay),
+    !frame.isFreePlay && linkToLeader?.delay !== undefined && text.linkDelay(linkToLeader.delay),
     replica.logStartOffset > 0 && text.logStart(replica.logStartOffset),
   ].filter((detail) => detail !== false);
 }
@@ -51,9 +55,9 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
 /** Joins as many of `details` as fit after the role. Earlier ones have priority. */
 export function fitRoleDetails(panel: PlacedReplica & { role: string; roleIndent: number }, details: string[]): string {
   const { rect, em, role, roleIndent } = panel;
-  const width = (rect.width - roleIndent - PADDING * smallFontSize(em)) / 1.05 - labelWidth(role, em, { bold: true });
-  return details.reduce((kept, one) => (labelWidth(`${kept} · ${one}`, em) <= width ? `${kept} · ${one}` : kept), '');
+  const lineWidth = (rect.width - roleIndent - PADDING * smallFontSize(em)) / SAFETY_FACTOR.line;
+  const fits = (line: string) => labelWidth(line, em) <= lineWidth - labelWidth(role, em, { bold: true });
+  return details.reduce((line, detail) => (fits(`${line} · ${detail}`) ? `${line} · ${detail}` : line), '');
 }
 
-/** The details that `fitRoleDetails` has joined. */
 export const splitRoleDetails = (joined: string): string[] => joined.split(' · ').slice(1);

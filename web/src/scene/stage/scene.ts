@@ -1,6 +1,6 @@
 // Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns, and
 // offsets run to the right. A panel is the box of one replica's log. A partition without room for panels is folded into a slim
-// column of tiles. `em` is the font size in px.
+// column of tiles. `em` is the font size in px. A sign is a kind of element that a caption is about, such as the ISR.
 
 import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
@@ -54,7 +54,7 @@ export interface StageScene extends BaseScene {
   arrows: ArrowScene[];
   messages: MessageScene[];
   waits: WaitScene[];
-  /** Says how long after a story's previous step this one stops. */
+  /** A label with the model time between the stops of the previous caption and this one. */
   elapsed: { rect: Rect; label: string } | null;
   /** The kinds of element that the caption highlights across the whole stage. */
   highlightedSigns: string[];
@@ -62,7 +62,7 @@ export interface StageScene extends BaseScene {
 
 const MIN_BUTTON_PX = 44;
 const MAX_STATE_LINES = 3;
-/** Shorter times between two steps are not mentioned. */
+/** Shorter times between two captions are not mentioned. */
 const MIN_ELAPSED_MICROS = 400_000;
 
 export function contentsOf(frame: Frame): StageContents {
@@ -82,11 +82,11 @@ export function composeStage<T extends ClientsScene>(
 ) {
   const partitionNames = partitionsOnStage(frame, layout.headings.length);
   const partitions = partitionViews(frame, partitionNames);
-  const withoutLog = partitionsOnStage(frame).filter((name) => !partitionNames.includes(name));
-  const folded = partitionViews(frame, withoutLog.slice(0, layout.rows[0]?.folded.length ?? 0));
+  const namesWithoutLog = partitionsOnStage(frame).filter((name) => !partitionNames.includes(name));
+  const folded = partitionViews(frame, namesWithoutLog.slice(0, layout.rows[0]?.folded.length ?? 0));
   const rows = brokersOnStage(frame).map((broker, row): RowScene => {
     const place = layout.rows[row] as RowPlace;
-    const replicaOf = ({ replicas }: PartitionView) => replicas.find((one) => one.broker === broker.id);
+    const replicaOf = ({ replicas }: PartitionView) => replicas.find((replica) => replica.broker === broker.id);
     const replicas = partitions.map((partition, column) => {
       const [replica, rect] = [replicaOf(partition), place.panels[column] as Rect];
       if (replica === undefined) return null;
@@ -124,9 +124,9 @@ export function composeStage<T extends ClientsScene>(
   };
 }
 
-/** Only a wide stage has room for it, above the producers. */
+/** The label of the time since the previous caption. Only a wide stage has room for it, above the producers. */
 function elapsedOf({ timeline, caption, board }: Frame, { shape, body, em }: StageLayout): StageScene['elapsed'] {
-  const stops = timeline.captions.map((one) => ({ ...captionStop(one), headline: one.headline }));
+  const stops = timeline.captions.map((entry) => ({ ...captionStop(entry), headline: entry.headline }));
   const index = stops.findIndex(
     ({ position, headline }) => position === board.position && headline === caption?.headline,
   );
@@ -143,14 +143,14 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
   const isWarning = leader === null || underMinIsr;
   const requirement = namesSetting(frame, 'min.insync.replicas') ? [text.needs(needed)] : [];
   const remarks = underMinIsr ? text.tooFew(needed) : requirement;
-  // From the longest to the shortest. An empty ISR has only one wording.
-  const wordings = text.isr(isr.toSorted((a, b) => a - b)).map((members, index, all) => {
+  // The wordings of the ISR and the remarks both run from the longest to the shortest, and are paired by index.
+  const wordings = text.isr(isr.toSorted((a, b) => a - b)).map((members, index, [, wordingIfEmpty]) => {
     const remark = leader === null ? boardText.noLeader : remarks[index];
-    return [isr.length === 0 ? all[1] : members, remark].filter(Boolean).join(' · ');
+    return [isr.length === 0 ? wordingIfEmpty : members, remark].filter(Boolean).join(' · ');
   });
   const paddingAndButton = (hiddenCount > 0 ? 5.5 : 2) * em;
   const freeWidth = rect.width - paddingAndButton - labelWidth(partition.name, em, { mono: true });
-  // If no wording fits beside the partition's name, there is none, unless it warns: then the name is shortened.
+  // If no wording fits beside the partition's name, the label is omitted. A warning stays, and the name is shortened instead.
   const isrLabel = wordings.find((label) => labelWidth(label, em) < freeWidth) ?? (isWarning ? wordings.at(-1) : '');
   // The first screen of free play stays calm: the ISR is listed once the user has acted.
   const isFirstScreen = frame.isFreePlay && !isWarning && !frame.timeline.acts.some(({ byHand }) => byHand);
@@ -165,15 +165,15 @@ export function verbFor(state: ProcessState): RowScene['verb'] {
 /** The text and the button below a broker's name, which has the rectangle `place`. */
 function brokerHeader(frame: Frame, broker: BrokerView, place: Rect, layout: StageLayout) {
   const { board, isFreePlay, canAct } = frame;
-  // Fetch arrows show the faults between brokers. Those on connections to other processes are described here.
+  // Fetch arrows show the faults between brokers. This text describes the faults to other processes, except for network splits.
   const faults = (['cut', 'held', 'slow'] as const).flatMap((state) => {
     const links = board.links.filter((link) => link.state === state && !link.split);
     const ends = links.flatMap(({ from, to }) => ([from, to].includes(broker.node) ? [from, to] : []));
-    const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
-    return others.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, others };
+    const peers = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
+    return peers.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, peers };
   });
   const withState = (labels: string[]) => [brokerStateLabel(broker), ...labels].filter(Boolean).join(', ');
-  const long = withState(faults.map(({ state, others }) => `${text.links[state]} ${others.map(nodeName).join(', ')}`));
+  const long = withState(faults.map(({ state, peers }) => `${text.links[state]} ${peers.map(nodeName).join(', ')}`));
   const brief = withState(faults.map(({ state }) => text.linksBriefly[state]));
   // From the longest to the shortest. The last is shown even if it does not fit.
   const wordings =

@@ -8,13 +8,13 @@ import type { Frame } from '../frame';
 import { clamp } from '../geometry';
 import { isHighlighted } from './subjects';
 
-/** Sorted by rack and id. Brokers without a rack come last. */
+/** The brokers, sorted by rack and id. Brokers without a rack come last. */
 export const brokersInOrder = ({ brokers }: Board): BrokerView[] => brokers.toSorted(byRack);
 
-/** Whether one broker's row is above another's. True if either does not exist. */
+/** Whether the row of broker `id` is above that of `otherId`. True if either broker does not exist. */
 export function isRowAbove({ brokers }: Board, id: number | null, otherId: number): boolean {
-  const [one, other] = [id, otherId].map((wanted) => brokers.find((broker) => broker.id === wanted));
-  return one === undefined || other === undefined || byRack(one, other) < 0;
+  const [upper, lower] = [id, otherId].map((wanted) => brokers.find((broker) => broker.id === wanted));
+  return upper === undefined || lower === undefined || byRack(upper, lower) < 0;
 }
 
 function byRack(a: BrokerView, b: BrokerView): number {
@@ -25,13 +25,14 @@ function byRack(a: BrokerView, b: BrokerView): number {
 
 /** The names of all partitions, internal ones last. The board of a large cluster lacks some, so the time line supplies them. */
 export function allPartitions({ board, timeline: { partitions } }: Frame): readonly string[] {
-  const all = board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
+  const isLargeCluster = board.topics.length > 0;
+  const all = isLargeCluster ? partitions : board.partitions.map(({ name }) => name);
   return all.some(isInternal) ? [...all.filter((name) => !isInternal(name)), ...all.filter(isInternal)] : all;
 }
 
 /**
- * Up to `count` partitions: those that the user picked or the caption mentions, and their neighbours. An internal partition is
- * shown only if picked or mentioned, in the last column.
+ * Up to `count` partitions: those that the user picked or the caption mentions (`frame.focus`), and their neighbours. An internal
+ * partition is shown only if picked or mentioned, in the last column.
  */
 export function partitionsOnStage(frame: Frame, count = MAX_STAGE_PARTITIONS): string[] {
   const all = allPartitions(frame);
@@ -40,14 +41,14 @@ export function partitionsOnStage(frame: Frame, count = MAX_STAGE_PARTITIONS): s
   const wanted = picked.length === count ? picked : [...picked, ...frame.focus.filter((name) => all.includes(name))];
   const ordinary = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
   const internal = wanted.filter((name) => !ordinary.includes(name)).slice(0, 1);
-  const columns = count - internal.length;
-  if (columns === 0) return internal;
+  const ordinaryCount = count - internal.length;
+  if (ordinaryCount === 0) return internal;
   const wantedIndexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
-  // Neighbours fill the remaining columns. They come from the page (group of `columns`) with the first wanted partition.
+  // Neighbours fill the remaining columns. They come from the page (group of `ordinaryCount`) with the first wanted partition.
   const [firstWanted = 0] = wantedIndexes;
-  const pageStart = clamp(firstWanted - (firstWanted % columns), 0, ordinary.length - columns);
-  const neighbours = Array.from({ length: columns }, (_, column) => pageStart + column);
-  const chosen = [...new Set([...wantedIndexes, ...neighbours])].slice(0, columns).sort((a, b) => a - b);
+  const pageStart = clamp(firstWanted - (firstWanted % ordinaryCount), 0, ordinary.length - ordinaryCount);
+  const neighbours = Array.from({ length: ordinaryCount }, (_, column) => pageStart + column);
+  const chosen = [...new Set([...wantedIndexes, ...neighbours])].slice(0, ordinaryCount).sort((a, b) => a - b);
   return [...chosen.flatMap((index) => ordinary[index] ?? []), ...internal];
 }
 

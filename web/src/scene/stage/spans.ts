@@ -25,6 +25,8 @@ export interface SpanScene extends Pick<OffsetRange, 'kind' | 'label'> {
 }
 
 const EDGE_GAP_PX = 4;
+/** The height that the role and a line of labels need above the cells, in multiples of the small font size. */
+const TWO_LINES = 3.1;
 /** The width of the high watermark's flag as a share of a cell's height, as in rows.css. */
 const FLAG_WIDTH = 0.27;
 
@@ -33,8 +35,8 @@ function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof 
   const records = kind === 'lost' ? (partition.lost ?? []) : replica.records.filter(({ mark }) => mark === kind);
   const runs: Pick<RecordView, 'name' | 'offset'>[][] = [];
   for (const record of records) {
-    const last = runs.at(-1);
-    if (last?.some(({ offset }) => record.offset <= offset + 1)) last.push(record);
+    const currentRun = runs.at(-1);
+    if (currentRun?.some(({ offset }) => record.offset <= offset + 1)) currentRun.push(record);
     else runs.push([record]);
   }
   return runs.map((run) => {
@@ -51,7 +53,7 @@ function rangesOf(placed: PlacedReplica): OffsetRange[] {
   const ranges = faultKinds.flatMap((kind) => faultyRanges(placed, kind));
   const [slowest] = consumerPositionsOn(frame.board, partition, replica).sort((a, b) => a.position - b.position);
   const lag = slowest && highWatermark !== null ? highWatermark - slowest.position : 0;
-  // The label of an open transaction (`holder`) needs the same space.
+  // The lag is omitted while an open transaction holds back the last stable offset (`holder`), whose label needs the space.
   if (slowest && lag > 0 && replica.holder === undefined)
     ranges.push({
       kind: 'lag',
@@ -64,7 +66,6 @@ function rangesOf(placed: PlacedReplica): OffsetRange[] {
   return ranges;
 }
 
-/** Places the brackets of one replica and their labels. */
 export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow: boolean }): SpanScene[] {
   const { frame, em, partition, replica, grid, rect: panel } = placed;
   const isAbove = (broker: number | null) => isRowAbove(frame.board, broker, replica.broker);
@@ -72,12 +73,12 @@ export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow:
   const followersAbove = partition.replicas.filter(({ broker, role }) => role === 'follower' && isAbove(broker));
   const maxX = Math.min(
     right(panel) - EDGE_GAP_PX,
-    ...followersAbove.map((one) => grid.xOf(one.logEndOffset) + em / 2),
+    ...followersAbove.map((follower) => grid.xOf(follower.logEndOffset) + em / 2),
   );
   const flagX = grid.xOf(replica.highWatermark ?? 0);
-  const takenAbove = [{ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight }];
-  const [hasLineAbove, gap] = [grid.cellsTop >= 3.1 * smallFontSize(em), 0.3 * em];
-  // The space below a follower's log may hold an arrow to a leader further down, or the controls of free play.
+  const occupiedRangesAbove = [{ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight }];
+  const [hasLineAbove, gap] = [grid.cellsTop >= TWO_LINES * smallFontSize(em), 0.3 * em];
+  // The label for `behind` may go right of the log, unless an arrow to a leader further down or free play's controls are there.
   const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader);
   return rangesOf(placed).map(({ kind, label, from, to }) => {
     const x = grid.xOf(from);
@@ -91,11 +92,11 @@ export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow:
     }
     const centred = x + (width - textWidth) / 2;
     const rightAligned = Math.min(x + width, maxX) - textWidth - 1;
-    const candidates = [centred, rightAligned, ...takenAbove.map(({ end }) => end + 2), x - textWidth - 1];
+    const candidates = [centred, rightAligned, ...occupiedRangesAbove.map(({ end }) => end + 2), x - textWidth - 1];
     const isFree = (left: number) =>
-      left + textWidth <= maxX && takenAbove.every(({ start, end }) => left > end || left + textWidth < start);
+      left + textWidth <= maxX && occupiedRangesAbove.every(({ start, end }) => left > end || left + textWidth < start);
     const labelX = hasLineAbove ? firstInPanel(candidates.filter(isFree)) : null;
-    if (labelX !== null) takenAbove.push({ start: labelX - gap, end: labelX + textWidth + gap });
+    if (labelX !== null) occupiedRangesAbove.push({ start: labelX - gap, end: labelX + textWidth + gap });
     return { kind, label, x, width, labelX };
   });
 }

@@ -1,5 +1,5 @@
-// Looks up what the caption is about: its subjects. The stage highlights them, and draws some only when they are named. A sign is
-// a subject that is a kind of element, such as epochs or racks (see docs/stories.md).
+// Looks up what the caption is about: its subjects. The stage highlights them, and draws some only when the caption is about them.
+// A sign is a subject that is a kind of element, such as epochs or racks (see docs/stories.md).
 
 import type { RackView, SignName } from '../../engine/view';
 import type { Frame } from '../frame';
@@ -14,13 +14,14 @@ export const runHasSign = ({ timeline }: Frame, sign: SignName): boolean =>
 export const namesSetting = ({ caption, isFreePlay }: Frame, setting: string): boolean =>
   !isFreePlay && `${caption?.headline} ${caption?.text}`.includes(setting);
 
+/** Whether the caption mentions a process, given by its node name such as `b1`. */
 export const isHighlighted = ({ caption, focus }: Frame, node: string): boolean =>
   focus.includes(node) || (caption?.subjects.processes.includes(node) ?? false);
 
 /** Matches a story line that acts on a rack, unlike those that only put brokers into racks. */
 const ACT_ON_RACK = /^(?!cluster|add-broker).* rack[=:]/;
 
-/** The racks to draw. If each is a single broker, a story hides them except where its caption or one of its acts is about racks. */
+/** The racks to draw. Racks of one broker each are hidden in a run with captions, unless the caption or an act is about racks. */
 export function racksOnStage(frame: Frame): RackView[] {
   const { racks = [] } = frame.board;
   const { captions, acts } = frame.timeline;

@@ -24,7 +24,7 @@ export interface WaitScene extends Point {
   description: string;
 }
 
-/** In em: the space above a panel's cells beyond which a produce ring gets a label, or on a narrow stage moves up. */
+/** With more than this many em above the cells, a produce ring may get a label. On a narrow stage it also moves up. */
 const ROOMY_TOP = 2.6;
 /** As fractions of a cell's height: the outermost fetch ring's radius, and the range over which the inner rings shrink. */
 const [OUTER_FETCH_RADIUS, FETCH_RADIUS_RANGE] = [0.34, 0.26];
@@ -45,7 +45,7 @@ const fitsAt = (label: string, x: number, { rect, em }: PanelScene) => x + label
 function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, panel: PanelScene): WaitScene[] {
   const { partition, broker, replica, grid } = panel;
   const requests = board.parked.flatMap((parked) => {
-    const part = parked.parts.find((one) => one.partition === partition.name);
+    const part = parked.parts.find((part) => part.partition === partition.name);
     return part && parked.broker === broker.id && parked.kind !== 'consumer-fetch' ? { ...parked, ...part } : [];
   });
   const fetches = requests.filter(({ kind }) => kind === 'fetch');
@@ -59,8 +59,8 @@ function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, p
   return requests.map((request): WaitScene => {
     const { key, since, until, from, kind, offset } = request;
     const cell = cellRect(panel, offset);
-    const parked = boardText.parkedDescription(nodeName(from), broker.id, boardText.parkedRequest(kind, offset));
-    const description = `${parked}, ${boardText.timeLeft(until - board.time)}`;
+    const parkedText = boardText.parkedDescription(nodeName(from), broker.id, boardText.parkedRequest(kind, offset));
+    const description = `${parkedText}, ${boardText.timeLeft(until - board.time)}`;
     const wait = {
       key: `${key}|${partition.name}`,
       entity: { kind: 'parked', key } as const,
@@ -69,10 +69,10 @@ function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, p
       description,
     };
     if (kind === 'produce') {
-      // Anywhere else the label would cover records or fetch rings.
+      // Only a lone ring at the end of the log gets a label. Anywhere else the label would cover records or fetch rings.
       const isAloneAtLogEnd = fetches.length === 0 && grid.xOf(replica.logEndOffset) === cell.x;
       const label = isAloneAtLogEnd && hasRoomyTop && fitsAt(text.ackWaits, cell.x, panel) ? text.ackWaits : '';
-      // In a small cell the ring would cover the record's name.
+      // The cells of a narrow stage are small, so the ring moves up to keep the record's name visible.
       const y = cell.y + (shape === 'narrow' && hasRoomyTop ? 0 : 0.2 * em);
       return { ...wait, kind, x: cell.x - 0.3 * em, y, radius: 0.4 * em, label };
     }
@@ -88,7 +88,7 @@ function timerRingIn({ frame: { board }, panels }: BaseScene, panel: PanelScene)
   const { broker, replica, partition } = panel;
   const session = sessionCountdown(board, broker);
   const countdown = session ?? lagCountdown(board, replica);
-  if (countdown === null || (session && panels.find((one) => one.broker === broker) !== panel)) return [];
+  if (countdown === null || (session && panels.find((peer) => peer.broker === broker) !== panel)) return [];
   const label = session ? text.session : text.lagTime;
   const entity = { kind: 'replica', partition: partition.name, broker: broker.id } as const;
   const description = `${boardText.broker(broker.id)}: ${label} ${text.seconds(countdown.until - board.time)}`;
@@ -101,6 +101,7 @@ function placeTimer(panel: PanelScene, label: string): Pick<WaitScene, 'x' | 'y'
   const { replica, grid, rect, em } = panel;
   const cell = cellRect(panel, replica.logEndOffset);
   const widestLabel = `${label} ${WIDEST_SECONDS}`;
+  // The timer follows an offline replica's truncated records, or else `detourX`, where the arrows pass.
   const logEndX = replica.role === 'offline' ? cell.x + panel.truncatedRecords.length * cell.width : grid.detourX;
   const afterLog = { x: logEndX + 1.7 * em, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) };
   if (fitsAt(widestLabel, afterLog.x + em, panel)) return { ...afterLog, label };

@@ -16,7 +16,7 @@ import { type Frame, frameOf, viewportOf } from '../../scene/frame';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import type { Shot } from './picture';
 
-/** A `Mark` is a place in a run: a position and a time (µs). */
+/** A `Mark` is a place in a run: a position and a time (µs). A still is a single picture, as opposed to an animation. */
 export type Interval = Record<'from' | 'to', Mark>;
 
 /** Shows one run, or two side by side. */
@@ -36,8 +36,9 @@ const RECORDS_PER_LOG = 32;
 const MAX_SAMPLES = 100;
 
 /**
- * A board has only the records that a viewport asks for, and it takes a board to know which logs are on the stage. So if the
- * first frame needs another viewport, this updates `owner.viewport`, which `makeFrame` must use, and makes the frame again.
+ * Makes a frame (the input of drawing) that has the records of every log on the stage. A viewport tells the engine which records
+ * to put into a board, but only a board shows which logs are on the stage. So this makes a first frame, and if that needs other
+ * records, it updates `owner.viewport`, which `makeFrame` must use, and makes the frame again.
  */
 export function frameWithRecords(owner: { viewport: Viewport }, makeFrame: () => Frame): Frame {
   const frame = makeFrame();
@@ -57,7 +58,7 @@ export function positionBefore(run: Run, time: number): number {
 
 /** Capturing seeks the run's session, so pass a fork if the run is on screen. */
 export class RunCamera implements Camera {
-  /** Where the page's playback ends: an idle tail is left out. */
+  /** Where the page's playback ends, which leaves out any idle time at the end of the run. */
   readonly endOfPlay: Mark;
   readonly #presenter: Presenter;
 
@@ -75,9 +76,9 @@ export class RunCamera implements Camera {
 
   /** The interval starts before the events at the time `from`, or at the caption with that time if there is one. */
   interval(from: number, to: number): Interval {
-    const first =
+    const firstPosition =
       this.run.timeline.captions.find(({ time }) => time === from)?.position ?? positionBefore(this.run, from);
-    return { from: { position: first, time: from }, to: { position: this.run.positionAtTime(to), time: to } };
+    return { from: { position: firstPosition, time: from }, to: { position: this.run.positionAtTime(to), time: to } };
   }
 
   planUpTo(end: Mark | null): PlaybackPlan {
@@ -89,7 +90,7 @@ export class RunCamera implements Camera {
     return this.run.positionAt(time, minPosition, maxPosition);
   }
 
-  /** One place for each caption: where a story step stops, or where a sentence about the user's act first appears. */
+  /** One place for each caption: where playback stops for a story's caption, or where a sentence about the user's act first appears. */
   stills({ from, to }: Interval, maxCount: number): Mark[] {
     const { timeline } = this.run;
     const isWithin = ({ position }: Mark) => position >= from.position && position <= to.position;
@@ -116,7 +117,7 @@ export class RunCamera implements Camera {
       return frameOf(presenter.state, presenter.state.shown as ShownRun);
     });
     const isHere = ({ position, time }: Mark) => position === place.position && time === place.time;
-    // Playback rests where a story step stops.
+    // Nothing moves where playback stops for a caption.
     const animates = isPlaying && !this.run.timeline.captions.map(captionStop).some(isHere);
     const panes = [{ frame: { ...frame, animates }, hasOverview: hasOverview(presenter.state) }];
     return { story: this.storyTitle, caption: frame.caption, panes };

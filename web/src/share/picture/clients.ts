@@ -7,7 +7,7 @@ import { chipWidth, RECORD_LINE_HEIGHT, type RecordLine } from '../../scene/stag
 import { drawProcessLabel } from './figures';
 import { HIGHLIGHT, type Pen } from './pen';
 
-/** As multiples of the small text: a chip's height, and the space between chips. */
+/** As multiples of `pen.small`, the small font size: a chip's height, and the space between chips. */
 const [CHIP_SIZE, CHIP_GAP] = [1.5, 0.2];
 
 /** On a wide stage, clients stand beside the brokers. Otherwise they stand below them, with producers left and consumers right. */
@@ -15,15 +15,15 @@ export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean):
   const { kind, name, lines, recordLines = [], rect, isHighlighted, variant = '' } = client;
   const [isGroupMember, isDown] = [variant.startsWith('member'), variant.endsWith('down')];
   const colour = isDown ? 'warning' : 'quiet';
-  const [ownLines, afterName] = isWideStage ? [lines, ''] : [[], ` ${lines.join(' · ')}`];
+  const [linesBelowName, afterName] = isWideStage ? [lines, ''] : [[], ` ${lines.join(' · ')}`];
   const nameLine = { text: name, colour: 'ink', bold: true, suffix: { text: afterName, colour } };
   const drawContent = (pen: Pen, { x, y }: Point) => {
     const area = { x, y, width: rect.width - pen.gap };
-    const textBottom = pen.lines(area, [nameLine, ...ownLines.map((text) => ({ text, colour }))]);
+    const textBottom = pen.lines(area, [nameLine, ...linesBelowName.map((text) => ({ text, colour }))]);
     for (const [index, line] of recordLines.entries())
       drawRecordLine(pen, line, { x, y: textBottom + (index + 0.5) * RECORD_LINE_HEIGHT * pen.small });
   };
-  const content = pen.measure((spare) => drawContent(spare, rect));
+  const content = pen.measure((measuringPen) => drawContent(measuringPen, rect));
   const width = isWideStage ? rect.width : Math.min(rect.width, content.width + 2 * pen.gap);
   const height = content.height + (isWideStage ? pen.padding : pen.gap);
   const box = isGroupMember ? rect : { ...rect, x: kind === 'consumer' ? right(rect) - width : rect.x, width, height };
@@ -32,7 +32,7 @@ export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean):
   drawContent(pen, { x: box.x + pen.gap, y: middle(box).y - content.height / 2 });
 }
 
-/** The scene gives a controller `lines` only if it is not running. It then extends beyond its `rect` on both sides. */
+/** The scene gives a controller `lines` only if it is not running. To fit them, the label then extends beyond `rect` on both sides. */
 export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: ClientScene): void {
   const nameLine = { text: name, size: pen.small, suffix: { text: ` ${lines.join(' ')}`, colour: 'warning' } };
   const process = { name: nameLine, isRunning: lines.length === 0, isHighlighted, outline: 'wire' };
@@ -46,8 +46,8 @@ function drawRecordLine(pen: Pen, { records, label, isWarning, ellipsis }: Recor
   if (ellipsis === 'before') x += pen.text('…', { x, y }, labelStyle);
   for (const { shortName: text = '', epochColor, mark, isDone } of records) {
     const isGone = mark === 'lost' || mark === 'missed';
-    const epoch = epochColor === null ? 'quiet' : `epoch-${epochColor}`;
-    const [stroke, fill] = isGone ? ['error'] : [epoch, isDone ? epoch : undefined];
+    const epochToken = epochColor === null ? 'quiet' : `epoch-${epochColor}`;
+    const [stroke, fill] = isGone ? ['error'] : [epochToken, isDone ? epochToken : undefined];
     const width = chipWidth(text, pen.small) - CHIP_GAP * pen.small;
     const style = { stroke, fill, strokeWidth: 1.5, dashed: isGone, colour: fill ? 'on-epoch' : stroke };
     pen.badge({ x, y: y - height / 2, width, height }, 'chip', style, { text, mono: true, bold: true });

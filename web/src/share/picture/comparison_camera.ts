@@ -1,5 +1,5 @@
 // Captures the two runs of *What if …?* side by side for export. They number their steps differently, so on their shared time
-// line the time (µs) serves as the position.
+// line the time (µs) serves as the position. A side is one run, a pane is its picture, and a shot is both panes at one time.
 
 import { emptyViewport } from '../../engine/viewport';
 import { type Comparison, markAt } from '../../model/comparison';
@@ -13,11 +13,11 @@ export function comparisonCamera(comparison: Comparison, pageState: State, story
   const { headline, summary, differenceTime } = comparison.report;
   const sides = comparison.report.sides.map((side) => ({ ...side, viewport: emptyViewport }));
   // The selection and the playback of the single run do not apply to a comparison.
-  const neutral = { selected: null, skipping: null, isOpenedAtSetup: false };
-  const state: State = { ...pageState, ...neutral, openPartition: comparison.partition };
+  const clearedFields = { selected: null, skipping: null, isOpenedAtSetup: false };
+  const state: State = { ...pageState, ...clearedFields, openPartition: comparison.partition };
   const paneAt = (time: number, side: (typeof sides)[number], animates: boolean) => {
-    const shownNow = () => comparison.shownAt(sides.indexOf(side), time, side.viewport, state.shown as ShownRun);
-    const frame = { ...frameWithRecords(side, () => frameOf(state, shownNow())), animates };
+    const sideAtTime = () => comparison.shownAt(sides.indexOf(side), time, side.viewport, state.shown as ShownRun);
+    const frame = { ...frameWithRecords(side, () => frameOf(state, sideAtTime())), animates };
     const label = { headline: say(side.label), text: pictureWords.outcome(say(side.outcome)), isWarning: side.harmed };
     return { frame, hasOverview: false, label };
   };

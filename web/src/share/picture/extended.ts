@@ -1,5 +1,6 @@
 // Draws the parts of an exported picture that only some clusters have: the controller quorum, consumer groups, labelled offsets,
-// racks and gauges. The styles mirror the CSS in render/stage.
+// racks and gauges. The styles mirror the CSS in render/stage. `pen.box` and `pen.badge` take a named corner radius, such as
+// `card`. Colours have the page's names: `epoch-2` is the third epoch colour, and `epoch-2 8% card` mixes it into `card`.
 
 import { bottom, middle, right, sum } from '../../scene/geometry';
 import type { GroupScene } from '../../scene/stage/extended/groups';
@@ -22,7 +23,7 @@ export function drawQuorum(pen: Pen, { heading, voters, placement }: QuorumScene
   for (const voter of voters) drawVoter(pen, voter, placement);
 }
 
-/** The placement `quiet` shows only the controllers' names, and `within` puts each into the card of its combined broker. */
+/** A voter is a controller of the quorum. The placement `quiet` shows only the controllers' names, and `within` puts each into the card of its combined broker. */
 function voterCardStyle(voter: VoterScene, placement: QuorumScene['placement']): ShapeStyle {
   const epoch = `epoch-${voter.epochColor}`;
   const claimsLeadership = ['leader', 'candidate', 'prospective'].includes(voter.member.role ?? '');
@@ -63,7 +64,7 @@ export function drawGroup(pen: Pen, { card, head, title, lag, status, isWarning 
   pen.lines(area, lines);
 }
 
-/** A mark labels an offset, such as a consumer's position. The stems, which lead to the offsets, come first, so that labels cover them. */
+/** A mark labels an offset, such as a consumer's position. Its stem is a line to that offset. Stems are drawn first, below all labels. */
 export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
   for (const { kind, stem } of marks) {
     if (stem === null) continue;

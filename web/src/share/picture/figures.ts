@@ -1,4 +1,5 @@
 // The figures that brokers and controllers have in common in an exported picture. The styles mirror render/stage/rows.css.
+// Colours have the page's names, such as `ink` and `wire`, and `epoch-0 14% paper` is a mix. A cell is the box of one record.
 
 import { middle, type Rect } from '../../scene/geometry';
 import type { RecordState } from '../../scene/replica';
@@ -8,7 +9,7 @@ export const DOWN_CARD = { stroke: 'wire', strokeWidth: 1.5, dashed: true };
 /** The style of a record that is lost or will be truncated. */
 export const DOOMED_RECORD = { fill: 'card', stroke: 'error', strokeWidth: 2, dashed: true, colour: 'error' };
 const HATCH_SPACING_PX = 14;
-/** A flag rises above its cell by a share of the cell's height. Its triangle's size is a multiple of that rise. */
+/** A flag rises above its cell by a share of the cell's height. Its triangle's width and height are multiples of that rise. */
 export const [FLAG_RISE, FLAG_WIDTH, FLAG_HEIGHT] = [0.2, 1.4, 1.1];
 
 type Process = { name: TextLine; isRunning: boolean; isHighlighted: boolean; outline?: string };

@@ -11,17 +11,16 @@ const roundNumber = (digits: string) => String(Math.round(100 * Number(digits)) 
 
 /** Attributes that are null are left out. Numbers in the others, also in paths and transforms, are rounded to two decimals. */
 export function element(name: string, attributes: Attributes, ...children: (Markup | string)[]): Markup {
-  const written = Object.entries(attributes)
+  const attributeText = Object.entries(attributes)
     .filter(([, value]) => value !== null)
     .map(([key, value]) => ` ${key}="${escapeMarkup(String(value).replace(FRACTION, roundNumber))}"`)
     .join('');
-  const inside = children.map((child) => (typeof child === 'string' ? escapeMarkup(child) : child.markup)).join('');
-  return { markup: inside === '' ? `<${name}${written}/>` : `<${name}${written}>${inside}</${name}>` };
+  const content = children.map((child) => (typeof child === 'string' ? escapeMarkup(child) : child.markup)).join('');
+  return { markup: content === '' ? `<${name}${attributeText}/>` : `<${name}${attributeText}>${content}</${name}>` };
 }
 
 const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 
-/** Escapes a string for text or attribute values in XML and HTML. */
 export function escapeMarkup(text: string): string {
   return replaceUnsafeCharacters(text).replace(/[&<>"']/g, (letter) => entities[letter] as string);
 }

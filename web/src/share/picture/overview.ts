@@ -16,19 +16,20 @@ const TOPIC_STYLE = { size: FONT_SIZE, colour: 'ink', bold: true, mono: true };
 /** The part of the overview's row at `y` that begins at `x`. */
 const rowPart = (x: number, y: number, width: number): Rect => ({ x, y, width, height: ROW_HEIGHT });
 
-/** Returns the height in px. */
+/** Draws each topic's name, summary and health map. Returns the height in px. */
 export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): number {
   const cellsPerLine = Math.floor(width / MAP_CELL);
   let y = 0;
   for (const topic of topics) {
-    // The paths of the partitions that are healthy (w), under-replicated (u), under min ISR (m) and without a leader (n).
-    const { w, u, m, n } = healthMapPaths(topic, cellsPerLine, MAP_CELL);
+    const paths = healthMapPaths(topic, cellsPerLine, MAP_CELL);
+    const { w: healthy, u: underReplicated, m: underMinIsr, n: leaderless } = paths;
     pen.text(topic.name, rowPart(0, y, width / 2), TOPIC_STYLE);
     pen.text(overviewText.topicSummary(topic), rowPart(width / 2, y, width / 2), { anchor: 'end', size: FONT_SIZE });
     const transform = translation({ x: 0, y: y + ROW_HEIGHT });
-    pen.path(w, { fill: 'epoch-0', opacity: 0.3 }, { transform });
-    pen.path(u + m, { fill: 'warning', stroke: 'warning' }, { transform, 'fill-rule': 'evenodd' });
-    pen.path(n, { stroke: 'error', strokeWidth: 2 }, { transform });
+    const degraded = underReplicated + underMinIsr;
+    pen.path(healthy, { fill: 'epoch-0', opacity: 0.3 }, { transform });
+    pen.path(degraded, { fill: 'warning', stroke: 'warning' }, { transform, 'fill-rule': 'evenodd' });
+    pen.path(leaderless, { stroke: 'error', strokeWidth: 2 }, { transform });
     y += ROW_HEIGHT + Math.ceil(topic.health.length / cellsPerLine) * MAP_CELL + MAP_GAP;
   }
   return y;
@@ -36,8 +37,8 @@ export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): numb
 
 /** Draws a row of topic names, a row of partition numbers, and a row of tiles for each broker. Returns the height in px. */
 export function drawTileGrid(pen: Pen, board: Board, width: number): number {
-  const allPartitions = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
-  const { columns, topics, rows } = overviewScene(board, allPartitions);
+  const unfilteredView = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
+  const { columns, topics, rows } = overviewScene(board, unfilteredView);
   const columnWidth = Math.min(MAX_COLUMN_WIDTH, (width - NAMES_WIDTH) / Math.max(1, columns.length));
   const cell = (column: number, y: number, span = 1) =>
     rowPart(NAMES_WIDTH + column * columnWidth, y, span * columnWidth);

@@ -22,8 +22,8 @@ export const rgbOf = (hex: string) => [1, 3, 5].map((start) => Number.parseInt(h
 
 /** Mixes two colours as `color-mix(in srgb, …)` does. */
 function mix(colour: string, percent: number, background: string): string {
-  const below = rgbOf(background);
-  const channels = rgbOf(colour).map((value, i) => (value * percent + (below[i] ?? 0) * (100 - percent)) / 100);
+  const backgroundRgb = rgbOf(background);
+  const channels = rgbOf(colour).map((value, i) => (value * percent + (backgroundRgb[i] ?? 0) * (100 - percent)) / 100);
   return `#${channels.map((value) => Math.round(value).toString(16).padStart(2, '0')).join('')}`;
 }
 

@@ -9,7 +9,7 @@ import { type FontStyle, measureText, truncate } from './text';
 
 /** The background of what the caption mentions. */
 export const HIGHLIGHT = 'accent 16% paper';
-/** As multiples of the font size: the distance between lines, the height of the letters, and from their middle to the baseline. */
+/** As multiples of the font size: the line spacing, the letters' height, and the distance from their middle to the baseline. */
 export const [LINE_HEIGHT, TEXT_HEIGHT, BASELINE] = [1.3, 1.2, 0.35];
 /** The share of a badge's height that its text may fill. */
 const BADGE_TEXT_SHARE = 0.8;
@@ -50,9 +50,9 @@ export class Pen {
   readonly shapes: Markup[] = [];
   /** The areas that a message in a still picture must not cover. */
   readonly occupied: Rect[] = [];
-  /** The size of most text. `em` is the larger size, of names. */
+  /** The font size of most text. Names are in the larger size `em`. */
   readonly small: number;
-  /** The space between neighbouring things, and between a card's edge and its content. */
+  /** `gap` is the space between neighbouring things, and `padding` that between a card's edge and its content. */
   readonly gap: number;
   readonly padding: number;
 
@@ -65,7 +65,6 @@ export class Pen {
     this.padding = 0.8 * this.small;
   }
 
-  /** Adds any SVG shape. */
   shape(name: string, geometry: Attributes, { fill, stroke, strokeWidth = 1, dashed, opacity }: ShapeStyle): void {
     const outline = stroke && { stroke: hexColour(stroke, this.theme), 'stroke-width': strokeWidth };
     const paint = { fill: fill ? hexColour(fill, this.theme) : 'none', 'fill-opacity': opacity ?? null, ...outline };
@@ -94,9 +93,9 @@ export class Pen {
 
   /** The box around the text and badges that `draw` would add. Nothing is drawn. */
   measure(draw: (pen: Pen) => void): Rect {
-    const spare = new Pen(this.theme, this.em);
-    draw(spare);
-    const rects = spare.occupied;
+    const measuringPen = new Pen(this.theme, this.em);
+    draw(measuringPen);
+    const rects = measuringPen.occupied;
     const [x, y] = [Math.min(...rects.map(({ x }) => x)), Math.min(...rects.map(({ y }) => y))];
     return { x, y, width: Math.max(...rects.map(right)) - x, height: Math.max(...rects.map(bottom)) - y };
   }
@@ -137,10 +136,10 @@ export class Pen {
   /** Draws a badge: a box with lines of text in its middle. `style` applies to both. The lines move closer together in a low box. */
   badge(rect: Rect, corners: Corners, style: ShapeStyle & TextStyle, ...lines: TextLine[]): void {
     const centred = lines.filter(({ text }) => text).map((line): TextLine => ({ ...style, ...line, anchor: 'middle' }));
-    const sizes = sum(centred.map(({ size = this.small }) => size));
-    const lineHeight = Math.max(1, Math.min(LINE_HEIGHT, (BADGE_TEXT_SHARE * rect.height) / sizes));
+    const totalFontSize = sum(centred.map(({ size = this.small }) => size));
+    const lineHeight = Math.max(1, Math.min(LINE_HEIGHT, (BADGE_TEXT_SHARE * rect.height) / totalFontSize));
     this.box(rect, corners, style);
-    this.lines({ x: middle(rect).x, y: middle(rect).y - (lineHeight * sizes) / 2 }, centred, lineHeight);
+    this.lines({ x: middle(rect).x, y: middle(rect).y - (lineHeight * totalFontSize) / 2 }, centred, lineHeight);
     this.occupied.push(rect);
   }
 }

@@ -1,5 +1,5 @@
 // Renders moments of a run as a self-contained SVG: caption, overview, stage, and a description for screen readers. The SVG has
-// no style sheet, script, id or external reference. Lengths are in px.
+// no style sheet, script, id or external reference. The overview is a grid of all partitions above the stage. Lengths are in px.
 
 import type { Frame } from '../../scene/frame';
 import { pictureWords } from '../../text/picture';
@@ -31,7 +31,7 @@ export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number)
   const usualWidth = isComparison ? COMPARED_PANE_WIDTH : largest(panes, ({ frame }) => stageWidth(frame));
   const paneWidth = requestedPaneWidth ?? usualWidth;
   const width = isComparison ? 2 * paneWidth + PANE_GAP : paneWidth;
-  // The parts are drawn with spare pens, to learn their heights.
+  // The parts are drawn with throwaway pens, only to learn their heights.
   const caption = largest(shots, (shot) => drawHeading(new Pen('light'), 'caption', shot.caption, width));
   const paneHeader = largest(panes, (pane) => drawPaneHeader(new Pen('light'), pane, paneWidth));
   return { paneWidth, width, caption, paneHeader, stage: largest(panes, ({ frame }) => stageHeight(frame, paneWidth)) };
@@ -59,7 +59,7 @@ export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = comm
 function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: ReturnType<typeof commonSizes>) {
   const [{ width, paneWidth }, stageTop] = [sizes, sizes.caption + sizes.paneHeader];
   drawHeading(pen, 'caption', caption, width);
-  const aboutPanes = panes.flatMap((pane, column) => {
+  const paneSentences = panes.flatMap((pane, column) => {
     const [{ frame, hasOverview, label }, x] = [pane, column * (paneWidth + PANE_GAP)];
     pen.group(translation({ x, y: sizes.caption }), () => drawPaneHeader(pen, pane, paneWidth));
     const aboutStage = pen.group(translation({ x, y: stageTop }), () => drawStage(pen, frame, paneWidth, sizes.stage));
@@ -70,7 +70,7 @@ function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: R
   const title = truncate(story, MAX_TITLE_SHARE * width, FONT_SIZES.footer);
   pen.text(pictureWords.footer(title, panes[0]?.frame.time ?? 0), footer, { anchor: 'end', size: FONT_SIZES.footer });
   pen.text(note, footer, { colour: 'accent' });
-  return [caption?.headline, caption?.text, ...aboutPanes];
+  return [caption?.headline, caption?.text, ...paneSentences];
 }
 
 /** Draws what is above a stage, which is the overview or a comparison's label, and returns its height. */

@@ -12,7 +12,7 @@ import { commonSizes, type Picture, renderPicture, type Shot } from './picture';
 /** Safari cannot draw a canvas above the PNG limit. */
 const [MAX_PNG_PIXELS, MAX_GIF_PIXELS] = [16e6, 4e6];
 
-/** The share of a GIF's progress bar that capturing its shots takes. The rest is for encoding. */
+/** The share of a GIF's progress bar that capturing its shots (the moments to draw) takes. The rest is for encoding. */
 const CAPTURE_SHARE = 0.1;
 
 function checkSize({ width, height }: Picture, maxPixels: number): void {
@@ -22,12 +22,12 @@ function checkSize({ width, height }: Picture, maxPixels: number): void {
 /** Twice the size of the SVG, for dense screens, unless that is too large. */
 export function pngScale(picture: Picture): number {
   checkSize(picture, MAX_PNG_PIXELS);
-  return 4 * picture.width * picture.height > MAX_PNG_PIXELS ? 1 : 2;
+  return 2 * picture.width * (2 * picture.height) > MAX_PNG_PIXELS ? 1 : 2;
 }
 
 export interface GifOptions {
   theme: Theme;
-  /** Of the stage, in px. */
+  /** The stage's width in px. */
   width?: number | undefined;
   /** Returns the picture's pixels as RGBA, row by row. */
   rasterise(picture: Picture): Promise<Uint8Array | Uint8ClampedArray>;
@@ -49,7 +49,7 @@ export async function encodeGif({ count, shotAt }: AnimationFrames, options: Gif
   checkSize(next, MAX_GIF_PIXELS);
   for (let index = 0; index < count; ) {
     const [picture, first] = [next, index];
-    // Identical frames are written as one, which is shown for longer.
+    // Advances to the next frame that differs. The identical ones before it are written as one, which is shown for longer.
     while (next.svg === picture.svg && ++index < count) next = draw(index);
     encoder.writeFrame(toIndexes(await options.rasterise(picture)), picture.width, picture.height, {
       delay: (index - first) * FRAME_MS + (index === count ? LAST_FRAME_MS : 0),

@@ -1,5 +1,6 @@
 // Draws the brokers and their logs for an exported picture. A panel is the box of one replica's log, and a cell is the place of
-// one record in it. The styles mirror render/stage/rows.css.
+// one record in it. The styles mirror render/stage/rows.css. Colours have the page's names, and `epoch-0 8% card` is a mix.
+// A record's `nature` is its state in a transaction, and its `mark` a fault. A replica's `standing` says whether it really leads.
 
 import { bottom, middle, right } from '../../scene/geometry';
 import { cellRect } from '../../scene/stage/base_scene';
@@ -51,7 +52,6 @@ function panelBackground({ replica: { standing }, epochColor }: PanelScene): str
   return standing === 'offline' ? 'paper' : 'raised';
 }
 
-/** Draws one replica's panel with its records, the last stable offset and the high watermark. */
 function drawLog(pen: Pen, panel: PanelScene): void {
   const { rect, grid, replica, highWatermarkX, lastStableX } = panel;
   const [epoch, firstCell] = [`epoch-${panel.epochColor}`, cellRect(panel, grid.firstOffset)];
@@ -125,12 +125,12 @@ export function drawLogText(pen: Pen, panel: PanelScene, isWatermarkHighlighted:
     background: panel.isHighlighted ? HIGHLIGHT : background,
   });
   const [aboveCells, belowCells] = [cell.y - pen.gap - lineHeight / 2, bottom(cell) + lineHeight / 2];
-  const above = { endsY: cell.y, barY: cell.y - pen.gap, y: aboveCells, bold: true };
-  const below = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells, bold: false };
+  const bracketAbove = { endsY: cell.y, barY: cell.y - pen.gap, y: aboveCells, bold: true };
+  const bracketBelow = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells, bold: false };
   // A span is a bracket over some records. The one that shows how far a follower is behind lies below the cells.
   for (const { kind, label, x, width, labelX } of panel.spans) {
     const stroke = { lag: 'ink', behind: 'warning' }[kind as string] ?? 'error';
-    const { endsY, barY, y, bold } = kind === 'behind' ? below : above;
+    const { endsY, barY, y, bold } = kind === 'behind' ? bracketBelow : bracketAbove;
     if (width > 0)
       pen.path(`M${x + pen.gap} ${endsY}V${barY}H${x + width - pen.gap}V${endsY}`, { stroke, strokeWidth: 2 });
     if (labelX !== null) pen.text(label, { x: labelX, y }, { colour: stroke, bold });

@@ -21,13 +21,13 @@ const [FONT_SIZE, PLAIN_STAGE_WIDTH, FULL_STAGE_WIDTH] = [16, 1000, 1232];
 /** Removes the buttons. Free play has a producer for each acks value; they are shown as one, with the acks used last. */
 function withoutControls(frame: Frame): Frame {
   const { board } = frame;
-  const freePlay = board.producers.filter(({ node }) => frame.isFreePlay && FREE_PLAY_PRODUCERS.includes(node));
-  // `told` lists a producer's records with their results. Those of the set-up (before time 0) are kept only if marked.
-  const told = freePlay.flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
-  const lastAct = Math.max(...told.map(({ act }) => act));
-  const acks = freePlay.find(({ told }) => told?.some(({ act }) => act === lastAct))?.acks;
-  const merged = freePlay.slice(0, 1).map((first) => ({ ...first, told, acks: acks ?? first.acks }));
-  const producers = [...merged, ...board.producers.filter((producer) => !freePlay.includes(producer))];
+  const toMerge = board.producers.filter(({ node }) => frame.isFreePlay && FREE_PLAY_PRODUCERS.includes(node));
+  // `told` lists a producer's records with their results. Those of the set-up (before time 0) stay only if marked, e.g. as lost.
+  const sent = toMerge.flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const lastAct = Math.max(...sent.map(({ act }) => act));
+  const acks = toMerge.find(({ told }) => told?.some(({ act }) => act === lastAct))?.acks;
+  const merged = toMerge.slice(0, 1).map((first) => ({ ...first, told: sent, acks: acks ?? first.acks }));
+  const producers = [...merged, ...board.producers.filter((producer) => !toMerge.includes(producer))];
   return { ...frame, board: { ...board, producers }, canAct: false, internals: false, reducedMotion: false };
 }
 
@@ -51,9 +51,9 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
   const scene = withResources(extended ?? stageScene(frame, layout), resourcesOf(frame));
   const pen = new Pen(picturePen.theme, layout.em);
   const [isWide, highlights] = [layout.shape === 'wide', scene.highlightedSigns];
-  // While playback fast-forwards through a wait, routine traffic would only flicker.
+  // While playback fast-forwards, parked fetches and messages would only flicker. Held messages and slow transfers stay.
   const messages = scene.messages.filter(({ view }) => view.held || view.transfer || !frame.skipsWait);
-  const waits = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
+  const countdownRings = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
 
   for (const { area } of scene.dividers) if (area) pen.box(area, 'card', { fill: 'panel' });
   for (const heading of scene.headings) drawPartitionHeading(pen, heading, highlights.includes('isr'));
@@ -66,7 +66,7 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
   for (const group of extended?.groups ?? []) drawGroup(pen, group, isWide);
   drawMarks(pen, extended?.marks ?? []);
   for (const client of scene.clients) (client.kind === 'controller' ? drawController : drawClient)(pen, client, isWide);
-  for (const wait of waits) drawWait(pen, wait, frame.time, highlights.includes('fetches'));
+  for (const wait of countdownRings) drawWait(pen, wait, frame.time, highlights.includes('fetches'));
   for (const divider of scene.dividers) drawDivider(pen, divider);
   for (const gauge of scene.gauges) drawGauge(pen, gauge);
   if (scene.elapsed) pen.text(scene.elapsed.label, scene.elapsed.rect);

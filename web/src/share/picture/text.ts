@@ -1,4 +1,4 @@
-// Measures and wraps the text of an exported picture. An SVG is shown with the reader's fonts, so text is measured in
+// Measures and wraps the text of an exported picture. An SVG is shown with the viewer's fonts, so text is measured in
 // DejaVu Sans, which is the widest of the usual fonts and the one that the command line uses. Widths and font sizes are in px.
 
 import { sum } from '../../scene/geometry';
@@ -9,7 +9,7 @@ export type FontStyle = { bold?: boolean; mono?: boolean };
 /** Chinese, Japanese and Korean characters, and emoji. */
 const FULL_WIDTH = /[\u2e80-\ud7ff\uf900-\uffef\u{10000}-\u{10ffff}]/u;
 
-/** Widths in hundredths of an em, for the characters that `advances.json` lacks. It has those from U+0020 to U+00FF. */
+/** An advance is a character's width in hundredths of an em. `advances.json` lists U+0020 to U+00FF; these are for the rest. */
 const ADVANCE = { fullWidth: 100, emoji: 130, mono: 61, lowerCase: 80, other: 100 };
 
 function advanceOf(letter: string, { bold, mono }: FontStyle): number {
@@ -17,23 +17,22 @@ function advanceOf(letter: string, { bold, mono }: FontStyle): number {
   if (mono) return ADVANCE.mono;
   // A letter with an accent is as wide as the plain letter.
   const code = (letter > '\xff' ? letter.normalize('NFD') : letter).charCodeAt(0);
-  const listed = advances[bold ? 'bold' : 'regular'][code - 0x20];
-  return listed || (/\p{Ll}/u.test(letter) ? ADVANCE.lowerCase : ADVANCE.other);
+  const listedAdvance = advances[bold ? 'bold' : 'regular'][code - 0x20];
+  return listedAdvance || (/\p{Ll}/u.test(letter) ? ADVANCE.lowerCase : ADVANCE.other);
 }
 
 export function measureText(text: string, size: number, font: FontStyle = {}): number {
   return (size * sum([...text].map((letter) => advanceOf(letter, font)))) / 100;
 }
 
-/** Shortens a text to fit, with an ellipsis. */
 export function truncate(text: string, width: number, size: number, font: FontStyle = {}): string {
   if (text === '' || measureText(text, size, font) <= width) return text;
-  let kept = '';
+  let prefix = '';
   for (const letter of text) {
-    if (measureText(`${kept}${letter}…`, size, font) > width) break;
-    kept += letter;
+    if (measureText(`${prefix}${letter}…`, size, font) > width) break;
+    prefix += letter;
   }
-  return `${kept}…`;
+  return `${prefix}…`;
 }
 
 /** A unit that must not be split across lines, with its leading space: a word, or a Chinese character with its punctuation. */

@@ -1,4 +1,5 @@
 // Draws the arrows, messages and countdown rings of an exported picture. The styles mirror render/stage/traffic.css.
+// An arrow's phase is `asking` while its fetch travels, and `resting` while there is none. A parked request waits at a broker.
 
 import type { Frame } from '../../scene/frame';
 import { middle, overlaps, type Point, type Rect, rectAround, right } from '../../scene/geometry';
@@ -21,7 +22,7 @@ const FAULT_SIGN_PX = 22;
 const RING_STEPS = 50;
 /** The size of a message's symbol (a glyph), and the height of a message that had to shrink to find a free place. */
 const [GLYPH_EM, SHRUNK_GLYPH_EM, SHRUNK_RECORD_EM] = [1.8, 1.2, 1.5];
-/** Glyphs are designed for a square of this size. Some are drawn larger or smaller than that, or in another colour. */
+/** Glyphs are designed for a square of this size. `GLYPH_STYLES` zooms or recolours some, or puts them on a disc. */
 const GLYPH_DESIGN_PX = 20;
 const ON_DISC = { colour: 'on-accent', zoom: 0.6, hasDisc: true };
 const GLYPH_STYLES: Partial<Record<Glyph, Partial<typeof ON_DISC>>> = {
@@ -72,8 +73,8 @@ export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlig
   const { kind, y, radius } = wait;
   const [isTimer, circumference] = [kind === 'timer', 2 * Math.PI * radius];
   // The scene only estimates the width of a replica's role, so a timer after that text may have to move right.
-  const role = isTimer && pen.occupied.find((rect) => overlaps(rect, rectAround(wait, 2 * (radius + pen.gap), radius)));
-  const x = role ? Math.min(wait.x + pen.em, right(role) + radius + pen.padding / 2) : wait.x;
+  const text = isTimer && pen.occupied.find((rect) => overlaps(rect, rectAround(wait, 2 * (radius + pen.gap), radius)));
+  const x = text ? Math.min(wait.x + pen.em, right(text) + radius + pen.padding / 2) : wait.x;
   const stroke = { fetch: isFetchHighlighted ? 'accent' : 'quiet', produce: 'good', timer: 'warning' }[kind];
   const strokeWidth = STROKE_EM[isTimer ? 'timerRing' : 'ring'] * pen.em;
   const arcLength = (Math.round(RING_STEPS * remainingShare(wait, time)) / RING_STEPS) * circumference;

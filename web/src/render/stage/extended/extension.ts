@@ -1,5 +1,4 @@
-// The entry point of the script that draws the quorum, groups and transactions. The stage loads it when a board first has one of
-// them.
+// The entry point of the script that draws the quorum, groups and transactions. The stage loads it when a board first needs it.
 
 import { html } from 'lit/html.js';
 import type { Frame } from '../../../scene/frame';
@@ -12,7 +11,7 @@ import quorumStyle from './quorum.css?inline';
 
 export const style = quorumStyle + groupsStyle;
 
-/** Replaces the plain stage, which the extended scene builds itself. */
+/** Every layer of the stage exports an `extend` that wraps the stage so far. This one ignores it: `extendedScene` builds all of it. */
 export const extend = (_plain: StageVariant, frame: Frame): StageVariant => ({
   contents: extendedContents(frame),
   scene: (layout) => extendedScene(frame, layout),

@@ -1,5 +1,5 @@
-// Renders the cards of consumer groups, the marks on logs (labels joined to an offset by a line, the stem), and the buttons of
-// transactions. Group members are rendered with the other clients.
+// Renders the cards of consumer groups, the marks on logs (labels that a line, the stem, joins to an offset), and the buttons of
+// transactions. Group members are rendered with the other clients. `.interaction` tells input.ts what a node stands for.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing } from 'lit/html.js';
@@ -26,7 +26,7 @@ export function groups(scene: ExtendedScene, context: RenderContext): unknown {
       ${addButton === null ? nothing : html`<button type="button" class="st-add" ${styled(rectStyle(addButton.rect, card))} @click=${() => send({ kind: 'act', line: addButton.lines })}>${groupText.addMember}</button>`}
     </div>`;
   };
-  return repeat(scene.groups, (one) => one.group.name, group);
+  return repeat(scene.groups, ({ group: { name } }) => name, group);
 }
 
 export function marks(scene: ExtendedScene, { send }: RenderContext): unknown {

@@ -1,4 +1,5 @@
-// Renders the controllers (voters) of a quorum and their fetch arrows. A screen reader gets each card as one sentence.
+// Renders the controllers (voters) of a quorum and their fetch arrows. Each controller is a card with its metadata log.
+// A screen reader gets a card's description instead of the log. `.interaction` tells input.ts what a node stands for.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -17,6 +18,7 @@ import { arrow } from '../traffic';
 
 /** At this font size in px, the arrows' symbols have their natural size. */
 const ARROW_FONT_SIZE = 18;
+const HIGH_WATERMARK_GAP_PX = 2;
 
 export const why = (question: Question, label: string, { send }: RenderContext) =>
   html`<button type="button" class="st-why" aria-label=${label} @click=${() => send({ kind: 'ask', question })}>${stageText.why}</button>`;
@@ -29,8 +31,8 @@ export function quorum({ quorum, quorumArrows, layout }: ExtendedScene, context:
       <b>${title}</b> <span class="st-quorum-state" ?data-warns=${isWarning}>${stateLabel}</span>
       ${isWarning && context.frame.canAct ? why({ kind: 'quorum' }, text.whyState, context) : nothing}
     </div>
-    ${quorum.voters.map((one) => voter(one, context))}
-    <svg class="st-lines" aria-hidden="true">${quorumArrows.map((one) => arrow(one, layout.em / ARROW_FONT_SIZE))}</svg>
+    ${quorum.voters.map((voterScene) => voter(voterScene, context))}
+    <svg class="st-lines" aria-hidden="true">${quorumArrows.map((line) => arrow(line, layout.em / ARROW_FONT_SIZE))}</svg>
   </div>`;
 }
 
@@ -54,7 +56,7 @@ function voter(scene: VoterScene, context: RenderContext): TemplateResult {
     </div>
     <div aria-hidden="true">
       ${repeat(scene.batches, ({ index }) => index, batch)}
-      ${lastCommittedCell === null ? nothing : html`<span class="st-flag" ${styled(`--h:${lastCommittedCell.height}px;--top:${lastCommittedCell.y - card.y}px;translate:${right(lastCommittedCell) + 2 - card.x}px`)}></span>`}
+      ${lastCommittedCell === null ? nothing : html`<span class="st-flag" ${styled(`--h:${lastCommittedCell.height}px;--top:${lastCommittedCell.y - card.y}px;translate:${right(lastCommittedCell) + HIGH_WATERMARK_GAP_PX - card.x}px`)}></span>`}
       ${note === null ? nothing : html`<span class="st-voter-note" ?data-warns=${note.isWarning} ${styled(rectStyle(note.rect, card))}>${note.label}</span>`}
     </div>
   </div>`;

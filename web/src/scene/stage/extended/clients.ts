@@ -24,18 +24,18 @@ const VERBS_BY_STATE: Partial<Record<NonNullable<TransactionView['state']>, read
 const [BUTTONS_HEIGHT, CONSUMER_HEIGHT] = [3.4, 4.8];
 
 /** Like `clientsScene`, but puts group members into their group's card and adds buttons to transactional producers. */
-export function extendedClients(around: Surroundings): ExtendedClients {
-  const { frame, layout } = around;
-  const { board } = around.frame;
-  const { body, em, shape } = around.layout;
+export function extendedClients(surroundings: Surroundings): ExtendedClients {
+  const { frame, layout } = surroundings;
+  const { board } = frame;
+  const { body, em, shape } = layout;
   const members = groupsOnStage(board).flatMap((group) => group.members.map(({ node }) => node));
   const consumers = board.consumers.filter(({ node }) => !members.includes(node));
   const groups = groupScenes(frame, layout, body.height - Math.min(2, consumers.length) * CONSUMER_HEIGHT * em);
   const groupsBottom = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
-  const withButtons = shape === 'wide' && frame.canAct ? board.producers.filter(({ transaction }) => transaction) : [];
+  const txnProducers = shape === 'wide' && frame.canAct ? board.producers.filter(({ transaction }) => transaction) : [];
   const height = BUTTONS_HEIGHT * em;
-  const withoutMembers = { ...frame, board: { ...board, consumers } };
-  const adjusted = { ...around, frame: withoutMembers, groupsBottom, buttonsHeight: withButtons.length * height };
+  const withoutMembers = { ...surroundings, frame: { ...frame, board: { ...board, consumers } } };
+  const adjusted = { ...withoutMembers, groupsBottom, buttonsHeight: txnProducers.length * height };
   const base = clientsScene(adjusted, (client) => withState(board, client));
 
   // Buttons go below their producer and push the next ones down, while the column has space. The menu has the same actions.
@@ -45,7 +45,7 @@ export function extendedClients(around: Surroundings): ExtendedClients {
   const clients = base.clients.map((client) => {
     if (client.kind !== 'producer') return client;
     const rect = { ...client.rect, y: client.rect.y + buttons.length * height };
-    const transaction = withButtons.find(({ node }) => node === client.node)?.transaction;
+    const transaction = txnProducers.find(({ node }) => node === client.node)?.transaction;
     const verbs = (transaction?.state && VERBS_BY_STATE[transaction.state]) ?? [];
     if (transaction && (buttons.length + 1) * height <= freeHeight)
       buttons.push({ node: client.node, verbs, rect: { ...rect, y: bottom(rect), height } });

@@ -1,5 +1,5 @@
 // Lays out consumer groups. Each is a card with a heading and its members: to the right of the brokers on a wide stage, and below
-// them otherwise. `em` is the font size in px.
+// them otherwise. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Question } from '../../../engine/question';
 import type { Board, GroupView } from '../../../engine/view';
@@ -29,15 +29,15 @@ export interface GroupScene {
   addButton: { rect: Rect; lines: string } | null;
 }
 
-type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'addButton'>;
+type CardLayout = Pick<GroupScene, 'card' | 'head' | 'members' | 'addButton'>;
 
 /** Only the newest groups are shown. The Internals layer lists all. */
 const MAX_GROUPS = 2;
 const MAX_RECORD_LINES = 2;
-/** A card beside the brokers, in em of the small text. */
+/** The width of a card beside the brokers, and the heights of its parts, in em of the small text. */
 export const GROUP_WIDTH = 13.4;
 const BESIDE = { head: 6.2, member: 4.9, minMember: 3.6, button: 3.7 };
-/** A card below the brokers, in em. */
+/** For a card below the brokers, in em: the heights of its heading and of the whole card, and the spacing of its members. */
 const BELOW = { head: 3.2, card: 6.6, minMemberWidth: 8, padding: 0.3 };
 const GAP = 0.4;
 
@@ -58,9 +58,9 @@ export function groupScenes(frame: Frame, { body, em, besideRows, width, shape }
         ? placeBeside(frame, group, column, smallFontSize(em))
         : placeBelow(frame, group, { x: 0, y, width, height: BELOW.card * em }, em);
     y = bottom(places.card) + GAP * em;
-    const hiddenMembers = group.members.length - places.members.length;
+    const hiddenMemberCount = group.members.length - places.members.length;
     const epoch = runHasSign(frame, 'generation') ? text.epochLabel(group) : '';
-    const detail = text.state(group) || (hiddenMembers > 0 ? text.moreMembers(hiddenMembers) : epoch);
+    const detail = text.state(group) || (hiddenMemberCount > 0 ? text.moreMembers(hiddenMemberCount) : epoch);
     return {
       ...places,
       group,
@@ -74,7 +74,7 @@ export function groupScenes(frame: Frame, { body, em, besideRows, width, shape }
 }
 
 /** A tall card with its members one below the other, and a button to add one if there is space. */
-function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: number): Places {
+function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: number): CardLayout {
   const [gap, buttonHeight] = [GAP * fontSize, BESIDE.button * fontSize];
   const head = { ...column, height: BESIDE.head * fontSize };
   const slot = (y: number, height: number) => ({
@@ -95,14 +95,15 @@ function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: num
     const space = { width: rect.width - 0.6 * fontSize, maxLines, fontSize };
     return { ...member, rect, recordLines: consumer ? arrangeRecords(readRecords(consumer, partitions), space) : [] };
   });
-  const end = bottom(head) + members.length * memberHeight;
-  const lines = frame.canAct && end + buttonHeight <= bottom(column) ? addMemberLines(frame, group) : null;
-  const addButton = lines === null ? null : { rect: slot(end, buttonHeight), lines };
-  return { card: { ...column, height: end - column.y + (addButton ? buttonHeight : 0) }, head, members, addButton };
+  const membersBottom = bottom(head) + members.length * memberHeight;
+  const lines = frame.canAct && membersBottom + buttonHeight <= bottom(column) ? addMemberLines(frame, group) : null;
+  const addButton = lines === null ? null : { rect: slot(membersBottom, buttonHeight), lines };
+  const card = { ...column, height: membersBottom - column.y + (addButton ? buttonHeight : 0) };
+  return { card, head, members, addButton };
 }
 
 /** A flat card with its members side by side. */
-function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Places {
+function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): CardLayout {
   const [head, padding] = [{ ...card, height: BELOW.head * em }, BELOW.padding * em];
   const fittingMembers = membersOf(frame, group, Math.floor(card.width / (BELOW.minMemberWidth * em)));
   const step = (card.width - padding) / fittingMembers.length;
@@ -115,18 +116,12 @@ function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): Pla
 function membersOf(frame: Frame, group: GroupView, count: number) {
   return group.members.slice(0, Math.max(0, count)).map((member) => {
     const { node } = member;
-    const consumer = frame.board.consumers.find((one) => one.node === node);
+    const consumer = frame.board.consumers.find((candidate) => candidate.node === node);
     const lines = consumer === undefined ? [] : memberLines(consumer, member);
     if (consumer?.isolation === 'read_committed' && lines.length === 1) lines.push(consumer.isolation);
+    // A consumer has a `state` only while it is not running.
     const variant = consumer?.state === undefined ? 'member' : 'member down';
-    return {
-      kind: 'consumer',
-      node,
-      name: node,
-      lines,
-      isHighlighted: isHighlighted(frame, node),
-      variant,
-      consumer,
-    } as const;
+    const client = { kind: 'consumer', node, name: node, lines, variant } as const;
+    return { ...client, isHighlighted: isHighlighted(frame, node), consumer };
   });
 }

@@ -11,7 +11,7 @@ import { labelWidth, smallFontSize } from '../layout';
 import type { PanelScene } from '../replica';
 import { fitRoleDetails, splitRoleDetails } from '../role';
 
-/** A mark that has not been placed yet. Kind `pending` is an offset commit in an open transaction. */
+/** A mark that has not been placed yet. Kind `pending` is an offset commit in an open transaction; `stable` is the last stable offset. */
 interface MarkRequest {
   /** The name of its consumer or group. */
   key: string;
@@ -43,7 +43,7 @@ function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCo
   });
   const groups = partition.leader === replica.broker ? (board.groups ?? []) : [];
   const saved = groups.flatMap(({ name, offsets }) => {
-    const committed = offsets.find((one) => one.partition === partition.name);
+    const committed = offsets.find((entry) => entry.partition === partition.name);
     const question: Question = { kind: 'lag', group: name, partition: partition.name };
     return (['saved', 'pending'] as const).flatMap((kind): MarkRequest[] => {
       const offset = committed?.[kind] ?? null;
@@ -73,18 +73,15 @@ function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel
       return { key: `${kind}|${key}|${partition.name}`, kind, question, label, description, rect, stem };
     });
   const left = kind === 'stable' ? [] : placesOn('left');
-  const places = [
-    ...left.filter(({ rect }) => right(rect) <= cell.x + STEM_PX),
-    ...left.slice(-1),
-    ...placesOn('right'),
-  ];
+  const entirelyLeft = left.filter(({ rect }) => right(rect) <= cell.x + STEM_PX);
+  const places = [...entirelyLeft, ...left.slice(-1), ...placesOn('right')];
   return places.filter(({ rect }) => right(rect) <= right(panel.rect));
 }
 
-/** Two marks may share the width of a stem. */
+/** Whether two marks on one line overlap by more than the width of a stem. */
 const collide = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - STEM_PX && b.x < right(a) - STEM_PX;
 
-/** Places the marks of one panel. A mark that does not fit is appended to the replica's role instead. */
+/** Places the marks of one panel. The text of a mark that does not fit is appended to the replica's role label instead. */
 export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkScene[] } {
   const { grid, replica, partition } = panel;
   const smallEm = smallFontSize(panel.em);
@@ -97,11 +94,10 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
   const place = (request: MarkRequest, ys: number[]) => {
     const places = ys.flatMap((y) => placesFor(request, panel, y));
     const isLeft = ({ rect }: MarkScene) => request.kind !== 'stable' && rect.x < grid.xOf(request.offset) - smallEm;
-    const free = [...places.filter(isLeft), ...places].find(
-      ({ rect }) => !marks.some((one) => collide(one.rect, rect)),
-    );
-    if (free === undefined) unplaced.push(...request.wordings.slice(-1));
-    else marks.push(free);
+    const isFree = ({ rect }: MarkScene) => !marks.some((mark) => collide(mark.rect, rect));
+    const freePlace = [...places.filter(isLeft), ...places].find(isFree);
+    if (freePlace === undefined) unplaced.push(...request.wordings.slice(-1));
+    else marks.push(freePlace);
   };
   // Each mark gets a line of its own if possible, from left to right and downwards, so that no stem crosses a label.
   const below = marksBelow(panel, lineYs.length);
@@ -109,22 +105,23 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
     if (below.length <= lineYs.length) place(request, lineYs.slice(index));
     else place({ ...request, wordings: request.wordings.slice(-1) }, lineYs);
   }
-  const { holder, lastStableOffset: offset, highWatermark } = replica;
-  if (holder !== undefined && offset !== null) {
+  const { holder: blockingProducer, lastStableOffset: offset, highWatermark } = replica;
+  if (blockingProducer !== undefined && offset !== null) {
     const question: Question = { kind: 'last-stable-offset', partition: partition.name };
     const yAbove = cells.y - lineHeight - GAP_ABOVE_CELLS * smallEm;
     const ys = yAbove > panel.rect.y + lineHeight ? [yAbove, ...lineYs] : lineYs;
-    place({ key: '', kind: 'stable', offset, wordings: transactionText.lastStableLabels(holder), question }, ys);
+    const wordings = transactionText.lastStableLabels(blockingProducer);
+    place({ key: '', kind: 'stable', offset, wordings, question }, ys);
   }
 
-  // Marks take the line of the panel's notes, so warnings and the label of the high watermark move after the role.
+  // Marks displace the panel's notes (its text below the records), so warnings and the high watermark's label move after the role.
   const isLeader = replica.role === 'leader';
   const displaced = marks.length > 0 ? panel.notes : [];
-  const hasLostFlagLabel = isLeader && highWatermark !== null && displaced.some(({ isWarning }) => !isWarning);
+  const isWatermarkLabelDisplaced = isLeader && highWatermark !== null && displaced.some(({ isWarning }) => !isWarning);
   const roleDetails = fitRoleDetails(panel, [
     ...unplaced,
     ...displaced.flatMap(({ isWarning, label }) => (isWarning ? label : [])),
-    ...(hasLostFlagLabel ? [stageText.flagAt(highWatermark)] : []),
+    ...(isWatermarkLabelDisplaced ? [stageText.flagAt(highWatermark)] : []),
     ...splitRoleDetails(panel.roleDetails).filter((detail) => detail !== stageText.lastStable),
   ]);
   // A follower's own last stable offset matters only to those who read from it.

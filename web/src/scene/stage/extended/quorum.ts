@@ -1,6 +1,6 @@
 // Lays out the controllers as cards, each with its copy of the metadata log: a cell for each batch. They are placed beside the
 // brokers if they fit, and above them otherwise. In a run that is not about them, they shrink to one line of names. `em` is the
-// font size in px.
+// font size in px, `body` the area of the brokers' rows, and `besideRows` the width reserved to their right.
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
@@ -20,7 +20,7 @@ export interface BatchScene {
   lines: string[];
   epochColor: number;
   state: RecordState;
-  /** It will be truncated. */
+  /** Whether the batch will be truncated. */
   isDoomed: boolean;
   description: string;
 }
@@ -34,7 +34,7 @@ export interface VoterScene {
   head: Rect;
   name: string;
   role: string;
-  /** It is active, and reaches a majority. */
+  /** Whether this is the active controller and reaches a majority. */
   isWorking: boolean;
   isWarning: boolean;
   epochColor: number;
@@ -69,7 +69,8 @@ function isAboutQuorum(frame: Frame): boolean {
   const { board, timeline, selected, isFreePlay, idleMessages } = frame;
   const isHealthy = board.quorum?.state === 'active' && board.controllers.every(({ state }) => state === 'running');
   const isWanted = isFreePlay || idleMessages || selected?.kind === 'controller' || board.partitionCount === 0;
-  if (!isHealthy || isWanted || runHasSign(frame, 'quorum') || runHasSign(frame, 'controller')) return true;
+  const isInCaptions = runHasSign(frame, 'quorum') || runHasSign(frame, 'controller');
+  if (!isHealthy || isWanted || isInCaptions) return true;
   return timeline.acts.some(({ processes }) => board.controllers.some(({ node }) => processes.includes(node)));
 }
 
@@ -79,8 +80,8 @@ export function reserveForQuorum(frame: Frame, shape: Shape, spareWidth: number)
   if (!isAboutQuorum(frame)) return { top: HEADING_HEIGHT + 0.3 };
   if (shape !== 'wide' || spareWidth < COLUMN_WIDTH.min)
     return { top: HEADING_HEIGHT + count * CARD_HEIGHT.aboveBrokers };
-  const leftToBrokers = 4.5;
-  const besideRows = clamp(spareWidth - leftToBrokers, COLUMN_WIDTH.min, COLUMN_WIDTH.max);
+  const extraWidthForBrokers = 4.5;
+  const besideRows = clamp(spareWidth - extraWidthForBrokers, COLUMN_WIDTH.min, COLUMN_WIDTH.max);
   return { besideRows, minRowsHeight: count * CARD_HEIGHT.min };
 }
 
@@ -98,9 +99,9 @@ export function quorumScene(scene: StageScene, quorum: QuorumView): QuorumScene 
   const topLine = { x, y: 0, width: end - x - routesWidth, height: HEADING_HEIGHT * em };
   const [count, titleWidth, inset] = [quorum.members.length, QUIET_WIDTH.title * em, 0.4 * em];
   const cardOf = (row: number): Rect => {
-    const host = brokerCards[row];
-    if (placement === 'within' && host)
-      return { x, y: host.y + inset, width: topLine.width - inset, height: host.height - 2 * inset };
+    const brokerCard = brokerCards[row];
+    if (placement === 'within' && brokerCard)
+      return { x, y: brokerCard.y + inset, width: topLine.width - inset, height: brokerCard.height - 2 * inset };
     if (placement === 'quiet') {
       const step = Math.min(QUIET_WIDTH.name * em, (body.width - titleWidth) / count);
       return { ...topLine, x: x + titleWidth + row * step, width: step - 0.3 * em };
@@ -127,7 +128,7 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
   const { node } = member;
   const { board } = frame;
   const quorum = frame.board.quorum as QuorumView;
-  const controller = board.controllers.find((one) => one.node === node) as ControllerView;
+  const controller = board.controllers.find((view) => view.node === node) as ControllerView;
   const hasButton = frame.canAct && shape !== 'narrow' && (placement === 'above' || placement === 'beside');
   const isWorking = controller.active && quorum.state === 'active';
   const hasNote = card.height > CARD_HEIGHT.withNote * em;
@@ -172,8 +173,8 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
 const quorumEpochColor = (epoch: number) => epochColorOf(epoch - 1);
 
 /** The controllers to which this one's connection is cut. */
-const unreachablePeers = (board: Board, own: string): string[] =>
-  board.controllers.map(({ node }) => node).filter((peer) => peer !== own && linkState(board, peer, own) === 'cut');
+const unreachablePeers = (board: Board, self: string): string[] =>
+  board.controllers.map(({ node }) => node).filter((peer) => peer !== self && linkState(board, peer, self) === 'cut');
 
 /** The controllers that reach no other. */
 export function isolatedControllers(board: Board): string[] {
@@ -181,7 +182,7 @@ export function isolatedControllers(board: Board): string[] {
   return nodes.filter((node) => nodes.length > 1 && unreachablePeers(board, node).length === nodes.length - 1);
 }
 
-/** Says from which controllers this one is cut off; empty if from none. An isolated peer says so itself. */
+/** Says from which controllers this one is cut off; empty if from none. Isolated peers are omitted: their own cards say so. */
 function cutOffLabel(board: Board, node: string): string {
   const isolated = isolatedControllers(board);
   if (isolated.includes(node)) return text.isolated;
@@ -191,11 +192,11 @@ function cutOffLabel(board: Board, node: string): string {
 
 /** A member of a working quorum always has a record or two in progress, which is no reason to warn. */
 function isStuckWithUncommitted({ quorum, controllers }: Board, { node, follows, uncommitted }: QuorumMemberView) {
-  const leadsOrFollowsActive = controllers.some((one) => one.active && (one.node === node || one.node === follows));
+  const leadsOrFollowsActive = controllers.some((peer) => peer.active && (peer.node === node || peer.node === follows));
   return uncommitted > 0 && !(quorum?.state === 'active' && leadsOrFollowsActive);
 }
 
-/** A cell for each batch that changes metadata. No-op records share one cell, if they are all that a controller cannot commit. */
+/** A cell for each batch that changes metadata. A controller that is stuck with only no-op records uncommitted gets one more for them. */
 function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect'>[] {
   const cells = member.batches.map((batch) => ({
     index: batch.index,
@@ -217,7 +218,8 @@ function placeCells(board: Board, member: QuorumMemberView, log: Rect, em: numbe
   const count = clamp(Math.floor(log.width / (CELL.minWidth * smallFontSize(em))), 1, MAX_CELLS);
   const [step, gap] = [Math.min(log.width / count, CELL.maxWidth * em), 4];
   const height = Math.min(CELL.maxHeight * em, log.height - 0.2 * em);
-  const lastIndex = Math.max(0, ...(board.quorum?.members ?? []).map((one) => cellsOf(board, one).at(-1)?.index ?? 0));
+  const voters = board.quorum?.members ?? [];
+  const lastIndex = Math.max(0, ...voters.map((voter) => cellsOf(board, voter).at(-1)?.index ?? 0));
   // As in a partition's log, the window advances by several cells at once, so that it seldom has to move.
   const stride = Math.max(1, count - 2);
   const first = Math.max(0, Math.ceil((lastIndex + 1 - count) / stride) * stride);

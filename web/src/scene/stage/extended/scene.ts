@@ -27,12 +27,12 @@ export interface ExtendedScene extends StageScene, ExtendedClients {
 const [PLAIN_WIDTH, CONSUMER_WIDTH] = [40.5, 10];
 const CELL_PADDING_PX = 8;
 
-/** Adds the partitions of an internal topic to the focus if the caption names that topic. */
+/** Adds the partitions of topics that the caption names, such as internal ones, to `focus`: what the stage must keep in view. */
 function withNamedTopics(frame: Frame): Frame {
-  // With two other partitions on the stage, no column is left for it.
+  // With two or more ordinary partitions, the stage has no column to spare.
   if (frame.board.partitions.filter(({ name }) => !isInternal(name)).length > 1) return frame;
-  const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
-  return { ...frame, focus: [...frame.focus, ...named.map(({ name }) => name)] };
+  const namedPartitions = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
+  return { ...frame, focus: [...frame.focus, ...namedPartitions.map(({ name }) => name)] };
 }
 
 export function extendedContents(frame: Frame): StageContents {
@@ -55,7 +55,7 @@ export function extendedContents(frame: Frame): StageContents {
 function withoutCoordination(frame: Frame): Frame {
   const { board } = frame;
   const messages = board.messages.filter((message) => !isCoordination(board, message));
-  // An isolated controller's card says so, which saves a note on every broker.
+  // An isolated controller's card reports its isolation, so its cut links need no note on every broker.
   const isolated = isolatedControllers(board);
   const links = board.links.filter(({ from, to }) => !isolated.includes(from) && !isolated.includes(to));
   return { ...frame, board: { ...board, messages, links } };
@@ -67,14 +67,12 @@ function withKindLabels(panel: PanelScene): PanelScene {
   const records = panel.records.map((record) => {
     const { nature, gist } = record.view;
     const hasHeight = grid.cellHeight > (record.name === '' ? 2.5 : 4) * smallFontSize(em);
-    const wordings = [
-      gist ? coordinatorRecordLabel(gist) : [],
-      nature ? transactionText.cellLabels[nature] : [],
-    ].flat();
+    const gistWordings = gist ? coordinatorRecordLabel(gist) : [];
+    const wordings = [gistWordings, nature ? transactionText.cellLabels[nature] : []].flat();
     const kindLabel = wordings.find((word) => hasHeight && labelWidth(word, em) < grid.cellWidth - CELL_PADDING_PX);
     return { ...record, kindLabel };
   });
-  // A commit marker that has room only for a tick is explained after the role, if `placeMarks` finds room there.
+  // A commit marker's shortest label is a tick. If one is used, a key to it follows the replica's role, space permitting.
   const hasTick = records.some(({ kindLabel }) => kindLabel === transactionText.cellLabels['commit-marker'].at(-1));
   return { ...panel, records, roleDetails: panel.roleDetails + (hasTick ? ` · ${stageText.commitMarkerKey}` : '') };
 }
@@ -87,11 +85,11 @@ export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene 
   const marks: MarkScene[] = [];
   const rows = base.rows.map((row) => {
     const replicas = row.replicas.map((panel) => panel && placeMarks(withKindLabels(panel)));
-    marks.push(...replicas.flatMap((one) => one?.marks ?? []));
+    marks.push(...replicas.flatMap((marked) => marked?.marks ?? []));
     // A combined broker and controller share one card.
     const voter = quorum?.placement === 'within' && quorum.voters.find(({ member }) => member.broker === row.broker.id);
     const card = voter ? { ...row.card, width: right(voter.card) + 0.4 * em - row.card.x } : row.card;
-    return { ...row, card, replicas: replicas.map((one) => one?.panel ?? null) };
+    return { ...row, card, replicas: replicas.map((marked) => marked?.panel ?? null) };
   });
   // The mark of the last stable offset takes the place of the label "ack waits".
   const hasStableMark = marks.some(({ kind }) => kind === 'stable');

@@ -26,6 +26,7 @@ function voterRoute({ routeX }: QuorumScene, from: VoterScene, to: VoterScene, e
   return routeVia(anchor(from), routeX, anchor(to), 0.7 * em);
 }
 
+/** No arrows while the placement is `quiet`, in which the controllers are only a line of names. */
 export function quorumArrowsOf({ frame, layout }: StageScene, quorum: QuorumScene | null): ArrowLine[] {
   if (quorum === null || quorum.placement === 'quiet') return [];
   return quorum.voters.flatMap((from): ArrowLine[] => {
@@ -53,12 +54,13 @@ export function coordinationMessages(scene: StageScene, quorum: QuorumScene | nu
     const isWanted = isCoordination(board, message) && (idleMessages || !isRoutine);
     const route = isWanted ? routeOf(message, scene, quorum) : null;
     if (route === null) return [];
-    const drawn = messageScene(scene, message, null, null, route);
+    // The nulls: these messages have no content for a partition, and no target replica.
+    const plainScene = messageScene(scene, message, null, null, route);
     const { label: summary, isRefusal } = messageLabel(message);
     // Every broker fetches each metadata change, so labels on those messages would only cover the logs.
     const isBrokerFetch = message.kind.startsWith('metadata') && !findVoter(quorum, endpointsOf(message).requester);
-    const label = drawn.label || (isBrokerFetch ? '' : summary);
-    return [{ ...drawn, glyph: glyphOf(message, isRefusal), label, hasTrail: !message.idle }];
+    const label = plainScene.label || (isBrokerFetch ? '' : summary);
+    return [{ ...plainScene, glyph: glyphOf(message, isRefusal), label, hasTrail: !message.idle }];
   });
   return dedupeLabels(messages);
 }
