@@ -23,7 +23,7 @@ run until orders-0 hw=4
 say marker "The commit takes an offset too." "Offset 3 is a marker: a record that tells readers how the transaction ended. The log now ends at 4."
 expect orders-0 log=o1,o2,o3,commit
 run until app.orders-0 position=4
-say read "The application is given three records, and never the marker." "Its consumer steps over the marker, to position 4. The application saw o3 last, at offset 2, so it commits 3."
+say read "The application is given three records, and never the marker." "Its consumer steps over the marker, to position 4. The application saw o3 last, at offset 2, so it is about to commit 3."
 focus orders-0 app
 show for 10ms
 expect app received=3

@@ -14,7 +14,7 @@ run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation
 run until old uncommitted-topics=drafts
-say written "The topic drafts is in one log of three." "It is not committed, so nobody gets an answer. The tool gives up after a minute."
+say written "The topic drafts is in one log of three." "Its records are not committed: that takes two of three. Until then, nobody can be told that the topic exists."
 show for 10ms
 run 100s
 say swap "Controller 1 has stepped down, and keeps the topic." "Next it crashes and the other two start. They are a majority, and neither has heard of the topic."
@@ -22,7 +22,7 @@ crash old
 start second third
 run until quorum state=active
 settle
-say returns "The new leader's log goes on without the topic." "The old leader is about to return with the longest log. But its last records are of an older epoch."
+say returns "The new leader's log goes on without the topic." "Controller 1 is about to return with the longest log. But its last 13 records, with drafts among them, were never committed."
 expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none

@@ -23,7 +23,7 @@ expect b3 renamed-logs=none
 run 1s
 topic orders assignment=1,2,3
 settle
-say again "A new topic has the same name, and is empty." "It has another topic id, and its offsets begin at 0."
+say again "A new topic has the same name, and is empty." "Its offsets begin at 0 again. Kafka tells topics of the same name apart by their topic id."
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle

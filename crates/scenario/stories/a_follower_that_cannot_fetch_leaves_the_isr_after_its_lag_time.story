@@ -6,7 +6,7 @@ produce orders.placed warm-up acks=1
 settle                                  # warm-up is on all three: LEO 1, high watermark 1
 expect orders.placed-0 leo=1 hw=1 isr=1,2,3 partition-epoch=0
 begin                                   # what came before is hidden; time zero is here
-say start "Broker 3 can no longer reach the leader." "Its heartbeats still reach the controller, so to the cluster it is alive. Only its fetches do not come."
+say start "Broker 3 can no longer reach the leader." "It counts as alive, because its heartbeats still reach the controller. Its last fetch still waits at the leader, but no new one gets through."
 show for 10ms
 focus orders.placed-0 b3
 label cut

@@ -50,7 +50,7 @@ focus orders.placed-0@5 sequences
 expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0
 settle
-say end "Six records: numbers 0 to 4, then 0 again." "They are in order, since L began a new producer epoch. Three refused requests and one retry have left no trace in the log."
+say end "Six records: numbers 0 to 4, then 0 again." "They are in order, since L began a new producer epoch. The refused records and the retry, G to I, have left no trace in the log."
 focus orders.placed-0 sequences
 show for 10ms
 run 20ms

@@ -38,7 +38,7 @@ run 500ms
 say crashed "app-1 has crashed, and its position is gone with it." "Nobody takes its partition yet: only a coordinator can remove a member."
 start b3
 run until billing state=Stable
-say back "Broker 3 is back, and coordinates the group again." "It finds offset 2 and two members in its log. It gives app-1 a whole session, here 10 seconds, to send a heartbeat."
+say back "Broker 3 is back, and coordinates the group again." "It finds the group and offset 2 in its log. app-1 is down, but holds orders-0 until a whole session has passed without a heartbeat."
 focus orders-0 __consumer_offsets-0
 run until app-2 assigned=orders-0
 say moved "app-2 gets the partition, and asks where to begin." "The answer is the committed offset, 2."

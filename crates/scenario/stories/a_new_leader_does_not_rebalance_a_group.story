@@ -23,7 +23,7 @@ expect billing epoch=1 coordinator=3
 run 200ms
 crash b1
 run 200ms
-say crash "The leader of orders-0 is gone. app-1 keeps the partition." "Membership depends on heartbeats to the group's coordinator, broker 3. Those go on."
+say crash "The leader of orders-0 is gone. app-1 keeps the partition." "Membership depends on heartbeats to the group's coordinator. That is broker 3, which is still up."
 run until orders-0 leader=2
 say elected "Broker 2 leads orders-0 now." "That is a matter between the controller and the brokers. app-1 finds it in its next metadata."
 focus orders-0
@@ -42,7 +42,7 @@ run 200ms
 say coordinator "Broker 1 is back, and now the coordinator is gone." "Both members keep their partitions and read on. Only commits have to wait."
 focus orders-0 __consumer_offsets-0
 run until billing coordinator=2 state=Stable
-say loaded "Broker 2 coordinates, and the generation is still 1." "It had a copy of __consumer_offsets, and read members, assignment and offsets from it."
+say loaded "Broker 2 coordinates, and the generation is still 1." "It leads __consumer_offsets now, and has loaded the group from its copy. Both members keep their partitions."
 focus orders-0 __consumer_offsets-0
 settle
 expect billing epoch=1 members=2

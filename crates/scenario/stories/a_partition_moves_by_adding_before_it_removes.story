@@ -28,7 +28,7 @@ expect orders.placed-0 leader=1 epoch=1 partition-epoch=2 isr=1,2,4
 describe orders.placed
 settle
 expect b4.orders.placed-0 role=follower epoch=1 leo=20 hw=20
-say order "A second reassignment makes broker 4 the preferred leader." "It changes only the order, to 4, 2, 1. Nothing is copied, and the leader stays until an election."
+say order "A second reassignment makes broker 4 the preferred leader." "The first replica in the list is preferred, so a new order is enough. Nothing is copied, and broker 1 leads until an election."
 focus orders.placed-0 b4 preferred
 show until orders.placed-0 partition-epoch=3
 reassign orders.placed-0 replicas=4,2,1

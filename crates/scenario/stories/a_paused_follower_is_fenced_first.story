@@ -27,7 +27,7 @@ expect b3.orders.placed-0 leo=2 leader-knows=2
 expect order-service acknowledged=1
 run until orders.placed-0 isr=1,2 max=20s
 expect time since=paused at=7s..10.2s
-say fenced "The controller fences broker 3, and takes it out of the ISR." "It had no heartbeat for 9 s. The leader did not ask for this, and has not heard of it yet."
+say fenced "The controller fences broker 3, and takes it out of the ISR." "It had no heartbeat for 9 s. k1 still waits, because the leader did not ask for this change and has not heard of it yet."
 focus orders.placed-0 b3
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 run until order-service acknowledged=2
@@ -37,7 +37,7 @@ expect orders.placed-0 leo=3 hw=3
 run 2s
 resume b3
 run until b3.orders.placed-0 leo=3
-say resumed "Broker 3 runs again, and copies k1." "It does not know that it was fenced. Its next heartbeat tells the controller that it is there."
+say resumed "Broker 3 runs again, and copies k1." "It is still fenced and outside the ISR, but that does not stop it from fetching. Its next heartbeat will tell the controller that it is there."
 focus orders.placed-0@2 b3
 run until orders.placed-0 isr=1,2,3 max=20s
 say joined "Broker 3 is back in the ISR." "Heartbeats alone put nobody into an ISR. The leader saw that it had caught up, and proposed it."

@@ -21,14 +21,14 @@ expect orders-0 isr=1,2
 run 10s
 start b3
 run until b3 state=running
-say ready "Broker 3 runs again, but is far behind." "Its port is open, so Kubernetes counts its pod as ready. At 400 KB a second it will be out of sync for about 15 seconds more."
+say ready "Broker 3 runs again, but is far behind." "Here an open port is enough for Kubernetes to count a pod as ready. At 400 KB a second, broker 3 will be out of sync for about 15 seconds more."
 focus orders-0 b3 isr
 show for 1s
 expect b3.orders-0 backlog=6MB..6.001MB
 run 2s
 stop b2
 run until b2 state=down
-say next "Broker 2 is stopped next, and one replica is left in sync." "Two pods of three are ready, so to Kubernetes all is well."
+say next "Broker 2 is stopped next, and one replica is left in sync." "Brokers 1 and 3 are running, so to Kubernetes all is well. But broker 3 is still six records behind."
 focus orders-0 b2 b3 isr
 expect b1.orders-0 isr=1
 expect b3 state=running

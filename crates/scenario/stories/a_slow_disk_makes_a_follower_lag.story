@@ -40,7 +40,7 @@ focus orders.placed-0 b3
 expect b1.orders.placed-0 leo=5 hw=2 isr=1,2,3
 expect b3.orders.placed-0 leo=2
 run until orders.placed-0 hw=5
-say caught-up "Broker 3 has caught up." "One fetch brought all the batches that had come meanwhile, and it wrote them in one append."
+say caught-up "Broker 3 has caught up." "It has o2 to o4, so the leader's high watermark has passed them. A slow follower can catch up because one fetch and one append take many batches."
 focus orders.placed-0 b3
 expect b3.orders.placed-0 leo=5
 slow-disk b3 by=0ms

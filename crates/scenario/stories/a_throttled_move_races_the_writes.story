@@ -28,7 +28,7 @@ expect b2.clicks-0 leo=2 backlog=4MB..4.1MB
 run 4s
 reveal
 reassign verify clicks-0=2 preserve-throttles=true
-say never "At this rate the move never ends." "Nothing fails, and the tool only reports that it is still in progress. The throttle has to be above the rate of writes."
+say never "At this rate the move never ends." "Nothing fails, but broker 2 has copied only four records and is now six behind. The throttle has to be above the rate of writes."
 focus clicks-0 b2
 expect printed-line "Reassignment of partition clicks-0 is still in progress."
 expect b2.clicks-0 leo=4 backlog=6MB..6.1MB

@@ -14,7 +14,7 @@ run 1s
 crash second third
 topic refunds assignment=2,3 as=creation
 run until old uncommitted-topics=refunds
-say written "The topic refunds is written, and not committed." "The answer waits for a second controller. Brokers fetch the records, but do not apply them."
+say written "The topic refunds is written, and not committed." "Only controller 1 has it. Until a second one does, no answer can be given and no broker creates the topic."
 show for 10ms
 run 100s
 print creation

@@ -31,7 +31,7 @@ expect time since=none at=5ms
 expect orders.placed-0 leo=3 hw=3
 run 600ms
 label one
-say acks-1 "acks=1: done when the leader has it." "The leader answered right after it appended k1, without waiting for a follower. If it had crashed then, k1 would be gone."
+say acks-1 "acks=1: done when the leader has it." "The leader answered without waiting for a follower: broker 2 still lacks k1. A crash before any follower had it would have lost k1."
 focus orders.placed-0@4 leader-only
 show until leader-only acknowledged=2
 produce orders.placed k1 from=leader-only

@@ -45,7 +45,7 @@ say sent-wrong "r2 counts as done, and is on its way to a follower." "Broker 2 w
 focus metrics-0 sensor
 show for 150us
 run 20ms
-say closed "No log has r2, and the producer takes it for sent." "Broker 2 closed the connection, which is all it can do. The application has three successes, and two records exist."
+say closed "No log has r2, and the producer takes it for sent." "With acks=0 a broker can only close the connection, not say why. The application has three successes, and two records exist."
 focus metrics-0 sensor
 expect metrics-0 leo=2
 expect b2.metrics-0 leo=2

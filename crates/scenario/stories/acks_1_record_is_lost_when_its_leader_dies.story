@@ -61,7 +61,7 @@ expect orders.placed-0 leo=2 hw=2
 run until reporting.orders.placed-0 position=2
 run 1s
 start b1
-say return "Broker 1 comes back with m1 in its log." "It follows now, and asks the leader where its last epoch, 0, ended."
+say return "Broker 1 comes back with m1 in its log." "It follows now, and fetches from offset 2. But at offset 1 the leader has m2, from a newer epoch: the two logs disagree."
 focus orders.placed-0@1 b1
 show until b1.orders.placed-0 role=follower
 expect b1.orders.placed-0@1 key=m1 epoch=0

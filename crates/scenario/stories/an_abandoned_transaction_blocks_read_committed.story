@@ -17,7 +17,7 @@ run 20ms
 transaction begin pay
 produce orders p1 from=pay
 run until pay acknowledged=1
-say open "pay has a transaction open at offset 1." "That is now the last stable offset, where read_committed stops. Broker 2, the transaction's coordinator, has noted the partition and the time."
+say open "pay has a transaction open at offset 1." "That is now the last stable offset, where read_committed stops. p1 is below the high watermark, but app is not given it."
 expect orders-0 hw=2 last-stable-offset=1
 expect pay coordinator=2 transaction-state=Ongoing
 run 20ms

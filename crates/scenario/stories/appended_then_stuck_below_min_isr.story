@@ -30,7 +30,7 @@ expect answer error=waiting
 run until answer error=REQUEST_TIMED_OUT max=20s
 # Parked for 10 s from the append; there 0.25 to 0.5 ms, back 0.2 to 0.4 ms.
 expect time since=sent at=10.00045s..10.0009s
-say timed-out "The request times out after 10 s. The record is there." "The producer cannot know what becomes of record A. It may be committed later."
+say timed-out "The request times out after 10 s. The record is there." "Its sender, admin, sees only the error, and cannot know what becomes of record A. It may be committed later."
 focus orders.placed-0@1
 expect answer base-offset=1
 expect b1.orders.placed-0 leo=2 hw=1

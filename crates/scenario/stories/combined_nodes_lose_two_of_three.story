@@ -20,7 +20,7 @@ run 1s
 expect refused error=NOT_LEADER_OR_FOLLOWER
 start b2
 run until quorum state=active
-say majority "Node 2 is back, and so is the quorum." "Broker 1 gets a fresh session like the others, so 9 more seconds pass."
+say majority "Node 2 is starting, and the quorum is already back." "Dead broker 1 gets a fresh session, and stays the leader for 9 more seconds. Record A failed because broker 3 does not lead."
 show for 10ms
 run until orders-0 leader=3
 run until b2 state=running
@@ -59,7 +59,7 @@ run 1s
   17.278138  b2 learns that c3 leads the quorum
   17.278460  c3 commits metadata: hw 17
   17.278460  c3 is the active controller in epoch 2
-  17.278460    -- Node 2 is back, and so is the quorum.
+  17.278460    -- Node 2 is starting, and the quorum is already back.
   17.279118  b2 is follower of orders-0 in epoch 0: leo 1, hw 0
   26.303460  c3 appends metadata: leo 34 → 39
   26.303723  c2 copies metadata: leo 34 → 39

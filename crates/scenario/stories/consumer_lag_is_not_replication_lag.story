@@ -8,7 +8,7 @@ settle
 slow reporting-b1 by=100ms
 run 600ms
 begin
-say start "One consumer, on a slow connection to the leader." "reporting takes one batch per fetch, over a connection that is 100 ms long each way. The three replicas are quick."
+say start "One consumer, on a slow connection to the leader." "reporting will read over its slow link to broker 1, one batch per fetch. The three replicas are in sync."
 focus orders.placed-0 reporting
 consume orders.placed-0 from=earliest by=reporting
 produce orders.placed o1 from=order-service

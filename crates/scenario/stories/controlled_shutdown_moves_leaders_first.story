@@ -26,7 +26,7 @@ say meanwhile "Broker 1 is still up, and leads nothing." "It ends when every oth
 run until b1 state=down
 # It asks again after 50 ms; the others' heartbeats, every 2 s, must have carried that they know.
 expect time since=stopped at=50ms..4.1s
-say ended "Broker 1 is down, and writes have gone on." "It left a mark on its disk that says it shut down cleanly. A crash leaves none."
+say ended "Broker 1 is down, and writes have gone on." "Broker 2 took b1 on the second try. A clean shutdown leaves a mark on the broker's disk, and a crash leaves none."
 run until order-service acknowledged=2
 expect orders.placed-0 leader=2 leo=2 hw=2
 expect orders.placed-0@1 key=b1 epoch=1

@@ -17,7 +17,7 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 leo=2 hw=0
 step b2>b1:fetch
 run 5ms
-say first "Broker 2 has a0 and a1. Every high watermark is 0." "Its fetch asked for offset 0: that told the leader nothing new."
+say first "Broker 2 has a0 and a1. Every high watermark is 0." "The leader still has broker 2 at 0, where its last fetch began. The next one, for offset 2, is held on its way."
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
@@ -56,7 +56,7 @@ run 5ms
 expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
-say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The fetch of broker 3 moved it. But that fetch found a record, so its answer was made at once, with the high watermark from before."
+say before-itself "High watermark 3 at the leader, still 2 at broker 3." "Broker 3's last fetch, at 4, moved it. But that fetch found b4, so its answer was made at once, with the high watermark from before."
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
 release b2>b1:fetch

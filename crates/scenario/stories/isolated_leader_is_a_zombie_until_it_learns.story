@@ -41,11 +41,11 @@ request fetch b3 orders.placed-0 offset=0 epoch=0 as=old-at-3
 run until old-at-2 error=FENCED_LEADER_EPOCH
 run until old-at-3 error=FENCED_LEADER_EPOCH
 run until old-at-1 error=NONE
-say fenced "Only broker 1 is still in epoch 0." "A consumer that names that epoch is refused by brokers 2 and 3 (FENCED_LEADER_EPOCH). Broker 1 gives it a0 and a1, and nothing uncommitted."
+say fenced "Only broker 1 is still in epoch 0." "Brokers 2 and 3 are in epoch 1, and refuse any fetch in epoch 0 (FENCED_LEADER_EPOCH). Broker 1 can serve only a0 and a1, below its high watermark."
 focus orders.placed-0 b1 epochs
 expect old-at-1 hw=2 records=2
 run until z3 error=REQUEST_TIMED_OUT max=10s
-say timed-out "The write of B times out." "The zombie waits for two followers that do not fetch. It cannot drop them from its ISR without the controller."
+say timed-out "The write of B times out." "No follower fetches from the zombie, so its high watermark stays at 2. A leader cannot drop followers from its ISR without the controller."
 focus orders.placed-0@3 b1
 expect z3 base-offset=3
 expect b1.orders.placed-0 role=leader epoch=0 leo=4 hw=2

@@ -38,7 +38,7 @@ expect orders.placed-0 leo=2 hw=1
 label sent
 produce orders.placed m2 from=order-service
 run 3s
-say retrying "The order service tries m2 again and again." "It may retry this error: after 0.1 s, then up to 1 s apart, for two minutes. The application just waits."
+say retrying "The order service tries m2 again and again." "With too few in sync, m2 gets into no log. A producer retries for two minutes, up to 1 s apart, while the application just waits."
 focus orders.placed-0 order-service
 expect order-service sent=2 acknowledged=1 failed=0
 start b3

@@ -5,7 +5,7 @@ topic three assignment=1,2,3 min.insync.replicas=2
 topic five assignment=1,2,3,4,5 min.insync.replicas=2
 producer order-service enable.idempotence=false retries=0
 begin
-say start "One topic has three copies, the other five." "Both ask for two in-sync replicas, and the producer for acks=all."
+say start "One topic has three copies, the other five." "Both have min.insync.replicas=2, and the producer asks for acks=all."
 focus three-0 five-0
 run 20ms
 produce three k0 from=order-service
@@ -21,7 +21,7 @@ run until b3 state=down
 produce three k1 from=order-service
 produce five k1 from=order-service
 settle
-say one-down "With one broker down, both topics take k1." "The topic with three copies has none to spare now."
+say one-down "With one broker down, both topics take k1." "The topic with three copies has two left in sync. With min.insync.replicas=2 it has none to spare."
 focus three-0@1 five-0@1
 show for 10ms
 expect order-service acknowledged=4

@@ -33,14 +33,14 @@ run 20ms
 hold b1>b2:fetch                        # each of its fetches waits until we let it through
 start b1
 run until b1.orders.placed-0 role=follower epoch=1
-say return "Broker 1 starts as a follower." "Its log is as it was, 5 records. Its high watermark is 2, read from its checkpoint file."
+say return "Broker 1 starts as a follower." "It still has 5 records: x2 to x4 are dashed because the leader lacks them. Its high watermark is 2, read from its checkpoint file."
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
 say asking "Broker 1 fetches from offset 5." "The fetch also names the epoch of its last record, 0. That is all the leader needs to compare the logs."
 focus b1 b2
 step b1>b2
 run until b1.orders.placed-0 leo=2
-say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "The leader answered that epoch 0 ended at 2. That answer has no records, only the place where the histories part."
+say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "In the leader's log, epoch 0 ends at 2, where b2 begins epoch 1. Broker 1 has no new records yet: a leader first says only where the histories part."
 focus orders.placed-0@2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0
 run 20ms

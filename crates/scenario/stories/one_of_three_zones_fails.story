@@ -10,7 +10,7 @@ produce payments p0 from=till
 settle
 run 6s
 begin
-say start "Four brokers are in three zones, which Kafka calls racks." "Both topics have three replicas and need two in sync. The topic orders has one in each zone, while payments has two in zone a."
+say start "Four brokers are in three zones, which Kafka calls racks." "Both topics have three replicas, all in sync. The topic orders has one in each zone, while payments has two in zone a."
 focus orders-0 payments-0 racks
 run 20ms
 crash rack=a

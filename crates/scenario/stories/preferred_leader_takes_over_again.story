@@ -44,7 +44,7 @@ expect b1.orders.placed-0 epochs=0@0,1@1,2@2
 label sent
 produce orders.placed c2 from=order-service
 run until order-service acknowledged=3
-say found "c2 is written at broker 1." "The producer tried broker 2 first, which named the new leader (NOT_LEADER_OR_FOLLOWER). That cost a few milliseconds."
+say found "c2 is written at broker 1." "It took two tries. A former leader refuses a write and names the new leader (NOT_LEADER_OR_FOLLOWER), which costs a few milliseconds."
 focus orders.placed-0@2 order-service
 expect time since=sent at=5ms..20ms
 expect orders.placed-0@2 key=c2 epoch=2

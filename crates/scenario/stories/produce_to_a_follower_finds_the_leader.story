@@ -17,7 +17,7 @@ say start "Broker 2 leads. Brokers 1 and 3 follow." "The producer knows who lead
 focus orders.placed-0 order-service
 request produce b3 orders.placed-0 value=wrong-door acks=1
 run until answer error=NOT_LEADER_OR_FOLLOWER
-say refused "Record A is refused, and is in no log." "It went to broker 3, and a follower takes no records. Broker 3 answers that it does not lead (NOT_LEADER_OR_FOLLOWER), and names broker 2."
+say refused "Record A is refused, and is in no log." "Broker 3 is a follower, and a follower takes no records. It answers NOT_LEADER_OR_FOLLOWER: only broker 2, the leader, could have taken A."
 focus orders.placed-0 b3
 expect answer base-offset=-1 leader=2
 expect orders.placed-0 leo=1

@@ -44,7 +44,7 @@ expect ended error=waiting
 release b2>b1:fetch
 release b3>b1:fetch
 run until careful.orders.placed-0 position=5 max=5s
-say visible "The marker is committed, and careful reads on." "The last stable offset moved from 1 to 5 at once. Consumers step over the marker itself."
+say visible "The marker is committed, and careful reads on." "No open transaction holds the last stable offset back now. careful gets A, B and m3 at once, and steps over the marker."
 focus orders.placed-0 careful
 expect orders.placed-0 hw=5 last-stable-offset=5
 expect ended error=NONE

@@ -49,7 +49,7 @@ answer wrong "It sends k2 again, and the leader recognises it" "again duplicated
 answer wrong "It reports a failure" "again failed=1" "It would with retries=0, as the other producer did." replace="again enable.idempotence=false" with="again retries=0"
 run until again acknowledged=2
 reveal
-say retried "It retries by itself, and k2 is stored twice." "Idempotence is off, so the leader cannot recognise the retry. The application sees no error, and consumers read k2 twice."
+say retried "It retries by itself, and k2 is stored twice." "Idempotence is off, so the leader cannot recognise the retry. The application sees no error. Both copies are committed, so consumers will read both."
 focus orders.placed-0@4 orders.placed-0@5 again
 expect orders.placed-0@4 key=k2
 expect orders.placed-0@5 key=k2

@@ -38,7 +38,7 @@ run until answer error=NOT_ENOUGH_REPLICAS
 produce orders.placed m2 from=order-service
 start b2
 run 2s
-say stopped "m2 waits while broker 2 is restarted." "The controller lets it in again when its old session is over, up to 9 s after its last heartbeat."
+say stopped "m2 waits while broker 2 is restarted." "Too few are in sync, so a write by admin failed. A broker is let in again when its old session is over, up to 9 s after its last heartbeat."
 focus orders.placed-0 b2 order-service
 expect order-service acknowledged=2 failed=0
 expect orders.placed-0 leo=2 hw=2
@@ -49,7 +49,7 @@ expect time since=down at=2s..13s
 expect orders.placed-0 leader=1 epoch=0 isr=1,2 leo=3 hw=3
 heal b3-b1:fetch
 run until orders.placed-0 isr=1,2,3 max=60s
-say gate "All three are in sync: now the next broker may go." "Between two restarts, wait until no partition is under-replicated. A running process is not enough."
+say gate "All three are in sync: only now does broker 2 shut down." "Between two restarts, wait until no partition is under-replicated. A running process is not enough."
 focus orders.placed-0 isr
 show until b1.orders.placed-0 isr=1,2,3
 roll b2                                 # this one waits for the ISR
@@ -155,7 +155,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.499618  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
   22.499618  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   22.500071  c1 orders.placed-0: isr 1,2 → 1,2,3
-  22.500071    -- All three are in sync: now the next broker may go.
+  22.500071    -- All three are in sync: only now does broker 2 shut down.
   22.500071  > roll b2
   22.500546  c1 orders.placed-0: isr 1,2,3 → 1,3
   22.500546  c1 fences b2

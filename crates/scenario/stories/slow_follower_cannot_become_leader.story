@@ -12,7 +12,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 2 is in sync, but has a slow disk." "It is next in line to lead. Each write takes it 25 s from now on. Its process is well, and its heartbeats come."
+say start "Broker 2 is in sync, but has a slow disk." "Each write takes it 25 s from now on. It is alive and in the ISR, so if broker 1 failed now, broker 2 would be next in line to lead."
 show for 20100us
 focus orders.placed-0 b2
 pace steady per-second=3s

@@ -19,12 +19,12 @@ say served "Record b is written without an active controller." "Broker 1 leads a
 focus orders-0@1 shop
 run until quorum state=active
 expect time at=1.5s..4.1s since=crash
-say elected "Two votes of three have elected controller 2." "It already had the metadata log, so there is nothing to load. The brokers find it by fetching that log."
+say elected "Controller 2 is elected: two of three are a majority." "It is active in epoch 2, and controller 3 follows it. It already had the metadata log, so there is nothing to load."
 settle
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 describe-quorum status
 run 1s
-say returns "The quorum goes on without the old controller." "Next it starts again. Its disk still says that it leads, in the previous epoch."
+say returns "The quorum goes on without the old controller." "Controller 1 is still in epoch 1, in which it led. The others are in epoch 2. Next it starts again."
 start old
 run until old role=follower
 settle
@@ -63,7 +63,7 @@ run 1s
    2.736645  c3 copies metadata: leo 18 → 19
    2.736974  c2 commits metadata: hw 19
    2.736974  c2 is the active controller in epoch 2
-   2.736974    -- Two votes of three have elected controller 2.
+   2.736974    -- Controller 2 is elected: two of three are a majority.
    2.755529  b3 learns that c2 leads the quorum
    2.756064  b1 learns that c2 leads the quorum
    2.756399  b2 learns that c2 leads the quorum

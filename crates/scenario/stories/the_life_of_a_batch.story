@@ -16,7 +16,7 @@ begin
 say start "Three copies, one leader." "Broker 1 leads partition 0 of orders.placed. Brokers 2 and 3 follow: they copy its log, in its order, with its offsets. Partition 1 has its own leader, broker 2."
 focus orders.placed-0
 run 20ms
-say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Both requests, at offset 42, are parked on broker 1 for up to half a second."
+say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Both requests for partition 0, at offset 42, are parked on broker 1 for up to half a second."
 expect b2.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 expect b3.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 run 20ms
@@ -77,7 +77,7 @@ focus b1 orders.placed-0
 run 1s
 produce orders.placed key=ord-1045 value="OrderPlaced evt-7004" headers=source:order-service partition=0 from=order-service
 run 1s
-say waits "An order comes in, and waits." "The order service still takes broker 1 for the leader, and gets no answer. It keeps ord-1045 and asks the other brokers who leads."
+say waits "An order comes in, and waits." "Broker 1 is down but still named leader, so ord-1045 is in no log. The order service keeps it until there is a leader that answers."
 focus orders.placed-0 order-service
 expect order-service sent=46 acknowledged=45 failed=0
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
@@ -105,7 +105,7 @@ expect reporting.orders.placed-0 saved=30
 run 1s
 start b1
 run until b1.orders.placed-0 role=follower
-say return "The old leader comes back as a follower." "It learns of epoch 1 and asks the leader where epoch 0 ended. At 45, as in its own log."
+say return "The old leader comes back as a follower." "It learns of epoch 1 and fetches from 45, where its log ends. In the leader's log epoch 0 ends there too: the colour changes."
 focus orders.placed-0 b1
 expect b1.orders.placed-0 epoch=1 leo=45 epochs=0@0
 run until b1.orders.placed-0 leo=46
@@ -122,7 +122,7 @@ describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say preferred "A preferred election: broker 1 leads again, in epoch 2." "An operator asked for it, with kafka-leader-election. Left alone, the controller looks every five minutes."
+say preferred "A preferred election: broker 1 leads again, in epoch 2." "An operator ran kafka-leader-election; left alone, the controller looks every five minutes. Brokers 2 and 3 have not heard yet."
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower

@@ -21,7 +21,7 @@ say refused "k1 is committed without broker 3, which is in the ISR." "The leader
 focus orders.placed-0@1 b3
 produce orders.placed k2 from=app
 run 1s
-say believes "k2 is acknowledged too. Broker 3 has neither k1 nor k2." "The leader counts only brokers 1 and 2. For the controller, broker 3 is in the ISR."
+say believes "k2 is acknowledged too. Broker 3 has neither k1 nor k2." "Broker 3 is still in the ISR, but the leader no longer waits for it. The high watermark has moved on to 3."
 focus orders.placed-0 b3 isr
 expect orders.placed-0 isr=1,2,3 hw=3
 expect b3.orders.placed-0 leo=1

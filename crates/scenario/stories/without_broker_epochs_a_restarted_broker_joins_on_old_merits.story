@@ -28,11 +28,11 @@ hold b3>b1:fetch                        # it does not fetch yet
 start b3
 run until b3 state=running max=30s
 expect b3.orders.placed-0 leo=0
-say back "Broker 3 runs again, with an empty log." "It has registered with a new broker epoch. The delayed proposal names the old one."
+say back "Broker 3 starts again, with an empty log." "The leader still believes it has two records, and the proposal is still held. A restart brings a new broker epoch, which should void that proposal."
 focus orders.placed-0 b3 controller
 release b1>c1:alter-partition
 run 100ms
-say joined "The controller takes it: broker 3 is in the ISR, and empty." "Nobody compared the broker epochs."
+say joined "The controller takes it: broker 3 is in the ISR, and empty." "It lacks k0 and k1. A real controller sees from the broker epoch that broker 3 has restarted, and refuses."
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-13 I-09 I-10 I-11
 stop b1
@@ -78,7 +78,7 @@ run 20ms
   54.695871  c1 registers b3, broker epoch 16
   54.707702  b3 is follower of orders.placed-0 in epoch 0: leo 0, hw 0
   54.708118  c1 unfences b3
-  54.708118    -- Broker 3 runs again, with an empty log.
+  54.708118    -- Broker 3 starts again, with an empty log.
   54.708118  > release b1>c1:alter-partition
   54.708118  b1>c1:alter-partition is whole
   54.708118  c1 orders.placed-0: isr 1,2 → 1,2,3

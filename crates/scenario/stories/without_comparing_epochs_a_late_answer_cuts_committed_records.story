@@ -34,11 +34,11 @@ run 2s
 expect app acknowledged=2
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
-say fits "k2 is committed, and broker 1 leads once more." "Broker 2 ends at 2, as when it asked. The old answer fits in all but the epoch."
+say fits "k2 is committed, and broker 1 leads once more." "Broker 2 ends at 2, as when it asked in epoch 1. Now it is in epoch 3, and the old answer is still held."
 expect b2.orders.placed-0 leo=2
 step b1>b2:fetch
 run 10ms
-say cut "Broker 2 cuts k2, which is committed." "It was told to cut at 1 by a leader of the past."
+say cut "Broker 2 cuts k2, which is committed." "It obeyed the old answer, and ends at 1. A new answer would bring k2 back, but is held."
 expect b2.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2 leo=2 hw=2
 expect finding I-10 I-09 I-11 I-13

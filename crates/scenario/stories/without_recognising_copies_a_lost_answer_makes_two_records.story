@@ -24,7 +24,7 @@ expect orders.placed-0@2 key=k1 producer-epoch=0 sequence=1
 settle
 expect orders.placed-0 leo=3 hw=3
 expect finding I-23
-say end "k1 is written twice, on all three brokers." "The producer was told of only one. A real leader answers the retry with offset 1, and does not write it."
+say end "k1 is written twice, on all three brokers." "One record has become two, at offsets 1 and 2. A real leader answers the retry with offset 1, and does not write it."
 focus orders.placed-0 app
 show for 10ms
 run 20ms

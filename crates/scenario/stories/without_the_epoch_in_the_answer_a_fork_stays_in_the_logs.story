@@ -21,7 +21,7 @@ run until b2.orders.placed-0 role=leader max=20s
 produce orders.placed k2 acks=1
 run until b2.orders.placed-0 leo=2 max=20s
 run 1s
-say fork "Two histories: k1 at broker 1, k2 at broker 2." "Both at offset 1, in epoch 0 and in epoch 1."
+say fork "Two histories: k1 at broker 1, k2 at broker 2." "Both are at offset 1. Broker 1 crashed before k1 was copied, and broker 2 wrote k2 as the leader of epoch 1."
 crash b2
 run 10s
 start b1

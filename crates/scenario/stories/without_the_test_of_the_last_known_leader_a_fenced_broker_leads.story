@@ -18,7 +18,7 @@ start b2
 run 100ms
 start b1
 run until orders.placed-0 elr= max=20s
-say fenced "Broker 1 is named leader while it is still starting." "It is fenced, because it has not said yet that it is ready. Clients are sent to a leader that does not answer."
+say fenced "Broker 1 is named leader while it is still starting." "It is fenced, because it has not said yet that it is ready. A client would be sent to a leader that does not answer."
 expect orders.placed-0 leader=1
 expect finding I-05 I-17
 run 1s

@@ -6,7 +6,7 @@ producer order-service
 produce orders.placed k0 from=order-service
 settle
 begin
-say start "The controller is no broker, and leads no partition." "Brokers send it heartbeats and fetch the metadata from it: who leads, and who is in sync."
+say start "The controller is no broker, and leads no partition." "It holds no copy of k0. It keeps the metadata that brokers go by: broker 1 leads, and all three are in sync."
 focus c1 orders.placed-0
 run 20ms
 pause c1
@@ -27,7 +27,7 @@ expect orders.placed-0 leo=2 hw=2
 run 1s
 crash b1
 run 15s
-say no-election "Broker 1 is down. Nobody has taken over." "It crashed 15 seconds ago. Brokers 2 and 3 have every record, but followers do not elect a leader among themselves."
+say no-election "Broker 1 is down. Nobody has taken over." "The controller is still paused. Brokers 2 and 3 have every record, but followers do not elect a leader among themselves."
 focus c1 orders.placed-0
 expect b2.orders.placed-0 role=follower leo=2
 expect b3.orders.placed-0 role=follower leo=2
