@@ -16,7 +16,7 @@ run 1s
 delete-topic orders as=deletion
 settle
 print deletion
-say deleted "The topic is gone." "The controller did not wait for broker 3. Brokers 1 and 2 have renamed their logs, and will remove them in a minute."
+say deleted "The cluster has no topic now, though broker 3 is down." "A deletion waits for no broker. One that runs renames its log and removes it a minute later. One that is down keeps its files."
 expect b1 renamed-logs=orders-0-delete
 expect b2 renamed-logs=orders-0-delete
 expect b3 renamed-logs=none
@@ -27,12 +27,12 @@ say again "A new topic has the same name, and is empty." "Its offsets begin at 0
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 is about to return, with no copy of the new topic. The old topic's three records are still on its disk, not drawn here."
+say returns "The new topic has one record, new-0." "Broker 3 is still down, and has no copy of it. Next it starts, and will find the old topic's log on its disk."
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3
 settle
-say stray "Broker 3 is back, and has only new-0." "Its old log has the old topic's id, so it set that aside. The stray directory stays until an operator removes it."
+say stray "Broker 3 is back, and has only new-0." "No old record came back. A broker sets aside any log with an old topic id, as a stray directory for an operator to remove."
 focus orders-0@0 b3
 expect b3 renamed-logs=orders-0-stray
 expect b3.orders-0 log=new-0 hw=1
@@ -50,7 +50,7 @@ run 1s
    2.001626  admin has the answer to DeleteTopics
    2.001637  b2 deletes its replica of orders-0
    2.001637  > print deletion
-   2.001637    -- The topic is gone.
+   2.001637    -- The cluster has no topic now, though broker 3 is down.
    3.001637  > topic orders assignment=1,2,3
    3.002098  c1 creates orders with 1 partitions
    3.002098  c1 orders-0: isr none → 1,2

@@ -17,7 +17,7 @@ focus orders-0 pay
 run 20ms
 transaction commit pay
 run until pay transaction-state=CompleteCommit
-say committed "The transaction commits. Only broker 1 has the marker." "With min.insync.replicas=1 that is enough. The coordinator, broker 3, records the transaction as complete."
+say committed "The transaction commits. Only broker 1 has the marker." "With min.insync.replicas=1 that is enough, and pay has no transaction now. A coordinator never sends an acknowledged marker again."
 run 20ms
 stop b1
 settle
@@ -31,7 +31,7 @@ run until shop acknowledged=1
 say reopened "Broker 2 is elected uncleanly. Its log has no marker." "For this leader the transaction is open, and read_committed stops at offset 0."
 expect orders-0 leader=2 log=p1,o1 last-stable-offset=0
 run 25s
-say hanging "The transaction hangs, and app is stuck at offset 0." "Its time-out has long passed. Only the coordinator ends transactions, and it knows of none. kafka-transactions find-hanging compares the two views."
+say hanging "The transaction hangs, and app is stuck at offset 0." "pay has no transaction, and a coordinator times out only those that it knows to be open. kafka-transactions find-hanging finds such cases."
 expect app.orders-0 position=0
 kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 run 20ms

@@ -28,7 +28,7 @@ expect orders.placed-0 leader=1 epoch=1 partition-epoch=2 isr=1,2,4
 describe orders.placed
 settle
 expect b4.orders.placed-0 role=follower epoch=1 leo=20 hw=20
-say order "A second reassignment makes broker 4 the preferred leader." "The first replica in the list is preferred, so a new order is enough. Nothing is copied, and broker 1 leads until an election."
+say order "A second reassignment makes broker 4 the preferred leader." "The first replica in the list is preferred, so a new order is enough. Broker 1 leads until an election, which comes next."
 focus orders.placed-0 b4 preferred
 show until orders.placed-0 partition-epoch=3
 reassign orders.placed-0 replicas=4,2,1
@@ -37,7 +37,7 @@ expect orders.placed-0 leader=1 epoch=1 isr=1,2,4
 elect preferred orders.placed-0
 run until orders.placed-0 leader=4
 expect orders.placed-0 epoch=2 partition-epoch=4
-say away "A third one removes broker 4, and names broker 2 leader." "Broker 4 had just been elected. The other two are in sync, so nothing has to be copied."
+say away "A third one removes broker 4, and names broker 2 leader." "When a move removes the leader, the first in-sync replica of the new list takes over. Brokers 1 and 2 have every record, so nothing is copied."
 focus orders.placed-0 b2 b4
 show for 1200us
 reassign orders.placed-0 replicas=2,1

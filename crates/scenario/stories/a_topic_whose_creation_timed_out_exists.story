@@ -18,7 +18,7 @@ say written "The topic refunds is written, and not committed." "Only controller 
 show for 10ms
 run 100s
 print creation
-say timed-out "Controller 1 keeps refunds in its log, still not committed." "100 seconds have passed. The tool has given up with a time-out, and no broker knows the topic."
+say timed-out "Controller 1 keeps refunds in its log, without a majority." "After 100 seconds it is still not committed, and no broker has the topic. A tool does not wait that long: it reports a time-out."
 expect quorum state=no-majority topics=orders
 run 1s
 start second
@@ -48,7 +48,7 @@ run 1s
   61.000000  admin loses the connection of its request
  101.025772  > print creation
 Error while executing topic command : Call(callName=createTopics, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)
- 101.025772    -- Controller 1 keeps refunds in its log, still not committed.
+ 101.025772    -- Controller 1 keeps refunds in its log, without a majority.
  102.025772  > start second
  102.025772  c2 starts
  102.025772  c2 is follower in quorum epoch 1

@@ -28,7 +28,7 @@ say blocked "pay has crashed, and the shop's records wait behind it." "o2 and o3
 expect orders-0 hw=4 last-stable-offset=1
 expect app.orders-0 position=1
 run 2s
-say waiting "pay is gone, and its transaction stays open." "A lost connection does not end it. The coordinator waits for transaction.timeout.ms: 15 s here, 60 s by default."
+say waiting "pay is gone, and its transaction stays open." "__transaction_state still says open. A lost connection does not end a transaction, but transaction.timeout.ms does (60 s by default)."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
 say timed-out "__transaction_state says abort, and a marker is on its way." "The time is over: broker 2, the coordinator, checks every 10 s. It has replicated its decision to abort, and now sends the partition the marker."

@@ -35,12 +35,12 @@ answer right "Broker 2, which is next in the assignment" "orders.placed-0 leader
 answer wrong "Nobody, because both lack records" "orders.placed-0 leader=none" "That would be so if both had dropped out of the ISR before the crash." replace="crash b1" with="run 50s; crash b1"
 run until orders.placed-0 leader=2 max=20s
 reveal
-say elected "Broker 2 leads, with the shortest log." "It comes first in the assignment. It is in the ISR, so it has everything that is committed."
+say elected "Broker 2 leads, with the shortest log." "It is in the ISR, so it has both committed records. An election takes the first live ISR member in the assignment."
 focus orders.placed-0@1 b2
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
 run until b3.orders.placed-0 leo=2
-say shorter "Broker 3 had more, and cuts it." "The leader's epoch 0 ends at offset 2. The three records after that go, though two brokers had them."
+say shorter "Broker 3 had more, and cuts it." "The leader's log ends at offset 2, and so does its epoch 0. x2, x3 and x4 go, though two brokers had them."
 focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=2 hw=2 epoch=1
 run until orders.placed-0 hw=2

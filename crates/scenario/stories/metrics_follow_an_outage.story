@@ -13,7 +13,7 @@ run 1s
 cut b3-b1:fetch
 produce orders.placed k1 from=order-service
 run until b1 UnderReplicatedPartitions=1
-say under-replicated "Broker 3 cannot fetch, and is out of sync." "So UnderReplicatedPartitions is 1. The follower's own metric, MaxLag, is still 0, because only an answer from the leader updates it."
+say under-replicated "Broker 3 cannot fetch, and is out of sync." "UnderReplicatedPartitions counts partitions like this one. A follower's own MaxLag can stay at 0, because only an answer from the leader updates it."
 focus orders.placed-0 b3
 show for 10ms
 expect b3 MaxLag=0
@@ -21,7 +21,7 @@ run 5s
 expect b1 IsrShrinksPerSec=1
 stop b2
 run until b2 state=down
-say under-min-isr "Broker 2 is stopped too: too few are in sync." "Now UnderMinIsrPartitionCount is 1, and acks=all would be refused. Consumers can still read what was committed."
+say under-min-isr "Broker 2 is stopped too: too few are in sync." "UnderMinIsrPartitionCount counts partitions like this one. They refuse acks=all, but consumers can still read what was committed."
 ask metric "Next, the leader is stopped too. What is the sum of UnderReplicatedPartitions over the running brokers?"
 answer wrong "It stays at 1" "b1 UnderReplicatedPartitions=1 or b3 UnderReplicatedPartitions=1" "It would as long as a leader was there to count the partition." replace="stop b1" with="run 0s"
 answer wrong "It rises" "b3 UnderReplicatedPartitions=2.." "It would have to count missing replicas. It counts partitions, and this topic has one."
@@ -31,7 +31,7 @@ run 5s
 stop b1
 run until b1 state=down
 reveal
-say offline "Broker 1 is stopped as well, and nobody leads." "The controller reports that OfflinePartitionsCount is 1. The other two metrics are back at 0, because leaders count them."
+say offline "Broker 1 is stopped as well, and nobody leads." "OfflinePartitionsCount counts partitions without a leader. The other two metrics miss them, because only leaders report those."
 expect c1 OfflinePartitionsCount=1
 expect b3 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0
 run 5s
@@ -42,7 +42,7 @@ run 3s
 start b1
 run until orders.placed-0 isr=1,2,3
 settle
-say imbalance "All are back, but the preferred leader follows." "PreferredReplicaImbalanceCount stays at 1 until a preferred election."
+say imbalance "All are back, but the preferred leader follows." "PreferredReplicaImbalanceCount counts partitions like this one, until a preferred election."
 expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=1
 expect b2 UnderReplicatedPartitions=0
 run 3s

@@ -18,7 +18,7 @@ describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run 1s
-say not-available "Broker 2 still leads: the preferred leader is not in sync." "An operator has asked for a preferred election, and the controller has refused it (PREFERRED_LEADER_NOT_AVAILABLE)."
+say not-available "Broker 2 still leads: the preferred leader is not in sync." "Asking for a preferred election does not help then. Such a request is refused with PREFERRED_LEADER_NOT_AVAILABLE."
 ask return "Broker 1 now starts and catches up. Who leads when it is in sync?"
 answer wrong "Broker 1, because it is preferred" "orders.placed-0 leader=1" "It would after another preferred election. The controller holds one by itself every five minutes." replace="start b1" with="start b1; run 5min"
 answer right "Still broker 2" "orders.placed-0 leader=2" "Joining the ISR is no election, and the refused request is not remembered."
@@ -51,7 +51,7 @@ expect orders.placed-0@2 key=c2 epoch=2
 elect preferred orders.placed-0
 run 1s
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3
-say again "The preferred leader leads, and the epoch stays 2." "An operator has asked for another preferred election. The controller had nothing to do (ELECTION_NOT_NEEDED)."
+say again "The preferred leader leads, and the epoch stays 2." "Asking for another preferred election does no harm. Such a request changes nothing, and is answered with ELECTION_NOT_NEEDED."
 focus orders.placed-0 epochs preferred
 settle
 describe orders.placed

@@ -32,7 +32,7 @@ say unclean "Broker 1 leads again, and writes k3." "This topic allows unclean el
 show for 10ms
 start b2
 run 5s
-say kept "The logs differ at offset 1: k1 against k2." "Broker 2 asked about epoch 1, which broker 1 never had. The answer made it cut nothing, so it copied k3 after the lost k2. The fork stays for ever."
+say kept "The logs differ at offset 1: k1 against k2." "Broker 2 has cut nothing, and copied k3 after the lost k2. An answer that names no epoch can hide such a fork, and then it stays for ever."
 focus orders.placed-0@1
 expect b1.orders.placed-0@1 key=k1
 expect b2.orders.placed-0@1 key=k2

@@ -63,6 +63,18 @@ describe('logs', () => {
     expect(last(1)?.map(({ isDoomed }) => isDoomed)).toEqual([false, true]);
   });
 
+  it('do not mark a record after the point of divergence if the leader has the same one', () => {
+    const records = drawnLog(boards.elected, 2)?.replica.records.map((record) => ({ ...record, diverges: true })) ?? [];
+    expect(drawnLog(withReplica(boards.elected, 1, { records }), 1)?.records.at(-1)?.isDoomed).toBe(false);
+  });
+
+  it('get narrower cells while the caption names a record, if the whole log then fits', () => {
+    const partitions = [boards.partition('a-0', [1], [boards.replica(1, 16, 16, { role: 'leader' })])];
+    const board = { ...boards.start, partitions };
+    expect(drawnLog(board, 1)?.grid.firstOffset).toBeGreaterThan(0);
+    expect(drawnLog(board, 1, { focus: ['a-0@15'] })?.grid.firstOffset).toBe(0);
+  });
+
   it('show what was just truncated in the place where it was', () => {
     const event = { kind: 'truncated', broker: 3, partition: 'orders.placed-0', from: 44, to: 42 } as const;
     const recentEvents = [{ position: 103, time: boards.copiedByOneFollower.time, event, rule: 'cut-where-logs-part' }];
@@ -174,6 +186,13 @@ describe('a countdown on the stage', () => {
     const [fetch] = scene(boards.start).waits;
     // The fetch was parked at −100 ms, and may wait for 500 ms.
     expect([-100_000, 150_000, 900_000].map((time) => fetch && remainingShare(fetch, time))).toEqual([1, 0.5, 0]);
+  });
+
+  it('leaves out the parked fetch of a follower that is down', () => {
+    const brokers = [boards.broker(1), boards.broker(2, { state: 'down' }), boards.broker(3)];
+    const descriptions = (board: Board) => scene(board).waits.map(({ description }) => description);
+    expect(descriptions(boards.start).join()).toMatch(/from broker 2/i);
+    expect(descriptions({ ...boards.start, brokers }).join()).not.toMatch(/from broker 2/i);
   });
 
   it('shows the session of a silent broker, until it is fenced', () => {

@@ -101,7 +101,14 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   };
   const offsetWidth = labelWidth(String(endOffset), em, { mono: true }) + 0.7 * em;
   const recordWidths = replicas.flatMap(({ records }) => records.map(widthFor));
-  const cellWidth = Math.ceil(Math.max(Math.min(cellHeight, side), offsetWidth, ...recordWidths));
+  const minCellWidth = Math.ceil(Math.max(offsetWidth, ...recordWidths));
+  const usualCellWidth = Math.max(Math.ceil(Math.min(cellHeight, side)), minCellWidth);
+  // While the caption names a record, cells get narrower if that brings every log into view, with its truncated records.
+  const focusedOffsets = focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
+  const truncatedEnds = replicas.flatMap(({ cut = [] }) => cut.map(({ offset }) => offset + 1));
+  const widthToFitAll = Math.floor(logWidth / (Math.max(endOffset, ...truncatedEnds) - startOffset));
+  const canFitAll = focusedOffsets.length > 0 && widthToFitAll >= minCellWidth;
+  const cellWidth = canFitAll ? Math.min(usualCellWidth, widthToFitAll) : usualCellWidth;
 
   const visibleCells = Math.max(1, Math.floor(logWidth / cellWidth));
   const hiddenCells = Math.max(0, endOffset - startOffset - visibleCells);
@@ -111,7 +118,6 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const stride = Math.max(1, Math.floor(visibleCells / 3));
   const firstByStride = startOffset + Math.ceil(hiddenCells / stride) * stride;
   // A record that the caption names stays in sight as long as the end of the log does.
-  const focusedOffsets = focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
   const firstOffset = Math.max(startOffset + hiddenCells, Math.min(firstByStride, ...focusedOffsets));
   const xOf = (offset: number) => left + clamp(offset - firstOffset, 0, visibleCells) * cellWidth;
   return {

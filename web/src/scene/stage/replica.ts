@@ -88,6 +88,7 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   const noteAvoidsWarning = warning === null || (note?.endsAtX && note.x <= warning.x);
   const notes = [noteAvoidsWarning ? note : null, warning].filter((candidate) => candidate !== null);
   const spans = spansOf(placed, { hasNoteBelow: notes.length > 0 });
+  const hasTextBelow = warning !== null || spans.some(({ kind }) => kind === 'behind');
 
   const role = roleOf(placed);
   // Fetch arrows pass just after the end of the log. "In sync" is left out where they would cross it.
@@ -126,14 +127,22 @@ export function panelScene(placed: PlacedReplica): PanelScene {
     spans,
     highWatermarkX,
     lastStableX,
-    notes: grid.hasNotes ? (sequenceNotes(placed, records) ?? notes) : [],
+    notes: grid.hasNotes ? (sequenceNotes(placed, records, hasTextBelow) ?? notes) : [],
     description: sentences.join(' '),
   };
 }
 
-/** A diverging record is not doomed while the leader is down, because another replica may be elected. */
-const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
-  mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
+/**
+ * A diverging record is not doomed while the leader is down, because another replica may be elected. Nor is one that was copied
+ * from the leader after the point of divergence, which happens only with a safety rule switched off.
+ */
+function isDoomed({ replicas }: PartitionView, record: RecordView): boolean {
+  if (record.mark === 'lost') return true;
+  const leader = replicas.find(({ named, role }) => named && role !== 'offline');
+  if (!record.diverges || leader === undefined) return false;
+  const atLeader = leader.records.find(({ offset }) => offset === record.offset);
+  return atLeader?.epoch !== record.epoch || atLeader.producer !== record.producer || atLeader.n !== record.n;
+}
 
 /** The longest wording that fits left of `x`, with 4% and half an em to spare; otherwise the shortest, right of it. */
 function noteAt({ rect, em }: PlacedReplica, wordings: readonly string[], x: number): Note {
@@ -159,9 +168,9 @@ function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | n
   return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.xOf(leaderKnows));
 }
 
-/** While a caption is about sequence numbers, they replace the leader's notes. */
-function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonly RecordView[]): Note[] | null {
-  if (!replica.named || !hasSign(frame, 'sequences')) return null;
+/** While a caption is about sequence numbers, they replace the notes. A follower's warning or lag takes priority. */
+function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonly RecordView[], hasTextBelow: boolean) {
+  if ((!replica.named && hasTextBelow) || !hasSign(frame, 'sequences')) return null;
   return records.flatMap(({ offset, sequence }) =>
     sequence === undefined
       ? []

@@ -36,15 +36,19 @@ export const waitsOf = (scene: BaseScene): WaitScene[] =>
   scene.panels.flatMap((panel) => [...parkedRingsIn(scene, panel), ...timerRingIn(scene, panel)]);
 
 /** A timer's label ends with the seconds that are left at this time. */
-export const waitLabel = ({ kind, label, until }: WaitScene, time: number): string =>
-  kind === 'timer' ? `${label} ${text.seconds(until - time)}` : label;
+export function waitLabel({ kind, label, until }: Pick<WaitScene, 'kind' | 'label' | 'until'>, time: number): string {
+  if (label === text.lagTime && time >= until) return text.lagTimeOver;
+  return kind === 'timer' ? `${label} ${text.seconds(until - time)}` : label;
+}
 
 const fitsAt = (label: string, x: number, { rect, em }: PanelScene) => x + labelWidth(label, em) + em < right(rect);
 
 /** Followers' fetches are concentric rings in the cell of the next record. A produce request is a ring on its last record. */
 function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, panel: PanelScene): WaitScene[] {
   const { partition, broker, replica, grid } = panel;
-  const requests = board.parked.flatMap((parked) => {
+  // A leader holds the fetch of a follower that has gone down until it expires, but nobody waits for the answer.
+  const awaited = board.parked.filter(({ from }) => board.brokers.find(({ node }) => node === from)?.state !== 'down');
+  const requests = awaited.flatMap((parked) => {
     const part = parked.parts.find((part) => part.partition === partition.name);
     return part && parked.broker === broker.id && parked.kind !== 'consumer-fetch' ? { ...parked, ...part } : [];
   });
@@ -91,7 +95,7 @@ function timerRingIn({ frame: { board }, panels }: BaseScene, panel: PanelScene)
   if (countdown === null || (session && panels.find((peer) => peer.broker === broker) !== panel)) return [];
   const label = session ? text.session : text.lagTime;
   const entity = { kind: 'replica', partition: partition.name, broker: broker.id } as const;
-  const description = `${boardText.broker(broker.id)}: ${label} ${text.seconds(countdown.until - board.time)}`;
+  const description = `${boardText.broker(broker.id)}: ${waitLabel({ kind: 'timer', label, ...countdown }, board.time)}`;
   const key = `timer|${broker.node}|${partition.name}`;
   return [{ key, kind: 'timer', entity, description, ...countdown, ...placeTimer(panel, label) }];
 }
