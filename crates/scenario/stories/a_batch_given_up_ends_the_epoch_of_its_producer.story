@@ -27,12 +27,12 @@ expect orders.placed-0 leo=2 hw=2
 expect order-service producer-epoch=1
 heal b1>order-service
 run 200ms
-say new-epoch "The producer sends k2, and counts from 0 again." "It cannot know whether number 1 is taken. So it raises its producer epoch, which starts the numbers afresh."
+say new-epoch "The producer sends k2, and counts from 0 again." "k2 has #0, not #2. A producer that gives up cannot know whether its number was taken, so it counts afresh in a new producer epoch."
 focus orders.placed-0@2 order-service sequences
 show until orders.placed-0 hw=3
 produce orders.placed k2 from=order-service
 run until order-service acknowledged=2 max=20s
-say goes-on "k2 is acknowledged, with sequence number 0." "It is the first record of the new producer epoch. From now on broker 1 refuses whatever comes with the old one."
+say goes-on "k2 is acknowledged, with sequence number 0." "w0 has #0 too, yet both are stored. Numbers count within one producer epoch, and a leader refuses whatever comes with an older one."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 producer-epoch=1 sequence=0
 run 300ms

@@ -34,7 +34,7 @@ run 600ms
 elect preferred metrics-0
 run until b2.metrics-0 role=follower
 run until b1.metrics-0 role=leader
-say moved "Broker 1 leads now." "A preferred election moved leadership. The producer still takes broker 2 for the leader."
+say moved "Broker 1 leads now." "After a preferred election, broker 2 is a follower. Nobody tells a producer, so its next record will still go there."
 focus metrics-0
 show for 10ms
 expect metrics-0 leader=1 epoch=1

@@ -23,11 +23,11 @@ produce orders.placed p4 from=order-service
 produce orders.placed p5 from=order-service
 produce orders.placed p6 from=order-service
 run 20ms
-say sent "p1 to p5 are sent, and none is in the log." "They are held on their way, with the sequence numbers 1 to 5. p6 has to wait: max.in.flight.requests.per.connection is 5."
+say sent "p1 to p5 are sent, and none is in the log." "They are held on their way, in order, with p1 in front. p6 has to wait: max.in.flight.requests.per.connection is 5."
 focus orders.placed-0 order-service
 step order-service>b1
 run 20ms
-say refused "p1 has to be sent again. p2 to p5 are still held." "p1 was let through and refused, because too few replicas are in sync (NOT_ENOUGH_REPLICAS). Its retry will travel behind the other four."
+say refused "p1 has to be sent again. p2 to p5 are still held." "p1 has left the queue, but is not in the log: with too few in sync, a leader refuses acks=all. Its retry will travel behind the other four."
 focus orders.placed-0 order-service
 expect orders.placed-0 leo=2
 heal b2-b1

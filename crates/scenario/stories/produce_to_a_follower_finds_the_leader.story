@@ -25,7 +25,7 @@ expect b3.orders.placed-0 leo=1
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say moved "Broker 1 leads now, in epoch 1." "A preferred election moved leadership, and nobody told the producer. Clients learn of it when they ask, or when they are refused."
+say moved "Broker 1 leads now, in epoch 1." "After a preferred election, both followers fetch from broker 1. Nobody tells a producer: it learns when it asks, or when it is refused."
 focus orders.placed-0
 show until b2.orders.placed-0 role=follower
 expect orders.placed-0 leader=1 epoch=1

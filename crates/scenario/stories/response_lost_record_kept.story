@@ -11,7 +11,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=2 hw=2
 begin
-say start "Two producers with acks=all have each written a record." "Neither is idempotent. The one called once has retries=0; the one called again retries for two minutes, as by default."
+say start "Two producers with acks=all have each written a record." "Each will lose an answer, without idempotence. The one called once will give up (retries=0); the one called again will retry, as by default."
 focus orders.placed-0 once again
 run 20ms
 produce orders.placed k1 from=once

@@ -21,7 +21,7 @@ label slow
 slow-disk b2 by=25s
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leader-knows=3
-say behind "Broker 3 has k1. Broker 2 is one record behind." "Broker 2 is still writing k1. acks=all waits for it as long as it is in the ISR."
+say behind "Broker 3 has k1. Broker 2 is one record behind." "k1 is on its way into broker 2's log, which takes 25 s per write. acks=all waits for broker 2 as long as it is in the ISR."
 focus orders.placed-0@2 b2
 show for 5s
 expect orders.placed-0 isr=1,2,3 hw=2

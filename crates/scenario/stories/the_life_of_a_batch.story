@@ -128,7 +128,7 @@ expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say fenced "Fetches that still name epoch 1 are refused." "Broker 2 tells those who were waiting there that their epoch is over (FENCED_LEADER_EPOCH). They ask broker 1 instead."
+say fenced "Fetches that still name epoch 1 are refused." "The red crosses are broker 2's answers to those who waited there (FENCED_LEADER_EPOCH). The new fetch arrows go to broker 1."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46

@@ -50,7 +50,7 @@ expect b2.orders.placed-0 leo=1 hw=1 epochs=0@0,2@1
 run 1s
 produce orders.placed c1 from=order-service
 run until order-service producer-epoch=1
-say hint "The producer has to send c1 again." "Broker 2 has refused it: its sequence number skips b1 and b2 (OUT_OF_ORDER_SEQUENCE_NUMBER). The producer starts counting again, and its application hears nothing."
+say hint "The producer has to send c1 again." "Broker 2 lacks b1 and b2, and a leader refuses a gap in the sequence numbers. The producer will count afresh, and its application will hear nothing."
 focus orders.placed-0 order-service
 run until order-service acknowledged=4
 run until reporting.orders.placed-0 position=2

@@ -22,7 +22,7 @@ heal b3-c1:metadata
 run until b3.orders.placed-0 epoch=2 max=20s
 produce orders.placed k1 acks=1
 run 60s
-say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2 now, but its fetches still name epoch 0. The leader refuses each of them."
+say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2, and still lacks k1. Without a fresh start, a follower keeps fetching in its old epoch, which every leader refuses."
 expect orders.placed-0 isr=1,2
 run 120s
 say for-ever "Two minutes later it is still out." "It would stay so for ever. A real follower starts afresh in each epoch, and would be back within a second."

@@ -17,7 +17,7 @@ run 20s
 expect orders.placed-0 isr=1,2,3 partition-epoch=1
 produce orders.placed k1 from=app
 run 25s
-say refused "k1 is committed without broker 3, which is in the ISR." "The leader asked to drop it, and was refused for outdated metadata (INVALID_UPDATE_VERSION). It took that for a yes."
+say refused "k1 is committed without broker 3, which is in the ISR." "The leader does not wait for it any more. Without this rule, a leader takes a refused ISR change (INVALID_UPDATE_VERSION) for a yes."
 focus orders.placed-0@1 b3
 produce orders.placed k2 from=app
 run 1s

@@ -19,7 +19,7 @@ hold b1>b2:fetch                        # the new leader's answer will be late
 run until b2.orders.placed-0 epoch=1 max=20s
 step b1>b2:fetch                        # an answer about the other partition
 run 10ms
-say answer "Broker 2 still has k1, and the leader's answer is held." "Broker 1, the new leader, has answered that epoch 0 ends at offset 1. That tells broker 2 to cut k1."
+say answer "Broker 2 still has k1, and the leader's answer is held." "Broker 1 leads in epoch 1, and its log ends at offset 1. When the answer arrives, it will tell broker 2 to cut there."
 expect b1.orders.placed-0 role=leader leo=1
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s

@@ -17,7 +17,7 @@ run until orders.placed-0 isr=1,2,3 max=20s
 expect b2.orders.placed-0 epochs=0@0,1@1
 elect preferred orders.placed-0
 run until b2.orders.placed-0 role=follower
-say again "Broker 1 leads again, in epoch 2." "Broker 2 names epoch 1 as its last. Broker 1 has no record of that, and answers that epoch 0 ends at 1."
+say again "Broker 1 leads again, in epoch 2." "Broker 2's log ends in epoch 1, in which it wrote nothing. Broker 1 will answer its fetch that epoch 0 ends at 1."
 show for 50ms
 run 100ms
 produce orders.placed k1 acks=1

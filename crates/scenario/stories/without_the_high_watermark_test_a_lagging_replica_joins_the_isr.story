@@ -18,7 +18,7 @@ expect orders.placed-0 isr=1,2
 hold b1>b3:fetch                        # broker 3 asks, and gets nothing
 release b3>b1:fetch
 run 5s
-say joined "Broker 3 is in the ISR again, three records behind." "Its first fetch let it in. It asked for offset 1, and the high watermark is 4."
+say joined "Broker 3 is in the ISR again, three records behind." "One fetch let it in, although it is over the lag limit. It asks for offset 1, and the high watermark is 4."
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-09 I-10 I-11 I-13

@@ -64,6 +64,8 @@ export const stageText = {
   joined: 'joined the ISR',
   leaderUnaware: 'leader unaware',
   stillInIsr: 'still in the ISR',
+  notAwaited: 'the leader does not wait for it',
+  lastEpoch: (epoch: number) => `log ends in epoch ${epoch}`,
   eligible: 'may lead (ELR)',
   ledLast: 'last known leader',
   writeDelay: (micros: number) => `${roundedDuration(micros)} per write`,
@@ -105,7 +107,9 @@ export const stageText = {
   ackWaits: 'ack waits',
   /** This and `lagTime` label countdowns, and are followed by `seconds`. */
   session: 'session ends in',
-  lagTime: 'out of sync in',
+  lagTime: 'lag limit in',
+  /** The follower stays in the ISR until the leader's next check. */
+  lagTimeOver: 'over the lag limit',
   seconds: (micros: number) => `${micros > 0 ? Math.ceil(micros / 1e6) : 0} s`,
 
   controller: 'controller',

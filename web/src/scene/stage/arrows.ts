@@ -5,7 +5,7 @@ import type { LinkState } from '../../engine/view';
 import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
-import { bottom, clamp, middle, type Rect, right } from '../geometry';
+import { bottom, clamp, middle, type Point, type Rect, right } from '../geometry';
 import { faultyLinks, linkState } from '../message';
 import { pointAlong, type Route, roundedRoute } from '../route';
 import { type BaseScene, cellRect, findPanel } from './base_scene';
@@ -64,6 +64,22 @@ export function arrowsOf(scene: BaseScene): ArrowScene[] {
   });
 }
 
+/** Moves a panel's role to the right of the arrows that would cross it, if it fits there. */
+export function withRoleClearOfArrows(panel: PanelScene, arrows: readonly ArrowScene[]): PanelScene {
+  const { rect, em, role, roleDetails, roleIndent } = panel;
+  const isBelowRole = (point?: Point) => point && point.y > rect.y + em;
+  const crossingXs = arrows.flatMap(({ route: { points } }) =>
+    points.flatMap((point, index) =>
+      index > 0 && isBelowRole(point) !== isBelowRole(points[index - 1]) ? point.x : [],
+    ),
+  );
+  const width = labelWidth(role, em, { bold: true }) + labelWidth(roleDetails, em) * 1.05 + em;
+  const start = rect.x + roleIndent;
+  const isClear = (left: number) => crossingXs.every((x) => x <= left || x > left + width);
+  const left = [start, ...crossingXs.filter((x) => x > start).sort((a, b) => a - b)].find(isClear) ?? start;
+  return left + width + em < right(rect) ? { ...panel, roleIndent: left - rect.x } : panel;
+}
+
 /** Places the connection's buttons on the side of the fetch label opposite the arrow. Null if they would cover other text. */
 function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Rect | null {
   const { rect: panel, grid, role, roleDetails, roleIndent, notes, em } = follower;
@@ -93,7 +109,8 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
     if (part && kind === 'fetch' && from === broker.node) return fetch(to, 'asking', part.fetchOffset ?? undefined);
     if (part && kind === 'fetch-answer' && to === broker.node) return fetch(from, 'answered');
   }
-  for (const { kind, from, broker: parkedAt, parts } of board.parked) {
+  // The newest comes first, because an earlier fetch may still be parked at a former leader.
+  for (const { kind, from, broker: parkedAt, parts } of board.parked.toSorted((a, b) => b.since - a.since)) {
     const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(`b${parkedAt}`, 'waiting', part.offset);
   }

@@ -220,12 +220,18 @@ function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
   return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records };
 }
 
-/** A client that sends bare requests. Each has its own acks, which are shown while the caption is about that setting. */
+/** A client that sends bare requests. Their acks, and the sequence numbers of the last one, are shown while the caption is about them. */
 function rawProducerOf(client: RawClientView, frame: Frame): Client[] {
   // A record's `act` is the position before the act that sent it; the time line lists that act at the position after.
-  const acksOf = ({ act }: SentRecordView) =>
-    frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(/ acks=(\w+)/)?.[1];
-  const records = lists.sentRecords(sentSinceBegin(client), namesSetting(frame, 'acks=') ? acksOf : undefined);
+  const optionOf = (name: string, act = 0) =>
+    frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
+  const acksOf = ({ act }: SentRecordView) => optionOf('acks', act);
+  const sent = sentSinceBegin(client);
+  const records = lists.sentRecords(sent, namesSetting(frame, 'acks=') ? acksOf : undefined);
+  const lastAct = sent.at(-1)?.act;
+  const firstSequence = hasSign(frame, 'sequences') && optionOf('sequence', lastAct);
+  const lastBatch = firstSequence ? records.slice(-Number(optionOf('count', lastAct) ?? 1)) : [];
+  for (const [index, record] of lastBatch.entries()) record.label += ` ${text.sequence(Number(firstSequence) + index)}`;
   return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];
 }
 

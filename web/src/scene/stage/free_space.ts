@@ -23,7 +23,7 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
   };
   return {
     /** The nearest free place on a message's route. Failing that, `shrink` gives a smaller box, which may also go beside the route. */
-    placeMessage({ route, recordLabels }: MessageScene, box: Rect, shrink: () => Rect) {
+    placeMessage({ route, recordLabels, view }: MessageScene, box: Rect, shrink: () => Rect) {
       const origin = middle(box);
       const points = Array.from({ length: CANDIDATE_COUNT + 1 }, (_, i) => pointAlong(route, i / CANDIDATE_COUNT));
       const nearestFirst = points.sort((a, b) => distance(a, origin) - distance(b, origin));
@@ -34,7 +34,10 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
           { ...point, x: point.x + ems * em },
           { ...point, y: point.y + ems * em },
         ]);
-      return claimFirstFree(box, nearestFirst.filter(isNear)) ?? claimFirstFree(shrink(), SHIFTS_EM.flatMap(shiftedBy));
+      // Held Produce requests form a queue, in which all are equally small.
+      const isQueued = view.held && view.kind === 'produce';
+      const fullSize = isQueued ? undefined : claimFirstFree(box, nearestFirst.filter(isNear));
+      return fullSize ?? claimFirstFree(shrink(), SHIFTS_EM.flatMap(shiftedBy));
     },
     /** A free place for a label next to its message. */
     placeLabel(label: Rect, message: Rect) {

@@ -89,7 +89,9 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
   const withoutArrow = message.parts.flatMap((part) => {
     const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
     if (from === undefined || to === undefined || arrows.some(({ follower }) => follower === from)) return [];
-    const ends = [from, to].map((end) => ({ x: end.grid.detourX, y: middle(cellRect(end, 0)).y }));
+    // A refusal passes left of the logs, where it cannot be taken for the new leader's answer.
+    const x = part.error ? to.rect.x - em : to.grid.detourX;
+    const ends = [from, to].map((end) => ({ x, y: middle(cellRect(end, 0)).y }));
     return messageScene(scene, message, part, to, roundedRoute(ends, 0));
   });
   return [...onArrows, ...withoutArrow];
@@ -122,7 +124,9 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   if (message.held && message.kind === 'produce')
     return drawAlong(roundedRoute([...toCard, { ...corner, x: target.rect.x }], cornerRadius));
   const route = roundedRoute([...toCard, { ...corner, x: cell.x }, cell], cornerRadius);
-  return drawAlong(trimRoute(route, 0, isResponse(message) ? target.grid.cellHeight * 0.9 : 0));
+  // A consumer's refusal starts further out still, so that it does not lie on the broker's own fetch arrow.
+  const refusalGap = part.error && message.kind === 'consumer-fetch-answer' ? 2.5 * em : 0;
+  return drawAlong(trimRoute(route, 0, isResponse(message) ? target.grid.cellHeight * 0.9 + refusalGap : 0));
 }
 
 /** Messages about the cluster itself travel along the left edge of the brokers. */

@@ -34,6 +34,19 @@ function membershipDetails({ partition, replica }: PlacedReplica): string[] {
   return [text.membership[membership]];
 }
 
+/** How a follower differs from its leader: its log ends in a diverging epoch, or a rule that is off lets the leader ignore it. */
+function disagreementDetails({ frame, partition, replica }: PlacedReplica): (string | false)[] {
+  const leader = partition.replicas.find(({ standing }) => standing === 'leads');
+  const lastEpoch = replica.epochs.at(-1)?.epoch;
+  if (leader === undefined || lastEpoch === undefined || replica.role !== 'follower') return [];
+  const diverges = replica.divergesAt !== null || !leader.epochs.some(({ epoch }) => epoch === lastEpoch);
+  const isIgnored = replica.membership === 'in' && replica.behind > 0 && !replica.counts;
+  return [
+    diverges && hasSign(frame, 'epochs') && text.lastEpoch(lastEpoch),
+    isIgnored && frame.board.rulesOff.length > 0 && text.notAwaited,
+  ];
+}
+
 /** The details that may follow the role, the most important first. */
 export function roleDetailsOf(placed: PlacedReplica): string[] {
   const { frame, partition, replica, broker } = placed;
@@ -44,6 +57,7 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
     ...membershipDetails(placed),
     partition.leader === null && partition.lastKnownElr.includes(broker.id) && text.ledLast,
     ['leads', 'follows'].includes(replica.standing) && hasSign(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
+    ...disagreementDetails(placed),
     replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
     (frame.diskLayer || hasSign(frame, 'disks')) && boardText.flushedOffset(replica.flushed),
     broker.slowDisk > 0 && text.writeDelay(broker.slowDisk),

@@ -13,7 +13,7 @@ import type { Rect } from '../geometry';
 import { brokerStateLabel } from '../replica';
 import { fillLines } from '../text_width';
 import { type TileScene, tileOf } from '../tile';
-import { type ArrowScene, arrowsOf } from './arrows';
+import { type ArrowScene, arrowsOf, withRoleClearOfArrows } from './arrows';
 import type { BaseScene } from './base_scene';
 import { type ClientsScene, clientsScene, type Surroundings } from './clients';
 import { gridOf } from './grid';
@@ -107,7 +107,12 @@ export function composeStage<T extends ClientsScene>(
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
   const base = { ...placeClients({ frame, layout, cards, partitionNames }), frame, layout, panels, cards };
-  const arrows = arrowsOf(base);
+  const [arrows, waits] = [arrowsOf(base), waitsOf(base)];
+  // Free play's buttons, and a timer at the top of a panel, were placed beside the role, so it must stay there.
+  const isRoleFixed = ({ rect, em }: PanelScene) =>
+    frame.isFreePlay || waits.some(({ kind, y }) => kind === 'timer' && y === rect.y + em);
+  const placeRole = (panel: PanelScene | null) =>
+    panel === null || isRoleFixed(panel) ? panel : withRoleClearOfArrows(panel, arrows);
   const all = allPartitions(frame);
   const next = all[(all.indexOf(partitionNames.at(-1) ?? '') + 1) % all.length];
   const hiddenCount = all.length - partitionNames.length - folded.length;
@@ -115,10 +120,10 @@ export function composeStage<T extends ClientsScene>(
     ...base,
     headings: partitions.map((partition, column) => headingOf(base, partition, column, hiddenCount)),
     hiddenPartitions: next === undefined || hiddenCount === 0 ? null : { count: hiddenCount, next },
-    rows,
+    rows: rows.map((row) => ({ ...row, replicas: row.replicas.map(placeRole) })),
     arrows,
     messages: messageScenes(base, arrows),
-    waits: waitsOf(base),
+    waits,
     elapsed: elapsedOf(frame, layout),
     highlightedSigns: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
   };

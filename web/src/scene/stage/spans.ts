@@ -78,8 +78,8 @@ export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow:
   const flagX = grid.xOf(replica.highWatermark ?? 0);
   const occupiedRangesAbove = [{ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight }];
   const [hasLineAbove, gap] = [grid.cellsTop >= TWO_LINES * smallFontSize(em), 0.3 * em];
-  // The label for `behind` may go right of the log, unless an arrow to a leader further down or free play's controls are there.
-  const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader);
+  // The label for `behind` may go right of the log, unless free play's controls, or an arrow to this row or one below, are there.
+  const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader) && replica.role !== 'leader';
   return rangesOf(placed).map(({ kind, label, from, to }) => {
     const x = grid.xOf(from);
     const width = Math.max(grid.xOf(to) - x, kind === 'lost' && to > grid.firstOffset ? grid.cellWidth : 0);
@@ -87,7 +87,7 @@ export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow:
     const firstInPanel = (lefts: number[]) => lefts.find((left) => left >= panel.x + EDGE_GAP_PX) ?? null;
     if (kind === 'behind') {
       const fitsRight = isFreeRightOfLog && x + textWidth < right(panel);
-      const labelX = firstInPanel([x - textWidth - gap, ...(fitsRight ? [x + 2] : [])]);
+      const labelX = firstInPanel([x - textWidth - gap, ...(fitsRight ? [x + gap] : [])]);
       return { kind, label, x, width, labelX: grid.hasNotes && !hasNoteBelow ? labelX : null };
     }
     const centred = x + (width - textWidth) / 2;

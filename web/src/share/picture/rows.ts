@@ -126,7 +126,7 @@ export function drawLogText(pen: Pen, panel: PanelScene, isWatermarkHighlighted:
   });
   const [aboveCells, belowCells] = [cell.y - pen.gap - lineHeight / 2, bottom(cell) + lineHeight / 2];
   const bracketAbove = { endsY: cell.y, barY: cell.y - pen.gap, y: aboveCells, bold: true };
-  const bracketBelow = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells, bold: false };
+  const bracketBelow = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells + pen.gap / 2, bold: false };
   // A span is a bracket over some records. The one that shows how far a follower is behind lies below the cells.
   for (const { kind, label, x, width, labelX } of panel.spans) {
     const stroke = { lag: 'ink', behind: 'warning' }[kind as string] ?? 'error';
