@@ -69,9 +69,7 @@ export function withRoleClearOfArrows(panel: PanelScene, arrows: readonly ArrowS
   const { rect, em, role, roleDetails, roleIndent } = panel;
   const isBelowRole = (point?: Point) => point && point.y > rect.y + em;
   const crossingXs = arrows.flatMap(({ route: { points } }) =>
-    points.flatMap((point, index) =>
-      index > 0 && isBelowRole(point) !== isBelowRole(points[index - 1]) ? point.x : [],
-    ),
+    points.slice(1).flatMap((point, index) => (isBelowRole(point) === isBelowRole(points[index]) ? [] : point.x)),
   );
   const width = labelWidth(role, em, { bold: true }) + labelWidth(roleDetails, em) * 1.05 + em;
   const start = rect.x + roleIndent;

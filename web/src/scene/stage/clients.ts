@@ -74,7 +74,7 @@ export function clientsScene(surroundings: Surroundings, reword = (client: Clien
   const formProducers = board.producers.filter(({ node }) => hasFreePlayForm && FREE_PLAY_PRODUCERS.includes(node));
   const producers = [
     ...board.producers.flatMap((view) => (formProducers.includes(view) ? [] : reword(producerOf(view)))),
-    ...(board.rawClients ?? []).flatMap((view) => rawProducerOf(view, frame)),
+    ...(board.rawClients ?? []).flatMap((view) => rawProducerOf(view, surroundings)),
   ];
   const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, surroundings)));
   // The controller is above the brokers, except on a narrow stage.
@@ -221,7 +221,7 @@ function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
 }
 
 /** A client that sends bare requests. Their acks, and the sequence numbers of the last one, are shown while the caption is about them. */
-function rawProducerOf(client: RawClientView, frame: Frame): Client[] {
+function rawProducerOf(client: RawClientView, { frame, layout }: Surroundings): Client[] {
   // A record's `act` is the position before the act that sent it; the time line lists that act at the position after.
   const optionOf = (name: string, act = 0) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
@@ -229,7 +229,7 @@ function rawProducerOf(client: RawClientView, frame: Frame): Client[] {
   const sent = sentSinceBegin(client);
   const records = lists.sentRecords(sent, namesSetting(frame, 'acks=') ? acksOf : undefined);
   const lastAct = sent.at(-1)?.act;
-  const firstSequence = hasSign(frame, 'sequences') && optionOf('sequence', lastAct);
+  const firstSequence = layout.shape === 'wide' && hasSign(frame, 'sequences') && optionOf('sequence', lastAct);
   const lastBatch = firstSequence ? records.slice(-Number(optionOf('count', lastAct) ?? 1)) : [];
   for (const [index, record] of lastBatch.entries()) record.label += ` ${text.sequence(Number(firstSequence) + index)}`;
   return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];

@@ -35,8 +35,8 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
           { ...point, y: point.y + ems * em },
         ]);
       // Held Produce requests form a queue, in which all are equally small.
-      const isQueued = view.held && view.kind === 'produce';
-      const fullSize = isQueued ? undefined : claimFirstFree(box, nearestFirst.filter(isNear));
+      const fullSize =
+        view.held && view.kind === 'produce' ? undefined : claimFirstFree(box, nearestFirst.filter(isNear));
       return fullSize ?? claimFirstFree(shrink(), SHIFTS_EM.flatMap(shiftedBy));
     },
     /** A free place for a label next to its message. */

@@ -89,8 +89,8 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
   const withoutArrow = message.parts.flatMap((part) => {
     const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
     if (from === undefined || to === undefined || arrows.some(({ follower }) => follower === from)) return [];
-    // A refusal passes left of the logs, where it cannot be taken for the new leader's answer.
-    const x = part.error ? to.rect.x - em : to.grid.detourX;
+    // On a wide stage a refusal passes left of the logs, where it cannot be taken for the new leader's answer.
+    const x = part.error && scene.layout.shape === 'wide' ? to.rect.x - em : to.grid.detourX;
     const ends = [from, to].map((end) => ({ x, y: middle(cellRect(end, 0)).y }));
     return messageScene(scene, message, part, to, roundedRoute(ends, 0));
   });
