@@ -2,9 +2,13 @@
 
 use replication::base::id::NodeId;
 use scenario::facts::state;
+use scenario::session::Session;
+use tools::printed::console_consumer::Formatter;
+use tools::printed::{ConsoleCache, Tool};
 
 use crate::terminal::{READ, STORY, Terminal, assert_contains};
 
+/// What each console client that is still running has printed.
 fn outputs(terminal: &mut Terminal) -> Vec<String> {
     terminal.jobs().into_iter().map(|job| job.output).collect()
 }
@@ -23,6 +27,7 @@ fn any_text_is_carried_unchanged_and_a_running_consumer_follows_the_position() {
     terminal.stop();
     terminal.enter("sleep 1");
     assert_eq!(outputs(&mut terminal), [lines.join("\n") + "\n"]);
+    // Going back in the run takes the consumer, and what it has printed, back too.
     terminal.session.history_mut().seek(before);
     assert_eq!(terminal.jobs(), []);
     terminal.session.history_mut().seek(started);
@@ -68,4 +73,17 @@ fn a_group_commits_only_the_records_that_were_printed() {
     terminal.enter("seq 5 | kafka-console-producer --topic orders");
     let read = "kafka-console-consumer --include 'ord.*' --group g --from-beginning --max-messages 2 2>/dev/null";
     assert_eq!(terminal.enter(&format!("{read}; {read}")).output, "1\n2\n3\n4\n");
+}
+
+#[test]
+fn a_consumer_that_exits_after_its_last_message_runs_again_after_a_seek_back() {
+    let story = format!("{STORY}\nconsumer app\nconsume orders-0 by=app\nproduce orders k count=2\nrun 2s");
+    let mut session = Session::open(&story).unwrap();
+    let formatter = Formatter { max_messages: Some(2), ..Formatter::default() };
+    let tool = Tool::ConsoleConsumer { name: "app".into(), formatter };
+    let mut cache = ConsoleCache::default();
+    for (position, has_exited) in [(session.end().position, true), (session.begin().position, false)] {
+        session.history_mut().seek(position);
+        assert_eq!(cache.print(session.history_mut(), &tool).unwrap().done, has_exited);
+    }
 }

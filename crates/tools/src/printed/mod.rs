@@ -1,7 +1,8 @@
 //! The exact output of Kafka's command-line tools, standard output and standard error together.
 //!
-//! A read-only tool's output (`kafka-topics --describe`, `kafka-get-offsets`) follows from the state at a position. An
-//! admin tool's follows from the response to its earlier request, and a console client's from all steps so far.
+//! A position is the number of simulation steps so far. The output of a read-only tool, such as `kafka-get-offsets`,
+//! follows from the state at one position. An admin tool's follows from the response to its earlier request, and a
+//! console client's from all steps so far.
 //!
 //! Differs: a read-only tool takes no time here. In Kafka it asks brokers, which may have different metadata or keep it
 //! waiting. Commands are shown without `--bootstrap-server`.
@@ -54,7 +55,7 @@ impl fmt::Display for PartitionName {
 /// What a tool prints: `Ok` if it exits with status 0, `Err` if it fails.
 pub type Text = Result<String, String>;
 
-/// What a line of a story asks to be printed.
+/// What a line of a story (a scenario as text) asks to be printed.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Tool {
     Describe(topics::DescribeOptions),
@@ -79,6 +80,7 @@ pub enum Tool {
     },
     /// The output of the admin tool that sent the request with this name.
     Answer(String),
+    /// Holds the producer's name.
     ConsoleProducer(String),
     ConsoleConsumer {
         name: String,
@@ -142,7 +144,7 @@ impl Tool {
     }
 }
 
-/// The output of a read-only tool.
+/// The output of a read-only tool; `None` for any other.
 pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
     let output = match tool {
         Tool::Describe(options @ topics::DescribeOptions { from: Some(broker), .. })
@@ -191,7 +193,7 @@ pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u3
     }
 }
 
-/// The output of the console clients that were printed most recently.
+/// The output of the console clients that were printed most recently, the latest first.
 /// A cache belongs to one history, and must be replaced if any of that history's steps change.
 #[derive(Clone, Debug, Default)]
 pub struct ConsoleCache(Vec<Console>);
@@ -248,6 +250,8 @@ impl Console {
             self.scanned_to = position;
         }
         let so_far = self.printed.iter().take_while(|(at, _)| *at <= position);
+        // The consumer exits in the step that prints its last line, which may lie ahead after a seek.
+        let has_printed_all = self.printed.last().is_some_and(|(at, _)| *at <= position);
         Printout {
             command: match &self.tool {
                 Tool::ConsoleProducer(name) => console_producer::command(history.world(), name),
@@ -257,7 +261,7 @@ impl Console {
                 _ => String::new(),
             },
             output: so_far.map(|(_, lines)| lines.as_str()).collect(),
-            done: self.count.has_exited,
+            done: self.count.has_exited && has_printed_all,
             failed: false,
         }
     }
