@@ -1,6 +1,7 @@
 // The results on the page "Your cluster": the answer as a headline, the question buttons, the recommended steps and the grid of
-// replicas. A result has the `overview` of the pasted cluster (its brokers, racks and groups) and two story texts: `setup` builds
-// that cluster, and `play`, which may be empty, acts out the answer. A `tone` is a CSS class that says how bad something is.
+// replicas. The planner analyses a pasted cluster. An `Analysis` has its `input` (the paste, and the user's corrections as `choices`),
+// an `overview` of the cluster (brokers, racks and groups) and two story texts: `setup` builds that cluster, and `play`, which
+// may be empty, acts out the answer. A `tone` is a CSS class that says how bad something is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
@@ -10,7 +11,7 @@ import { button, errorNote, linkButton } from './controls';
 import { answerDetails } from './details';
 import { replicaGrid } from './grid';
 import { lagTable } from './lag';
-import type { ClusterModel, Result } from './model';
+import type { Analysis, ClusterModel } from './model';
 
 export interface PageActions {
   /** With `thenShare`, the Share dialog opens too. */
@@ -19,7 +20,7 @@ export interface PageActions {
   findLoss(): void;
 }
 
-export function resultView(model: ClusterModel, result: Result, actions: PageActions): TemplateResult {
+export function resultView(model: ClusterModel, result: Analysis, actions: PageActions): TemplateResult {
   const { answer, setup, play } = result;
   const { error, builderOpen } = model.state;
   return html`<div class="headline">
@@ -39,7 +40,7 @@ export function resultView(model: ClusterModel, result: Result, actions: PageAct
 }
 
 /** A summary of the pasted cluster, with links to change, open and share it. */
-function clusterSummary(model: ClusterModel, result: Result, { openOnStage }: PageActions): TemplateResult {
+function clusterSummary(model: ClusterModel, result: Analysis, { openOnStage }: PageActions): TemplateResult {
   const { overview, input, setup, play, question } = result;
   const { undoStack, hasReplaced } = model.state;
   const minIsrButton = (value: number) =>
@@ -61,7 +62,7 @@ function clusterSummary(model: ClusterModel, result: Result, { openOnStage }: Pa
     </div>`;
 }
 
-function questionButtons(model: ClusterModel, { overview, question }: Result): TemplateResult {
+function questionButtons(model: ClusterModel, { overview, question }: Analysis): TemplateResult {
   const questionButton = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
     button(text, () => model.ask({ kind }), { pressed: question.kind === kind });
   const rackFailureButton = (target: string) =>
@@ -76,8 +77,8 @@ function questionButtons(model: ClusterModel, { overview, question }: Result): T
     ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(rackFailureButton)}`;
 }
 
-/** The fault buttons for the selected broker or rack. For a target that is down, the fault `stop` asks what starting it does. */
-function faultButtons(model: ClusterModel, { overview, question }: Result): TemplateResult | typeof nothing {
+/** Buttons that ask what a fault of `target` (a broker's id or a rack) does. `stop` is a restart, or a start if it is down. */
+function faultButtons(model: ClusterModel, { overview, question }: Analysis): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;
   const isRunning = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));

@@ -1,13 +1,13 @@
-// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. Edits are kept as `Choices` beside the
-// pasted text. Each edit applies once the planner (the module that analyses the cluster) has accepted it. `overview` describes
-// the cluster with all accepted edits, and a topic's `copies` is its replication factor.
+// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. The planner is the module that analyses
+// the cluster. Its `input` is the text that the user pasted, plus the edits made here (`choices`); its `Analysis` has that input and
+// an `overview` of the edited cluster. An edit is pending until the planner accepts it. A topic's `copies` is its replication factor.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
 import { clusterWords } from '../text/cluster';
 import { button, errorNote, titledDropDown } from './controls';
-import type { ClusterModel, Result } from './model';
+import type { Analysis, ClusterModel } from './model';
 
 const words = clusterWords.builder;
 /** Kafka's ids and counts are 32-bit integers. */
@@ -15,10 +15,10 @@ const MAX_INT32 = 2 ** 31 - 1;
 /** More rows of fields would stall the page. */
 const MAX_TOPIC_ROWS = 300;
 
-export function builderForm(model: ClusterModel, result: Result): TemplateResult {
+export function builderForm(model: ClusterModel, result: Analysis): TemplateResult {
   const { overview, input } = result;
   const { addedBrokers, addedTopics } = input.choices;
-  // Added brokers come last, in the order of adding, so that a row stays in place when its id changes.
+  // Added brokers follow the pasted ones (index -1) in the order of adding, so that a row stays in place when its id changes.
   const addedIndex = ({ id }: Broker) => addedBrokers.indexOf(id);
   const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => addedIndex(a) - addedIndex(b));
   const pastedTopics = overview.topics
@@ -64,6 +64,7 @@ function quorumDropDown(model: ClusterModel, { controllers: chosenQuorum }: Choi
   return titledDropDown(clusterWords.controllers, labels, chosenIndex, choose);
 }
 
+/** Adds a topic with the usual settings: three replicas and min.insync.replicas=2, or less if fewer brokers are running. */
 function withNewTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
   const takenNames = new Set([...overview.topics, ...addedTopics].map(({ name }) => name));
   let number = takenNames.size + 1;
@@ -76,8 +77,8 @@ function withNewTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview)
   };
 }
 
-/** A pasted broker keeps its id and its replicas. It has no remove button: the user asks the question "gone for good" instead. */
-function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
+/** Only an added broker can be renumbered or removed. For a pasted one, the page's button "Gone for good" shows what its loss does. */
+function brokerRow(model: ClusterModel, { input, overview }: Analysis, { id, rack }: Broker): TemplateResult {
   const name = clusterWords.broker(id);
   const index = input.choices.addedBrokers.indexOf(id);
   const isPasted = index < 0;
@@ -88,8 +89,12 @@ function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack 
       racks: { ...racks, [newId]: rack ?? '' },
     }));
   };
-  const setRack = (to: string) =>
-    model.changeChoices(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[index] ?? id]: to } }));
+  const setRack = (newRack: string) =>
+    model.changeChoices(({ racks, addedBrokers }) => {
+      // A pending edit may have renumbered an added broker, so its id is looked up again.
+      const latestId = addedBrokers[index] ?? id;
+      return { racks: { ...racks, [latestId]: newRack } };
+    });
   const remove = () =>
     model.changeChoices(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((addedId) => addedId !== id) }));
   return html`<tr>
@@ -100,7 +105,7 @@ function brokerRow(model: ClusterModel, { input, overview }: Result, { id, rack 
 }
 
 /** An edit looks up an added topic by index, not by name, because an earlier edit that is still pending may rename it. */
-function topicRow(model: ClusterModel, { input, overview }: Result, name: string): TemplateResult {
+function topicRow(model: ClusterModel, { input, overview }: Analysis, name: string): TemplateResult {
   const index = input.choices.addedTopics.findIndex((topic) => topic.name === name);
   const newTopic = input.choices.addedTopics[index];
   const { partitions = 0, copies = 0, minIsr = 1 } = overview.topics.find((topic) => topic.name === name) ?? {};

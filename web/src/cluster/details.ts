@@ -1,5 +1,6 @@
 // The details of an answer on the page "Your cluster": the steps with their commands, the findings, and notes on what was read
 // from the paste or guessed. A finding is a statement with the partitions that it applies to; its `tone` says how bad it is.
+// An `Analysis` has the answer and its `input`: the paste, with what the user has added or corrected as `choices`.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -8,14 +9,14 @@ import { inputValue, preventingDefault } from '../panel/controls';
 import { saveFile } from '../panel/download';
 import { clusterWords as words } from '../text/cluster';
 import { copyableCommand, linkButton } from './controls';
-import type { ClusterModel, Result } from './model';
+import type { Analysis, ClusterModel } from './model';
 
 /** How many partitions a finding lists while it is collapsed. */
 const COLLAPSED_PARTITIONS = 6;
 /** How many partitions it lists when expanded. The downloadable text lists them all. */
 const EXPANDED_PARTITIONS = 200;
 
-export function answerDetails(model: ClusterModel, result: Result): TemplateResult {
+export function answerDetails(model: ClusterModel, result: Analysis): TemplateResult {
   const { overview, answer, text: plainText, copies: waitsForCopying, input } = result;
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
   const harmless = answer.findings.filter(({ tone }) => tone === 'good');
@@ -46,6 +47,7 @@ function findingList(findings: Finding[]): TemplateResult | typeof nothing {
   return findings.length === 0 ? nothing : html`<dl class="findings">${findings.map(findingItem)}</dl>`;
 }
 
+/** The collapsible notes on how the paste was read. The summary counts those kinds of note that are warnings. */
 function pasteNotes(model: ClusterModel, notes: Note[]): TemplateResult {
   const warningCounts = Object.entries(words.noteWarnings).flatMap(([kind, word]) => {
     const count = notes.filter((note) => note.kind === kind).length;

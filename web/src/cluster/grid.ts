@@ -1,12 +1,12 @@
 // The replica grid of the page "Your cluster": brokers are rows and partitions are columns. Partitions that the answer names come
 // first. A finding is a statement of the answer about some partitions; its `tone` says how bad it is. A late broker or replica
-// is running but out of the ISR, and the user can declare that it has caught up.
+// is running but out of the ISR, and the user can declare that it has caught up. An `Analysis` has the answer and an overview of the cluster.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
 import { button, linkButton } from './controls';
-import { type ClusterModel, PARTITIONS_PER_PAGE, type Result } from './model';
+import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
 
 /** Up to this many partitions need no search field. */
 const SEARCH_THRESHOLD = 10;
@@ -17,7 +17,7 @@ const NO_FINDING = -1;
 /** One partition's column. `Column` has the index of the most severe finding about it; this has the finding itself. */
 type GridColumn = Omit<Column, 'finding'> & { finding: Finding | undefined };
 
-export function replicaGrid(model: ClusterModel, result: Result): TemplateResult {
+export function replicaGrid(model: ClusterModel, result: Analysis): TemplateResult {
   const { brokers, partitionCount, controllers } = result.overview;
   const { shown: visibleColumns, matching: matchCount } = result.columns;
   const { findings } = result.answer;
@@ -74,10 +74,10 @@ function partitionHeader({ name, number, description, finding }: GridColumn): Te
 const isBehind = (role: Role | undefined) => role === 'late' || role === 'new';
 
 /** `verdict` says what restarting the broker would do. `isInvented` marks a broker that must exist, but is not in the paste. */
-function brokerRow(model: ClusterModel, { question }: Result, row: BrokerRow, columns: GridColumn[]): TemplateResult {
+function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, columns: GridColumn[]): TemplateResult {
   const { broker, verdict, tone, isLate } = row;
   const { id, rack, down, guessed: isDownGuessed, madeUp: isInvented } = broker;
-  const isChosen = question.kind === 'what-if' && [id, rack].includes(question.target);
+  const isQuestionTarget = question.kind === 'what-if' && [id, rack].includes(question.target);
   const brokerLink = (text: string, onClick: () => void) =>
     button(text, onClick, { variant: 'link', label: words.brokerButtonLabel(text, id) });
   // A null partition means all of the broker's replicas.
@@ -91,7 +91,7 @@ function brokerRow(model: ClusterModel, { question }: Result, row: BrokerRow, co
     const label = words.replicaCaughtUp(role, name, id);
     return html`<button type="button" class="replica late" aria-label=${label} title=${label} @click=${() => catchUp(name)}>${role}</button>`;
   };
-  return html`<tr class=${isChosen ? 'chosen' : nothing}>
+  return html`<tr class=${isQuestionTarget ? 'chosen' : nothing}>
     <th scope="row"><div class="broker">
       <div>
         <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="quiet">${rack === null ? nothing : words.rack(rack)}</span>

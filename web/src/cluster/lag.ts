@@ -1,19 +1,23 @@
 // The lag table of the page "Your cluster": a consumer group's partitions and offsets. The rows follow the answer's findings,
-// each of which lists partitions and has a `tone` that says how bad it is.
+// each of which lists partitions and has a `tone` that says how bad it is. An `Analysis` has that answer and an overview of the cluster.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Finding, LagRow } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
 import { linkButton, titledDropDown } from './controls';
-import { type ClusterModel, PARTITIONS_PER_PAGE, type Result } from './model';
+import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
 
 /** A full bar stands for at least this many records, so that a lag of 1 does not look large. */
 const MIN_FULL_BAR_LAG = 20;
 
-/** The offsets and the lag are text. A lag that is not a number gets an empty bar. */
+/** One partition. Its offsets and its lag are strings; a lag that is not a number gets an empty bar. */
 type Row = LagRow & Pick<Finding, 'tone'>;
 
-export function lagTable(model: ClusterModel, { overview: { groups }, answer }: Result, group: string): TemplateResult {
+export function lagTable(
+  model: ClusterModel,
+  { overview: { groups }, answer }: Analysis,
+  group: string,
+): TemplateResult {
   const rowByPartition = new Map(groups.find(({ name }) => name === group)?.rows.map((row) => [row.partition, row]));
   const rowsOf = ({ tone, partitions }: Finding) =>
     partitions.flatMap((name) => rowByPartition.get(name) ?? []).map((row) => ({ ...row, tone }));

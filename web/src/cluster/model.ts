@@ -17,8 +17,8 @@ const MAX_EDITABLE_CHARACTERS = 300_000;
 /** The grid shows this many partitions at first, and this many more on request. */
 export const PARTITIONS_PER_PAGE = 40;
 
-/** An answer with what it was made from. `overview` lists the brokers, topics and groups; `columns` are the grid's partitions. */
-export interface Result extends AnswerView {
+/** The planner's answer with what it was made from. `overview` lists the brokers, topics and groups; `columns` are the grid's partitions. */
+export interface Analysis extends AnswerView {
   input: PlannerInput;
   overview: Overview;
   question: Question;
@@ -26,9 +26,9 @@ export interface Result extends AnswerView {
 }
 
 export class ClusterState {
-  result: Result | null = null;
+  result: Analysis | null = null;
   /** The text in the paste field; null while the answers are shown. */
-  draft: string | null = '';
+  pasteFieldText: string | null = '';
   /** The paste is too long for the field, so the field holds only what is to be added. */
   isAppending = false;
   undoStack: readonly PlannerInput[] = [];
@@ -41,6 +41,7 @@ export class ClusterState {
   rejectionCount = 0;
   notesOpen = true;
   builderOpen = false;
+  /** The text in the grid's search field. */
   filter = '';
   /** How many partitions the grid, or the lag table, may show. */
   partitionLimit = PARTITIONS_PER_PAGE;
@@ -86,13 +87,13 @@ export class ClusterModel {
   editPaste(): void {
     const text = this.state.result?.input.text ?? '';
     const isAppending = text.length > MAX_EDITABLE_CHARACTERS;
-    this.set({ draft: isAppending ? '' : text, isAppending, error: null });
+    this.set({ pasteFieldText: isAppending ? '' : text, isAppending, error: null });
   }
 
   /** Submits the text of the paste field. The choices are kept if the new text contains all of the old one. */
-  readDraft(draft: string): void {
+  submitPasteField(pasteFieldText: string): void {
     const input = this.state.result?.input;
-    const text = this.state.isAppending ? `${input?.text}\n${draft}` : draft;
+    const text = this.state.isAppending ? `${input?.text}\n${pasteFieldText}` : pasteFieldText;
     const isExtended = input !== undefined && input.text !== '' && text.includes(input.text.trim());
     this.open({ text, choices: isExtended ? input.choices : NO_CHOICES });
   }
@@ -103,15 +104,15 @@ export class ClusterModel {
     if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.result?.input.text}` });
   }
 
-  /** Answers the question that the planner suggests. `stateOnSuccess` is merged into the state if the planner accepts the input. */
+  /** Shows a new input, with the question that the planner suggests for it. `stateOnSuccess` is merged into the state if the planner accepts the input. */
   open(input: PlannerInput, stateOnSuccess: Partial<ClusterState> = {}): void {
     // If the planner rejects the text, it stays in the field so that the user can correct it.
     const isEditable = input.text.length <= MAX_EDITABLE_CHARACTERS;
-    const stateOnFailure = isEditable ? { draft: input.text, isAppending: false } : {};
+    const stateOnFailure = isEditable ? { pasteFieldText: input.text, isAppending: false } : {};
     void this.#request(input, null, { notesOpen: true, filter: '', ...stateOnSuccess }, stateOnFailure);
   }
 
-  /** Changes which partitions the grid shows. If a request is pending, the columns are fetched again after it, if need be. */
+  /** Changes which partitions the grid shows. If a request is under way, that request catches up on a changed filter. */
   async showColumns(change: Partial<Pick<ClusterState, 'filter' | 'partitionLimit'>>): Promise<void> {
     this.set(change);
     const { result, filter, partitionLimit, pendingInput } = this.state;
@@ -161,17 +162,18 @@ export class ClusterModel {
     this.#latestRequest.abort();
     this.#latestRequest = new AbortController();
     const { signal } = this.#latestRequest;
-    const { result: before, undoStack } = this.state;
+    const { result: oldResult, undoStack } = this.state;
     this.#isLoadingColumns = false;
     this.set({ pendingInput: input, error: null });
     try {
-      const isNewInput = before?.input !== input;
+      const isNewInput = oldResult?.input !== input;
       if (isNewInput && input === this.#latestPaste && (await this.#planner.ask(input, { kind: 'is-story' }))) {
         signal.throwIfAborted();
         this.set({ pendingInput: null });
         return this.#openStory(input.text);
       }
-      const overview = before?.input === input ? before.overview : await this.#planner.ask(input, { kind: 'overview' });
+      const overview =
+        oldResult?.input === input ? oldResult.overview : await this.#planner.ask(input, { kind: 'overview' });
       const question = requested && canBeAsked(requested, overview) ? requested : overview.suggested;
       signal.throwIfAborted();
       const answer = await this.#planner.ask(input, { kind: 'answer', question });
@@ -181,15 +183,16 @@ export class ClusterModel {
       signal.throwIfAborted();
       this.set({
         result: { input, overview, question, columns, ...answer },
-        undoStack: before && isNewInput ? [...undoStack, before.input] : undoStack,
-        draft: null,
+        undoStack: oldResult && isNewInput ? [...undoStack, oldResult.input] : undoStack,
+        pasteFieldText: null,
         isAppending: false,
         hasReplaced: false,
         pendingInput: null,
         partitionLimit: PARTITIONS_PER_PAGE,
         ...stateOnSuccess,
       });
-      if (this.state.filter !== filter) await this.showColumns({});
+      const hasUserTypedMeanwhile = this.state.filter !== filter;
+      if (hasUserTypedMeanwhile) await this.showColumns({});
     } catch (error) {
       if (!signal.aborted) this.#fail(error, stateOnFailure);
     }

@@ -42,7 +42,7 @@ export class ClusterPage {
     void loadPlanner();
   }
 
-  /** `true` means that nothing was pasted. The first call shows this tab's saved cluster, or with a paste offers it to Undo. */
+  /** `true` opens the page without a paste. The first call shows the tab's saved cluster; with a paste, Undo leads to it instead. */
   open(pasted: PastedContent | true): void {
     const restored = !this.#wasOpened && this.#canUseStorage ? loadSavedInput() : null;
     this.#wasOpened = true;
@@ -87,9 +87,10 @@ export class ClusterPage {
 
   #draw(): void {
     const model = this.#model;
-    const { result, draft: pasteFieldText, builderOpen } = model.state;
+    const { result, pasteFieldText, builderOpen } = model.state;
     const isBusy = model.state.pendingInput !== null;
-    const storyOnStage = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null)) ?? null;
+    // An imported story is one that describes an existing cluster, so this page can analyse it.
+    const importedStory = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null));
     const visibleResult = pasteFieldText === null ? result : null;
     // A cluster that was built by clicking has no pasted text, so the search for a loss gets the story that builds it.
     const paste = visibleResult?.input.text || visibleResult?.setup || '';
@@ -97,7 +98,7 @@ export class ClusterPage {
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
-          ${visibleResult === null ? pasteForm(model, storyOnStage) : resultView(model, visibleResult, { openOnStage: this.#openOnStage, findLoss })}
+          ${visibleResult === null ? pasteForm(model, importedStory) : resultView(model, visibleResult, { openOnStage: this.#openOnStage, findLoss })}
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
         <dialog aria-label=${words.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>

@@ -9,15 +9,15 @@ import type { ClusterModel } from './model';
 
 /** `importedStory` is the text of the story on the stage if that story describes an existing cluster, and null otherwise. */
 export function pasteForm(model: ClusterModel, importedStory: string | null): TemplateResult {
-  // `draft` is the field's text. With `isAppending`, that text is added to an earlier paste that is too long to edit.
-  const { draft, error, result, isAppending } = model.state;
+  // With `isAppending`, the field's text is added to an earlier paste that is too long to edit.
+  const { pasteFieldText, error, result, isAppending } = model.state;
   // A paste that replaces all of the field is read at once. Any other paste is an ordinary edit.
   const onPaste = (event: ClipboardEvent) => {
     const { value, selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
     const text = event.clipboardData?.getData('text/plain');
     if (!text || selectionEnd - selectionStart < value.length) return;
     event.preventDefault();
-    if (isAppending) model.readDraft(text);
+    if (isAppending) model.submitPasteField(text);
     else void model.importText(text);
   };
   const onFilesChosen = ({ target }: Event) => {
@@ -31,16 +31,16 @@ export function pasteForm(model: ClusterModel, importedStory: string | null): Te
     <p class="collect">${words.scriptIntroduction}</p>
     ${copyableCommand(collectScript.trimEnd())}
     <label for="paste">${isAppending ? words.addLabel : words.pasteLabel}</label>
-    <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${draft ?? ''}
-      @paste=${onPaste} @input=${({ target }: Event) => model.set({ draft: (target as HTMLTextAreaElement).value })}></textarea>
+    <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${pasteFieldText ?? ''}
+      @paste=${onPaste} @input=${({ target }: Event) => model.set({ pasteFieldText: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
     <div class="row">
-      ${button(words.readPaste, () => model.readDraft(draft ?? ''), { variant: 'primary' })}
+      ${button(words.readPaste, () => model.submitPasteField(pasteFieldText ?? ''), { variant: 'primary' })}
       <label class="file">${words.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
       ${button(words.tryExample, () => model.importText(EXAMPLE_PASTE))}
       ${button(words.buildByClicking, () => model.open(BUILDER_START, { builderOpen: true, notesOpen: false }))}
       ${importedStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(importedStory))}
-      ${result === null ? nothing : linkButton(words.back, () => model.set({ draft: null, error: null }))}
+      ${result === null ? nothing : linkButton(words.back, () => model.set({ pasteFieldText: null, error: null }))}
     </div>
     <p class="quiet"><strong>${words.privacyNote}</strong> ${words.otherFormats}</p>
   </div>`;

@@ -1,6 +1,6 @@
 // The What-if panel: the user picks a change, then sees the original and the changed run side by side, on one time line.
 // While it is open, it replaces the caption, the stage and the time bar. `element/dialogs.ts` opens and closes it.
-// `state.shown` is the original run at the position on screen. An intent is a request to the store.
+// `state.shownRun` is the original run at the position on screen. An intent is a request to the store.
 
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
@@ -36,14 +36,15 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
 
   /** Opens or updates the panel. It is called with every new state while the panel is open. */
   function open(): void {
-    const { whatIf, shown } = store.state;
+    const { whatIf, shownRun } = store.state;
     const before = previousState;
-    if (whatIf === null || shown === null || store.state === before) return;
+    if (whatIf === null || shownRun === null || store.state === before) return;
     previousState = store.state;
-    const isSameComparison = before?.shown?.timeline === shown.timeline && before.whatIf?.change === whatIf.change;
-    if (!isSameComparison) compare(whatIf, shown);
+    const isSameComparison =
+      before?.shownRun?.timeline === shownRun.timeline && before.whatIf?.change === whatIf.change;
+    if (!isSameComparison) compare(whatIf, shownRun);
     // The original run's time changes if the embedding page calls the element's `seek`. The comparison follows.
-    else if (before.shown?.time !== shown.time) store.comparison?.seek(shown.time);
+    else if (before.shownRun?.time !== shownRun.time) store.comparison?.seek(shownRun.time);
     else draw();
   }
 
@@ -72,7 +73,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
   }
 
   /** Shows both runs at `time`: 'shown' is the time on screen, null their end. Without a valid change, lists the changes. */
-  function compare({ change, time }: WhatIfRequest, shown: ShownRun): void {
+  function compare({ change, time }: WhatIfRequest, shownRun: ShownRun): void {
     const focused = root.activeElement;
     if (!panel.isConnected) {
       focusBeforeOpening = focused;
@@ -82,12 +83,12 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
     discardComparison();
     result = store.read((run) => {
       const whatIf = store.engine.whatIf(run.session.text(), change ?? '');
-      if (whatIf.report) store.comparison = new Comparison(store.engine, whatIf.report, shown.isFreePlay, onMoved);
+      if (whatIf.report) store.comparison = new Comparison(store.engine, whatIf.report, shownRun.isFreePlay, onMoved);
       return whatIf;
     });
     // `store.read` gives null if the engine has panicked. The page reports that itself.
     if (result === null) return void requestClose();
-    store.comparison?.seek(time === 'shown' ? shown.time : (time ?? store.comparison.end));
+    store.comparison?.seek(time === 'shown' ? shownRun.time : (time ?? store.comparison.end));
     draw();
     panel.parentElement?.scrollTo(0, 0);
     // Move the focus only if it was inside the playground, so that an embed does not take it from the page around it.
@@ -135,12 +136,12 @@ function createStage(store: Store, side: number, element: HTMLElement) {
   function draw(): void {
     const { comparison } = store;
     const frame = store.read((_, state) => {
-      if (comparison === null || state.shown === null) return null;
-      const shown = comparison.shownAt(side, comparison.time, viewport, state.shown);
+      if (comparison === null || state.shownRun === null) return null;
+      const shownRun = comparison.shownRunAt(side, comparison.time, viewport, state.shownRun);
       const { playing, partition: openPartition } = comparison;
-      const plainView = { selected: null, alsoSelected: [], internals: false, skipping: null, isOpenedAtSetup: false };
+      const plain = { selected: null, alsoSelected: [], internals: false, skipNotice: null, isOpenedAtSetup: false };
       const canAct = false;
-      return frameOf({ ...state, ...plainView, playing, openPartition }, shown, canAct);
+      return frameOf({ ...state, ...plain, playing, openPartition }, shownRun, canAct);
     });
     if (frame !== null) stage.update(frame);
   }

@@ -73,7 +73,7 @@ function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = 
   </div>`;
 }
 
-/** The slider counts ms of playback, into which `wallAt` converts model time. A tick shows where the runs first differ. */
+/** The slider counts ms of playback, into which `wallMsAtTime` converts model time. A tick shows where the runs first differ. */
 function timeBar(comparison: Comparison, send: Send): TemplateResult {
   const { time, playing, schedule, report } = comparison;
   const { differenceTime } = report;
@@ -92,8 +92,8 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
     ${iconButton('step', words.next, { kind: 'next' })}
     <div class="what-if-track">
       <input type="range" aria-label=${words.timeSlider} aria-valuetext=${timeText} max=${Math.ceil(schedule.durationMs)}
-        .value=${live(String(Math.ceil(comparison.wallAt(time))))} @input=${scrub} @keydown=${stepByArrowKey} />
-      ${differenceTime === null ? nothing : html`<span class="what-if-mark" ${styled(`left:${(100 * comparison.wallAt(differenceTime)) / schedule.durationMs}%`)}></span>`}
+        .value=${live(String(Math.ceil(comparison.wallMsAtTime(time))))} @input=${scrub} @keydown=${stepByArrowKey} />
+      ${differenceTime === null ? nothing : html`<span class="what-if-mark" ${styled(`left:${(100 * comparison.wallMsAtTime(differenceTime)) / schedule.durationMs}%`)}></span>`}
     </div>
     <output class="clock" aria-live="off">${timeText}</output>
     ${differenceTime === null ? nothing : html`<button type="button" class="way what-if-difference" @click=${() => comparison.seek(differenceTime)}>${words.firstDifference}</button>`}

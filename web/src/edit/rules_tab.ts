@@ -12,7 +12,7 @@ export function createRulesTab(store: Store, redraw: () => void) {
   let lastToggle: { rule: string; error: StoryError | null } | null = null;
 
   function ruleItem({ name, says: statement, without: effectIfOff, source, since }: RuleListing): TemplateResult {
-    const isOn = !store.state.shown?.board.rulesOff.includes(name);
+    const isOn = !store.state.shownRun?.board.rulesOff.includes(name);
     const toggle = () => {
       lastToggle = { rule: name, error: store.act(`rule ${name} ${isOn ? 'off' : 'on'}`) };
       redraw();

@@ -159,9 +159,10 @@ export function createSettingsTab(
 
   /** The value sent to the controller, if no model time has passed since. Such a value cannot have arrived yet. */
   function valueInFlight({ lastSent }: Row): string | undefined {
-    const { shown } = store.state;
-    const wasJustSent = shown?.timeline.acts.some(
-      ({ line, position, time }) => line === lastSent?.line && position <= shown.position && time === shown.board.time,
+    const { shownRun } = store.state;
+    const wasJustSent = shownRun?.timeline.acts.some(
+      ({ line, position, time }) =>
+        line === lastSent?.line && position <= shownRun.position && time === shownRun.board.time,
     );
     return wasJustSent ? lastSent?.value : undefined;
   }

@@ -41,9 +41,9 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
 
   return (store: Store, before: State): void => {
     const { state } = store;
-    const { playing, hasInteracted, shown, story, problem, clusterOpen } = state;
+    const { playing, hasInteracted, shownRun, story, problem, clusterOpen } = state;
     if (problem !== before.problem && problem?.kind === 'engine-stopped') void offerPanicLink(host, store);
-    if (!host.hasAttribute('fragment') || history.isOpening || shown === null) return void cancelWrite();
+    if (!host.hasAttribute('fragment') || history.isOpening || shownRun === null) return void cancelWrite();
     if (needsHistoryEntry(before, state)) {
       cancelWrite();
       history.pushStory(story?.name ?? null, story?.level);
@@ -54,9 +54,10 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     if (clusterOpen !== before.clusterOpen) history.updateEntryState({ clusterOpen });
 
     // Free play never pauses, so while it plays the address is updated after each act and each new caption.
-    const latestAct = lastUserAct(shown.timeline);
-    const hasNewAct = latestAct?.position !== (before.shown ? lastUserAct(before.shown.timeline)?.position : undefined);
-    const hasNewCaption = shown.caption?.headline !== before.shown?.caption?.headline;
+    const latestAct = lastUserAct(shownRun.timeline);
+    const hasNewAct =
+      latestAct?.position !== (before.shownRun ? lastUserAct(before.shownRun.timeline)?.position : undefined);
+    const hasNewCaption = shownRun.caption?.headline !== before.shownRun?.caption?.headline;
     // Only the engine can make a link, so an act on a reel gets its link when the engine takes over.
     const hasNewEngine = store.engine !== previousEngine;
     previousEngine = store.engine;
@@ -85,5 +86,5 @@ async function offerPanicLink(host: HTMLElement, store: Store): Promise<void> {
   const { problem } = store.state;
   const link = await (await loadLinkMaker())?.makeLink(store, store.failedCall);
   if (link && store.state.problem === problem && !store.showsPastedNames)
-    store.set({ panicLink: pageAddress(host) + link });
+    store.set({ linkToReproducePanic: pageAddress(host) + link });
 }

@@ -92,11 +92,11 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
 }
 
 /** Whether the story is a level of the course, or the user's own story with a question or challenge. */
-function needsLesson({ story, shown, problem }: State): boolean {
+function needsLesson({ story, shownRun, problem }: State): boolean {
   // A failed download appears as a `link` problem that offers another try. Requesting the script meanwhile would retry endlessly.
   const hasDownloadFailed = problem?.kind === 'link' && problem.words.recovery === 'try-again';
   const isShipped = story?.name !== null;
-  return !isShipped && Boolean(story.level || shown?.lesson) && !hasDownloadFailed;
+  return !isShipped && Boolean(story.level || shownRun?.lesson) && !hasDownloadFailed;
 }
 
 /** Downloads a dialog when it is first requested, then opens and closes it as the state says. */

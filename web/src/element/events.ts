@@ -1,11 +1,11 @@
-// Dispatches `highwater-position` and `highwater-trouble` on `host`, the custom element. `shown` is the run as it is on screen.
+// Dispatches `highwater-position` and `highwater-trouble` on `host`, the custom element. `shownRun` is the run as it is on screen.
 
 import type { State } from '../model/state';
 import { type Problem, problemText } from '../text/problem';
 
-export function dispatchStateChanges(host: HTMLElement, before: State, { shown, problem }: State): void {
-  if (shown !== null && shown.position !== before.shown?.position) {
-    const { position, board, timeline } = shown;
+export function dispatchStateChanges(host: HTMLElement, before: State, { shownRun, problem }: State): void {
+  if (shownRun !== null && shownRun.position !== before.shownRun?.position) {
+    const { position, board, timeline } = shownRun;
     const caption = timeline.captions.findLast((caption) => caption.position <= position)?.id ?? null;
     const detail = { position, time: board.time - timeline.begin.time, caption };
     host.dispatchEvent(new CustomEvent('highwater-position', { detail }));

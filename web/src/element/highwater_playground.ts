@@ -77,7 +77,7 @@ export class HighwaterPlayground extends Base {
 
   /** Steps applied since the run began, at the moment shown; undefined until a story is shown. */
   get position(): number | undefined {
-    return this.#mounted?.store?.state.shown?.position;
+    return this.#mounted?.store?.state.shownRun?.position;
   }
 
   /** A hash (16 hex digits) of the whole state at the position shown; undefined until the engine has loaded. */

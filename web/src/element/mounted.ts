@@ -82,7 +82,7 @@ export class MountedPlayground {
     this.#loader = new Loader(entry.reelFiles, entry.prefetched, {
       requestEngine: () => void this.#loadEngineForTakeover(),
       requestStory: (name) => void this.#openStory(name === null ? null : { name }, null),
-      onFirstActsLoaded: () => this.store?.recordedActsLoaded(),
+      onFirstActsLoaded: () => this.store?.precomputedActsLoaded(),
     });
     const isFullPlayground = this.#isFullPage && !this.#isMinimal;
     // The full playground always needs the engine, so request that now, while the network is idle.
@@ -297,13 +297,13 @@ export class MountedPlayground {
 
   /** Dispatches `highwater-ready` and sends the queued intents. If the story is still being computed, `draw` calls this again. */
   #announceReady(): void {
-    const { shown, problem, progressPercent } = this.store?.state ?? initialState;
+    const { shownRun, problem, progressPercent } = this.store?.state ?? initialState;
     this.#isReadyPending = progressPercent !== null;
     if (this.#isReadyPending) return;
     this.#history.isOpening = false;
     // For some problems the full page offers to open the first story. An embed shows its fallback content for those.
     const needsFallback = problem !== null && !this.#isFullPage && problemText(problem).recovery === 'first-story';
-    if (shown !== null) this.#host.dispatchEvent(new Event('highwater-ready'));
+    if (shownRun !== null) this.#host.dispatchEvent(new Event('highwater-ready'));
     else if (needsFallback) this.#showFallback(problem);
     for (const intent of this.#queuedIntents.splice(0)) this.send(intent);
   }
@@ -346,7 +346,7 @@ export class MountedPlayground {
     if (this.#isReadyPending && state.progressPercent === null)
       queueMicrotask(() => this.#isReadyPending && this.#announceReady());
     // A listener of the element's events may have removed the element, which closes the store.
-    if (state.shown === null || this.store === null) return;
+    if (state.shownRun === null || this.store === null) return;
     this.#picture ??= mountPicture(this.#root, store, this.#canActOnStage);
     this.#picture.draw();
   };
@@ -361,8 +361,8 @@ export class MountedPlayground {
 
   /** The stage is read-only with minimal controls, in a challenge (which has buttons for its moves), and in a level. */
   readonly #canActOnStage = (): boolean => {
-    const { shown, story } = this.store?.state ?? initialState;
-    return !this.#isMinimal && shown?.lesson !== 'challenge' && !story?.level;
+    const { shownRun, story } = this.store?.state ?? initialState;
+    return !this.#isMinimal && shownRun?.lesson !== 'challenge' && !story?.level;
   };
 
   /** Shows the note below the fallback content (the element's children), unless a story is open already. */

@@ -27,13 +27,13 @@ export async function openInFull(host: HTMLElement, store: Store): Promise<void>
 
 async function addressOf(host: HTMLElement, store: Store): Promise<string | null> {
   const address = new URL(pageAddress(host));
-  const { story, shown } = store.state;
+  const { story, shownRun } = store.state;
   // Only the engine can make a link. Without it, the run is a shipped story as recorded, which its name identifies.
   const hasEngine = store.digest !== null;
   if (!hasEngine) {
-    if (story?.name && shown !== null) {
+    if (story?.name && shownRun !== null) {
       address.searchParams.set('story', story.name);
-      address.searchParams.set('at', atValueOf(shown));
+      address.searchParams.set('at', atValueOf(shownRun));
     }
     return address.href;
   }

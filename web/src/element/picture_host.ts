@@ -54,14 +54,14 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
 
   function draw(): void {
     const { state } = store;
-    if (state.shown === null) return;
+    if (state.shownRun === null) return;
     if (hasOverview(state) !== wantsOverview) {
       wantsOverview = !wantsOverview;
       overview?.destroy();
       overview = null;
       if (wantsOverview) void loadOverview();
     }
-    const frame = frameOf(state, state.shown, canAct());
+    const frame = frameOf(state, state.shownRun, canAct());
     stage.update(frame);
     // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then stale.
     if (store.state === state) overview?.update(frame, stage.partitions);
@@ -80,7 +80,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
 /** Dragging a connection sideways adds latency to it. Dragging a message or a waiting request does so for its connection. */
 function slowConnectionsByDragging(stageElement: HTMLElement, store: Store, canAct: () => boolean): void {
   const connectionOf = (entity: Entity): Entity => {
-    const target = store.state.shown && menuTargetOf(store.state.shown.board, entity);
+    const target = store.state.shownRun && menuTargetOf(store.state.shownRun.board, entity);
     return target?.kind === 'connection' ? target : entity;
   };
   onLinkDragged(
@@ -95,10 +95,10 @@ function slowConnectionsByDragging(stageElement: HTMLElement, store: Store, canA
 function pauseFreePlayWhileHidden(element: HTMLElement, store: Store): IntersectionObserver {
   let isPausedByScrolling = false;
   const observer = new IntersectionObserver((entries) => {
-    const { shown, playing } = store.state;
+    const { shownRun, playing } = store.state;
     const isVisible = entries.at(-1)?.isIntersecting;
-    const shouldResume = isPausedByScrolling && isVisible && shown?.isFreePlay;
-    isPausedByScrolling = !isVisible && playing === 'forwards' && shown?.isFreePlay === true;
+    const shouldResume = isPausedByScrolling && isVisible && shownRun?.isFreePlay;
+    isPausedByScrolling = !isVisible && playing === 'forwards' && shownRun?.isFreePlay === true;
     if (isPausedByScrolling) store.send({ kind: 'pause' });
     else if (shouldResume) store.send({ kind: 'play', direction: 'forwards' });
   });

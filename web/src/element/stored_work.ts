@@ -14,7 +14,7 @@ export function saveWork(storage: TabStorage, history: PageHistory, store: Store
   const { entryId } = history.entryState;
   storage.write(LAST_ENTRY_KEY, entryId ?? null);
   // While no run is shown or a story is still opening, saving would overwrite work that has not been restored yet.
-  if (!entryId || store === null || store.state.shown === null || history.isOpening) return;
+  if (!entryId || store === null || store.state.shownRun === null || history.isOpening) return;
   const work = store.savedWork();
   storage.write(WORK_KEY, work && { entryId, work });
 }

@@ -25,6 +25,7 @@ export class ChallengePlay {
     this.challenge = challenge;
   }
 
+  /** Judges the goals at the position on screen. When that decides the challenge, pauses, and reports a solution. */
   update({ timeline, position }: ShownRun): void {
     const { store } = this.context;
     if (store.state.playing === null) this.#waitEnd = null;
@@ -55,7 +56,7 @@ export class ChallengePlay {
     queueMicrotask(() => this.context.dispatch('highwater-solved', detail));
   }
 
-  /** Gives *Next* and *Play* their meaning in a challenge, and blocks action menus. Returns whether the intent is handled. */
+  /** Turns *Next* into one step and *Play* into letting time run, and keeps menus from opening. Returns whether it took the intent. */
   intercept(intent: Intent): boolean {
     if (intent.kind === 'next') this.oneStep();
     else if (intent.kind === 'play' && intent.direction === 'forwards') this.letItRun();
@@ -73,14 +74,14 @@ export class ChallengePlay {
   }
 
   get hasEndingStarted(): boolean {
-    const acts = this.context.store.state.shown?.timeline.acts ?? [];
+    const acts = this.context.store.state.shownRun?.timeline.acts ?? [];
     return acts.some(({ line }) => line === this.challenge.ending);
   }
 
   /** Runs lines that let time pass, as an ending or a solution does, and plays them from their start. */
   playLines(lines: string): void {
     const { store } = this.context;
-    const start = store.state.shown;
+    const start = store.state.shownRun;
     if (start === null || !this.move(lines)) return;
     store.send({ kind: 'go', position: start.position, time: start.time });
     this.letItRun();
@@ -93,13 +94,15 @@ export class ChallengePlay {
 
   oneStep(): void {
     this.#waitEnd = null;
-    this.context.store.drive((...playback) => playToNextMoment(...playback) || this.showNotice(words.nothingHappens));
+    this.context.store.drive((presenter, player) => {
+      if (!playToNextMoment(presenter, player)) this.showNotice(words.nothingHappens);
+    });
   }
 
   /** Lets this much model time pass. A call during a wait makes that wait longer. */
   wait(micros: number): void {
     const { store } = this.context;
-    const now = store.state.shown?.time ?? 0;
+    const now = store.state.shownRun?.time ?? 0;
     const end = (this.#waitEnd ?? now) + micros;
     store.drive((presenter, player) => playFor(presenter, player, Math.round(end - now), store.state.reducedMotion));
     this.#waitEnd = store.state.playing === null ? null : end;

@@ -1,6 +1,6 @@
 // Draws a challenge: the task above the stage, and beside the stage the goals, the moves, the time controls and the hints.
 // A verdict is the engine's judgement of the goals. An ending is a story line that puts the learner's moves to the test.
-// An element with `data-news` is scrolled into view when that attribute changes. `ShownRun` is the run at the position on screen.
+// An element with `data-news` is scrolled into view when that attribute changes. `navigation` has the links to other levels.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -20,24 +20,24 @@ const actionButton = (label: unknown, className: string, onClick: () => unknown,
 
 const withGlossaryTerms = (text: string) => guard([text], () => withTerms(text));
 
-export function challengeView(play: ChallengePlay, shown: ShownRun, navigation: unknown): unknown {
+export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigation: unknown): unknown {
   const { challenge, verdict, notice } = play;
   if (verdict === null) return nothing;
   return html`<section class="task" aria-labelledby="task">
       <h2 id="task">${challenge.title}</h2>
       <p class="situation">${withGlossaryTerms(challenge.text)}</p>
-      <p class="now">${notice || statusLine(play, shown) || words.timeIsPaused}</p>
+      <p class="now">${notice || statusLine(play, shownRun) || words.timeIsPaused}</p>
     </section>
     <section class="lesson-card challenge" part="lesson" aria-label=${words.goal}>
       ${goalList(play, verdict)} ${moveButtons(play, verdict)}
       <div class="lesson-help">${hintsAndHelp(play, verdict)}${navigation}</div>
     </section>
-    ${timeControls(play, shown)}`;
+    ${timeControls(play, shownRun)}`;
 }
 
 /** After a move the caption is the engine's narration of it. Only its headline is shown, since the rest assumes free play. */
 function statusLine({ context, challenge, verdict }: ChallengePlay, { caption, narration }: ShownRun): unknown {
-  const hasStoppedForIdleness = context.store.state.idleStop !== null;
+  const hasStoppedForIdleness = context.store.state.idleNotice !== null;
   const isStuck = hasStoppedForIdleness && !isDecided(verdict) && challenge.ending === null;
   const storyText = narration === null ? (caption?.text ?? '') : '';
   const text = isStuck ? words.atRest : storyText;
@@ -69,7 +69,7 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
   </div>`;
 }
 
-/** Compares `moves` with the best known solution, which `isShortest` if proven so. With null, only states that solution's length. */
+/** Compares `moves` with `fewest`, the length of the best known solution; `isShortest` says that none shorter exists. Null only states it. */
 function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | null): string {
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';

@@ -41,19 +41,19 @@ export class CourseDialog extends Modal {
   open(notice: string): void {
     this.#notice = notice;
     this.#progressLink = null;
-    // Adding nothing reads the stored progress again, which another tab may have changed.
-    this.progress.add({});
+    // Another tab may have changed the stored progress.
+    this.progress.reload();
     this.show(this.#content());
   }
 
-  /** Adds the progress that a link's fragment carries, and reports the result. `readProgress` names a problem by a string. */
+  /** Adds the progress that a link's fragment carries, and reports the result. */
   async importProgress(fragment: string): Promise<void> {
     const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
-    const received = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
+    const progressOrProblem = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
     const doneBefore = this.#countDone(this.levels);
-    if (typeof received === 'string') this.#notice = words.badLink[received];
+    if (typeof progressOrProblem === 'string') this.#notice = words.badLink[progressOrProblem];
     else {
-      this.progress.add(received);
+      this.progress.add(progressOrProblem);
       this.#notice = words.progressAdded(this.#countDone(this.levels) - doneBefore);
     }
     this.#redraw();
@@ -107,12 +107,13 @@ export class CourseDialog extends Modal {
     return html`<ol class="levels">${levels.map((level) => this.#levelItem(level))}</ol>`;
   }
 
-  /** Below its title a level shows its best solution (of a `search` level, the settings), else its predictions' score, else its kind. */
+  /** Below a level's title is the learner's best solution, else the number of right answers, else the kind of level. */
   #levelItem(level: Level): TemplateResult {
     const { name, kind, title, asks: hasQuestions } = level;
     const { done, solutions, answers } = progressOf(this.progress.all, name);
     const [best] = solutions;
     const areRight = Object.values(answers);
+    // In a `search` level the learner chooses settings instead of making moves, so the solution's text is those settings.
     const solutionText = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
     const scoreText = areRight.length > 0 && words.predicted(areRight.filter(Boolean).length, areRight.length);
     const onClick = (event: MouseEvent) => {

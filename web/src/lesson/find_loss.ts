@@ -20,7 +20,7 @@ const EXAMPLE_PASTE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks
 interface Form {
   tab: keyof typeof words.tabs;
   paste: string;
-  /** The producer's acks to search with, for each tab. '' keeps the configured value. */
+  /** The producer's acks to search with, for each tab (`stage` or `paste`). '' keeps the configured value. */
   acks: Record<Form['tab'], string>;
   allowedFaults: FaultKind[];
   maxFaults: string;
@@ -43,8 +43,8 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
   }
 
   open({ paste }: { paste?: string }): void {
-    const { shown: shownRun, draft: produceForm } = this.#store.state;
-    // Free play has a producer for each value of acks. The search uses the value that is chosen for sending.
+    const { shownRun, draft: produceForm } = this.#store.state;
+    // Free play (the story without a script) has a producer for each value of acks. The search uses the one in the produce form.
     const acks = { ...this.#form.acks, stage: shownRun?.isFreePlay ? produceForm.acks : '' };
     this.#change(paste === undefined ? { acks } : { acks, paste, tab: 'paste' });
     this.draw(this.#form.tab);
@@ -63,7 +63,7 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
 
   #startSearch(): void {
     const { tab, paste, acks, allowedFaults, maxFaults } = this.#form;
-    const position = this.#store.state.shown?.position ?? 0;
+    const position = this.#store.state.shownRun?.position ?? 0;
     const text = tab === 'paste' ? paste : (this.#store.storyText ?? '');
     const source: LossSource = tab === 'paste' ? { kind: 'paste' } : { kind: 'run', position };
     const limits = { allow: allowedFaults, faults: Number(maxFaults), diskFaults: null };

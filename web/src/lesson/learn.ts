@@ -1,5 +1,5 @@
-// The Learn feature. It follows the store (the page's state), and shows the course's list of levels or a lesson: a story with a challenge or with
-// questions. The course is a separate download, which a lesson outside the course does not need. An intent is a user's request.
+// The Learn feature. It follows the store (the page's state), and shows the course's list of levels or a lesson: a story with a
+// challenge or with questions. A level is a lesson of the course, which is a separate download. An intent is a user's request.
 // `state.coursePage` is null while the list is closed, '' for the list, or the name of a level to open.
 
 import { html, nothing, render } from 'lit/html.js';
@@ -34,6 +34,7 @@ export class Learn {
   /** The text of the story on screen, if it is a lesson. */
   #lessonText: string | null = null;
   #lesson: ChallengePlay | Questions | null = null;
+  /** The `data-news` attribute at the last draw. A change of it scrolls its element into view. */
   #lastNewsKey: string | undefined;
 
   constructor(root: ShadowRoot, store: Store) {
@@ -60,14 +61,14 @@ export class Learn {
   }
 
   update(): void {
-    const { coursePage, story, shown } = this.#store.state;
+    const { coursePage, story, shownRun } = this.#store.state;
     if (!this.#isCourseRequested && (coursePage !== null || story?.level)) void this.#fetchCourse(coursePage);
     if (coursePage !== this.#handledPage && this.#course.chapters.length > 0) this.#showPage(coursePage);
     // Only shipped stories have a name, and they are never lessons.
-    const isLesson = story?.name === null && Boolean(story.level || shown?.lesson);
+    const isLesson = story?.name === null && Boolean(story.level || shownRun?.lesson);
     const text = isLesson ? this.#store.read((run) => run.story) : null;
     if (text !== this.#lessonText) this.#startLesson(text);
-    if (shown !== null) this.#lesson?.update(shown);
+    if (shownRun !== null) this.#lesson?.update(shownRun);
     this.#draw();
   }
 
@@ -92,7 +93,7 @@ export class Learn {
     return this.#course.levels.find(({ name, text }) => name === story?.level && text === this.#lessonText);
   }
 
-  /** An unknown level's name opens the list with a notice. This runs during a redraw, so intents wait for a microtask. */
+  /** Opens a level or the list, which reports an unknown name. This runs during a redraw, so intents wait for a microtask. */
   #showPage(page: string | null): void {
     this.#handledPage = page;
     const level = this.#course.levels.find(({ name }) => name === page);
@@ -173,13 +174,14 @@ export class Learn {
 
   /** Sees each intent before the store does. Returns true if it has handled the intent in the store's place. */
   #intercept(intent: Intent): boolean {
-    const { shown, story } = this.#store.state;
+    const { shownRun, story } = this.#store.state;
     const asksForMissingCourse = intent.kind === 'learn' && intent.page !== null && this.#course.chapters.length === 0;
+    // An earlier download may have failed, so let `update` try again.
     if (asksForMissingCourse) this.#isCourseRequested = false;
     if (this.#lesson instanceof ChallengePlay) return this.#lesson.intercept(intent);
     const asksToContinue = intent.kind === 'next' || (intent.kind === 'play' && intent.direction === 'forwards');
     if (asksToContinue && this.#lesson?.showQueuedQuestion()) return true;
-    const isAtStoryEnd = shown?.nextAction === 'story';
+    const isAtStoryEnd = shownRun?.nextAction === 'story';
     const isLevelOver = intent.kind === 'next' && isAtStoryEnd && story?.level !== undefined;
     if (isLevelOver) this.#openNeighbour(1);
     return isLevelOver;
@@ -194,8 +196,8 @@ export class Learn {
   }
 
   readonly #draw = (): void => {
-    const [lesson, container, { shown, whatIf }] = [this.#lesson, this.#container, this.#store.state];
-    if (lesson === null || shown === null || whatIf !== null) {
+    const [lesson, container, { shownRun, whatIf }] = [this.#lesson, this.#container, this.#store.state];
+    if (lesson === null || shownRun === null || whatIf !== null) {
       container.remove();
       return;
     }
@@ -203,7 +205,7 @@ export class Learn {
     const isChallenge = lesson instanceof ChallengePlay;
     const navigation = this.#levelNavigation();
     container.dataset.kind = isChallenge ? 'challenge' : 'questions';
-    render(isChallenge ? challengeView(lesson, shown, navigation) : lesson.view(shown, navigation), container);
+    render(isChallenge ? challengeView(lesson, shownRun, navigation) : lesson.view(shownRun, navigation), container);
     // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its page.
     const news = container.querySelector<HTMLElement>('[data-news]');
     if (news?.dataset.news !== this.#lastNewsKey && this.#isFullPage) news?.scrollIntoView({ block: 'nearest' });

@@ -18,12 +18,15 @@ const topicSettings = [
 const acks = { name: 'acks', options: ['0', '1', 'all'], value: '1' };
 type Setting = typeof acks;
 
-/** Up to three faults, of which at most one is a lost disk. The searched text is a story's set-up, which gives the acks. */
+/** The search may use up to three faults, of which at most one is a lost disk. */
 const REQUEST: LossRequest = {
+  // The search starts from a story that only sets up a cluster. `startSearch` writes it from the chosen settings.
   source: { kind: 'set-up' },
+  // Crashes are left out, because with them three faults break even the intended solution.
   allow: ['isolate', 'lose-disk'],
   faults: 3,
   diskFaults: 1,
+  // Null keeps the acks of that story's producer.
   acks: null,
 };
 
@@ -52,9 +55,11 @@ export function openLossLevel(root: ShadowRoot, store: Store, onSolved: (setting
       search.clear();
     });
   };
+  // If no loss is found, the settings either solve the level or avoid the loss only by refusing writes.
+  const noLossHeadline = () => (search.areSettingsSound ? words.solved : words.refusesWrites);
   const panel = () => html`<p>${words.task}</p>
     <div class="loss-fields">${[...topicSettings, acks].map(settingField)}</div>
-    ${search.view(words.startSearch, startSearch, search.areSettingsSound ? words.solved : words.refusesWrites)}
+    ${search.view(words.startSearch, startSearch, noLossHeadline())}
     ${search.areSettingsSound ? html`<p>${words.closingRemark}</p>` : nothing}`;
   const dialog = new TabbedDialog(root, { name: 'loss-level', words, style, onTabChange: () => {}, onClose, panel });
   store.send({ kind: 'pause' });

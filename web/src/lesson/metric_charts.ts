@@ -60,12 +60,12 @@ export class MetricCharts extends TabbedDialog<Tab> {
   }
 
   #panel(tab: Tab): TemplateResult {
-    const shown = this.#store.state.shown;
-    if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
+    const { shownRun } = this.#store.state;
+    if (!shownRun || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = this.#history?.series ?? [];
     const charted = tab === 'all' ? all : ALERT_METRICS.flatMap((wanted) => all.filter(({ name }) => name === wanted));
-    return html`<p class="quiet">${words.introduction} ${shown.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
-      <ul>${charted.map((series) => this.#chart(series, shown))}</ul>`;
+    return html`<p class="quiet">${words.introduction} ${shownRun.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
+      <ul>${charted.map((series) => this.#chart(series, shownRun))}</ul>`;
   }
 
   #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: ShownRun): TemplateResult {

@@ -1,6 +1,6 @@
 // A story's questions: playback stops at each, the learner predicts the outcome, and the run then shows who was right.
 // The engine calls a question an `Ask`. It is asked at the point `at`, and its outcome is visible from the point `reveal`.
-// A `ShownRun` is the run at the position on screen. A stop is a place at which *Next* pauses.
+// A stop is a place at which *Next* pauses. The store holds the page's state, and `notes` has the answers given so far.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
@@ -9,9 +9,6 @@ import { previousStop } from '../model/playback_plan';
 import type { ShownRun } from '../model/state';
 import { questionWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
-
-/** The last stop before the position on screen. `shown` supplies both the list of stops and that position. */
-const previousStopPosition = (shown: ShownRun) => previousStop(shown, shown).position;
 
 export class Questions {
   readonly #context: LessonContext;
@@ -27,17 +24,18 @@ export class Questions {
   }
 
   /** Stops the story when it reaches an unanswered question. Continuing from there skips the question. */
-  update(shown: ShownRun): void {
+  update(shownRun: ShownRun): void {
     const { store } = this.#context;
-    if (shown.timeline !== this.#timeline)
+    if (shownRun.timeline !== this.#timeline)
       this.#questions = store.read((run) => run.session.predictionQuestions()) ?? [];
-    this.#timeline = shown.timeline;
+    this.#timeline = shownRun.timeline;
     const passedQuestions = this.#questions.filter(
-      ({ at }) => this.#lastPosition < at.position && at.position <= shown.position,
+      ({ at }) => this.#lastPosition < at.position && at.position <= shownRun.position,
     );
     const questionToAsk = passedQuestions.find(this.#isUnanswered);
-    this.#lastPosition = questionToAsk?.at.position ?? shown.position;
-    const isFinished = shown.nextAction === 'story' && store.state.hasInteracted;
+    this.#lastPosition = questionToAsk?.at.position ?? shownRun.position;
+    // At the end of a story, *Next* would open another story.
+    const isFinished = shownRun.nextAction === 'story' && store.state.hasInteracted;
     // The page is still being drawn, so the jump back waits for a microtask, which runs before the browser paints the outcome.
     if (questionToAsk) queueMicrotask(() => store.send({ kind: 'go', ...questionToAsk.at }));
     else if (isFinished && this.#context.progress()?.done === false) this.#context.recordProgress({ done: true });
@@ -46,10 +44,10 @@ export class Questions {
   /** Chooses an answer to the question on screen. Returns false if there is no such answer, or the outcome is visible. */
   answer(index: number): boolean {
     const { store } = this.#context;
-    const { shown } = store.state;
-    const ask = shown && this.#visibleQuestion(shown);
+    const { shownRun } = store.state;
+    const ask = shownRun && this.#visibleQuestion(shownRun);
     const chosen = ask?.answers[index];
-    if (!ask || !chosen || shown.position >= ask.reveal.position) return false;
+    if (!ask || !chosen || shownRun.position >= ask.reveal.position) return false;
     this.#context.saveNotes({ answers: { ...this.#context.notes.answers, [ask.id]: index } });
     this.#context.recordProgress({ answers: { [ask.id]: chosen.isRight } });
     this.#context.dispatch('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
@@ -59,8 +57,8 @@ export class Questions {
 
   /** Replaces the outcome on screen with the queued question. Returns false if none is queued. */
   showQueuedQuestion(): boolean {
-    const { shown } = this.#context.store.state;
-    const queued = shown && this.#queuedQuestion(shown);
+    const { shownRun } = this.#context.store.state;
+    const queued = shownRun && this.#queuedQuestion(shownRun);
     if (!queued) return false;
     this.#dequeuedId = queued.id;
     this.#context.redraw();
@@ -69,28 +67,29 @@ export class Questions {
 
   readonly #isUnanswered = ({ id }: Ask) => !Object.hasOwn(this.#context.notes.answers, id);
 
-  #visibleQuestion(shown: ShownRun): Ask | undefined {
-    const queued = this.#queuedQuestion(shown);
-    return this.#questions.findLast((ask) => ask.at.position <= shown.position && ask !== queued);
+  #visibleQuestion(shownRun: ShownRun): Ask | undefined {
+    const queued = this.#queuedQuestion(shownRun);
+    return this.#questions.findLast((ask) => ask.at.position <= shownRun.position && ask !== queued);
   }
 
   /** One press of *Next* may both reveal an outcome and ask the next question. That question is queued until the learner continues. */
-  #queuedQuestion(shown: ShownRun): Ask | undefined {
-    const index = this.#questions.findLastIndex(({ at }) => at.position === shown.position);
+  #queuedQuestion(shownRun: ShownRun): Ask | undefined {
+    const index = this.#questions.findLastIndex(({ at }) => at.position === shownRun.position);
     const [previous, ask] = [this.#questions[index - 1], this.#questions[index]];
     if (!previous || !ask || ask.id === this.#dequeuedId || !this.#isUnanswered(ask)) return undefined;
-    return previous.reveal.position > previousStopPosition(shown) ? ask : undefined;
+    const isOutcomeNew = previous.reveal.position > previousStop(shownRun).position;
+    return isOutcomeNew ? ask : undefined;
   }
 
-  view(shown: ShownRun, navigation: unknown): unknown {
+  view(shownRun: ShownRun, navigation: unknown): unknown {
     if (this.#questions.length === 0 && navigation === nothing) return nothing;
-    const ask = this.#visibleQuestion(shown);
-    const isRevealed = ask !== undefined && shown.position >= ask.reveal.position;
+    const ask = this.#visibleQuestion(shownRun);
+    const isRevealed = ask !== undefined && shownRun.position >= ask.reveal.position;
     const phaseOfAsk = isRevealed ? 'revealed' : 'open';
     const phase = ask === undefined ? 'none' : phaseOfAsk;
     // The story has gone beyond the stop that showed the outcome.
     const isPast =
-      isRevealed && shown.position > ask.reveal.position && previousStopPosition(shown) >= ask.reveal.position;
+      isRevealed && shownRun.position > ask.reveal.position && previousStop(shownRun).position >= ask.reveal.position;
     const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.predict}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
@@ -105,7 +104,7 @@ export class Questions {
   #answers(ask: Ask, isRevealed: boolean): TemplateResult {
     const chosen = this.#isUnanswered(ask) ? undefined : ask.answers[this.#context.notes.answers[ask.id] as number];
     const item = (answer: Ask['answers'][number], index: number) => {
-      // If no answer was chosen, as when a speaker skips the question, every answer is explained.
+      // If no answer was chosen, because the question was skipped, every answer is explained.
       const isExplained = isRevealed && (answer.isRight || answer === chosen || chosen === undefined);
       const resultIcon = answer.isRight ? 'holds' : 'broken';
       const spokenPrefix = answer.isRight ? words.rightAnswerPrefix : answer === chosen && words.ownAnswerPrefix;

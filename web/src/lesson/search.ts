@@ -23,7 +23,7 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
       prefix: (_, i, terms) => i === terms.length - 1,
       // A longer word may have one typing error.
       fuzzy: (term) => (term.length > 5 ? 1 : false),
-      // Stories named `without_…` switch off one of Kafka's rules, so their score is lowered by a factor.
+      // Stories named `without_…` switch off one of Kafka's rules and so do not show real Kafka. They get 40 % of their score.
       boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
     },
   });

@@ -34,10 +34,10 @@ export class Actions extends StorePart {
 
   /** Sends a draft and plays what follows. `linesBefore` run first. An error opens the produce form. */
   produce(draft: Draft, linesBefore = ''): void {
-    const { shown, draft: typedDraft } = this.presenter.state;
-    if (shown === null || draft.topic === '') return;
-    const consumeLines = linesToReadNewPartitions(shown.timeline, shown.board, draft.topic);
-    const error = this.act(consumeLines + linesBefore + lineOfDraft(shown.board, draft));
+    const { shownRun, draft: typedDraft } = this.presenter.state;
+    if (shownRun === null || draft.topic === '') return;
+    const consumeLines = linesToReadNewPartitions(shownRun.timeline, shownRun.board, draft.topic);
+    const error = this.act(consumeLines + linesBefore + lineOfDraft(shownRun.board, draft));
     if (error !== null) this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
     else {
       this.presenter.set({ draft: { ...typedDraft, key: nextKey(draft) }, draftError: null });
@@ -47,7 +47,7 @@ export class Actions extends StorePart {
 
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
-    this.slices.cancelAction();
+    this.sliceRunner.cancelAction();
     return this.#adopt(runToEnd(this.#runOnCopy(line)));
   }
 
@@ -57,22 +57,23 @@ export class Actions extends StorePart {
   }
 
   #inSlices<T>(work: Work<T>, onDone: (result: T) => void, onStopped?: () => void): boolean {
-    this.slices.cancelAction();
-    const isStillRunning = this.slices.start({ kind: 'action', work, onDone, onStopped });
+    this.sliceRunner.cancelAction();
+    const isStillRunning = this.sliceRunner.start({ kind: 'action', work, onDone, onStopped });
     if (isStillRunning) this.player.pause();
     return isStillRunning;
   }
 
   *#runOnCopy(line: string): Work<ActResult> {
-    const { run, shown } = this.presenter;
-    if (run === null || shown === null) return { error: null };
-    const waitUntil = waitBeforeAct(shown);
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return { error: null };
+    const waitUntil = waitBeforeAct(shownRun);
     try {
       const lines = waitUntil === undefined ? line : `run to ${waitUntil}us\n${line}`;
-      const played = yield* run.tryAct(shown.position, lines);
-      // Yield a progress of 100 %, so that `#adopt` can get a slice of its own. If the user cancels there, the copy is freed.
-      yield* freeOnFailure(played.copy, [100]);
-      return { played, actedAt: shown };
+      const played = yield* run.tryAct(shownRun.position, lines);
+      // A progress of 100 % ends the slice, so that `#adopt` gets one of its own. If the user cancels in between, the copy is freed.
+      const finalProgressPercent = 100;
+      yield* freeOnFailure(played.copy, [finalProgressPercent]);
+      return { played, actedAt: shownRun };
     } catch (error) {
       if (!isStoryError(error)) throw error;
       return { error };
@@ -84,7 +85,7 @@ export class Actions extends StorePart {
     if ('error' in result) return result.error;
     const { played, actedAt } = result;
     // The user may have moved to another position while the line was computed.
-    if (this.presenter.shown !== actedAt) this.player.goTo(actedAt);
+    if (this.presenter.shownRun !== actedAt) this.player.goTo(actedAt);
     const end = this.branches.adoptAct(played);
     // Show a newly created topic on the stage.
     const creation = this.presenter.run?.timeline.acts.find((act) => act.position > actedAt.position && act.newTopic);
@@ -111,9 +112,9 @@ export class Actions extends StorePart {
     if (run === null) return;
     const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
     this.rerun({ text, userActsText: run.userActsText() }, headOfChangedStory(state.story), 'here', (error) => {
-      const { menu, shown } = this.presenter.state;
+      const { menu, shownRun } = this.presenter.state;
       if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
-      else if (shown?.isFreePlay) this.player.play('forwards');
+      else if (shownRun?.isFreePlay) this.player.play('forwards');
     });
   }
 
@@ -124,7 +125,7 @@ export class Actions extends StorePart {
 
   /** Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a branch. */
   undo(): void {
-    if (!this.slices.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
+    if (!this.sliceRunner.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
   }
 
   redo(): void {
@@ -145,7 +146,7 @@ export class Actions extends StorePart {
 
   /** Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. */
   rerun({ text, userActsText }: RunSource, story: StoryHead, at: 'here' | 'begin', onDone: OnDone): void {
-    const timeOnScreen = () => this.presenter.shown?.time ?? 0;
+    const timeOnScreen = () => this.presenter.shownRun?.time ?? 0;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return onDone(opened.error);
       const { run } = opened;
@@ -154,7 +155,7 @@ export class Actions extends StorePart {
       this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.extendToTime(timeOnScreen()), story });
       onDone(null);
     };
-    this.slices.open(this.presenter.host, [text, userActsText], show, at === 'here' ? timeOnScreen() : 0);
+    this.sliceRunner.open(this.presenter.host, [text, userActsText], show, at === 'here' ? timeOnScreen() : 0);
   }
 
   /** Shows what was saved before a reload. `onDone` is told whether the engine could play it. */
@@ -173,7 +174,7 @@ export class Actions extends StorePart {
       this.#arrive(arrival);
       onDone(true);
     };
-    this.slices.open(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
+    this.sliceRunner.open(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
   }
 
   /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
@@ -189,8 +190,8 @@ export class Actions extends StorePart {
 }
 
 /**
- * In the slow motion of free play, and after a wait in a challenge, the last step can lie well before the time on screen. An act
- * then waits until that time, which this returns in µs since the story's begin. Undefined if no wait is needed.
+ * The time that an act must wait for, in µs since the story's begin; undefined if it need not wait. In the slow motion of free play,
+ * and after a wait in a challenge, the last step can lie well before the time on screen, at which the user expects the act.
  */
 export function waitBeforeAct({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
   const actsBetweenSteps = isFreePlay || lesson === 'challenge';

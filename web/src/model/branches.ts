@@ -35,7 +35,7 @@ export class Branches {
 
   constructor(private readonly presenter: Presenter) {}
 
-  /** Puts a new run on screen. If it is an unchanged story that is a branch already, the run replaces that branch's run. */
+  /** Puts a new run on screen, as a new branch. If a branch of the same story without user acts exists, that branch is reused. */
   begin(run: Run, story: StoryHead | null, options?: { keepsPrevious: boolean }): BranchState {
     this.leave(options);
     const isDuplicate = (branch: BranchRecord) =>
@@ -45,7 +45,7 @@ export class Branches {
     this.#current = duplicate ?? this.#add(run, story, null);
     this.presenter.run = this.#current.run = run;
     this.presenter.furthestPosition = 0;
-    this.presenter.visited = null;
+    this.presenter.visitedPlace = null;
     return this.listed();
   }
 
@@ -65,10 +65,11 @@ export class Branches {
 
   /** Adds an act to the run at the position on screen, and keeps the run's old future as a branch. Returns the new end. */
   adoptAct(act: PlayedAct): Mark {
-    const { shown, furthestPosition } = this.presenter;
+    const { shownRun, furthestPosition } = this.presenter;
     const branch = this.#current;
-    if (branch === null || shown === null) throw new Error('There is no run to act in.');
-    const [{ position, time }, { run }] = [shown, branch];
+    if (branch === null || shownRun === null) throw new Error('There is no run to act in.');
+    const { position, time } = shownRun;
+    const { run } = branch;
     const oldFuture = isWorthKeeping(run.timeline, position, furthestPosition) ? run.fork() : null;
     const end = run.adopt(act);
     this.#clearRedoStack();
@@ -81,7 +82,7 @@ export class Branches {
       this.#current = this.#add(run, branch.story, { position, time, from: branch.id });
       this.#unloadOldRuns();
     }
-    this.presenter.visited = null;
+    this.presenter.visitedPlace = null;
     this.presenter.set(this.listed());
     return end;
   }
@@ -93,7 +94,7 @@ export class Branches {
 
   /** The time up to which a branch must have been played before `goTo`. Zero if it will be shown where it was left. */
   timeNeededIn(id: number): number {
-    const [target, time] = [this.#find(id), this.presenter.shown?.time ?? 0];
+    const [target, time] = [this.#find(id), this.presenter.shownRun?.time ?? 0];
     const isSameStoryShown = target && this.#current && isSameStory(this.#current.story, target.story);
     return isSameStoryShown && target.at.time !== time ? time : 0;
   }
@@ -108,11 +109,12 @@ export class Branches {
 
   /** Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was left. */
   goTo(id: number): Arrival | null {
-    const [target, previous, { shown }] = [this.#find(id), this.#current, this.presenter];
+    const [target, previous] = [this.#find(id), this.#current];
+    const { shownRun } = this.presenter;
     if (target === undefined || target === previous) return null;
     this.leave();
-    const keepsTime = previous !== null && shown !== null && isSameStory(previous.story, target.story);
-    return this.#makeCurrent(target, keepsTime ? matchingPlace(target, previous, shown) : target.at);
+    const keepsTime = previous !== null && shownRun !== null && isSameStory(previous.story, target.story);
+    return this.#makeCurrent(target, keepsTime ? matchingPlace(target, previous, shownRun) : target.at);
   }
 
   /** Goes to just before the last action. The run with that action is kept as a branch. */
@@ -147,19 +149,19 @@ export class Branches {
   }
 
   /** All branches in their stored format, whose `head` and `text` index `heads` and `texts`. Null while no run is on screen. */
-  saved(): SavedBranches | null {
+  toSaved(): SavedBranches | null {
     if (this.#current === null) return null;
     this.#savePlace();
     const heads = [...new Set(this.#all.map(({ story }) => story))];
     const texts = [...new Set(this.#all.map(({ run }) => run.story))];
     const all = this.#all.map(({ run, story, forkPoint, ...fields }) => ({
       ...fields,
-      ...run.saved(),
+      ...run.toSaved(),
       parted: forkPoint,
       head: heads.indexOf(story),
       text: texts.indexOf(run.story),
     }));
-    // The head of a shipped story is its whole listing, whose picture need not be stored.
+    // A shipped story's head is its whole entry in the list of stories. The preview picture in it need not be stored.
     const withoutPicture = (head: StoryHead | null) =>
       head?.name ? { name: head.name, title: head.title, summary: head.summary } : head;
     return { heads: heads.map(withoutPicture), texts, all, current: this.#current.id, undone: this.#redoStack };
@@ -177,7 +179,7 @@ export class Branches {
       ...fields,
       forkPoint,
       story: stories[head] ?? null,
-      run: fields.id === current ? currentRun : Run.unloaded(engine, texts[text] ?? '', { byHand, played }),
+      run: fields.id === current ? currentRun : Run.fromSaved(engine, texts[text] ?? '', { byHand, played }),
     }));
     this.#lastId = Math.max(...all.map(({ id }) => id));
     this.#redoStack = undone;
@@ -237,7 +239,7 @@ export class Branches {
     this.#markAsLastShown(branch);
     this.presenter.run = branch.run;
     this.presenter.furthestPosition = Math.max(branch.seen, place.position);
-    this.presenter.visited = place;
+    this.presenter.visitedPlace = place;
     this.#unloadOldRuns();
     this.presenter.set(this.listed());
     return { place, story: branch.story };
@@ -245,9 +247,10 @@ export class Branches {
 
   /** Notes in the current branch where the user is, and what has been done in it. */
   #savePlace(): void {
-    const [branch, { shown, furthestPosition }] = [this.#current, this.presenter];
-    if (branch === null || shown === null) return;
-    branch.at = { position: shown.position, time: shown.time };
+    const branch = this.#current;
+    const { shownRun, furthestPosition } = this.presenter;
+    if (branch === null || shownRun === null) return;
+    branch.at = { position: shownRun.position, time: shownRun.time };
     branch.seen = furthestPosition;
     branch.acts = userActsAfter(branch.run.timeline, branch.forkPoint?.position);
   }

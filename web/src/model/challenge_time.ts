@@ -27,12 +27,12 @@ export function letItRun(presenter: Presenter, player: Player): void {
 
 /** Plays to the next moment. Returns false, without moving, if none comes within the longest look-ahead. */
 export function playToNextMoment(presenter: Presenter, player: Player): boolean {
-  const { run, shown } = presenter;
-  if (run === null || shown === null) return false;
+  const { run, shownRun } = presenter;
+  if (run === null || shownRun === null) return false;
   const isFound = LOOK_AHEAD_MICROS.some((micros) => {
-    run.extendToTime(shown.time + micros);
+    run.extendToTime(shownRun.time + micros);
     presenter.replan();
-    return presenter.plan !== null && nextStop(presenter.plan, shown.position) !== null;
+    return presenter.plan !== null && nextStop(presenter.plan, shownRun.position) !== null;
   });
   presenter.refresh();
   if (isFound) player.next();
@@ -41,14 +41,14 @@ export function playToNextMoment(presenter: Presenter, player: Player): boolean 
 
 /** Extends the run and its playback plan (where and how fast to play) by `micros` past the screen's time. Returns that place. */
 function extendAndPlan(presenter: Presenter, micros: number): Mark | null {
-  const { run, shown } = presenter;
-  if (run === null || shown === null) return null;
-  const targetTime = Math.round(shown.time) + micros;
+  const { run, shownRun } = presenter;
+  if (run === null || shownRun === null) return null;
+  const targetTime = Math.round(shownRun.time) + micros;
   // A run ends at its last step, and even an idle cluster takes a step each second, so one more second covers the target.
   run.extendToTime(targetTime + SECOND);
   const { end } = run.timeline;
-  const time = Math.max(shown.time, Math.min(targetTime, end.time));
-  const target = { position: run.positionAt(time, shown.position, end.position), time };
+  const time = Math.max(shownRun.time, Math.min(targetTime, end.time));
+  const target = { position: run.positionAt(time, shownRun.position, end.position), time };
   presenter.replan(target);
   presenter.refresh();
   return target;

@@ -1,5 +1,6 @@
-// Plays the two runs of the What-if panel in step. Each counts time from its own begin, so one model time (µs) locates a place in
-// both. The schedule maps wall time (ms of playback) to model time. A group is a series of similar moments, shown as one.
+// Plays two runs side by side: the original, and one with a changed setting. Each counts time from its own begin, so one model
+// time (µs) locates a place in both.
+// The schedule maps wall time (ms of playback) to model time. A group is a series of similar moments, shown as one.
 // An intent is a user's request. A viewport is the part of the board that is asked for.
 
 import type { Engine } from '../engine/engine';
@@ -75,12 +76,12 @@ export class Comparison {
   }
 
   /** The wall time (ms) at which the schedule reaches a model time. */
-  wallAt(time: number): number {
+  wallMsAtTime(time: number): number {
     return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, markAt(time));
   }
 
-  /** `base` with what `runs[side]` shows at `time`. Captions are left out: they are true only of the run they were written for. */
-  shownAt(side: number, time: number, viewport: Viewport, base: ShownRun): ShownRun {
+  /** A copy of `base` that shows `runs[side]` at `time`. Captions are left out: they are true only of the run they were written for. */
+  shownRunAt(side: number, time: number, viewport: Viewport, base: ShownRun): ShownRun {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
     const position = run.positionAtTime(time);

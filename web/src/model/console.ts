@@ -45,7 +45,7 @@ export function consoleOutputOf(
   }
 }
 
-/** The story line that prints the tool's output. The empty line prints all commands run so far. Null prints nothing. */
+/** The story line that prints the tool's output; null if there is none. For '' the engine prints all commands run so far. */
 function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActMark[]): string | null {
   const joinWords = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
   const clientName = client ?? clientsOf(board, tool)[0];

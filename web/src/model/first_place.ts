@@ -8,7 +8,7 @@ import type { Run } from './run';
 const SETUP_COMMANDS = ['cluster', 'topic', 'producer', 'console-producer', 'consumer'];
 
 /**
- * A story with a `begin` line opens there. If `atCaptionStop` and a caption starts there, it opens where playback pauses for that.
+ * A story with a `begin` line opens there. With `atCaptionStop`, if a caption starts there, it opens at that caption's pause instead.
  * A story without `begin` starts before there is a cluster, so it opens after its setup: at its first caption or just before
  * its first other act. `timeline.begin` stays at zero then, because links and `run to` count time from it.
  */

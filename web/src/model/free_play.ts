@@ -1,5 +1,5 @@
-// Free play is a story text like any other, so it is shared, edited and undone like any other. What differs is its pace: time
-// goes on for ever in slow motion, and only long waits are shortened. Wall time is time on screen (ms); model time is in µs.
+// Free play is the story in which the user does all the acting. It is shared, edited and undone like any other. Its pace differs:
+// time goes on for ever in slow motion, and only long waits are shortened. Wall time is time on screen (ms); model time is in µs.
 // A schedule maps wall time to model time. It is made of `travel` parts (slow motion) and `fold` parts (shortened waits).
 
 import type { Timeline } from '../engine/timeline';
@@ -16,8 +16,9 @@ export const FREE_PLAY_REEL = 'free_play';
 /** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
 
-/** Free play slows each connection between brokers by about the first delay. A follower counts as slow beyond the second. */
+/** Free play slows each connection between brokers by about this much. */
 export const CONNECTION_DELAY_MICROS = 180_000;
+/** A follower with a longer delay than this counts as slow. */
 export const USUAL_DELAY_MICROS = 200_000;
 
 /** Free play is recognised by its first caption id, which survives links and changed settings. */
@@ -31,6 +32,7 @@ const FOLD = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 10
 const foldWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
 /** The least wall time from an acknowledgement (acks=1) to a follower's copy (`pulled`), so that the user can crash the leader. */
 const CRASH_WINDOW_MS = 2400;
+const QUEUE_SPEED_UP = 6;
 /** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const QUORUM_FLIGHT = { micros: 500, wallMs: 1000 };
@@ -41,7 +43,7 @@ export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly Moment
   const travel = (to: Mark, minWallMs = 0, maxPosition?: number) =>
     schedule.add('travel', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
   groups.forEach(({ place, kind }, index) => {
-    // Places before the group get the previous position as a lower bound. The exact one, up to `maxPosition`, follows from the time.
+    // The places on the way to the group have an unknown position, between `position` and `maxPosition`. Playback finds it by time.
     const { position, time } = schedule.end;
     const [waitMicros, maxPosition] = [place.time - time, place.position - 1];
     if (waitMicros > FOLD.aboveMicros) {
@@ -53,7 +55,10 @@ export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly Moment
     if (QUORUM_MOMENT.test(kind)) {
       travel({ position, time: Math.max(schedule.end.time, place.time - QUORUM_FLIGHT.micros) }, 0, maxPosition);
       travel(place, QUORUM_FLIGHT.wallMs);
-    } else travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? CRASH_WINDOW_MS : 0);
+    } else {
+      const isCopyAfterAcknowledgement = kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged';
+      travel(place, isCopyAfterAcknowledgement ? CRASH_WINDOW_MS : 0);
+    }
   });
   return travel(end);
 }
@@ -64,7 +69,7 @@ export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly Moment
  */
 export function speedUpFactor({ producers, partitions }: Board): number {
   const hasQueuedRecords = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
-  return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
+  return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? QUEUE_SPEED_UP : 1;
 }
 
 /** While only idle fetches travel: about 20 frames a second. */

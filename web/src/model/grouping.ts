@@ -18,7 +18,7 @@ export interface MomentGroup {
   count: number;
   /** The time from its first moment to its last. */
   durationMicros: number;
-  /** For how many captions playback stops here. */
+  /** How many captions have their stop here: the place at which playback pauses for them. */
   captionCount: number;
 }
 
@@ -83,9 +83,10 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
 
     const loop = CONTINUES_RETRY_LOOP.has(kind) ? retryLoopByPartition.get(partition) : undefined;
     const isRetry = loop !== undefined && time - (loop.startTime + loop.group.durationMicros) <= MAX_RETRY_GAP_MICROS;
-    const latest = latestByKind.get(kind);
-    const recent = latest && time - latest.startTime <= GROUP_SPAN_MICROS ? latest : undefined;
-    let target = isRetry ? loop : recent;
+    const latestOfKind = latestByKind.get(kind);
+    const isRepetition = latestOfKind !== undefined && time - latestOfKind.startTime <= GROUP_SPAN_MICROS;
+    const repeatedSeries = isRepetition ? latestOfKind : undefined;
+    let target = isRetry ? loop : repeatedSeries;
     if (target === undefined) {
       target = { group: emptyGroup({ position, time }, kind, weight), startTime: time };
       series.push(target);

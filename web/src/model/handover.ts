@@ -1,5 +1,5 @@
 // The switch from reel to engine. A shipped story plays from its reel at once. Intents (the user's requests) that need more are
-// queued until the engine has loaded and taken over at the current position. The reel of free play also has recordings of the
+// queued until the engine has loaded and taken over at the current position. Free play's reel also has precomputed results of the
 // likeliest first acts. `host.reel` is defined only while a reel stands in for the engine. The presenter holds the run and the
 // page's state. The draft is the content of the produce form.
 
@@ -28,15 +28,15 @@ export class Handover {
 
   constructor(private readonly presenter: Presenter) {}
 
-  /** The place at which the reel has a recording of this act. Null if it has none, or if an earlier act is still queued. */
-  recordedActStart(intent: Intent): Mark | null {
-    const { run, host, shown, state } = this.presenter;
-    if (host.reel === undefined || shown === null || this.#queue.some(isAct)) return null;
+  /** The place (position and time) for which the reel has precomputed this act. Null if it has not, or if an earlier act is queued. */
+  placeOfPrecomputedAct(intent: Intent): Mark | null {
+    const { run, host, shownRun, state } = this.presenter;
+    if (host.reel === undefined || shownRun === null || this.#queue.some(isAct)) return null;
     const startOf = (line: string) => run?.session.recordedActStart?.(line) ?? null;
     if (intent.kind === 'act') return startOf(intent.line);
     if (intent.kind !== 'send-record' || intent.losesAnswer) return null;
-    const partition = shown.board.partitions.find(({ name }) => name === intent.partition);
-    return partition ? startOf(lineOfDraft(shown.board, singleRecordDraft(state.draft, partition))) : null;
+    const partition = shownRun.board.partitions.find(({ name }) => name === intent.partition);
+    return partition ? startOf(lineOfDraft(shownRun.board, singleRecordDraft(state.draft, partition))) : null;
   }
 
   /** The queued acts, with the changes of the produce form that they depend on. */
@@ -62,46 +62,46 @@ export class Handover {
     if (intent.kind === 'story') this.presenter.set({ loadingPart: 'story' });
     else if (intent.kind === 'recover') this.presenter.set({ problem: null });
     else this.#queue.push(intent);
-    this.presenter.set({ isWaitingForDownload: true, actsWaiting: this.#queue.filter(isAct).length });
+    this.presenter.set({ isWaitingForDownload: true, queuedActCount: this.#queue.filter(isAct).length });
     if (intent.kind === 'story') host.reel.requestStory(intent.listing.name);
     else host.reel.requestEngine();
     return true;
   }
 
   #isServedByReel(intent: Intent): boolean {
-    const { run, shown } = this.presenter;
+    const { run, shownRun } = this.presenter;
     const hasPosition = (position: number) => run?.session.hasPosition?.(position) ?? false;
-    if (intent.kind === 'step') return hasPosition((shown?.position ?? 0) + intent.by);
+    if (intent.kind === 'step') return hasPosition((shownRun?.position ?? 0) + intent.by);
     return intent.kind === 'go' ? hasPosition(intent.position) : SERVED_BY_REEL.includes(intent.kind);
   }
 
   /** Empties the queue, and returns what was in it. */
   takeQueue(): readonly Intent[] {
-    this.presenter.set({ isWaitingForDownload: false, actsWaiting: 0 });
+    this.presenter.set({ isWaitingForDownload: false, queuedActCount: 0 });
     return this.#queue.splice(0);
   }
 
   /** Whether a loaded engine should take over now. It waits for playback to pause, unless something needs it. */
   get isTakeOverDue(): boolean {
-    const { playing, shown, selected, isWaitingForDownload } = this.presenter.state;
+    const { playing, shownRun, selected, isWaitingForDownload } = this.presenter.state;
     // Free play never pauses, and only the engine can inspect a selection.
-    const isNeeded = shown?.isFreePlay || selected !== null || isWaitingForDownload || this.#queue.length > 0;
+    const isNeeded = shownRun?.isFreePlay || selected !== null || isWaitingForDownload || this.#queue.length > 0;
     return playing === null || isNeeded;
   }
 
   /** Moves the run to the engine, and does the work deferred at this position, if the user is still there. Returns the queue. */
   takeOver({ engine }: EngineHost): readonly Intent[] {
     const { presenter } = this;
-    const { run, shown, afterHandover: deferred } = presenter;
+    const { run, shownRun, afterHandover: deferred } = presenter;
     this.loadedEngine = presenter.afterHandover = null;
-    if (run !== null && shown !== null) {
+    if (run !== null && shownRun !== null) {
       run.moveTo(engine);
       presenter.replan();
     }
     const queued = this.takeQueue();
     if (presenter.state.problem?.kind === 'engine-did-not-load') presenter.set({ problem: null });
     presenter.refresh(engineLists(engine));
-    if (run !== null && deferred?.position === shown?.position) deferred?.work(run);
+    if (run !== null && deferred?.position === shownRun?.position) deferred?.work(run);
     return queued;
   }
 }

@@ -77,11 +77,13 @@ export type Intent =
   | { kind: 'open-partition'; partition: string | null }
   /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
   | { kind: 'lane-rows'; first: number }
+  /** Opens or closes both the side panel and the time line's list of partitions. */
   | { kind: 'details'; open: boolean }
   /** `overview` is the grid of all partitions; `internals` is the stage's layer of offsets, metadata and single messages. */
-  | { kind: 'overview' | 'internals'; shown: boolean }
+  | { kind: 'overview' | 'internals'; isOn: boolean }
   /** Starts free play from its beginning, or a variant of it. */
   | { kind: 'free-play'; text?: string }
+  /** With `losesAnswer`, the network drops the leader's response. */
   | { kind: 'send-record'; partition: string; losesAnswer?: boolean }
   /** These three change the produce form, send its record, and open it for a partition. */
   | { kind: 'draft'; change: Partial<Draft> }
@@ -95,6 +97,7 @@ export type Intent =
   | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
   /** Opens a page of the course: '' for its list of levels. Null closes it. */
   | { kind: 'learn'; page: string | null }
+  /** Opens a story from its text. `level` is its name in the course, if it has one. */
   | { kind: 'own-story'; text: string; title: string; level?: string }
   /** Explains the Kafka rule of this name in a pop-up beside `at`; null closes it. */
   | { kind: 'rule'; rule: { name: string; at: ScreenRect } | null }
@@ -102,7 +105,8 @@ export type Intent =
   | { kind: 'what-if'; whatIf: WhatIfRequest | null }
   /** Opens the dialog for settings, rules and story text; null closes it. */
   | { kind: 'edit'; editing: Editing | null }
-  | { kind: 'idle-messages' | 'disk-layer'; shown: boolean }
+  /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
+  | { kind: 'idle-messages' | 'disk-layer'; isOn: boolean }
   /** Closes the message or notice on screen. */
   | { kind: 'dismiss' }
   /** Cancels a long computation. */

@@ -17,52 +17,55 @@ const EXTRA_LANES_PER_SIDE = 3;
 /** Partitions by their index in `Timeline.partitions`. */
 export interface LaneRows {
   /** The open partition, which is drawn in full. */
-  open: number | null;
+  openIndex: number | null;
   /** If the open partition's topic was deleted and created again: its later namesakes, whose lanes continue the open one. */
   successors: readonly number[];
   /** All other partitions, in the order of their rows. */
-  others: readonly number[];
-  /** The index in `others` of the first visible row. */
-  first: number;
+  otherIndexes: readonly number[];
+  /** The index in `otherIndexes` of the first visible row. */
+  firstRow: number;
 }
 
-export function laneRowsOf(partitions: readonly string[], openPartition: string | null, first: number): LaneRows {
+export function laneRowsOf(partitions: readonly string[], openPartition: string | null, firstRow: number): LaneRows {
   const all = partitions.map((name, index) => ({ name, index, topic: topicOf(name), number: numberOf(name) }));
-  const [open = null, ...successors] = all.filter(({ name }) => name === openPartition).map(({ index }) => index);
-  const others = all
+  const [openIndex = null, ...successors] = all.filter(({ name }) => name === openPartition).map(({ index }) => index);
+  const otherIndexes = all
     .filter(({ name }) => name !== openPartition)
     .sort((a, b) => a.topic.localeCompare(b.topic, 'en') || a.number - b.number)
     .map(({ index }) => index);
-  return { open, successors, others, first: Math.max(0, Math.min(first, others.length - VISIBLE_LANES)) };
+  const maxFirstRow = otherIndexes.length - VISIBLE_LANES;
+  return { openIndex, successors, otherIndexes, firstRow: Math.max(0, Math.min(firstRow, maxFirstRow)) };
 }
 
-/** The other partitions whose lanes are drawn, each with its index in the time line (`place`) and its row on screen. */
-export function drawnLanes({ others, first }: LaneRows): readonly { place: number; row: number }[] {
-  const from = Math.max(0, first - EXTRA_LANES_PER_SIDE);
-  return others.slice(from, first + VISIBLE_LANES + EXTRA_LANES_PER_SIDE).map((place, i) => ({ place, row: from + i }));
+/** The other partitions whose lanes are drawn, each with its index in `Timeline.partitions` and its row in the list. */
+export function drawnLanes({ otherIndexes, firstRow }: LaneRows): readonly { index: number; row: number }[] {
+  const from = Math.max(0, firstRow - EXTRA_LANES_PER_SIDE);
+  const to = firstRow + VISIBLE_LANES + EXTRA_LANES_PER_SIDE;
+  return otherIndexes.slice(from, to).map((index, i) => ({ index, row: from + i }));
 }
 
 export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): Lanes {
-  // Two numbers for each column edge: its model time, and the lowest position it may have. The schedule maps playback to both.
+  // The columns are equally long in playback time. The engine gets two numbers per edge: its model time and its lowest position.
   const edges = new Float64Array(2 * (COLUMNS + 1));
   for (let column = 0; column <= COLUMNS; column++) {
     const point = pointAt(schedule, (column / COLUMNS) * schedule.durationMs);
     edges[2 * column] = Math.floor(point?.time ?? 0);
     edges[2 * column + 1] = point?.minPosition ?? 0;
   }
-  const detailed = Uint32Array.from(rows.open === null ? [] : [rows.open, ...rows.successors]);
-  const others = Uint32Array.from(drawnLanes(rows), ({ place }) => place);
-  return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_SYMBOL, detailed, others), rows);
+  const detailed = Uint32Array.from(rows.openIndex === null ? [] : [rows.openIndex, ...rows.successors]);
+  const otherIndexes = Uint32Array.from(drawnLanes(rows), ({ index }) => index);
+  return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_SYMBOL, detailed, otherIndexes), rows);
 }
 
 /** A topic that was deleted and created again is drawn as one lane. Its `bands` are the intervals with one leader and ISR. */
-export function joinRecreatedTopic(all: Lanes, { open, successors }: LaneRows): Lanes {
-  if (open === null || successors.length === 0) return all;
-  const isOpen = ({ partition }: { partition: number | null }) => [open, ...successors].some((i) => i === partition);
+export function joinRecreatedTopic(all: Lanes, { openIndex, successors }: LaneRows): Lanes {
+  if (openIndex === null || successors.length === 0) return all;
+  const isOpen = ({ partition }: { partition: number | null }) =>
+    [openIndex, ...successors].some((i) => i === partition);
   const parts = all.lanes.filter(isOpen);
   const [bands, offsets] = [parts.flatMap((lane) => lane.bands), parts.flatMap((lane) => lane.offsets)];
   return {
-    lanes: [{ partition: open, bands, offsets }, ...all.lanes.filter((lane) => !isOpen(lane))],
-    clients: all.clients.map((event) => (isOpen(event) ? { ...event, partition: open } : event)),
+    lanes: [{ partition: openIndex, bands, offsets }, ...all.lanes.filter((lane) => !isOpen(lane))],
+    clients: all.clients.map((event) => (isOpen(event) ? { ...event, partition: openIndex } : event)),
   };
 }

@@ -1,4 +1,4 @@
-// Opens shared links. A run that the user acted in is kept, to return to, and a bad link leaves the current run on screen.
+// Opens shared links. A run that the user acted in is kept as a branch to return to. A bad link leaves the current run on screen.
 // A link's place is `at.time` µs after the story's begin, `at.back` positions before the last one with that time.
 // `beforeShow` is called once a link is known to be good, before anything changes on screen.
 
@@ -9,7 +9,7 @@ import type { OpenedLink } from './link_content';
 import { Run } from './run';
 import { engineLists, StorePart } from './store_part';
 
-/** A stranger's link may cost this many units of work (about one per step) before the user is asked: ten minutes of a small cluster. */
+/** Beyond this many units of work (about one per step; ten minutes of a small cluster) a link opens only if the user confirms. */
 export const LINK_WORK = 150_000;
 
 export class LinkOpener extends StorePart {
@@ -18,7 +18,7 @@ export class LinkOpener extends StorePart {
     const isShipped = 'name' in story;
     const playAnyway = () => this.open(host, link, beforeShow, Number.POSITIVE_INFINITY);
     this.presenter.afterHandover = null;
-    this.slices.open(host, [link.text, userActsText, at.time, maxWorkUnits, isShipped], (opened) => {
+    this.sliceRunner.open(host, [link.text, userActsText, at.time, maxWorkUnits, isShipped], (opened) => {
       if ('error' in opened) return this.refuse(link.noticeForError(opened.error), playAnyway);
       beforeShow();
       this.#checkOutcome(opened.run, link, this.#show(opened.run, link));
@@ -34,6 +34,7 @@ export class LinkOpener extends StorePart {
     // A reel ends with its story. Only the engine knows what happens after that.
     if (time >= run.timeline.end.time) return false;
     const lastPosition = run.positionAtTime(time);
+    // A reel has boards only for some positions, so it may not cover this time.
     const isInReelGap = run.clampTime(lastPosition, time) < time;
     if (isInReelGap || !run.session.hasPosition?.(lastPosition - at.back)) return false;
     beforeShow();

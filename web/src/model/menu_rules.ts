@@ -5,7 +5,7 @@ import type { Board, CommandListing, ProcessState } from '../engine/view';
 
 /**
  * What a section of a menu is about. `kind` is for example 'broker' or 'topic', and `name` says which one: b1, orders.placed.
- * A controller's menu has two subjects: one of the kind 'broker' for the commands shared with brokers, and one of the kind 'controller'.
+ * A controller's menu has two subjects: a 'broker' for the commands that it shares with brokers, and a 'controller'.
  */
 export interface Subject {
   kind: string;
@@ -15,6 +15,7 @@ export interface Subject {
 /** Whether each command is offered, by name. `isApplicable` decides about commands that are not listed. */
 type Availability = Readonly<Record<string, boolean>>;
 
+/** `words` are a command's positional arguments. */
 export function isApplicable(board: Board, { name: command, words }: CommandListing, { kind, name }: Subject): boolean {
   const isSubject = ({ node }: { node: string }) => node === name;
   const suitsState = (state: ProcessState | undefined) => state === undefined || fitsProcessState(command, state);

@@ -16,11 +16,12 @@ export function captionOf({ headline, text, subjects }: Narration): NonNullable<
 const cache = new WeakMap<Timeline, { momentCount: number; suggestion: Suggestion | null }>();
 
 /** What to try next in free play. An `urgent` suggestion is offered at once, any other only when nothing more is about to happen. */
-export function suggestionAt(run: Run, shown: Omit<ShownRun, 'suggestion'>): Suggestion | null {
-  const { isFreePlay, narration, nextAction, timeline, position, time } = shown;
+export function suggestionAt(run: Run, shownRun: Omit<ShownRun, 'suggestion'>): Suggestion | null {
+  const { isFreePlay, narration, nextAction, timeline, position, time } = shownRun;
   if (!isFreePlay || narration === null) return null;
-  // More may happen if a moment lies ahead ('step'), or if the run is not yet computed beyond the time on screen.
-  const mayMoreHappen = nextAction === 'step' || timeline.end.time <= time;
+  const hasMomentAhead = nextAction === 'step';
+  const isFutureUncomputed = timeline.end.time <= time;
+  const mayMoreHappen = hasMomentAhead || isFutureUncomputed;
   if (narration.urgent !== null || mayMoreHappen) return narration.urgent;
   const momentCount = countUpTo(timeline.moments, position);
   if (cache.get(timeline)?.momentCount !== momentCount)

@@ -1,4 +1,5 @@
-// Decides what is drawn besides the stage: the overview (a map of all partitions, for large clusters) and the stage's extension.
+// Decides what is drawn besides the stage: the overview (a grid of all partitions, for large clusters), and the stage's extension,
+// a separate download for the less common features.
 
 import type { Board } from '../engine/view';
 import { isInternal } from './partition_name';
@@ -9,19 +10,19 @@ export const MAX_STAGE_BROKERS = 8;
 /** The limit for all partitions, including those of Kafka's internal topics, which `MAX_STAGE_PARTITIONS` ignores. */
 const MAX_ALL_PARTITIONS = 15;
 
-/** `overview` is the user's choice, or null if there is none yet. `shown` is the run on screen. */
-export function hasOverview({ overview, shown }: State): boolean {
-  if (shown === null) return false;
+/** `overview` is the user's choice, or null if there is none yet. */
+export function hasOverview({ overview, shownRun }: State): boolean {
+  if (shownRun === null) return false;
   // The time line knows the partitions that a story creates later, so the picture does not change midway.
-  const { partitions } = shown.timeline;
+  const { partitions } = shownRun.timeline;
   const userPartitions = partitions.filter((name) => !isInternal(name));
   const hasManyPartitions = userPartitions.length > MAX_STAGE_PARTITIONS || partitions.length > MAX_ALL_PARTITIONS;
-  return overview ?? (hasManyPartitions || shown.board.brokers.length > MAX_STAGE_BROKERS);
+  return overview ?? (hasManyPartitions || shownRun.board.brokers.length > MAX_STAGE_BROKERS);
 }
 
 /** Whether the overview's switch is offered: if the user has used it, or the overview could show more than the stage does. */
 export function offersOverview(state: State): boolean {
-  const partitionCount = state.shown?.timeline.partitions.length ?? 0;
+  const partitionCount = state.shownRun?.timeline.partitions.length ?? 0;
   return state.overview !== null || hasOverview(state) || partitionCount > MAX_STAGE_PARTITIONS;
 }
 

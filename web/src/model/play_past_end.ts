@@ -8,7 +8,7 @@ import { groupMoments, mayShowAfter } from './grouping';
 import { MAX_SEARCH_MICROS, type Run, type SearchResult } from './run';
 
 /** Describes why playback stopped at the end of the run, and what is pending there. */
-export interface IdleStop {
+export interface IdleNotice {
   /** Model time at which it stopped (µs). */
   time: number;
   /** How far the search went. Null if the run is at its limit or nothing is scheduled. */
@@ -38,7 +38,7 @@ export function searchNextMoment(run: Run, openPartition: string | null): Search
   });
 }
 
-export function describeStop(run: Run, { position, time }: Mark): IdleStop {
+export function idleNoticeAt(run: Run, { position, time }: Mark): IdleNotice {
   const session = run.sessionAt(position);
   const [scheduled, next] = [session.scheduled(), session.nextTimer(time)];
   return { time, searchedMicros: next === null || run.isOver ? null : MAX_SEARCH_MICROS, scheduled, next };

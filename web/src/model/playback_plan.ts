@@ -21,7 +21,7 @@ export interface PlaybackPlan {
   /** The moments, with each series of similar ones as one group. */
   groups: readonly MomentGroup[];
   /** The partition that the user was looking at when the plan was made. */
-  openPartition: string | null;
+  plannedPartition: string | null;
   isFreePlay: boolean;
   /** 'challenge' if the story is one, 'ask' if it has questions, otherwise null. */
   lesson: 'challenge' | 'ask' | null;
@@ -34,7 +34,12 @@ const FREE_PLAY_TAIL_MICROS = 1_500_000;
 /** `visited` is the last place that the user went to. The plan reaches at least that far. */
 export function planPlayback(run: Run, pace: Pace, openPartition: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
-  const plan = { timeline, openPartition, isFreePlay: isFreePlay(timeline), lesson: lessonIn(run.story) };
+  const plan = {
+    timeline,
+    plannedPartition: openPartition,
+    isFreePlay: isFreePlay(timeline),
+    lesson: lessonIn(run.story),
+  };
   if (plan.isFreePlay && pace.kind === 'event') {
     const { begin } = timeline;
     const allGroups = groupMoments(timeline, timeline.end, openPartition);
@@ -82,7 +87,7 @@ export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonl
   return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
 }
 
-/** The story's acts after the next stop. Empty until a record has been acknowledged, so that the user sees that before skipping. */
+/** The story's acts after the next stop. Empty until a record has been acknowledged, so that no user skips that moment. */
 export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonly ActMark[] {
   const { acts, begin, moments } = plan.timeline;
   const isPast = (moment: Mark) => moment.position > begin.position && moment.position <= position;
@@ -91,8 +96,11 @@ export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonl
   return isAcknowledged && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
 }
 
-/** The moment after a place (`by` is 1), or before it (-1). */
-export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { position, time }: Mark, by: 1 | -1): Mark {
+/** A plan together with the place on screen. */
+type PlanAtPlace = PlaybackPlan & Mark;
+
+/** The moment after the place on screen (`by` is 1), or before it (-1). */
+export function adjacentMoment({ timeline, end, groups, position, time }: PlanAtPlace, by: 1 | -1): Mark {
   if (by > 0) return nextMoment(groups, position) ?? end;
   const isEarlier = ({ place }: MomentGroup) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
@@ -100,10 +108,10 @@ export function adjacentMoment({ timeline, end, groups }: PlaybackPlan, { positi
 }
 
 /** Where *Back* leads: to the caption before, or after an act of the user to the moment before. */
-export function previousStop(plan: PlaybackPlan, place: Mark): Mark {
+export function previousStop(plan: PlanAtPlace): Mark {
   const { captions, acts, begin } = plan.timeline;
-  const hasUserActed = acts.some(({ byHand, position }) => byHand && position <= place.position);
-  if (captions.length === 0 || hasUserActed) return adjacentMoment(plan, place, -1);
+  const hasUserActed = acts.some(({ byHand, position }) => byHand && position <= plan.position);
+  if (captions.length === 0 || hasUserActed) return adjacentMoment(plan, -1);
   const stops = captions.map(captionStop);
-  return stops.findLast(({ position }) => position < place.position && position >= begin.position) ?? begin;
+  return stops.findLast(({ position }) => position < plan.position && position >= begin.position) ?? begin;
 }

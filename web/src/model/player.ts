@@ -1,12 +1,12 @@
 // Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been computed.
 // Playback follows a schedule, which maps wall time (ms on screen) to places in the run. Event pace gives each event time to be
 // seen; steady pace keeps one ratio of model time to wall time. A place, or `Mark`, is a position with a model time.
-// The presenter holds the state, and `shown` is the run at the place on screen. A suggestion is an act that free play offers to try.
+// The presenter holds the state, whose `shownRun` also serves as the place on screen. A suggestion is an act that free play offers.
 
 import type { Mark } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
 import { EVENT_SPEEDS, IDLE_ROUND_MICROS, idleRoundSchedule, type Pace, STEADY_RATES, stepSchedule } from './pacing';
-import { describeStop, extendAtSteadyPace, searchNextMoment } from './play_past_end';
+import { extendAtSteadyPace, idleNoticeAt, searchNextMoment } from './play_past_end';
 import { type Direction, FrameScheduler, Playback } from './playback';
 import { nextStop } from './playback_plan';
 import type { Presenter } from './presenter';
@@ -19,8 +19,8 @@ const REDUCED_MOTION_INTERVAL_MS = 250;
 /** One press of *Next* plays for at most this long, however much lies between two captions. */
 const MAX_NEXT_MS = 7000;
 
-/** The change of state after the user has moved: playback ends, and its notes about skipped waits and idle stops are cleared. */
-export const PAUSED: Partial<State> = { playing: null, skipping: null, idleStop: null, hasInteracted: true };
+/** The change of state after the user has moved: playback ends, and its notices are cleared. */
+export const PAUSED: Partial<State> = { playing: null, skipNotice: null, idleNotice: null, hasInteracted: true };
 
 export class Player {
   readonly #playback = new Playback();
@@ -48,28 +48,28 @@ export class Player {
   ) {}
 
   play(direction: Direction, until?: Mark): void {
-    const { run, shown } = this.presenter;
-    if (run === null || shown === null) return;
-    const { schedule } = shown;
-    const startMs = wallMsAt(schedule, shown, 'leaving');
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const { schedule } = shownRun;
+    const startMs = wallMsAt(schedule, shownRun, 'leaving');
     this.#isSearchingPastEnd = false;
     this.#playsPastEnd = direction === 'forwards' && until === undefined;
-    this.#idleTraffic = this.#playsPastEnd && nextStop(shown, shown.position) === null ? 'allowed' : 'hidden';
+    this.#idleTraffic = this.#playsPastEnd && nextStop(shownRun, shownRun.position) === null ? 'allowed' : 'hidden';
     this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
-    this.presenter.set({ playing: direction, idleStop: null, hasInteracted: true });
+    this.presenter.set({ playing: direction, idleNotice: null, hasInteracted: true });
     if (this.#playsPastEnd && startMs >= schedule.durationMs) {
       this.#playback.stop();
       this.#nextFrameOnlyPaints = true;
       this.onEndReached();
     } else {
-      this.#playback.start(schedule, shown, direction, until);
+      this.#playback.start(schedule, shownRun, direction, until);
       this.#frames.request();
     }
   }
 
   pause(): void {
     this.halt();
-    this.presenter.set({ playing: null, skipping: null });
+    this.presenter.set({ playing: null, skipNotice: null });
     this.presenter.announce();
   }
 
@@ -112,22 +112,23 @@ export class Player {
 
   /** Moves by one position. While paused, a step forwards is animated. */
   step(by: 1 | -1): void {
-    const { run, shown, state } = this.presenter;
-    if (run === null || shown === null) return;
-    const position = shown.position + by;
+    const { run, shownRun, state } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const position = shownRun.position + by;
     if (position < run.timeline.begin.position) return;
     run.extendToPosition(position);
     if (position > run.timeline.end.position) {
-      this.presenter.set({ idleStop: describeStop(run, shown) });
+      this.presenter.set({ idleNotice: idleNoticeAt(run, shownRun) });
       return;
     }
     const target = this.presenter.placeOf(position);
-    if (position > shown.end.position) this.presenter.replan(target);
-    // If playback stands between two positions, a step back goes to the earlier one, which is that of the board.
-    if (by < 0 && shown.time > shown.board.time) this.goTo(shown.board);
+    if (position > shownRun.end.position) this.presenter.replan(target);
+    // From between two positions, a step back goes to the earlier one, which is that of the board.
+    const isBetweenPositions = shownRun.time > shownRun.board.time;
+    if (by < 0 && isBetweenPositions) this.goTo(shownRun.board);
     else if (by < 0 || state.reducedMotion || state.playing !== null) this.goTo(target);
     else {
-      this.#playback.start(stepSchedule(shown, target), shown, 'forwards');
+      this.#playback.start(stepSchedule(shownRun, target), shownRun, 'forwards');
       this.presenter.set(PAUSED);
       this.#frames.request();
     }
@@ -135,8 +136,8 @@ export class Player {
 
   /** Plays to the next caption, or where there is none to the next moment; pressed again on the way, it jumps there. */
   next(): void {
-    const { shown, playing } = this.presenter.state;
-    const target = shown && nextStop(shown, shown.position);
+    const { shownRun, playing } = this.presenter.state;
+    const target = shownRun && nextStop(shownRun, shownRun.position);
     if (target === null) this.play('forwards');
     else if (playing === null) this.play('forwards', target);
     else this.goTo(target);
@@ -153,8 +154,8 @@ export class Player {
   setPace(pace: Pace): void {
     this.presenter.set({ pace });
     this.presenter.replanAndShow();
-    const { shown } = this.presenter;
-    if (shown !== null) this.#playback.switchSchedule(shown.schedule, shown);
+    const { shownRun } = this.presenter;
+    if (shownRun !== null) this.#playback.switchSchedule(shownRun.schedule, shownRun);
   }
 
   #onFrame(now: number): void {
@@ -167,8 +168,8 @@ export class Player {
 
   /** One frame of playback. At the end of the schedule it stops, or extends the run if it has no target. */
   #advance(now: number): void {
-    const { pace, shown: before, playing } = this.presenter.state;
-    const speedFactor = before?.isFreePlay ? speedUpFactor(before.board) : this.#speedFactor;
+    const { pace, shownRun: lastFrame, playing } = this.presenter.state;
+    const speedFactor = lastFrame?.isFreePlay ? speedUpFactor(lastFrame.board) : this.#speedFactor;
     const frame = this.#playback.advance(now, pace.kind === 'event' ? pace.speed * speedFactor : 1);
     if (frame === null || this.presenter.run === null) {
       if (playing !== null) this.presenter.set({ playing: null });
@@ -178,15 +179,15 @@ export class Player {
     this.#labelSkipped(point.segment);
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
     else this.#showWithReducedMotion(this.presenter.run, point, now);
-    const { shown } = this.presenter;
+    const { shownRun } = this.presenter;
     // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
-    const isUrgentSuggestionNew = shown?.suggestion?.pauses && !before?.suggestion?.pauses;
+    const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
     if (playing === 'forwards' && this.pausesAtSuggestion && isUrgentSuggestionNew) {
       this.pausesAtSuggestion = false;
       this.pause();
     } else if (!isLast)
-      this.#frames.request(shown?.isFreePlay && pace.kind === 'event' ? frameDelayMs(shown.board) : 0);
-    else if (playing === 'forwards' && shown !== null && this.#playsPastEnd) this.onEndReached();
+      this.#frames.request(shownRun?.isFreePlay && pace.kind === 'event' ? frameDelayMs(shownRun.board) : 0);
+    else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
     else this.pause();
   }
 
@@ -197,21 +198,21 @@ export class Player {
 
   /** Event pace jumps from segment to segment; free play and steady pace redraw a few times a second. */
   #showWithReducedMotion(run: Run, point: SchedulePoint, now: number): void {
-    const { pace, shown } = this.presenter.state;
-    if (pace.kind === 'event' && !shown?.isFreePlay) this.#showPoint({ ...point, time: point.segment.from.time });
+    const { pace, shownRun } = this.presenter.state;
+    if (pace.kind === 'event' && !shownRun?.isFreePlay) this.#showPoint({ ...point, time: point.segment.from.time });
     else if (now - this.#lastRedrawMs >= REDUCED_MOTION_INTERVAL_MS) {
       this.#lastRedrawMs = now;
       const position = run.positionAt(point.time, point.minPosition, point.maxPosition);
-      this.presenter.showAt(shown?.isFreePlay ? { position, time: point.time } : this.presenter.placeOf(position));
+      this.presenter.showAt(shownRun?.isFreePlay ? { position, time: point.time } : this.presenter.placeOf(position));
     }
   }
 
   /** Labels what playback is skipping: a long wait, or repeated moments that are shown as one. */
   #labelSkipped({ mode, from, to, group = null }: Segment): void {
-    const { skipping } = this.presenter.state;
+    const { skipNotice } = this.presenter.state;
     const waitMicros = mode === 'fold' ? to.time - from.time : null;
-    if (waitMicros === (skipping?.waitMicros ?? null) && group === (skipping?.group ?? null)) return;
-    this.presenter.set({ skipping: waitMicros === null && group === null ? null : { waitMicros, group } });
+    if (waitMicros === (skipNotice?.waitMicros ?? null) && group === (skipNotice?.group ?? null)) return;
+    this.presenter.set({ skipNotice: waitMicros === null && group === null ? null : { waitMicros, group } });
   }
 
   /** Starts to extend the run past its end. */
@@ -223,14 +224,14 @@ export class Player {
 
   /** Computes one slice per frame, so that the page stays responsive, until there is a moment to play to. */
   #computeNextSlice(): void {
-    const { run, shown } = this.presenter;
-    if (run === null || shown === null) return;
-    const result = this.#idleTraffic === 'showing' ? 'nothing' : this.#extendRun(run, shown);
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const result = this.#idleTraffic === 'showing' ? 'nothing' : this.#extendRun(run, shownRun);
     if (result === 'found') {
       this.presenter.replanAndShow();
       this.play('forwards');
     }
-    if (result === 'nothing') this.#playIdleRoundOrStop(run, shown);
+    if (result === 'nothing') this.#playIdleRoundOrStop(run, shownRun);
     else this.#frames.request();
   }
 
@@ -241,17 +242,17 @@ export class Player {
     if (!isFreePlay) return searchNextMoment(run, this.presenter.partitionInView());
     const missingMicros = Math.ceil(time + lookAheadMicros(board, run.timeline) - run.timeline.end.time);
     if (missingMicros > 0) run.extendBy(missingMicros);
-    this.presenter.visited = { position, time };
+    this.presenter.visitedPlace = { position, time };
     return run.timeline.end.time > time ? 'found' : 'nothing';
   }
 
   /** No moment lies ahead. If idle traffic is allowed, plays the next idle fetch, or else the next timer. Otherwise stops. */
-  #playIdleRoundOrStop(run: Run, shown: ShownRun): void {
-    const idleStop = describeStop(run, shown);
-    const timer = idleStop.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? idleStop.scheduled[0];
+  #playIdleRoundOrStop(run: Run, shownRun: ShownRun): void {
+    const idleNotice = idleNoticeAt(run, shownRun);
+    const timer = idleNotice.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? idleNotice.scheduled[0];
     this.#isSearchingPastEnd = false;
-    this.presenter.set({ idleStop });
-    if (this.#idleTraffic === 'hidden' || timer === undefined || idleStop.searchedMicros === null) {
+    this.presenter.set({ idleNotice });
+    if (this.#idleTraffic === 'hidden' || timer === undefined || idleNotice.searchedMicros === null) {
       this.presenter.refresh();
       this.pause();
       return;
@@ -259,7 +260,7 @@ export class Player {
     const end = run.extendToTime(timer.time + IDLE_ROUND_MICROS);
     this.presenter.replan(end);
     this.#idleTraffic = 'showing';
-    this.#playback.start(idleRoundSchedule(shown, timer.time, end), shown, 'forwards');
+    this.#playback.start(idleRoundSchedule(shownRun, timer.time, end), shownRun, 'forwards');
     this.#frames.request();
   }
 }

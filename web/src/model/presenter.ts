@@ -35,14 +35,14 @@ export class Presenter {
   furthestPosition = 0;
   #furthestPlace: Mark = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
-  visited: Mark | null = null;
-  /** What a reel could not do at this position. The engine does it when it takes over, unless the user has moved on. */
+  visitedPlace: Mark | null = null;
+  /** Work that a reel could not do at a position. The engine does it when it replaces the reel, unless the user has moved on. */
   afterHandover: { position: number; work(run: Run): void } | null = null;
   /** For each problem, the retry that the button in its message runs. */
   readonly retries = new WeakMap<Problem, (() => void) | undefined>();
   #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
   #cachedSidePanel: SidePanel | null = null;
-  /** The part of the board that the picture needs, compared by identity. The picture replaces these initial limits with its own. */
+  /** Limits how much of the board is read. The picture soon replaces these rough limits with its own. Compared by identity. */
   viewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
   isClosed = false;
 
@@ -54,8 +54,8 @@ export class Presenter {
     this.state = { ...initialState, reducedMotion };
   }
 
-  get shown(): ShownRun | null {
-    return this.state.shown;
+  get shownRun(): ShownRun | null {
+    return this.state.shownRun;
   }
 
   set(change: Partial<State>): void {
@@ -81,27 +81,27 @@ export class Presenter {
   }
 
   /** Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place. */
-  replan(visited = this.visited): void {
-    this.visited = visited;
+  replan(visited = this.visitedPlace): void {
+    this.visitedPlace = visited;
     if (this.run === null) return;
     this.plan = planPlayback(this.run, this.state.pace, this.partitionInView(), visited);
     this.state = { ...this.state, draft: fitDraft(this.state.draft, this.run.timeline.partitions) };
   }
 
-  replanAndShow(place: Mark | null = this.shown): void {
+  replanAndShow(place: Mark | null = this.shownRun): void {
     this.replan();
     if (place !== null) this.showAt(place);
   }
 
   /** The name of the partition that the user is looking at. */
-  partitionInView(shown: Pick<ShownRun, 'board' | 'focus'> | null = this.shown): string | null {
+  partitionInView(shownRun: Pick<ShownRun, 'board' | 'focus'> | null = this.shownRun): string | null {
     const { selected, openPartition } = this.state;
-    return shown && (partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? null);
+    return shownRun && (partitionInView(shownRun.board, selected, openPartition, shownRun.focus)?.name ?? null);
   }
 
   /** Shows the run at a place. What depends only on the board is reused while the board is the same. */
   showAt({ position, time }: Mark): void {
-    const { run, plan, shown: previous } = this;
+    const { run, plan, shownRun: previous } = this;
     if (run === null || plan === null) return;
     const { timeline, schedule } = plan;
     const board = run.board(position, this.viewport);
@@ -121,7 +121,7 @@ export class Presenter {
     this.#cachedSidePanel ??= this.#sidePanel(run, board, partition);
     const { draft, console, ledger } = this.state;
     const readLedger = () => run.session.explainLedger(MAX_LEDGER_ROWS, ledger?.row?.producer, ledger?.row?.n);
-    const shown: Omit<ShownRun, 'suggestion'> = {
+    const shownRun: Omit<ShownRun, 'suggestion'> = {
       ...this.#cachedSidePanel,
       ...plan,
       ...lanes,
@@ -140,7 +140,7 @@ export class Presenter {
       ledger: ledger && (reusable?.ledger ?? readLedger()),
       nextAction: this.#nextAction(plan, position),
     };
-    this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
+    this.set({ shownRun: { ...shownRun, suggestion: suggestionAt(run, shownRun) } });
     // During playback, screen readers also get the narration of the user's act.
     const { playing, announcement } = this.state;
     if (narratedCaption !== null && playing === 'forwards' && !announcement.startsWith(narratedCaption.headline))
@@ -165,7 +165,7 @@ export class Presenter {
   /** Applies a change, if any, and derives the state again at the same place. */
   refresh(change?: Partial<State>): void {
     if (change !== undefined) this.set(change);
-    if (this.shown !== null) this.showAt(this.shown);
+    if (this.shownRun !== null) this.showAt(this.shownRun);
   }
 
   /** Like `refresh`, for a change of the selection, the question or the open panels. The side panel is read again. */
@@ -173,15 +173,15 @@ export class Presenter {
     this.#cachedSidePanel = null;
     this.refresh(change);
     // With many partitions, playback slows down only for the moments of the one in view, so the plan depends on it.
-    const { shown } = this;
-    if (shown && hasManyPartitions(shown.timeline) && shown.openPartition !== this.partitionInView())
+    const { shownRun } = this;
+    if (shownRun && hasManyPartitions(shownRun.timeline) && shownRun.plannedPartition !== this.partitionInView())
       this.replanAndShow();
   }
 
   /** Describes the moment on screen for screen readers. */
   announce(): void {
-    if (this.shown === null || this.run === null) return;
-    const { position, time, timeline } = this.shown;
+    if (this.shownRun === null || this.run === null) return;
+    const { position, time, timeline } = this.shownRun;
     const lines = this.run.session.log(position, 1).filter(({ lastPosition }) => lastPosition === position);
     this.set({ announcement: spokenMoment(time, captionAtPosition(timeline, position) ?? null, lines) });
   }
@@ -202,15 +202,16 @@ export class Presenter {
     return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-on';
   }
 
-  /** The side panel's content. *Why* answers the user's question, else the first about the selection, else one on the high watermark. */
+  /** The side panel's content. */
   #sidePanel({ session, timeline }: Run, board: Board, partition: string | null): SidePanel {
-    const { selected, userQuestion, sideOpen, shown } = this.state;
+    const { selected, userQuestion, sideOpen, shownRun } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };
     // Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again.
     const lastEventPosition = session.latestEvents(board.position, 1).at(-1)?.position;
-    const isLogUnchanged = shown?.timeline === timeline && shown.log.at(-1)?.lastPosition === lastEventPosition;
-    const log = isLogUnchanged ? shown.log : session.log(board.position, LOG_LINES);
+    const isLogUnchanged = shownRun?.timeline === timeline && shownRun.log.at(-1)?.lastPosition === lastEventPosition;
+    const log = isLogUnchanged ? shownRun.log : session.log(board.position, LOG_LINES);
     const inspectorContent = selected && session.inspect(board.position, this.viewport, selected);
+    // *Why* answers the user's question, else the first one about the selection. Without an answer it explains the high watermark.
     let question = userQuestion ?? inspectorContent?.questions[0]?.question ?? null;
     let answer = question && session.answer(question);
     if (!answer?.chain.length && partition !== null) {

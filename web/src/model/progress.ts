@@ -74,11 +74,15 @@ export class SavedProgress {
   /** The progress of all levels. Only this class changes it. */
   all: Progress = {};
 
-  /** `storage` is a function because a browser may throw on mere access. It is null in an embed. Adding nothing loads what is stored. */
+  /** `storage` is a function because a browser may throw on mere access. It is null when the playground is embedded. */
   constructor(
     private readonly storage: ProgressStorage | null,
     private readonly key: string,
   ) {
+    this.reload();
+  }
+
+  reload(): void {
     this.add({});
   }
 
@@ -104,7 +108,7 @@ export class SavedProgress {
     this.#withStorage((storage) => {
       storage.setItem(`${this.key} set aside ${new Date().toISOString()}`, storage.getItem(this.key) ?? '');
       storage.removeItem(this.key);
-      this.add({});
+      this.reload();
     });
   }
 

@@ -24,7 +24,7 @@ export type PlayedAct = PlacedLine & { copy: PendingRun };
 
 /** How far past its end a run is searched for the next moment. */
 export const MAX_SEARCH_MICROS = 360_000_000;
-/** The model time of one slice of that search. The first is short, as a moment is usually near, yet long enough to detect a busy stretch. */
+/** The model time of one slice of that search. Slices start short, because a moment is usually near, and then grow. */
 const MIN_SLICE_MICROS = 5_000_000;
 const MAX_SLICE_MICROS = 20_000_000;
 export type SearchResult = 'found' | 'not-yet' | 'nothing';
@@ -60,15 +60,15 @@ export class Run {
     this.#loadedSession = session;
   }
 
-  /** A run that is computed only when it is needed, from what `saved` gave. */
-  static unloaded(engine: Engine, story: string, { byHand, played }: ReturnType<Run['saved']>): Run {
+  /** A run that is computed only when it is needed, from what `toSaved` gave. */
+  static fromSaved(engine: Engine, story: string, { byHand, played }: ReturnType<Run['toSaved']>): Run {
     const run = new Run(engine, story, byHand, null);
     [run.#savedUserActsText, run.#replayEnd] = [byHand, played];
     return run;
   }
 
   /** For storage: `byHand` is the user's acts as text, and `played` the position of the run's end. An unloaded run stays unloaded. */
-  saved(): { byHand: string; played: number } {
+  toSaved(): { byHand: string; played: number } {
     if (this.#loadedSession === null && this.#savedUserActsText !== null)
       return { byHand: this.#savedUserActsText, played: this.#replayEnd };
     return { byHand: this.userActsText(), played: this.timeline.end.position };
@@ -92,7 +92,7 @@ export class Run {
     return this.#loadedSession ?? runToEnd(this.load());
   }
 
-  /** The session, moved to a position by reading its board there. Many of its methods answer for the last board read. */
+  /** The session, moved to a position. Many of its methods answer for the position of the last board read, so one is read. */
   sessionAt(position: number): Session {
     this.session.board(position, emptyViewport);
     return this.session;
@@ -140,7 +140,7 @@ export class Run {
     return this.positionAt(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
   }
 
-  /** Limits a time to the span in which the board at `position` is valid. Only a reel has such a limit, as it may lack the next board. */
+  /** Limits a time to the last µs at which the board at `position` is valid. Only a reel has such a limit: it may lack the next board. */
   clampTime(position: number, time: number): number {
     return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
   }
@@ -298,7 +298,7 @@ export class Run {
   /** Frees the session. It is replayed when next needed. */
   unload(): void {
     if (this.#loadedSession === null) return;
-    const { byHand, played } = this.saved();
+    const { byHand, played } = this.toSaved();
     this.free();
     this.dropSession();
     [this.#savedUserActsText, this.#replayEnd] = [byHand, played];

@@ -19,7 +19,7 @@ export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
   isPrefix: boolean;
 }
 
-export interface SavedBranch extends BranchFields, ReturnType<Run['saved']> {
+export interface SavedBranch extends BranchFields, ReturnType<Run['toSaved']> {
   /** Where the branch forked from its parent. */
   parted: Branch['forkPoint'];
   /** Indexes into `heads` (a story's name and title) and `texts` (its text) of `SavedBranches`. Most branches share both. */
@@ -46,10 +46,10 @@ export interface SavedWork {
 }
 
 /** Whether the page holds more than a shipped story or untouched free play. */
-export function hasWork({ shown, story, branches, actsWaiting }: State): boolean {
-  if (shown === null) return false;
-  const isOwnStory = story?.name === null && !shown.isFreePlay;
-  return isOwnStory || branches.length > 1 || actsWaiting > 0 || lastUserAct(shown.timeline) !== undefined;
+export function hasWork({ shownRun, story, branches, queuedActCount }: State): boolean {
+  if (shownRun === null) return false;
+  const isOwnStory = story?.name === null && !shownRun.isFreePlay;
+  return isOwnStory || branches.length > 1 || queuedActCount > 0 || lastUserAct(shownRun.timeline) !== undefined;
 }
 
 /** Only the page itself writes this, so a shallow check is enough. */

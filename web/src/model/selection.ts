@@ -41,9 +41,9 @@ export function openMenu(presenter: Presenter, player: Player, clicked: Target, 
 }
 
 /** The menu of one of several selected processes applies to all of them. */
-function targetOfClick({ selected, alsoSelected, shown }: State, clicked: Target): Target {
-  if (shown === null || !isEntity(clicked)) return clicked;
+function targetOfClick({ selected, alsoSelected, shownRun }: State, clicked: Target): Target {
+  if (shownRun === null || !isEntity(clicked)) return clicked;
   const multiSelection = selected === null || alsoSelected.length === 0 ? [] : [selected, ...alsoSelected];
-  if (!multiSelection.some((entity) => sameEntity(entity, clicked))) return menuTargetOf(shown.board, clicked);
-  return { kind: 'several', nodes: multiSelection.flatMap((entity) => nodeOf(shown.board, entity) ?? []) };
+  if (!multiSelection.some((entity) => sameEntity(entity, clicked))) return menuTargetOf(shownRun.board, clicked);
+  return { kind: 'several', nodes: multiSelection.flatMap((entity) => nodeOf(shownRun.board, entity) ?? []) };
 }

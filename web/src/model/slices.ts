@@ -9,7 +9,7 @@ import type { Presenter } from './presenter';
 import { Run } from './run';
 import { freeOnFailure, openSession, UNITS_PER_YIELD, type Work } from './work';
 
-/** Units of work (about one per step) done at once. Ordinary work fits in, so it is synchronous on any machine. */
+/** The first slice is limited by units of work (about one per step), not by time, so ordinary work is synchronous on any machine. */
 const FIRST_SLICE_UNITS = 6_000;
 /** Work that is below `MIN_SAMPLE_PERCENT` after this many units will not fit into the first slice. */
 const SAMPLE_UNITS = 1_000;
@@ -98,7 +98,7 @@ function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
   }
 }
 
-/** Works for `SLICE_MS`. A yield of 100 % ends the slice at once, because the work that remains then comes in large pieces. */
+/** Works for `SLICE_MS`. Work that is about to do one large, indivisible piece yields 100 %, which ends the slice at once. */
 function laterSlice<T>(work: Work<T>): IteratorResult<number, T> {
   const deadline = performance.now() + SLICE_MS;
   let progress = work.next(deadline);

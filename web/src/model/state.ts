@@ -1,4 +1,5 @@
 // The page's state. Only the store writes it; every panel reads it. An intent is a request of the user to the store.
+// A place is a position with a model time. A branch is a version of the run that the user can return to.
 
 import type {
   Answer,
@@ -34,7 +35,7 @@ import type { LaneRows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { FormValues } from './menu';
 import type { Pace } from './pacing';
-import type { IdleStop } from './play_past_end';
+import type { IdleNotice } from './play_past_end';
 import type { Direction } from './playback';
 import type { PlaybackPlan } from './playback_plan';
 import type { Target } from './target';
@@ -65,6 +66,7 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
   caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
   /** The engine's account of what the user's act has led to, if any. `caption` is then made from it. */
   narration: Narration | null;
+  /** The act that free play offers to try next. */
   suggestion: Suggestion | null;
   /** The partitions that the caption or the user's last act is about. */
   focus: string[];
@@ -94,19 +96,19 @@ export class State {
   commands: CommandListing[] = [];
   /** The kinds of traffic that a network fault can be limited to. */
   trafficKinds: string[] = [];
-  /** Kafka's rules: `statement` has the wording of those that events follow, and `switches` those that can be switched off. */
+  /** Kafka's rules. `statement` has the text of each rule that an event can cite; `switches` lists the rules that can be switched off. */
   rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
   story: StoryHead | null = null;
-  shown: ShownRun | null = null;
+  shownRun: ShownRun | null = null;
   problem: Problem | null = null;
   /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
-  panicLink: string | null = null;
+  linkToReproducePanic: string | null = null;
   playing: Direction | null = null;
   pace: Pace = { kind: 'event', speed: 1 };
-  /** What playback is skipping: a long wait, or a group of moments that are shown as one. */
-  skipping: { waitMicros: number | null; group: MomentGroup | null } | null = null;
-  /** Playing has stopped at the end of the run, because nothing happens for a while. */
-  idleStop: IdleStop | null = null;
+  /** Tells the user what playback is skipping: a long wait, or a group of moments that are shown as one. */
+  skipNotice: { waitMicros: number | null; group: MomentGroup | null } | null = null;
+  /** Tells the user that playback has reached the end of the run, and that nothing happens for a while. */
+  idleNotice: IdleNotice | null = null;
   /** The user has played or moved in this story. */
   hasInteracted = false;
   /** A story that is not shipped was opened at the end of its setup. */
@@ -152,9 +154,10 @@ export class State {
   tab: Tab = 'happened';
   helpOpen = false;
   metricsOpen = false;
+  /** Set while the dialog that searches for a lost record is open. `paste` has pasted settings to search with. */
   lossSearch: { paste?: string } | null = null;
   finderOpen = false;
-  /** The open page of the course: empty for its list, or the name of a level that is not a story. Null if closed. */
+  /** The requested page of the course: '' for its list of levels, or the name of a level to open. Null if closed. */
   coursePage: string | null = null;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen = false;
@@ -170,8 +173,8 @@ export class State {
   reducedMotion = false;
   /** An intent is waiting for a download. */
   isWaitingForDownload = false;
-  /** How many of the waiting intents are acts. */
-  actsWaiting = 0;
+  /** How many of the intents that wait for the engine are acts. */
+  queuedActCount = 0;
   /** The part of the page that is being downloaded while the user waits. */
   loadingPart: LazyPart | null = null;
   /** The progress of a long computation; null if there is none. */

@@ -1,7 +1,10 @@
-// The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
-// panics, it rebuilds the run.
-// An intent is a request of the user. A host is the engine or a reel; `host.reel` is defined only while a reel stands in for the
-// engine. The handover queues the intents that a reel cannot serve until the engine takes over. `shown` is the run on screen.
+// The only writer of the page's state. It passes each intent (a request of the user) to the part that handles it:
+// - The presenter holds the state and the run. A run is a story with the user's acts; its session is its instance in the engine.
+// - The player moves through the run.
+// - Branches are the versions of the run that the user can return to, such as the one before an undo.
+// - The slice runner splits a long computation into slices, between which the page can draw.
+// - The handover queues the intents that a reel cannot serve, until the engine has loaded and takes over.
+// A host is the engine or a reel; `host.reel` is defined only for a reel. If the engine panics, the store rebuilds the run.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
@@ -32,7 +35,7 @@ import { noStorage } from './tab_storage';
 
 export class Store {
   readonly download: Download;
-  /** Set while two runs are side by side. It then takes the intents that move in time. */
+  /** Set while two runs are shown side by side. Play, pause, step and similar intents then go to it instead of the player. */
   comparison: Comparison | null = null;
   /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
   intercept: ((intent: Intent) => boolean) | undefined;
@@ -41,7 +44,7 @@ export class Store {
   readonly #presenter: Presenter;
   readonly #player: Player;
   readonly #branches: Branches;
-  readonly #slices: SliceRunner;
+  readonly #sliceRunner: SliceRunner;
   readonly #stories: StoryOpener;
   readonly #links: LinkOpener;
   readonly #actions: Actions;
@@ -62,8 +65,8 @@ export class Store {
     this.#handover = new Handover(this.#presenter);
     this.#player = new Player(this.#presenter, withPanicRecovery, () => this.send({ kind: 'play-on' }));
     this.#branches = new Branches(this.#presenter);
-    this.#slices = new SliceRunner(this.#presenter, withPanicRecovery);
-    const parts = [this.#presenter, this.#player, this.#branches, this.#slices] as const;
+    this.#sliceRunner = new SliceRunner(this.#presenter, withPanicRecovery);
+    const parts = [this.#presenter, this.#player, this.#branches, this.#sliceRunner] as const;
     this.#stories = new StoryOpener(...parts);
     this.#stories.isFullPage = storage !== noStorage;
     this.#links = new LinkOpener(...parts);
@@ -79,8 +82,9 @@ export class Store {
     return this.#presenter.host.engine;
   }
 
+  /** A hash of the cluster's whole state at the position on screen. */
   get digest(): string | null {
-    return this.read((run, { shown }) => shown && run.sessionAt(shown.position).digest());
+    return this.read((run, { shownRun }) => shownRun && run.sessionAt(shownRun.position).digest());
   }
 
   get storyText(): string | null {
@@ -110,8 +114,8 @@ export class Store {
     this.#withPanicRecovery(() => this.#presenter.refresh());
   }
 
-  /** Sets what does not come from the run or from an intent. */
-  set(change: Partial<Pick<State, 'stories' | 'panicLink' | 'reducedMotion'>>): void {
+  /** Sets the few fields of the state that come neither from the run nor from an intent. */
+  set(change: Partial<Pick<State, 'stories' | 'linkToReproducePanic' | 'reducedMotion'>>): void {
     this.#presenter.set(change);
   }
 
@@ -134,7 +138,7 @@ export class Store {
   }
 
   refuseLink(words: ProblemText): void {
-    if (this.state.actsWaiting === 0) this.#presenter.set({ isWaitingForDownload: false });
+    if (this.state.queuedActCount === 0) this.#presenter.set({ isWaitingForDownload: false });
     this.#withPanicRecovery(() => this.#links.refuse(words));
   }
 
@@ -151,10 +155,11 @@ export class Store {
 
   /** What the user has done, for storage. Null if nothing would be lost by a reload. */
   savedWork(): SavedWork | null {
-    const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.saved()) : null;
+    const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.toSaved()) : null;
     if (!branches) return null;
     const { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
     const view = { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf };
+    // Released versions stored an intent's `kind` under the name `want`, so that name is part of the format.
     const waiting = this.#handover.queuedActs.map(({ kind, ...fields }) => ({ want: kind, ...fields }));
     return { format: 1, branches, view, waiting };
   }
@@ -173,7 +178,7 @@ export class Store {
     return this.#withPanicRecovery(() => this.#actions.act(line)) ?? null;
   }
 
-  /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being computed. */
   actInSlices(...act: Parameters<Actions['actInSlices']>): boolean {
     return this.#withPanicRecovery(() => this.#actions.actInSlices(...act)) ?? false;
   }
@@ -192,11 +197,12 @@ export class Store {
     if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
     const { problem } = this.state;
     const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);
-    const recordedActStart = this.#handover.recordedActStart(intent);
+    const precomputedActPlace = this.#handover.placeOfPrecomputedAct(intent);
     if (retry) {
       this.#presenter.set({ problem: null });
       this.#withPanicRecovery(retry);
-    } else if (recordedActStart !== null) this.#withPanicRecovery(() => this.#actOnReel(intent, recordedActStart));
+    } else if (precomputedActPlace !== null)
+      this.#withPanicRecovery(() => this.#actOnReel(intent, precomputedActPlace));
     else if (this.#handover.deferUntilDownloaded(intent)) this.#takeOverIfDue();
     else this.#withPanicRecovery(() => this.#handle(intent));
   }
@@ -209,8 +215,8 @@ export class Store {
   }
 
   /** Called when the reel has loaded precomputed results of free play's first acts. Resends the waiting intents, which it may now serve. */
-  recordedActsLoaded(): void {
-    if (this.state.actsWaiting === 0 || !this.state.isWaitingForDownload) return;
+  precomputedActsLoaded(): void {
+    if (this.state.queuedActCount === 0 || !this.state.isWaitingForDownload) return;
     this.#withPanicRecovery(() => {
       for (const intent of this.#handover.takeQueue()) this.send(intent);
     });
@@ -219,12 +225,13 @@ export class Store {
   /** The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and queued intents are kept. */
   engineFailed(problem: Problem): void {
     const { isWaitingForDownload, actToUndo } = this.state;
-    if (isWaitingForDownload || actToUndo !== null) this.#presenter.set({ problem, isWaitingForDownload: false });
+    const hasUserActed = actToUndo !== null;
+    if (isWaitingForDownload || hasUserActed) this.#presenter.set({ problem, isWaitingForDownload: false });
   }
 
   close(): void {
     this.#presenter.isClosed = true;
-    this.#slices.stop();
+    this.#sliceRunner.stop();
     for (const stopWatching of this.#stopWatchingByHost.values()) stopWatching();
     this.#player.cancel();
     this.#branches.free();
@@ -238,18 +245,18 @@ export class Store {
 
   readonly #handlers: { [Kind in Intent['kind']]: (intent: Intent & { kind: Kind }, state: State) => unknown } = {
     play: ({ direction }) => this.#player.play(direction),
-    'play-on': (_, { shown }) => shown && this.#player.playPastEnd(),
+    'play-on': (_, { shownRun }) => shownRun && this.#player.playPastEnd(),
     pause: () => this.#player.pause(),
     step: ({ by }) => this.#player.step(by),
-    moment: ({ by }, { shown }) => shown && this.#player.goTo(adjacentMoment(shown, shown, by)),
-    next: (_, { shown }) => shown && this.#next(shown),
-    back: (_, { shown }) => shown && this.#player.goTo(previousStop(shown, shown)),
+    moment: ({ by }, { shownRun }) => shownRun && this.#player.goTo(adjacentMoment(shownRun, by)),
+    next: (_, { shownRun }) => shownRun && this.#next(shownRun),
+    back: (_, { shownRun }) => shownRun && this.#player.goTo(previousStop(shownRun)),
     go: ({ position, time }) => this.#player.goTo({ position, time: time ?? this.#presenter.placeOf(position).time }),
     'go-ahead': ({ time }) => this.#player.goAhead(time),
     at: ({ at }) => this.#stories.goTo(at),
-    scrub: ({ wallMs }, { shown }) => shown && this.#player.scrub(shown, wallMs),
+    scrub: ({ wallMs }, { shownRun }) => shownRun && this.#player.scrub(shownRun, wallMs),
     start: () => this.#presenter.run && this.#player.goTo(this.#presenter.run.timeline.begin),
-    end: (_, { shown }) => shown && this.#player.goTo(shown.end),
+    end: (_, { shownRun }) => shownRun && this.#player.goTo(shownRun.end),
     faster: () => this.#player.changePace(1),
     slower: () => this.#player.changePace(-1),
     pace: ({ pace }) => this.#player.setPace(pace),
@@ -269,12 +276,12 @@ export class Store {
 
     act: ({ line }) => this.#actions.actAndPlay(line),
     controllers: ({ count, combined }) => this.#actions.setControllers(count, combined),
-    'send-record': ({ partition, losesAnswer }, { shown }) =>
-      shown && this.#actions.sendRecord(shown, partition, losesAnswer),
+    'send-record': ({ partition, losesAnswer }, { shownRun }) =>
+      shownRun && this.#actions.sendRecord(shownRun, partition, losesAnswer),
     draft: ({ change }, { draft }) => this.#presenter.refresh({ draft: { ...draft, ...change }, draftError: null }),
     produce: (_, { draft }) => this.#actions.produce(draft),
     'produce-to': ({ partition: name }, state) => {
-      const found = state.shown?.board.partitions.find((partition) => partition.name === name);
+      const found = state.shownRun?.board.partitions.find((partition) => partition.name === name);
       if (found === undefined) return;
       const draft = { ...state.draft, topic: found.topic, partition: found.partition };
       this.#presenter.updatePanels({ draft, openPartition: name, sideOpen: true, tab: 'produce', menu: null });
@@ -292,26 +299,27 @@ export class Store {
     },
     'stop-opening': () => this.#stories.stop(),
     recover: () => this.#stories.startOver(),
-    dismiss: () => this.#presenter.set({ problem: null, idleStop: null }),
+    dismiss: () => this.#presenter.set({ problem: null, idleNotice: null }),
 
     ask: ({ question }) => this.#presenter.updatePanels({ userQuestion: question, tab: 'why', sideOpen: true }),
     tab: ({ tab }) => this.#presenter.updatePanels({ tab, sideOpen: true }),
     details: ({ open }) => this.#presenter.updatePanels({ lanesOpen: open, sideOpen: open }),
     'open-partition': ({ partition }) => this.#presenter.updatePanels({ openPartition: partition }),
     'lane-rows': ({ first }) => this.#presenter.refresh({ firstLane: first }),
-    overview: ({ shown }) => this.#presenter.set({ overview: shown }),
-    internals: ({ shown }) => this.#presenter.set({ internals: shown }),
-    'idle-messages': ({ shown }) => this.#presenter.set({ idleMessages: shown }),
-    'disk-layer': ({ shown }) => this.#presenter.set({ diskLayer: shown }),
+    overview: ({ isOn }) => this.#presenter.set({ overview: isOn }),
+    internals: ({ isOn }) => this.#presenter.set({ internals: isOn }),
+    'idle-messages': ({ isOn }) => this.#presenter.set({ idleMessages: isOn }),
+    'disk-layer': ({ isOn }) => this.#presenter.set({ diskLayer: isOn }),
     console: ({ view }) => this.#presenter.refresh({ console: view, menu: null }),
     'console-status': ({ words }, { console }) =>
       console && this.#presenter.set({ console: { ...console, status: words } }),
     'close-console': () => this.#presenter.refresh({ console: null }),
     ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
     'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
-    'ledger-row': ({ row, record }, { ledger, shown, selected }) => {
+    'ledger-row': ({ row, record }, { ledger, shownRun, selected }) => {
       // Without its cached content, the ledger is read again, now with this row's history.
-      if (ledger && shown) this.#presenter.refresh({ ledger: { ...ledger, row }, shown: { ...shown, ledger: null } });
+      if (ledger && shownRun)
+        this.#presenter.refresh({ ledger: { ...ledger, row }, shownRun: { ...shownRun, ledger: null } });
       if (row !== null && !sameEntity(record, selected)) select(this.#presenter, record);
     },
 
@@ -333,7 +341,7 @@ export class Store {
     this.#presenter.set(change);
   }
 
-  /** *Next*: follows the suggestion if there is one, else plays to the story's next stop, else opens the next story. */
+  /** The *Next* button does what free play suggests trying, if anything. Otherwise it plays on, or at the end opens the next story. */
   #next({ suggestion, nextAction }: ShownRun): void {
     const { nextStory } = this.#presenter;
     if (suggestion !== null) this.#followSuggestion(suggestion);
@@ -354,7 +362,7 @@ export class Store {
 
   // ── reel and engine ──
 
-  /** Runs an act that the reel has precomputed, at the place where it was recorded, so that the engine later computes the same run. */
+  /** Runs an act that the reel has precomputed, at the place that it was computed for, so that the engine later computes the same run. */
   #actOnReel(intent: Intent, place: Mark): void {
     // A queued request to play past the reel's end is dropped, because the act leaves that place.
     const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-on');
@@ -401,27 +409,27 @@ export class Store {
       return result;
     } catch (error) {
       if (!host.isPanic(error)) throw error;
-      const position = this.state.shown?.position ?? 0;
+      const position = this.state.shownRun?.position ?? 0;
       this.failedCall = this.#presenter.run?.failedCall ?? null;
       host.restart();
-      const rebuilt = this.state.shown?.position;
+      const rebuilt = this.state.shownRun?.position;
       if (rebuilt !== undefined)
-        this.#presenter.set({ problem: { kind: 'engine-stopped', position, rebuilt }, panicLink: null });
+        this.#presenter.set({ problem: { kind: 'engine-stopped', position, rebuilt }, linkToReproducePanic: null });
       return undefined;
     }
   }
 
   /** Builds the run again in a fresh engine, at the place that was shown. */
   #rebuild(): void {
-    const { run, shown, host } = this.#presenter;
+    const { run, shownRun, host } = this.#presenter;
     this.#player.cancel();
     try {
-      if (run !== null && shown !== null) {
+      if (run !== null && shownRun !== null) {
         run.dropSession();
-        run.extendToPosition(shown.position);
-        this.#presenter.set({ playing: null, skipping: null });
-        const position = Math.min(shown.position, run.timeline.end.position);
-        this.#presenter.replanAndShow({ position, time: shown.time });
+        run.extendToPosition(shownRun.position);
+        this.#presenter.set({ playing: null, skipNotice: null });
+        const position = Math.min(shownRun.position, run.timeline.end.position);
+        this.#presenter.replanAndShow({ position, time: shownRun.time });
         return;
       }
     } catch (error) {

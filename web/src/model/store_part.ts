@@ -21,13 +21,13 @@ export class StorePart {
     protected readonly presenter: Presenter,
     protected readonly player: Player,
     protected readonly branches: Branches,
-    protected readonly slices: SliceRunner,
+    protected readonly sliceRunner: SliceRunner,
   ) {}
 
   /** Shows an error in place of the run. `retry` is what its button does. */
   replaceRunWith(problem: Problem, retry?: () => void): void {
     this.player.halt();
-    this.presenter.set({ shown: null, playing: null });
+    this.presenter.set({ shownRun: null, playing: null });
     this.presenter.showProblem(problem, retry);
   }
 
@@ -41,9 +41,9 @@ export class StorePart {
 
   /** Sets the initial values of the produce form, whose content is the draft. */
   protected prefillDraft(): void {
-    const { draft, shown } = this.presenter.state;
+    const { draft, shownRun } = this.presenter.state;
     // Free play leaves the key empty, because records without a key are labelled with letters there.
-    const [key, acks] = shown?.isFreePlay ? ['', 'all' as const] : ['ord-1045', acksInUse(shown?.board) ?? 'all'];
+    const [key, acks] = shownRun?.isFreePlay ? ['', 'all' as const] : ['ord-1045', acksInUse(shownRun?.board) ?? 'all'];
     this.presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
   }
 }

@@ -50,7 +50,7 @@ export class StoryOpener extends StorePart {
   }
 
   #openText(text: string, story: StoryHead, at: string | null): void {
-    this.slices.open(this.presenter.host, [text], (opened) => this.#show(opened, story, at));
+    this.sliceRunner.open(this.presenter.host, [text], (opened) => this.#show(opened, story, at));
   }
 
   #show(opened: OpenResult, story: StoryHead, at: string | null): void {
@@ -93,11 +93,11 @@ export class StoryOpener extends StorePart {
 
   /** Cancels the run that is being computed. What is on screen stays. */
   stop(): void {
-    this.slices.stop();
-    if (this.presenter.run === null) this.replaceRunWith({ kind: 'opening-stopped' }, () => this.slices.reopen());
+    this.sliceRunner.stop();
+    if (this.presenter.run === null) this.replaceRunWith({ kind: 'opening-stopped' }, () => this.sliceRunner.reopen());
   }
 
-  /** After an error, opens the first story; or the same one again, if the engine could not be restarted for it. */
+  /** After an error, opens the first story. If the error is a panic after which the run could not be rebuilt, opens the same story. */
   startOver(): void {
     const { problem, story } = this.presenter.state;
     this.#openShipped(problem?.kind === 'engine-stopped-for-good' ? (story?.name ?? null) : null, null);

@@ -1,5 +1,5 @@
 // The caption above the stage: a headline, an explanation, the buttons that continue, and why playback has stopped.
-// `shown` is the run on screen. A stop is where *Next* leads. A suggestion is an act that free play offers to try.
+// A stop is where *Next* leads. A suggestion is an act that free play offers to try.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -13,15 +13,15 @@ import { button, type OptionalTemplate, type StateWithRun } from './controls';
 import { withTerms } from './terms';
 
 export function caption(state: StateWithRun, send: Send): TemplateResult {
-  const { shown, story } = state;
-  const headline = shown.caption?.headline ?? (story?.title || words.untitled);
-  const text = shown.caption?.text ?? story?.summary ?? '';
+  const { shownRun, story } = state;
+  const headline = shownRun.caption?.headline ?? (story?.title || words.untitled);
+  const text = shownRun.caption?.text ?? story?.summary ?? '';
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">
       <h2 id="headline">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
     </div>
-    <div class="caption-way">${nextButton(state, send)}${state.playing === null ? secondaryButton(shown, send) : nothing}${changesPopover(shown)}</div>
+    <div class="caption-way">${nextButton(state, send)}${state.playing === null ? secondaryButton(shownRun, send) : nothing}${changesPopover(shownRun)}</div>
     ${idleStopNote(state, send)}
   </section>`;
 }
@@ -29,26 +29,26 @@ export function caption(state: StateWithRun, send: Send): TemplateResult {
 /** In a story this plays to the next stop. In free play it carries out the engine's suggestion, if there is one. */
 export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
   const label = nextButtonLabel(state);
-  const className = state.shown.isFreePlay ? 'primary try' : 'primary';
+  const className = state.shownRun.isFreePlay ? 'primary try' : 'primary';
   return label === null ? nothing : button(label, () => send({ kind: 'next' }), className);
 }
 
-function nextButtonLabel({ shown, story }: StateWithRun): string | null {
-  if (shown.nextAction === 'story' && story?.level) return words.nextLevel;
-  if (shown.isFreePlay) return shown.suggestion && words.tryThis(say(shown.suggestion.words));
-  if (shown.nextAction !== 'step') return shown.nextAction === 'story' ? words.nextStory : words.playOn;
-  const description = actsUntilNextStop(shown, shown.position).map(describeProcessAct).find(Boolean);
+function nextButtonLabel({ shownRun, story }: StateWithRun): string | null {
+  if (shownRun.nextAction === 'story' && story?.level) return words.nextLevel;
+  if (shownRun.isFreePlay) return shownRun.suggestion && words.tryThis(say(shownRun.suggestion.words));
+  if (shownRun.nextAction !== 'step') return shownRun.nextAction === 'story' ? words.nextStory : words.playOn;
+  const description = actsUntilNextStop(shownRun, shownRun.position).map(describeProcessAct).find(Boolean);
   return description ? words.next(description) : words.nextStep;
 }
 
 /** Resumes playback that a suggestion has paused, or skips to the story's first act on a process, such as a crash. */
-function secondaryButton(shown: ShownRun, send: Send): OptionalTemplate {
-  const { timeline, position, suggestion } = shown;
+function secondaryButton(shownRun: ShownRun, send: Send): OptionalTemplate {
+  const { timeline, position, suggestion } = shownRun;
   if (suggestion?.pauses)
     return button(words.letItCopy, () => send({ kind: 'play', direction: 'forwards' }), 'plain suggestion');
   const pastActs = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
-  const isFirstProcessActReached = [...pastActs, ...actsUntilNextStop(shown, position)].some(describeProcessAct);
-  const act = actsAfterNextStop(shown, position).find(describeProcessAct);
+  const isFirstProcessActReached = [...pastActs, ...actsUntilNextStop(shownRun, position)].some(describeProcessAct);
+  const act = actsAfterNextStop(shownRun, position).find(describeProcessAct);
   if (act === undefined || isFirstProcessActReached) return nothing;
   const skip = () => send({ kind: 'go', position: act.position, time: act.time });
   return button(words.skipTo(describeProcessAct(act) ?? ''), skip, 'plain suggestion');
@@ -62,9 +62,9 @@ function changesPopover({ narration }: ShownRun): OptionalTemplate {
 }
 
 /** Says why playback stopped by itself. With the time line expanded, it also offers to go to the next timer. */
-function idleStopNote({ idleStop, lanesOpen }: State, send: Send): OptionalTemplate {
-  if (idleStop === null) return nothing;
-  const { next: timer, searchedMicros } = idleStop;
+function idleStopNote({ idleNotice, lanesOpen }: State, send: Send): OptionalTemplate {
+  if (idleNotice === null) return nothing;
+  const { next: timer, searchedMicros } = idleNotice;
   const isAtRunLimit = searchedMicros === null;
   if (timer === null) return html`<p class="note">${idleStopWords.nothingScheduled}</p>`;
   if (isAtRunLimit) return html`<p class="note">${idleStopWords.runLimitReached}</p>`;

@@ -13,9 +13,9 @@ import { say } from '../text/messages';
 import { pageWords } from '../text/page';
 import { asOptions, button, choiceButtons, closeButton, copyText, dropDown, optionsFromLabels } from './controls';
 
-export function consolePanel({ shown, console: view }: State, send: Send): unknown {
-  if (shown === null || view === null) return nothing;
-  const outputs = shown.consoleOutput ?? [];
+export function consolePanel({ shownRun, console: view }: State, send: Send): unknown {
+  if (shownRun === null || view === null) return nothing;
+  const outputs = shownRun.consoleOutput ?? [];
   const isTerminal = view.tool === 'typed';
   const showMeaning = ({ target }: Event) => {
     const { meaning } = (target as HTMLElement).dataset;
@@ -27,7 +27,7 @@ export function consolePanel({ shown, console: view }: State, send: Send): unkno
       ${button(words.copy, (event) => copyOutput(event, send))}
       ${closeButton(() => send({ kind: 'close-console' }), words.close)}
     </div>
-    ${toolBar(view, shown, send)}
+    ${toolBar(view, shownRun, send)}
     ${isTerminal ? nothing : toolOutput(view.tool, outputs)}
     <p class="meaning" role="status">${view.status ?? (isTerminal ? '' : hint(view.tool, outputs))}</p>
     <div class="terminal"></div>

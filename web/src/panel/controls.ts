@@ -10,7 +10,7 @@ import { type Icon, icon } from './icon';
 
 export type OptionalTemplate = TemplateResult | typeof nothing;
 /** The page's state while a run is on screen. */
-export type StateWithRun = State & { shown: ShownRun };
+export type StateWithRun = State & { shownRun: ShownRun };
 export type Options<Value extends string> = readonly (readonly [value: Value, label: string])[];
 
 export const asOptions = <Value extends string>(values: readonly Value[]): Options<Value> =>
@@ -140,5 +140,5 @@ export async function copyText(text: string): Promise<boolean> {
 
 /** Switches an optional layer of the stage on or off. */
 export function layerCheckbox(label: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean, send: Send) {
-  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, shown: !isShown })} /> ${label}</label>`;
+  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, isOn: !isShown })} /> ${label}</label>`;
 }

@@ -14,15 +14,15 @@ type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
 
 /** The header is drawn again only when something in it changes, not on every frame. `lazyPanels` is set once their code has loaded. */
 export function header(state: State, send: Send): unknown {
-  const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer, internals } = state;
-  const navigation = [clusterOpen, story, shown?.isFreePlay, shown?.lesson];
+  const { clusterOpen, story, shownRun, console, ledger, idleMessages, diskLayer, internals } = state;
+  const navigation = [clusterOpen, story, shownRun?.isFreePlay, shownRun?.lesson];
   const switches = [console, ledger, idleMessages, diskLayer, internals, hasOverview(state), offersOverview(state)];
   return guard([...navigation, ...switches, lazyPanels], () => headerContent(state, send));
 }
 
-function currentSection({ clusterOpen, story, shown }: State): Section {
+function currentSection({ clusterOpen, story, shownRun }: State): Section {
   if (clusterOpen || story?.title === words.yourCluster) return 'yourCluster';
-  if (shown?.isFreePlay) return 'freePlay';
+  if (shownRun?.isFreePlay) return 'freePlay';
   return story?.level ? 'learn' : 'stories';
 }
 
@@ -31,7 +31,7 @@ function headerContent(state: State, send: Send): TemplateResult {
   const sectionButton = (section: Section, intent: Intent) =>
     html`<button type="button" class="way" aria-current=${section === current ? 'page' : nothing} @click=${() => send(intent)}>${words[section]}</button>`;
   // Free play that is already running is not started again: the button only closes "Your cluster", which may cover it.
-  const toFreePlay: Intent = state.shown?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
+  const toFreePlay: Intent = state.shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
   return html`<div class="header" part="header">
     <h1>${words.name}</h1>
     <div class="ways-in" role="group" aria-label=${words.navigation}>
@@ -43,7 +43,7 @@ function headerContent(state: State, send: Send): TemplateResult {
     <span class="story-title">${current === 'stories' || current === 'learn' ? state.story?.title : nothing}</span>
     <button type="button" class="way tools-button" popovertarget="tools">${words.tools}</button>
     <div id="tools" class="tools" popover @beforetoggle=${placeToolsMenu} @click=${closeToolsMenu}>
-      ${state.shown === null ? nothing : toolEntries(state, send)}
+      ${state.shownRun === null ? nothing : toolEntries(state, send)}
       ${button(words.help, () => send({ kind: 'help', open: true }), 'help-button')}
       <div class="layers" role="group" aria-label=${words.layers}>
         ${layerCheckbox(words.idleMessages, 'idle-messages', state.idleMessages, send)}
@@ -51,7 +51,7 @@ function headerContent(state: State, send: Send): TemplateResult {
       </div>
       ${lazyPanels?.languageChoice()}
     </div>
-    <button type="button" class="way share-button" aria-haspopup="dialog" ?disabled=${state.shown === null}
+    <button type="button" class="way share-button" aria-haspopup="dialog" ?disabled=${state.shownRun === null}
       @click=${() => send({ kind: 'share', open: true })}>${words.share}</button>
   </div>`;
 }
@@ -79,7 +79,7 @@ function toolEntries(state: State, send: Send): TemplateResult {
 /** The toggle buttons for the overview of all partitions and for Internals, the stage's layer of details. The time bar has them too. */
 export function viewSwitches(state: State, className: string, send: Send): TemplateResult {
   const toggle = (kind: 'overview' | 'internals', isOn: boolean) =>
-    html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]} @click=${() => send({ kind, shown: !isOn })}>${words.viewSwitches[kind]}</button>`;
+    html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]} @click=${() => send({ kind, isOn: !isOn })}>${words.viewSwitches[kind]}</button>`;
   return html`${offersOverview(state) ? toggle('overview', hasOverview(state)) : nothing}${toggle('internals', state.internals)}`;
 }
 

@@ -9,14 +9,14 @@ import { say } from '../text/messages';
 import { metricWords } from '../text/metrics';
 import { inspectorWords, pageWords } from '../text/page';
 import { button, collapsible, controlRect, type StateWithRun, tabVisibilityClass } from './controls';
-import { termButton, withTerms } from './terms';
+import { glossaryButton, withTerms } from './terms';
 import { questionButtons } from './why';
 
 export function inspectorPanel(state: StateWithRun, send: Send): unknown {
-  const { shown, selected } = state;
+  const { shownRun, selected } = state;
   if (selected === null) return nothing;
-  const { inspection = null, questions = [] } = shown.inspectorContent ?? {};
-  const isEngineLoaded = shown.inspectorContent !== null;
+  const { inspection = null, questions = [] } = shownRun.inspectorContent ?? {};
+  const isEngineLoaded = shownRun.inspectorContent !== null;
   const isSelectionGone = isEngineLoaded && inspection === null;
   const menuButton = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
     @click=${(event: Event) => send({ kind: 'menu', target: selected, at: controlRect(event) })}>${menuWords.actions} …</button>`;
@@ -26,7 +26,7 @@ export function inspectorPanel(state: StateWithRun, send: Send): unknown {
     <div class="inspector-actions">
       ${isSelectionGone ? nothing : menuButton}${button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }))}
     </div>
-    ${inspection === null ? placeholder : [inspectionDetails(inspection, questionButtons(questions, send)), jmxMetrics(shown.metrics)]}
+    ${inspection === null ? placeholder : [inspectionDetails(inspection, questionButtons(questions, send)), jmxMetrics(shownRun.metrics)]}
   </section>`;
 }
 
@@ -36,7 +36,8 @@ function inspectionDetails({ notes, sections }: Inspection, questions: unknown):
   const markedTerms = new Set(allFields.flatMap(({ name }) => findTerm(say(name)) ?? []));
   const field = ({ name, value, meaning }: Field) => {
     const term = findTerm(say(name));
-    return factRow(term ? termButton(say(name), term) : say(name), say(value), withTerms(say(meaning), markedTerms));
+    const label = term ? glossaryButton(say(name), term) : say(name);
+    return factRow(label, say(value), withTerms(say(meaning), markedTerms));
   };
   const section = ({ title, fields }: Inspection['sections'][number]) =>
     html`${title === null ? nothing : html`<h4>${say(title)}</h4>`}${fields.length === 0 ? nothing : html`<dl class="facts">${fields.map(field)}</dl>`}`;

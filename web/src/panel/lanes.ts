@@ -40,26 +40,26 @@ const cache = new WeakMap<ShownRun['lanes'], { inputs: readonly unknown[]; laneD
 
 /** Returns the same object while its inputs stay the same, so that playback does not draw the lanes again. */
 export function laneDataOf(state: StateWithRun): LaneData {
-  const inputs = [state.shown.timeline, state.shown.schedule, state.branches];
-  const cached = cache.get(state.shown.lanes);
+  const inputs = [state.shownRun.timeline, state.shownRun.schedule, state.branches];
+  const cached = cache.get(state.shownRun.lanes);
   if (cached?.inputs.every((input, i) => input === inputs[i])) return cached.laneData;
   const laneData = computeLaneData(state);
-  cache.set(state.shown.lanes, { inputs, laneData });
+  cache.set(state.shownRun.lanes, { inputs, laneData });
   return laneData;
 }
 
 function computeLaneData(state: StateWithRun): LaneData {
-  const { schedule, timeline, lanes, laneRows } = state.shown;
+  const { schedule, timeline, lanes, laneRows } = state.shownRun;
   const xOf = (moment: Mark) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, moment) / schedule.durationMs);
   const partitionAt = (index: number | null) => ({
     partition: index === null ? '' : (timeline.partitions[index] ?? ''),
     lane: lanes.lanes.find((lane) => lane.partition === index),
   });
   const mark = (moment: Mark, sign: string, description: string) => ({ ...moment, x: xOf(moment), sign, description });
-  const clientEvents = lanes.clients.filter(({ partition }) => partition === null || partition === laneRows.open);
+  const clientEvents = lanes.clients.filter(({ partition }) => partition === null || partition === laneRows.openIndex);
   const actsAfterSetup = timeline.acts.filter(({ position }) => position >= timeline.begin.position);
   return {
-    ...partitionAt(laneRows.open),
+    ...partitionAt(laneRows.openIndex),
     clients: clientEvents.map((event) => mark(event, event.sign, describe.clientEvent(event))),
     acts: [
       // The sign 'by-hand' is for the user's acts, 'told' for the story's, and 'finding' for a violated invariant.
@@ -67,7 +67,7 @@ function computeLaneData(state: StateWithRun): LaneData {
       ...timeline.findings.map((violation) => mark(violation, 'finding', describe.violation(violation))),
       ...forks(state).map(({ point, name }) => mark(point, 'fork', describe.fork(name, point.time))),
     ].sort((a, b) => a.x - b.x || a.position - b.position),
-    otherPartitions: drawnLanes(laneRows).map(({ place: index, row }) => ({ ...partitionAt(index), row })),
+    otherPartitions: drawnLanes(laneRows).map(({ index, row }) => ({ ...partitionAt(index), row })),
     xOf,
   };
 }
@@ -99,7 +99,7 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
   ];
   return html`<div class="lane-folds" aria-hidden="true"><svg width="100%" height="100%">${shortenedWaits(schedule)}</svg></div>
     ${openPartitionRows}
-    ${laneRows.others.length === 0 ? nothing : otherPartitionList(laneRows.others.length, laneData, send)}
+    ${laneRows.otherIndexes.length === 0 ? nothing : otherPartitionList(laneRows.otherIndexes.length, laneData, send)}
     ${row('acts', timeline.findings.length > 0 ? words.actsAndViolations : words.acts, markRow(acts, words.actLane, LANE_HEIGHTS.acts, send))}
     ${row('axis', '', timeAxis(schedule))}`;
 }

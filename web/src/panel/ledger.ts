@@ -16,8 +16,8 @@ import { choiceButtons, closeButton, layerCheckbox, optionsFromLabels, toolsButt
 import { costTables } from './ledger_costs';
 import { withTerms } from './terms';
 
-export function ledgerPanel({ shown, ledger: view, diskLayer }: State, send: Send): unknown {
-  const content = shown?.ledger;
+export function ledgerPanel({ shownRun, ledger: view, diskLayer }: State, send: Send): unknown {
+  const content = shownRun?.ledger;
   if (view === null || !content) return nothing;
   const close = (event: Event) => {
     const toolsButton = toolsButtonOf(event);

@@ -39,7 +39,7 @@ const CONSOLE_TOOLS = ['describe', 'get-offsets', 'reassign list', 'groups descr
 const QUORUMS = [...[1, 3, 5].map((count) => ({ count, combined: false })), { count: 3, combined: true }];
 
 export function menuDialog(state: State, send: Send): TemplateResult {
-  const { menu: open, shown: run } = state;
+  const { menu: open, shownRun: run } = state;
   const close = () => open !== null && send({ kind: 'menu', target: null });
   // In a form, Escape returns to the list of entries.
   const onCancel = open?.formKey == null ? nothing : preventingDefault(() => send({ kind: 'menu-form', key: null }));
@@ -75,15 +75,15 @@ function moveAmongEntries(event: KeyboardEvent): void {
   visible.at(to % visible.length)?.focus();
 }
 
-function menuContent(state: State, shown: ShownRun, open: OpenMenu, send: Send): TemplateResult {
-  const menu = menuOf({ board: shown.board, ...shown.timeline }, state.commands, open.target, state.formValues);
+function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, send: Send): TemplateResult {
+  const menu = menuOf({ board: shownRun.board, ...shownRun.timeline }, state.commands, open.target, state.formValues);
   const formEntry = menu.sections.flatMap(({ entries }) => entries).find(({ key }) => key === open.formKey);
   return html`<div class="menu-head">
       ${formEntry && iconButton('backwards', words.back, () => send({ kind: 'menu-form', key: null }))}
       <h2 id="menu-title">${formEntry ? entryLabel(formEntry) : menuTitle(open.target, menu)}</h2>
       ${closeButton(() => send({ kind: 'menu', target: null }))}
     </div>
-    ${formEntry ? entryForm(state, formEntry, send) : entryList(state, shown, open, menu, send)}`;
+    ${formEntry ? entryForm(state, formEntry, send) : entryList(state, shownRun, open, menu, send)}`;
 }
 
 function menuTitle(target: Target, { sections: [firstSection] }: Menu): string {
@@ -95,7 +95,7 @@ function menuTitle(target: Target, { sections: [firstSection] }: Menu): string {
   return firstSection === undefined ? words.actions : nodeTitle(firstSection.subject.name);
 }
 
-function entryList(state: State, shown: ShownRun, { target, error }: OpenMenu, menu: Menu, send: Send) {
+function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu, menu: Menu, send: Send) {
   const { sections, connections } = menu;
   // The first section needs no heading, because the menu's title names it.
   const rows = ({ rare }: { rare: boolean }) =>
@@ -111,7 +111,7 @@ function entryList(state: State, shown: ShownRun, { target, error }: OpenMenu, m
   return html`${target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing}
     ${errorNote(error)}
     ${sections.length + connections.length === 0 ? html`<p class="quiet">${words.nothingToDo}</p>` : nothing}
-    ${rows({ rare: false })}${clusterAndGroupRows(shown, target, send)}
+    ${rows({ rare: false })}${clusterAndGroupRows(shownRun, target, send)}
     ${rareRows.length === 0 ? nothing : collapsible(words.moreActions, rareRows)}
     ${connections.length === 0 ? nothing : collapsible(words.connections, html`<div class="chips">${connections.map(connectionButton)}</div>`)}`;
 }
@@ -153,11 +153,11 @@ function intentOf(entry: MenuEntry): Intent {
 }
 
 /** Entries that are not single commands of the engine: adding clients, and choosing the controller quorum. */
-function clusterAndGroupRows(shown: ShownRun, target: Target, send: Send): unknown {
+function clusterAndGroupRows(shownRun: ShownRun, target: Target, send: Send): unknown {
   if (target.kind !== 'cluster' && target.kind !== 'group') return nothing;
-  const { groups = [], controllers, quorum } = shown.board;
+  const { groups = [], controllers, quorum } = shownRun.board;
   const group = target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1);
-  const line = addMemberLines(shown, group);
+  const line = addMemberLines(shownRun, group);
   const addMember = line === null ? nothing : row(words.addMember, { kind: 'act', line }, send);
   if (target.kind === 'group') return addMember;
   const combined = quorum?.members.some(({ broker }) => broker !== null) ?? false;
@@ -166,7 +166,7 @@ function clusterAndGroupRows(shown: ShownRun, target: Target, send: Send): unkno
     const chosen = QUORUMS.find((quorum) => words.quorum(quorum) === label);
     if (chosen && label !== current) send({ kind: 'controllers', ...chosen });
   };
-  return html`${addMember}${row(words.addTransactionalProducer, { kind: 'act', line: addTransactionalProducerLines(shown) }, send)}
+  return html`${addMember}${row(words.addTransactionalProducer, { kind: 'act', line: addTransactionalProducerLines(shownRun) }, send)}
     ${choiceField(words.controllersLabel, asOptions(QUORUMS.map(words.quorum)), [current], choose)}`;
 }
 
@@ -181,9 +181,9 @@ function trafficFilter({ formValues, trafficKinds }: State, from: string, to: st
 }
 
 /** The bar that names several selected processes, with a button for their common menu. */
-export function selectionBar({ shown, selected, alsoSelected, isAddingToSelection }: State, send: Send): unknown {
-  if (shown === null || selected === null) return nothing;
-  const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shown.board, entity) ?? []);
+export function selectionBar({ shownRun, selected, alsoSelected, isAddingToSelection }: State, send: Send): unknown {
+  if (shownRun === null || selected === null) return nothing;
+  const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shownRun.board, entity) ?? []);
   const openMenu = (event: Event) => send({ kind: 'menu', target: { kind: 'several', nodes }, at: controlRect(event) });
   return html`<div class="selection" part="selection" role="group" aria-label=${words.processList(nodes)}>
     <p role="status"><strong>${words.processList(nodes)}</strong> ${isAddingToSelection ? words.chooseMore : nothing}</p>

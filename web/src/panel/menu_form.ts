@@ -32,14 +32,14 @@ export function entryForm(state: State, entry: MenuEntry, send: Send): TemplateR
   </form>`;
 }
 
-function formField({ formValues, shown }: State, entry: MenuEntry, field: Field, send: Send): TemplateResult {
+function formField({ formValues, shownRun }: State, entry: MenuEntry, field: Field, send: Send): TemplateResult {
   const value = fieldValue(formValues, entry, field);
   const setValue = (value: string) => send({ kind: 'menu-input', key: formValueKey(entry.key, field.name), value });
   const label = fieldLabel(entry.command.name, field.name);
   const offersValues = field.choices.length + field.presets.length > 0;
   const hasDefault = field.fallback !== '';
   const needsHelp = !field.isCommon || !offersValues || hasDefault;
-  const brokers = field.name === 'replicas' ? shown?.board.brokers.map(({ id }) => String(id)) : undefined;
+  const brokers = field.name === 'replicas' ? shownRun?.board.brokers.map(({ id }) => String(id)) : undefined;
   return html`<div class="field"><span aria-hidden="true">${label}</span>
     ${brokers === undefined ? nothing : brokerToggles(brokers, value, setValue)}
     ${valueField({ ...field, label }, value, setValue)}

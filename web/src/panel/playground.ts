@@ -1,5 +1,5 @@
 // The whole page as a function of the state. The stage, the overview and "Your cluster" draw themselves into the empty
-// elements `.board`, `.overview` and `.cluster-page`. The overview is a grid of many partitions. `state.shown` is the run on screen.
+// elements `.board`, `.overview` and `.cluster-page`. The overview is a grid of many partitions.
 // `onDemand(isOpen, draw)` draws a panel whose script is downloaded when it is first opened.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -23,7 +23,7 @@ import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
 import { whyPanel } from './why';
 
-const hasRun = (state: State): state is StateWithRun => state.shown !== null;
+const hasRun = (state: State): state is StateWithRun => state.shownRun !== null;
 
 /** `isMinimal` is an embed with only the caption, the stage and the time bar. `openInFull` opens its run on the full page. */
 export function playground(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
@@ -56,30 +56,31 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
 }
 
 function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
-  const { problem, loadingPart, shown } = state;
+  const { problem, loadingPart, shownRun } = state;
   // Without a run there is nothing behind the banner, so it cannot be dismissed.
-  const dismiss = shown && (() => send({ kind: 'dismiss' }));
-  const panicLink = problem?.kind === 'engine-stopped' ? state.panicLink : null;
-  const loadingText = loadingPart === null ? pageWords.loadingEngine(state.actsWaiting) : partLoading(loadingPart);
+  const dismiss = shownRun && (() => send({ kind: 'dismiss' }));
+  const panicLink = problem?.kind === 'engine-stopped' ? state.linkToReproducePanic : null;
+  const loadingText = loadingPart === null ? pageWords.loadingEngine(state.queuedActCount) : partLoading(loadingPart);
   return html`${problem === null ? nothing : problemBanner(problem, () => send({ kind: 'recover' }), dismiss, panicLink)}
     ${loadingPart !== null || state.isWaitingForDownload ? loadingNote(loadingText) : nothing}
     ${state.editing === null ? progressBar(state.progressPercent, send) : nothing}
-    ${notKafkaBanner(shown?.board.rulesOff ?? [], isMinimal, send)}`;
+    ${notKafkaBanner(shownRun?.board.rulesOff ?? [], isMinimal, send)}`;
 }
 
 /** In a large cluster the stage omits brokers without a replica of its partition. This button says so, and opens the overview. */
 function showAllBrokersButton(state: State, send: Send): unknown {
-  const count = state.shown?.board.brokers.length ?? 0;
+  const count = state.shownRun?.board.brokers.length ?? 0;
   if (count <= MAX_STAGE_BROKERS || hasOverview(state)) return nothing;
-  return html`<p>${button(pageWords.showAllBrokers(count), () => send({ kind: 'overview', shown: true }), 'plain')}</p>`;
+  return html`<p>${button(pageWords.showAllBrokers(count), () => send({ kind: 'overview', isOn: true }), 'plain')}</p>`;
 }
 
 /** The side panel shows one tab at a time. All are drawn, because printing shows more than one. `happened` is the event log. */
 function sidePanel(state: StateWithRun, send: Send): TemplateResult {
-  const { shown, tab, selected } = state;
-  const isOffered = { happened: true, why: true, inspector: selected !== null, produce: shown.lesson !== 'challenge' };
+  const { shownRun, tab, selected } = state;
+  const isChallenge = shownRun.lesson === 'challenge';
+  const isOffered = { happened: true, why: true, inspector: selected !== null, produce: !isChallenge };
   const tabs = optionsFromLabels(pageWords.tabs).filter(([name]) => isOffered[name]);
-  const hasHistory = state.branches.length > 1 || lastUserAct(shown.timeline) !== undefined;
+  const hasHistory = state.branches.length > 1 || lastUserAct(shownRun.timeline) !== undefined;
   return html`<section class="side on-${tab}" part="side" aria-label=${pageWords.sidePanel}>
     <div class="tab-line">
       ${tabList(pageWords.sidePanel, tabs, tab, (tab) => send({ kind: 'tab', tab }))}

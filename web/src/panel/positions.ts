@@ -6,10 +6,10 @@ import { partitionInView } from '../model/question';
 import { boardText } from '../text/board';
 import { positionWords as words } from '../text/page';
 import { type OptionalTemplate, type StateWithRun, tabVisibilityClass } from './controls';
-import { termButton } from './terms';
+import { glossaryButton } from './terms';
 
 export function positionsTable(state: StateWithRun): OptionalTemplate {
-  const partition = partitionInView(state.shown.board, state.selected, state.openPartition, state.shown.focus);
+  const partition = partitionInView(state.shownRun.board, state.selected, state.openPartition, state.shownRun.focus);
   if (partition === null) return nothing;
   const rows = partition.replicas.map(({ broker, role, logEndOffset, leaderKnows, highWatermark }) => {
     // `leaderKnows` is null for the leader itself, and negative until a follower's first fetch.
@@ -24,9 +24,9 @@ export function positionsTable(state: StateWithRun): OptionalTemplate {
   });
   const columns = [
     words.replica,
-    termButton('LEO', 'log end offset'),
+    glossaryButton('LEO', 'log end offset'),
     words.leaderKnows,
-    termButton('HW', 'high watermark'),
+    glossaryButton('HW', 'high watermark'),
   ];
   return html`<section class="positions ${tabVisibilityClass(state, 'why')}" part="positions">
     <table>

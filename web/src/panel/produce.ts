@@ -16,14 +16,14 @@ import {
   type StateWithRun,
   tabVisibilityClass,
 } from './controls';
-import { termButton } from './terms';
+import { glossaryButton } from './terms';
 
 type ChangeDraft = (change: Partial<Draft>) => void;
 
 export function produceForm(state: StateWithRun, send: Send): TemplateResult {
-  const { shown, draft, draftError } = state;
+  const { shownRun, draft, draftError } = state;
   const className = `produce ${tabVisibilityClass(state, 'produce')}`;
-  const topics = topicsOf(shown.timeline.partitions);
+  const topics = topicsOf(shownRun.timeline.partitions);
   if (topics.length === 0) return html`<section class=${className}><p class="quiet">${words.noTopic}</p></section>`;
   const change: ChangeDraft = (fields) => send({ kind: 'draft', change: fields });
   const chooseTopic = (topic: string) => change({ topic, partition: 'auto' });
@@ -37,7 +37,7 @@ export function produceForm(state: StateWithRun, send: Send): TemplateResult {
     <form @submit=${preventingDefault(() => send({ kind: 'produce' }))} autocomplete="off">
       ${topics.length > 1 ? html`<label class="field topic"><span>${words.topic}</span>${topicList}</label>` : nothing}
       ${input('key')}${input('value')}
-      <div class="field acks"><span>${termButton(words.acks, 'acks')}</span>
+      <div class="field acks"><span>${glossaryButton(words.acks, 'acks')}</span>
         ${choiceButtons(words.acks, asOptions(['0', '1', 'all'] as const), [draft.acks], (acks) => change({ acks }))}
         <p class="quiet hint">${words.acksHint[draft.acks]}</p></div>
       ${partitionField(state, change)}
@@ -49,19 +49,22 @@ export function produceForm(state: StateWithRun, send: Send): TemplateResult {
 }
 
 /** A button for each partition, or a text field if there are many. With `auto` the producer chooses by the key. */
-function partitionField({ shown, draft }: StateWithRun, change: ChangeDraft): unknown {
-  const numbers = partitionNumbersOf(shown.timeline.partitions, draft.topic);
+function partitionField({ shownRun, draft }: StateWithRun, change: ChangeDraft): unknown {
+  const numbers = partitionNumbersOf(shownRun.timeline.partitions, draft.topic);
   if (numbers.length < 2) return nothing;
   const isAuto = draft.partition === 'auto';
-  // Text that is not one of the partition numbers is stored as typed.
-  const choose = (text: string) => change({ partition: numbers.find((n) => String(n) === text) ?? (text || 'auto') });
+  const choose = (text: string) => {
+    const existingNumber = numbers.find((number) => String(number) === text);
+    // Any other text stays in the draft as a string, so that the engine can report the error when the record is sent.
+    change({ partition: existingNumber ?? (text || 'auto') });
+  };
   const options = [['auto', words.partitionByKey] as const, ...asOptions(numbers.map(String))];
   const field =
     numbers.length > MAX_CHOICES
       ? textField('partition', isAuto ? '' : draft.partition, words.partitionByKey, choose)
       : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
           ${choiceButtons(words.partition, options, [String(draft.partition)], choose)}</div>`;
-  return html`${field}${isAuto ? html`<p class="quiet hint">${words.partitionHint(draft.key, shown.keyPartition)}</p>` : nothing}`;
+  return html`${field}${isAuto ? html`<p class="quiet hint">${words.partitionHint(draft.key, shownRun.keyPartition)}</p>` : nothing}`;
 }
 
 function textField(name: keyof Draft, value: string | number, placeholder: string, onInput: (text: string) => void) {

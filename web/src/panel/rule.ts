@@ -17,12 +17,12 @@ export function rulePopover(state: State, send: Send): TemplateResult {
 }
 
 /** A rule's switches are the parts of it that the user can switch off. */
-function ruleContent(rule: EventRule, { rules, shown }: State): TemplateResult {
+function ruleContent(rule: EventRule, { rules, shownRun }: State): TemplateResult {
   const switches = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
   const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) =>
     html`<li><code>${name}</code> <span class="quiet">${words.since(since)}</span>
-      <p>${statement} ${effectWhenOff}${shown?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing}</p></li>`;
+      <p>${statement} ${effectWhenOff}${shownRun?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing}</p></li>`;
   return html`<div class="rule-head"><strong>${words.title}</strong>${closeButton(close)}</div>
     <p>${rule.says}</p>
     ${rule.source === '' ? nothing : html`<p class="quiet">${words.source} <code>${rule.source}</code></p>`}

@@ -11,13 +11,13 @@ export function withCode(text: string): (string | TemplateResult)[] {
 
 /** Underlines each term once. Texts that share one `markedTerms` set underline a term only once among them. */
 export function withTerms(text: string, markedTerms?: Set<Term>): (string | TemplateResult)[] {
-  const parts = markTerms(text, markedTerms).map(({ text, term }) => (term ? termButton(text, term) : text));
+  const parts = markTerms(text, markedTerms).map(({ text, term }) => (term ? glossaryButton(text, term) : text));
   // Lit reuses nodes by index. Always starting with plain text keeps the terms at odd indexes from one sentence to the next.
   const startsWithTerm = typeof parts[0] === 'object';
   return startsWithTerm ? ['', ...parts] : parts;
 }
 
-export function termButton(label: string, term: Term): TemplateResult {
+export function glossaryButton(label: string, term: Term): TemplateResult {
   const showDefinition = (event: Event) => {
     if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
@@ -31,5 +31,5 @@ export function termButton(label: string, term: Term): TemplateResult {
   return html`<span class="term" role="button" tabindex="0" title=${definitions[term]} @click=${showDefinition} @keydown=${showDefinition}>${label}</span>`;
 }
 
-/** The one popover that all terms share. The page draws it once, and `termButton` fills it. */
+/** The one popover that all terms share. The page draws it once, and `glossaryButton` fills it. */
 export const definitionPopover = html`<div id="definition" class="definition" popover role="note"><strong></strong><p></p></div>`;

@@ -1,5 +1,5 @@
 // The time bar: playback buttons, the time line, and the buttons that change the view. Its keys work while it has the focus.
-// `shown` is the run on screen, and `lanesOpen` says that the time line is expanded from one line into several rows (lanes).
+// `shownRun` is the run on screen, and `lanesOpen` says that the time line is expanded from one line into several rows (lanes).
 // In the style sheet, `way` is a flat button, and a narrow window hides what is `roomy` or `wide-only`.
 
 import { guard } from 'lit/directives/guard.js';
@@ -21,16 +21,16 @@ import { timeLine } from './time_line';
 
 /** `isMinimal` is an embed without side panel and actions. `openInFull` opens its run on the full page. */
 export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
-  const { shown, playing, lanesOpen } = state;
-  const hasUserActed = lastUserAct(shown.timeline) !== undefined;
-  const isStoryOver = !shown.isFreePlay && shown.nextAction !== 'step';
+  const { shownRun, playing, lanesOpen } = state;
+  const hasUserActed = lastUserAct(shownRun.timeline) !== undefined;
+  const isStoryOver = !shownRun.isFreePlay && shownRun.nextAction !== 'step';
   const showsWhatIfAndUndo = !isMinimal && !lanesOpen && !state.sideOpen;
-  const canStartOver = !isMinimal && shown.isFreePlay && (hasUserActed || state.branches.length > 1);
+  const canStartOver = !isMinimal && shownRun.isFreePlay && (hasUserActed || state.branches.length > 1);
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
   const labelledIcon = (name: Icon, label: string, onClick: () => void) =>
     html`<button type="button" class="way" aria-label=${label} title=${label} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
   // The controls are redrawn only when these change. With the lanes open they show the clock, so every new state counts.
-  const controlInputs = [playing, shown.isFreePlay, lanesOpen && state];
+  const controlInputs = [playing, shownRun.isFreePlay, lanesOpen && state];
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar} @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, send))}</div>
     ${timeLine(state, send)}
@@ -50,7 +50,7 @@ export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, ope
 }
 
 /** Back and Play. With the time line expanded, there are also single steps, reverse play, the pace and the clock. */
-function playbackControls({ shown, playing, lanesOpen, pace }: StateWithRun, send: Send): TemplateResult {
+function playbackControls({ shownRun, playing, lanesOpen, pace }: StateWithRun, send: Send): TemplateResult {
   const control = (name: Icon, label: string, intent: Intent, className = '') =>
     iconButton(name, label, () => send(intent), `control ${className}`);
   const playOrPause = (direction: Direction, name: Icon, label: string) =>
@@ -59,14 +59,14 @@ function playbackControls({ shown, playing, lanesOpen, pace }: StateWithRun, sen
       : control(name, label, { kind: 'play', direction }, name);
   const playButton = playOrPause('forwards', 'play', timeWords.play);
   if (!lanesOpen)
-    return html`${control('stepBack', timeWords.back, { kind: 'back' }, shown.isFreePlay ? 'roomy' : '')}${playButton}`;
+    return html`${control('stepBack', timeWords.back, { kind: 'back' }, shownRun.isFreePlay ? 'roomy' : '')}${playButton}`;
   return html`${control('start', timeWords.start, { kind: 'start' }, 'start')}
     ${control('stepBack', timeWords.stepBack, { kind: 'step', by: -1 })}
     ${playOrPause('backwards', 'backwards', timeWords.playBackwards)}
     ${playButton}
     ${control('step', timeWords.step, { kind: 'step', by: 1 })}
     ${paceSelector(pace, send)}
-    <output class="clock" aria-live="off">${formatSeconds(shown.time)} s<span class="quiet"> ${timeWords.stepNumber(shown.position - shown.timeline.begin.position)}</span></output>`;
+    <output class="clock" aria-live="off">${formatSeconds(shownRun.time)} s<span class="quiet"> ${timeWords.stepNumber(shownRun.position - shownRun.timeline.begin.position)}</span></output>`;
 }
 
 /** Event pace gives each event time to be seen. Steady pace plays a fixed amount of model time per second. */
@@ -87,13 +87,13 @@ function paceSelector(pace: Pace, send: Send): TemplateResult {
 }
 
 /** The note beside the time line: a shortened wait, a burst of similar events, or the number of the story's step. */
-function playbackNote({ skipping, playing, shown, pace }: StateWithRun): string {
-  if (skipping?.waitMicros != null) return shortenedWaitNote(skipping.waitMicros, playing === 'backwards');
-  if (skipping?.group != null) return eventBurstNote(skipping.group);
-  if (shown.isFreePlay) return pace.kind === 'event' ? timeWords.slowMotionNote : '';
-  const { captions } = shown.timeline;
-  const storyStep = captions.findLastIndex(({ position }) => position <= shown.position) + 1;
-  return storyStep === 0 || shown.narration !== null ? '' : timeWords.stepOf(storyStep, captions.length);
+function playbackNote({ skipNotice, playing, shownRun, pace }: StateWithRun): string {
+  if (skipNotice?.waitMicros != null) return shortenedWaitNote(skipNotice.waitMicros, playing === 'backwards');
+  if (skipNotice?.group != null) return eventBurstNote(skipNotice.group);
+  if (shownRun.isFreePlay) return pace.kind === 'event' ? timeWords.slowMotionNote : '';
+  const { captions } = shownRun.timeline;
+  const storyStep = captions.findLastIndex(({ position }) => position <= shownRun.position) + 1;
+  return storyStep === 0 || shownRun.narration !== null ? '' : timeWords.stepOf(storyStep, captions.length);
 }
 
 function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }: State, send: Send): void {

@@ -24,23 +24,25 @@ const SLIDER_STEPS = 10_000;
 const SNAP_PX = { mouse: 8, touch: 16 };
 const MIN_FREE_PLAY_SPAN_MS = 12_000;
 
-/** `shown` is the run on screen. `spanMs` is the playback time that the line covers, and `spanShare` its share of the schedule. */
-type Track = { shown: ShownRun; laneData: LaneData; spanShare: number; spanMs: number };
+/** `spanMs` is the playback time that the line covers, and `spanShare` its share of the schedule. */
+type Track = { shownRun: ShownRun; laneData: LaneData; spanShare: number; spanMs: number };
 
 export function timeLine(state: StateWithRun, send: Send): TemplateResult {
-  const { shown, lanesOpen } = state;
-  const { durationMs } = shown.schedule;
+  const { shownRun, lanesOpen } = state;
+  const { durationMs } = shownRun.schedule;
   // Free play is computed ahead, but its rail ends at the furthest point that has been played.
-  const endsAtPresent = shown.isFreePlay && !lanesOpen && durationMs > 0;
-  const spanShare = endsAtPresent ? Math.min(1, Math.max(shown.furthestWallMs, MIN_FREE_PLAY_SPAN_MS) / durationMs) : 1;
-  const track = { shown, laneData: laneDataOf(state), spanShare, spanMs: durationMs * spanShare };
-  const playedShare = track.spanMs === 0 ? 0 : Math.min(1, shown.wallMs / track.spanMs);
+  const endsAtPresent = shownRun.isFreePlay && !lanesOpen && durationMs > 0;
+  const spanShare = endsAtPresent
+    ? Math.min(1, Math.max(shownRun.furthestWallMs, MIN_FREE_PLAY_SPAN_MS) / durationMs)
+    : 1;
+  const track = { shownRun, laneData: laneDataOf(state), spanShare, spanMs: durationMs * spanShare };
+  const playedShare = track.spanMs === 0 ? 0 : Math.min(1, shownRun.wallMs / track.spanMs);
   const scrub = (event: Event) =>
     send({ kind: 'scrub', wallMs: (Number(inputValue(event)) / SLIDER_STEPS) * track.spanMs });
-  const spokenValue = [`${formatSeconds(shown.time)} s`, shown.caption?.headline].filter(Boolean).join(', ');
+  const spokenValue = [`${formatSeconds(shownRun.time)} s`, shownRun.caption?.headline].filter(Boolean).join(', ');
   return html`<div class="track ${lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => seekAndScrub(event, track, send)}
       @pointermove=${(event: PointerEvent) => showReadout(event, track)} @pointerleave=${hideReadout}>
-    ${lanesOpen ? html`<div class="lanes">${guard([track.laneData], () => lanes(shown, track.laneData, send))}</div>` : rail(track, playedShare)}
+    ${lanesOpen ? html`<div class="lanes">${guard([track.laneData], () => lanes(shownRun, track.laneData, send))}</div>` : rail(track, playedShare)}
     <div class="over">
       <input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1" .value=${live(String(Math.round(playedShare * SLIDER_STEPS)))}
         aria-label=${timeWords.scrubber} aria-valuetext=${spokenValue} @input=${scrub} />
@@ -59,7 +61,7 @@ function rail(track: Track, playedShare: number): TemplateResult {
       ({ state, from, to }) =>
         svg`<line class=${epochColourClass(state)} x1="${from * 100}%" x2="${to * 100}%" y1="50%" y2="50%" />`,
     ),
-    railDots(track.shown).map((dot) => svg`<circle cx="${xOf(dot) * 100}%" cy="50%" r="0.22em" />`),
+    railDots(track.shownRun).map((dot) => svg`<circle cx="${xOf(dot) * 100}%" cy="50%" r="0.22em" />`),
   ];
   return html`<div class="rail" aria-hidden="true">
     <svg width="${(100 / track.spanShare).toFixed(1)}%" height="100%">${guard([track.laneData], content)}</svg>
@@ -81,14 +83,14 @@ function pointerOnAxis(event: PointerEvent): { x: number; share: number; width: 
   return { x, width, share: width === 0 ? 0 : Math.min(1, Math.max(0, x / width)) };
 }
 
-function seekAndScrub(event: PointerEvent, { shown, laneData, spanShare, spanMs }: Track, send: Send): void {
+function seekAndScrub(event: PointerEvent, { shownRun, laneData, spanShare, spanMs }: Track, send: Send): void {
   const [target, trackElement] = [event.target as Element, event.currentTarget as HTMLElement];
   const { x, share, width } = pointerOnAxis(event);
   const isOnAxis = x >= -SNAP_PX.mouse && target.closest('button, .legend') === null;
   if (event.button !== 0 || !isOnAxis) return;
   const marksByLane: Record<string, readonly Mark[]> = { clients: laneData.clients, acts: laneData.acts };
   const laneKind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
-  const marks = laneKind === undefined ? railDots(shown) : (marksByLane[laneKind] ?? []);
+  const marks = laneKind === undefined ? railDots(shownRun) : (marksByLane[laneKind] ?? []);
   const snapPx = event.pointerType === 'touch' ? SNAP_PX.touch : SNAP_PX.mouse;
   const distancePx = (mark: Mark) => Math.abs(laneData.xOf(mark) / spanShare - share) * width;
   const [nearest] = marks.filter((mark) => distancePx(mark) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));
@@ -106,11 +108,11 @@ function seekAndScrub(event: PointerEvent, { shown, laneData, spanShare, spanMs 
 }
 
 /** Writes the state under the pointer straight into the DOM, to avoid a full render on every move. */
-function showReadout(event: PointerEvent, { shown, laneData, spanMs }: Track): void {
+function showReadout(event: PointerEvent, { shownRun, laneData, spanMs }: Track): void {
   if (event.pointerType === 'touch') return;
   const readout = partOfTrack(event, '.peek');
   const { x, share } = pointerOnAxis(event);
-  const point = pointAt(shown.schedule, share * spanMs);
+  const point = pointAt(shownRun.schedule, share * spanMs);
   readout.hidden = point === undefined || x < 0;
   if (point === undefined) return;
   const hoveredName = (event.target as Element).closest<HTMLElement>('[data-lane]')?.dataset.partition;

@@ -21,7 +21,7 @@ type AnswerStyle = { isLong: boolean; markedTerms: Set<Term> };
 
 export function whyPanel(state: StateWithRun, send: Send): TemplateResult {
   const { selected, userQuestion } = state;
-  const { question, answer, inspectorContent, board } = state.shown;
+  const { question, answer, inspectorContent, board } = state.shownRun;
   const chain = answer?.chain ?? [];
   const style = { isLong: countCauses(chain) > MAX_EXPANDED_CAUSES, markedTerms: new Set<Term>() };
   const suggestions = inspectorContent?.questions ?? [];

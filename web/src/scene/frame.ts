@@ -33,11 +33,11 @@ export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   skipsWait: boolean;
 }
 
-export function frameOf(state: State, shown: ShownRun, canAct = true): Frame {
-  const board = state.isOpenedAtSetup && !state.hasInteracted ? withoutSetUpTraffic(shown.board) : shown.board;
+export function frameOf(state: State, shownRun: ShownRun, canAct = true): Frame {
+  const board = state.isOpenedAtSetup && !state.hasInteracted ? withoutSetUpTraffic(shownRun.board) : shownRun.board;
   const animates = state.playing !== null && !state.reducedMotion;
-  const skipsWait = state.skipping?.waitMicros != null;
-  return { ...state, ...shown, board, canAct, acks: state.draft.acks, animates, skipsWait };
+  const skipsWait = state.skipNotice?.waitMicros != null;
+  return { ...state, ...shownRun, board, canAct, acks: state.draft.acks, animates, skipsWait };
 }
 
 export const isSelected = ({ selected, alsoSelected }: Frame, entity: Entity): boolean =>

@@ -52,7 +52,7 @@ export class ShareDialog {
   }
 
   open(): void {
-    const { shown: runOnScreen } = this.store.state;
+    const { shownRun: runOnScreen } = this.store.state;
     if (runOnScreen === null) return;
     this.#shared?.free();
     const shared = new SharedRun(this.store, runOnScreen);

@@ -28,7 +28,7 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
 }
 
 function linkContentOf(run: Run, { state, engine }: Store): LinkContent | null {
-  const { shown: onScreen, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
+  const { shownRun: onScreen, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
   if (onScreen === null) return null;
   const { position, time, timeline } = onScreen;
   // `outcome` is the outcome digest. `back` counts the later steps that have the same time.

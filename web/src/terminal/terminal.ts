@@ -1,6 +1,6 @@
 // A console session without its DOM: the transcript, the history and the file being edited. The engine's shell executes each
 // command on a copy of the run, and replies with what it did there. This class repeats that on the real run, through the store.
-// A job is a running console producer or consumer. `shown`, in the store's state, is the run at the position on screen.
+// A job is a running console producer or consumer. `shownRun`, in the store's state, is the run at the position on screen.
 
 import type { Shell, ShellPlace } from '../engine/engine';
 import type { OutputSpan } from '../engine/explain';
@@ -67,9 +67,9 @@ export class Terminal {
 
   /** Whether an act belongs to the run on screen, and has happened by the position on screen. */
   isInEffect({ position, line }: ActMark): boolean {
-    const { shown } = this.#store.state;
-    if (shown === null || position > shown.position) return false;
-    return shown.timeline.acts.some((act) => act.position === position && act.line === line);
+    const { shownRun } = this.#store.state;
+    if (shownRun === null || position > shownRun.position) return false;
+    return shownRun.timeline.acts.some((act) => act.position === position && act.line === line);
   }
 
   /** Whether Enter should add a line instead of running the text. */
@@ -120,11 +120,11 @@ export class Terminal {
 
   /** Calls `work` with the shell and the point of the run that is on screen. Returns null without a run or an engine. */
   #withShell<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
-    return this.#store.read((run, { shown }) => {
+    return this.#store.read((run, { shownRun }) => {
       if (!isAlive(this.#shell)) this.#startShell();
       const shell = this.#shell;
-      if (shown === null || shell === undefined) return null;
-      return work(shell, [run.session, shown.position, waitBeforeAct(shown)]);
+      if (shownRun === null || shell === undefined) return null;
+      return work(shell, [run.session, shownRun.position, waitBeforeAct(shownRun)]);
     });
   }
 
@@ -175,7 +175,7 @@ export class Terminal {
     if (deferred === null || lastEntry === undefined) return;
     if (rest !== '') this.#queue.unshift((shell, place) => shell.resume(...place, rest));
     if ('line' in deferred) this.#actInSlices(lastEntry, deferred.line);
-    else store.send({ kind: 'go-ahead', time: (store.state.shown?.time ?? 0) + deferred.micros });
+    else store.send({ kind: 'go-ahead', time: (store.state.shownRun?.time ?? 0) + deferred.micros });
   }
 
   /** Adds an entry, or extends the one with the same id. When a job ends, its entry moves to the end. */
@@ -189,7 +189,7 @@ export class Terminal {
     }
     entry.output = entry.output.concat(output);
     entry.failed ||= failed;
-    entry.act ??= this.#store.state.shown?.timeline.acts.findLast(({ position }) => position === actPosition);
+    entry.act ??= this.#store.state.shownRun?.timeline.acts.findLast(({ position }) => position === actPosition);
     entry.hasJob = hasJob;
     if (kind === 'clear') this.clear();
     if (kind === 'history') entry.output.push({ kind: 'output', text: this.history.join('\n') });
@@ -208,10 +208,10 @@ export class Terminal {
       entry.output.push({ kind: 'note', text });
     };
     const onDone = (error: StoryError | null) => {
-      const { shown } = this.#store.state;
+      const { shownRun } = this.#store.state;
       if (error !== null) fail(error.reason);
-      else if (shown !== null) {
-        entry.act = lastUserAct(shown.timeline);
+      else if (shownRun !== null) {
+        entry.act = lastUserAct(shownRun.timeline);
         if (entry.act?.printed) entry.output.push({ kind: 'output', text: entry.act.printed });
         this.#hasActed = true;
       }

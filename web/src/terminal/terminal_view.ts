@@ -25,7 +25,7 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
 
   /** Redraws if needed, and sets up a panel that has just opened. Called on every state change while the console is open. */
   function open(): void {
-    const { shown: shownRun, console: consoleView, progressPercent } = store.state;
+    const { shownRun, console: consoleView, progressPercent } = store.state;
     const isComputing = progressPercent !== null;
     const isJustOpened = !container?.isConnected;
     const inputs = [shownRun?.position, shownRun?.timeline, consoleView?.tool, isComputing];

@@ -9,13 +9,14 @@ export const finderWords = {
   examples: ['lost', 'duplicate', 'restart', 'slow', 'ISR'],
   examplesLabel: 'Common searches',
   otherGroup: 'More stories',
+  /** Marks the card of the story that is on screen. */
   isOpen: 'open now',
   storyLength: (steps: number, minutes: number) => `${plural(steps, 'step')} · ${minutes} min`,
   resultCount: (count: number) => (count === 1 ? '1 story' : `${count} stories, the closest first`),
   noMatch: (query: string) => `No story matches “${query}”. Here are all of them.`,
 } as const;
 
-/** Words of a question that say nothing about its subject. */
+/** Words that the search ignores. It splits words at apostrophes, so `s` and `t` are the ends of "it's" and "can't". */
 export const fillerWords: ReadonlySet<string> = new Set(
   `a an and are at be by can did do does for get gets getting got happen happens has have how i if in is it its kafka me
   my of on or our s see should so t that the there to was we were what when where which who why will with go goes went
@@ -29,7 +30,7 @@ export const phrases: readonly (readonly [RegExp, string])[] = [
   [/two times|more than once/g, 'twice'],
 ];
 
-/** Words that find the same stories. */
+/** Each line is a group of words that find the same stories. */
 export const synonyms: readonly (readonly string[])[] = [
   'lost lose loses losing loss missing disappear disappears disappeared vanish vanishes vanished',
   'duplicate duplicates duplicated duplication dupe dupes twice double',

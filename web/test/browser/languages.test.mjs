@@ -139,7 +139,7 @@ async function stepsIn(code) {
   await provideChecks(page);
   await page.evaluate(`void (globalThis.lookAtStep = ${lookAtStep})`);
   const steps = new Map();
-  const nextLevel = translated(code, 'page', 'frame.ts pageWords', 'Next level');
+  const nextLevel = translated(code, 'page', 'page.ts pageWords', 'Next level');
   for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
     await setViewport(page, viewport);
     for (const name of storyNames) {

@@ -48,15 +48,15 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
     store.openLink(hostWithoutRestart(engine), opened);
     // A long run opens in slices.
     while (store.state.progressPercent !== null) await new Promise(setImmediate);
-    const { shown, problem: trouble, selected: seen } = store.state;
-    assert.notEqual(shown, null, trouble?.words?.text);
+    const { shownRun, problem: trouble, selected: seen } = store.state;
+    assert.notEqual(shownRun, null, trouble?.words?.text);
     assert.deepEqual(seen, selected);
-    const found = store.read((run) => ({ byHand: run.userActsText(), story: run.story, ...run.outcomeAt(shown) }));
+    const found = store.read((run) => ({ byHand: run.userActsText(), story: run.story, ...run.outcomeAt(shownRun) }));
     assert.equal(found.byHand, opened.content.byHand);
     assert.equal(found.story, opened.text);
     assert.equal(opened.content.outcome, outcome);
     if (otherwise === undefined) {
-      assert.deepEqual([shown.position, shown.time], [corrected?.position ?? position, time]);
+      assert.deepEqual([shownRun.position, shownRun.time], [corrected?.position ?? position, time]);
       assert.equal(found.outcome, outcome);
       assert.equal(trouble, null);
       assert.equal(await share.makeLink(store), link, 'it is written as it was');

@@ -35,7 +35,7 @@ const store = new share.Store(hostWithoutRestart(engine), () => {});
 /** @type {import('./released_links.mjs').ReleasedLink[]} */
 const links = [];
 
-const shown = () => store.state.shown ?? assert.fail('nothing is shown');
+const shownRun = () => store.state.shownRun ?? assert.fail('nothing is shown');
 
 async function untilOpened() {
   while (store.state.progressPercent !== null) await new Promise(setImmediate);
@@ -44,7 +44,7 @@ async function untilOpened() {
 
 /** @param {string} name */
 async function record(name) {
-  const { position, time } = shown();
+  const { position, time } = shownRun();
   links.push({ name, position, time, link: (await share.makeLink(store)) ?? assert.fail(`${name} has no link`) });
 }
 
@@ -60,7 +60,7 @@ function perform(action) {
 for (const { name } of engine.stories()) {
   store.open({ name });
   await untilOpened();
-  for (const { id } of shown().timeline.captions) {
+  for (const { id } of shownRun().timeline.captions) {
     store.send({ kind: 'at', at: id });
     await record(`${name}/${id}`);
   }
@@ -69,11 +69,11 @@ for (const { name } of engine.stories()) {
 for (const [name, session] of Object.entries(SESSIONS)) {
   store.send({ kind: 'free-play' });
   await untilOpened();
-  store.send({ kind: 'go-ahead', time: shown().time + 250_000 });
+  store.send({ kind: 'go-ahead', time: shownRun().time + 250_000 });
   for (const [index, step] of session.split('; ').entries()) {
     const [, action = '', wait] = step.match(/^(.*) (\d+)$/) ?? [];
     perform(action);
-    store.send({ kind: 'go-ahead', time: shown().time + Number(wait) * 1000 });
+    store.send({ kind: 'go-ahead', time: shownRun().time + Number(wait) * 1000 });
     await record(`free_play_${name}/${index + 1}`);
   }
 }

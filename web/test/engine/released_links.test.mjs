@@ -32,18 +32,18 @@ async function changesOf({ name, position, time, link }) {
   const store = new share.Store(hostWithoutRestart(engine), () => {});
   store.openLink(hostWithoutRestart(engine), opened);
   while (store.state.progressPercent !== null) await new Promise(setImmediate);
-  const { shown, problem: trouble } = store.state;
+  const { shownRun, problem: trouble } = store.state;
   store.close();
   const notice = trouble?.kind === 'link' ? trouble.words : null;
-  assert.ok(shown, `${name} does not open: ${notice?.text}`);
+  assert.ok(shownRun, `${name} does not open: ${notice?.text}`);
 
   const { at, engine: madeWith } = opened.content;
   /** @type {Record<string, string>} */
   const changes = {};
-  if (shown.time !== time) changes.time = `${shown.time} µs instead of ${time}`;
-  if (shown.position !== position) changes.position = `${shown.position} instead of ${position}`;
-  const { captions } = shown.timeline;
-  if (at.caption !== null && !captions.some(({ id, position }) => id === at.caption && position === shown.position))
+  if (shownRun.time !== time) changes.time = `${shownRun.time} µs instead of ${time}`;
+  if (shownRun.position !== position) changes.position = `${shownRun.position} instead of ${position}`;
+  const { captions } = shownRun.timeline;
+  if (at.caption !== null && !captions.some(({ id, position }) => id === at.caption && position === shownRun.position))
     changes.caption = `${at.caption} does not begin here`;
   // The page always mentions that a link is from another version, calmly if its outcome is the same.
   const onlyNamesVersion = madeWith !== engine.engineVersion() && notice?.isNotice;

@@ -18,7 +18,7 @@ function openStore(faults: Faults = {}): Store {
 const NO_BRANCH = -1;
 
 /** The number of steps from the beginning of the story to the position on screen. */
-const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
+const stepsShown = (store: Store) => (store.state.shownRun?.position ?? 0) - firstPosition;
 const goToStep = (store: Store, step: number) => store.send({ kind: 'go', position: firstPosition + step });
 const act = (store: Store, line: string) => store.send({ kind: 'act', line });
 const pause = (store: Store) => store.send({ kind: 'pause' });
@@ -79,7 +79,7 @@ describe('switching branches', () => {
     act(store, 'crash b1');
     pause(store);
     const crashedText = store.storyText;
-    const [stepsBefore, timeBefore] = [stepsShown(store), store.state.shown?.time];
+    const [stepsBefore, timeBefore] = [stepsShown(store), store.state.shownRun?.time];
     // The new branch is compared with the original one, which is the one without an act.
     expect(store.state.branches.find(({ id }) => id === store.state.comparedBranch)?.firstAct).toBeNull();
     switchTo(store, 'original');
@@ -88,14 +88,14 @@ describe('switching branches', () => {
       ['crash b1'],
       originalText,
     ]);
-    expect(store.state.shown?.time).toBe(timeBefore);
+    expect(store.state.shownRun?.time).toBe(timeBefore);
     switchTo(store, 'crash b1');
     expect([currentBranchName(store), otherBranchNames(store), store.storyText]).toEqual([
       'crash b1',
       ['original'],
       crashedText,
     ]);
-    expect([stepsShown(store), store.state.shown?.time]).toEqual([stepsBefore, timeBefore]);
+    expect([stepsShown(store), store.state.shownRun?.time]).toEqual([stepsBefore, timeBefore]);
   });
 
   it('keeps the position on screen, if that is before the fork', () => {

@@ -38,13 +38,13 @@ function freePlayOnReel() {
   store.open({ text: FREE_PLAY });
   const finishRecordingsDownload = () => {
     reel.firstActs = parseFirstActs(actsText, reel);
-    store.recordedActsLoaded();
+    store.precomputedActsLoaded();
   };
   return { store, finishRecordingsDownload };
 }
 
 /** The part of the run that is on screen. Its acts are marked `byHand` if they are the user's. */
-const runOnScreen = (store: Store) => store.state.shown as ShownRun;
+const runOnScreen = (store: Store) => store.state.shownRun as ShownRun;
 const placeOf = (store: Store): Mark => ({ position: runOnScreen(store).position, time: runOnScreen(store).time });
 const userActsOf = (store: Store) => runOnScreen(store).timeline.acts.filter(({ byHand }) => byHand);
 // An intent is a request of the user to the store. A `draft` intent edits the produce form.
@@ -108,7 +108,7 @@ test.each([
 test('an act that comes before the recordings starts when they arrive', () => {
   const { store, finishRecordingsDownload } = freePlayOnReel();
   store.send(sendRecord);
-  expect([store.state.actsWaiting, userActsOf(store)]).toEqual([1, []]);
+  expect([store.state.queuedActCount, userActsOf(store)]).toEqual([1, []]);
   finishRecordingsDownload();
   expect([store.state.isWaitingForDownload, userActsOf(store).length]).toEqual([false, 1]);
 });
@@ -117,7 +117,7 @@ test('acts after the first wait for the engine, even if its download fails once,
   const { store, finishRecordingsDownload } = freePlayOnReel();
   finishRecordingsDownload();
   for (const intent of [...sendWith('all'), ...sendWith('1'), ...sendWith('0'), ...crash(2)]) store.send(intent);
-  expect(store.state).toMatchObject({ isWaitingForDownload: true, actsWaiting: 3 });
+  expect(store.state).toMatchObject({ isWaitingForDownload: true, queuedActCount: 3 });
   store.engineFailed({ kind: 'engine-did-not-load', detail: 'status 503' });
   expect(store.state).toMatchObject({ isWaitingForDownload: false, problem: { kind: 'engine-did-not-load' } });
   store.send({ kind: 'recover' });

@@ -29,7 +29,7 @@ beforeAll(async () => {
 function openFreePlay() {
   const store = new Store(hostWithoutRestart(engine), () => {});
   store.open({ text: FREE_PLAY });
-  return { store, onScreen: () => store.state.shown as ShownRun };
+  return { store, onScreen: () => store.state.shownRun as ShownRun };
 }
 
 it('under random acts, keeps narrating, never goes back in time, and pauses only for a suggestion', {

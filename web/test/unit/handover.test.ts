@@ -72,14 +72,14 @@ function openStore(omittedPosition: number | null = null) {
 }
 
 /** The number of steps from the beginning of the story to the position on screen. */
-const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
+const stepsShown = (store: Store) => (store.state.shownRun?.position ?? 0) - firstPosition;
 
 describe('before the engine has loaded', () => {
   it('the story plays to its end and back without asking for the engine', () => {
     const { store, engineRequests } = openStore();
     store.send({ kind: 'details', open: true });
     // The details panel shows the fake's answer, a chain of one reason.
-    expect(store.state.shown?.answer?.chain).toHaveLength(1);
+    expect(store.state.shownRun?.answer?.chain).toHaveLength(1);
     store.send({ kind: 'end' });
     const end = stepsShown(store);
     expect(end).toBeGreaterThan(4);
@@ -148,7 +148,7 @@ describe('before the engine has loaded', () => {
     store.engineLoaded(host);
     runFrames();
     // The engine has played on, and has stopped because nothing more happens.
-    expect(store.state.idleStop).not.toBeNull();
+    expect(store.state.idleNotice).not.toBeNull();
   });
 
   it('a place that is not on the reel is found by the engine', () => {
@@ -156,9 +156,9 @@ describe('before the engine has loaded', () => {
     // The omitted step happens at 4 ms.
     store.open({ name: 'the_life_of_a_batch' }, '4ms');
     expect([stepsShown(store), engineRequests()]).toEqual([1, 1]);
-    expect(store.state.shown?.time).toBeLessThan(4_000);
+    expect(store.state.shownRun?.time).toBeLessThan(4_000);
     store.engineLoaded(host);
-    expect([stepsShown(store), store.state.shown?.time]).toEqual([2, 4_000]);
+    expect([stepsShown(store), store.state.shownRun?.time]).toEqual([2, 4_000]);
   });
 });
 
@@ -166,10 +166,10 @@ describe('the engine takes over', () => {
   it('at the place that is shown, with all stories', () => {
     const { store, host } = openStore();
     store.send({ kind: 'moment', by: 1 });
-    const { position, time, board } = store.state.shown ?? {};
+    const { position, time, board } = store.state.shownRun ?? {};
     store.engineLoaded(host);
-    expect(store.state.shown).toMatchObject({ position, time });
-    expect(store.state.shown?.board).toEqual(board);
+    expect(store.state.shownRun).toMatchObject({ position, time });
+    expect(store.state.shownRun?.board).toEqual(board);
     expect(store.state.stories).toEqual(host.engine.stories());
     expect(store.digest).not.toBeNull();
   });

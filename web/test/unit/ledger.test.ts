@@ -1,7 +1,9 @@
 // Tests the texts in the ledger's table, on hand-written rows. Times are in µs. The fields of a row:
-// - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0).
+// - `n` numbers the records of one producer.
+// - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0), `after` µs after sending.
 // - `places` are the offsets at which it was appended; `holds` says that the current leader still has it there.
-// - `keptWith` and `onceWith` list settings that would have prevented a loss or a duplicate. `onceWith` is null without a duplicate.
+// - `keptWith` and `onceWith` list the remedies that would have prevented a loss or a duplicate. A remedy is a list of settings
+//   that are needed together. `onceWith` is null if there is no duplicate, and empty for a duplicate without a remedy.
 // - `promised` says that the producer had reported success for a lost record.
 
 import { describe, expect, it } from 'vitest';
@@ -45,18 +47,20 @@ const onOneBroker: LedgerRow = {
   transaction: null,
 };
 
-/** The same after broker 1 has crashed, broker 2 was elected, and broker 1 has come back. */
+const acksAllRemedy = [{ name: 'acks', value: 'all' }];
+
+/** The same record after broker 1 crashed, broker 2 was elected, and broker 1 came back and truncated its log. */
 const lostRow: LedgerRow = {
   ...onOneBroker,
   fate: 'lost',
   places: [{ offset: 1, epoch: 0, broker: 1, at: 625_374, holds: false }],
-  copies: [copy(1, null), copy(2, null, { leads: true }), copy(3, null, { process: 'down' })],
+  copies: [copy(1, null), copy(2, null, { leads: true }), copy(3, null)],
   removed: [{ broker: 1, by: 'truncation', epoch: 1, at: 11_247_912 }],
   loss: {
     cause: { kind: 'not-copied', appendedBy: 1, ended: 'crashed', leader: 2, epoch: 1 },
     at: 9_227_441,
     promised: true,
-    keptWith: [[{ name: 'acks', value: 'all' }]],
+    keptWith: [acksAllRemedy],
   },
 };
 
@@ -79,14 +83,14 @@ describe('a row of the ledger', () => {
     ]);
   });
 
-  it('keeps disk, page cache and brokers that are down apart', () => {
+  it('says of each copy whether it is on disk or in the page cache, and whether its broker is down', () => {
     const copies = [copy(1, 1, { flushed: true }), copy(2, 1, { leads: true }), copy(3, 1, { process: 'down' })];
     expect(copies.map(cells.copy)).toEqual([
       'broker 1: flushed to disk',
       'broker 2: in the page cache',
       'broker 3: in the page cache, process down',
     ]);
-    // The leader's copy is the one that is selected.
+    // A click on the row selects the leader's copy.
     expect(recordEntityOf({ ...onOneBroker, copies })).toEqual({
       kind: 'record',
       partition: 'orders.placed-0',
@@ -105,7 +109,8 @@ describe('a row of the ledger', () => {
 
   it('says that a record is stored twice', () => {
     const places = [4, 5].map((offset) => ({ offset, epoch: 0, broker: 1, at: 0, holds: true }));
-    const row: LedgerRow = { ...onOneBroker, fate: 'committed', places, onceWith: [] };
+    const duplicateWithoutRemedy = { places, onceWith: [] };
+    const row: LedgerRow = { ...onOneBroker, ...duplicateWithoutRemedy, fate: 'committed' };
     expect([cells.fate(row), cells.location(row)]).toEqual(['committed, twice', 'orders.placed-0 @ 4, 5']);
   });
 

@@ -14,7 +14,7 @@ test('a topic created again continues the lane of the deleted one', () => {
   const [deleted, unrelated, recreated] = [0, 1, 2];
   const [openPartition, firstVisibleRow] = ['t-0', 0];
   const rows = laneRowsOf(names, openPartition, firstVisibleRow);
-  expect(rows.others).toEqual([unrelated]);
+  expect(rows.otherIndexes).toEqual([unrelated]);
   const separateLanes = [lane(deleted, [1, null]), lane(recreated, [3]), lane(unrelated, [2])];
   const { lanes } = joinRecreatedTopic({ lanes: separateLanes, clients: [] }, rows);
   expect(lanes).toEqual([lane(deleted, [1, null, 3]), lane(unrelated, [2])]);

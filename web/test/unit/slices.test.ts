@@ -12,7 +12,7 @@ const LONG_LINE = 'run 300s';
 
 const untilSlicesEnd = (store: Store) =>
   vi.waitUntil(() => store.state.progressPercent === null, { timeout: 60_000, interval: 5 });
-const snapshot = (store: Store) => [store.storyText, store.state.shown?.position, store.digest];
+const snapshot = (store: Store) => [store.storyText, store.state.shownRun?.position, store.digest];
 
 test('a long line acts at the position where it was entered, even if the user seeks meanwhile', async () => {
   const [{ store }, { store: unslicedStore }] = [openTerminal(`${STORY}\nrun 2s`), openTerminal(`${STORY}\nrun 2s`)];
@@ -92,5 +92,5 @@ test('a short branch catches up with the time on screen in slices', async () => 
   expect(store.state.progressPercent).not.toBeNull();
   await untilSlicesEnd(store);
   // The two long lines have moved the time on screen to 600 s, given here in µs.
-  expect([store.state.currentBranch, store.state.shown?.time]).toEqual([branch, 600_000_000]);
+  expect([store.state.currentBranch, store.state.shownRun?.time]).toEqual([branch, 600_000_000]);
 });

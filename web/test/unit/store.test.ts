@@ -1,4 +1,4 @@
-// Tests what each intent (a request of the user) does to the store's state; `state.shown` is the part of the run on screen.
+// Tests what each intent (a request of the user) does to the store's state; `state.shownRun` is the part of the run on screen.
 // The engine is a fake that refuses any story line naming the broker b9. Its default story begins at `firstPosition` and has six
 // steps, the last after a long wait. Steps 0, 2 (at 4 ms), 3 (at 5 ms, with the id `pulled`) and 5 have captions.
 
@@ -19,7 +19,7 @@ function openStore(faults: Faults = {}): { store: Store; states: State[] } {
 }
 
 /** The number of steps from the beginning of the story to the position on screen. */
-const stepsShown = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
+const stepsShown = (store: Store) => (store.state.shownRun?.position ?? 0) - firstPosition;
 
 describe('opening', () => {
   it("starts paused at the story's begin, and answers the default question", () => {
@@ -27,9 +27,9 @@ describe('opening', () => {
     expect(stepsShown(store)).toBe(0);
     expect(store.state.playing).toBeNull();
     store.send({ kind: 'details', open: true });
-    expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
+    expect(store.state.shownRun?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
     // The fake's answer is a chain of one reason.
-    expect(store.state.shown?.answer?.chain).toHaveLength(1);
+    expect(store.state.shownRun?.answer?.chain).toHaveLength(1);
   });
 
   it.each([
@@ -178,19 +178,19 @@ describe('acting by a menu', () => {
 
   it('the console has output only while it is open', () => {
     const { store } = openStore();
-    expect(store.state.shown?.consoleOutput).toBeNull();
+    expect(store.state.shownRun?.consoleOutput).toBeNull();
     store.send({ kind: 'console', view: { ...initialConsole, topic: 't' } });
-    expect(store.state.shown?.consoleOutput?.[0]?.output).toMatch(/^Topic: t\t/);
+    expect(store.state.shownRun?.consoleOutput?.[0]?.output).toMatch(/^Topic: t\t/);
     store.send({ kind: 'close-console' });
-    expect(store.state.shown?.consoleOutput).toBeNull();
+    expect(store.state.shownRun?.consoleOutput).toBeNull();
   });
 
   it('answers another question until something else is selected', () => {
     const { store } = openStore();
     store.send({ kind: 'ask', question: { kind: 'high-watermark', partition: 'orders.placed-1' } });
-    expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-1' });
+    expect(store.state.shownRun?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-1' });
     store.send({ kind: 'select', entity: null });
-    expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
+    expect(store.state.shownRun?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
   });
 });
 
@@ -212,7 +212,7 @@ describe('playing', () => {
     const { store, states } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
-    const seen = [...new Set(states.map(({ shown }) => (shown?.position ?? firstPosition) - firstPosition))];
+    const seen = [...new Set(states.map(({ shownRun }) => (shownRun?.position ?? firstPosition) - firstPosition))];
     expect(seen.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
@@ -220,7 +220,7 @@ describe('playing', () => {
     const { store, states } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
-    const skippedWaits = new Set(states.flatMap(({ skipping }) => skipping?.waitMicros ?? []));
+    const skippedWaits = new Set(states.flatMap(({ skipNotice }) => skipNotice?.waitMicros ?? []));
     // The wait lasts from 7 ms to 22.931 s. Its first 3 ms and last 4 ms are played.
     expect([...skippedWaits]).toEqual([22_931_000 - 7_000 - (3_000 + 4_000)]);
   });
@@ -229,7 +229,7 @@ describe('playing', () => {
     const { store } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    expect(store.state.idleStop).toMatchObject({ searchedMicros: 360_000_000, time: store.state.shown?.time });
+    expect(store.state.idleNotice).toMatchObject({ searchedMicros: 360_000_000, time: store.state.shownRun?.time });
     expect(store.state.playing).toBeNull();
     expect(stepsShown(store)).toBe(6);
   });
@@ -240,7 +240,7 @@ describe('playing', () => {
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
     // Half a millisecond before an arrival its message is seen on the way.
-    const times = new Set(states.flatMap(({ shown }) => (shown === null ? [] : [shown.time])));
+    const times = new Set(states.flatMap(({ shownRun }) => (shownRun === null ? [] : [shownRun.time])));
     expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 3_500, 4_000, 5_000, 6_000, 6_500]);
   });
 });
@@ -269,7 +269,7 @@ describe('the Next button', () => {
   it('offers the next story at the end of this one', () => {
     const { store } = openStore();
     store.send({ kind: 'end' });
-    expect(store.state.shown?.nextAction).toBe('story');
+    expect(store.state.shownRun?.nextAction).toBe('story');
     store.send({ kind: 'next' });
     expect(store.state.story?.name).toBe('another');
   });
@@ -308,7 +308,7 @@ describe('acting', () => {
       'produce orders.placed key=ord-7 value="x y" partition=0 acks=1 from=order-service',
     );
     store.send({ kind: 'details', open: true });
-    expect(store.state.shown?.log.map(({ message }) => message)).toEqual(['It is acted.', 'It is acknowledged.']);
+    expect(store.state.shownRun?.log.map(({ message }) => message)).toEqual(['It is acted.', 'It is acknowledged.']);
     expect(store.state.draft.key).toBe('ord-8');
   });
 
@@ -333,10 +333,10 @@ describe('when the engine panics', () => {
     // `rebuilt` is the position up to which the run was restored.
     expect(store.state.problem).toMatchObject({ kind: 'engine-stopped', rebuilt: firstPosition + 1 });
     expect(store.storyText).toBe(before);
-    expect(store.state.shown).not.toBeNull();
+    expect(store.state.shownRun).not.toBeNull();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    expect(store.state.shown?.recentEvents.at(-1)?.event.kind).toBe('acknowledged');
+    expect(store.state.shownRun?.recentEvents.at(-1)?.event.kind).toBe('acknowledged');
   });
 
   it('the act that caused it is left out', () => {

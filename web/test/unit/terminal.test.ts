@@ -19,7 +19,7 @@ it('applies pasted commands to the run, and replaying the recorded actions gives
   expect(store.state.playing).toBe('forwards');
   const replayed = engine.open(STORY, store.read((run) => run.userActsText()) ?? '');
   // Requesting a board moves the replayed run to the position on screen.
-  replayed.board(store.state.shown?.position ?? 0, emptyViewport);
+  replayed.board(store.state.shownRun?.position ?? 0, emptyViewport);
   // The format is topic:partition:end offset, and `seq 3` produced three records.
   expect(replayed.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
   expect(replayed.digest()).toBe(store.digest);
@@ -46,7 +46,7 @@ it('reports an invalid story line, and still runs the rest of the pasted lines',
 it('shows what a running consumer had read by the moment on screen, even after `clear`', () => {
   const { terminal, enter, store } = open();
   enter('kafka-console-consumer --topic orders');
-  const beforeProducing = store.state.shown?.position ?? 0;
+  const beforeProducing = store.state.shownRun?.position ?? 0;
   enter('kafka-console-producer --topic orders');
   expect(terminal.isProducing).toBe(true);
   enter('one'); // A record for the producer, not a command, so it stays out of the history.
@@ -59,7 +59,7 @@ it('shows what a running consumer had read by the moment on screen, even after `
   expect(terminal.jobs.map(({ output }) => output)).toEqual(['']);
   terminal.stop(); // Ctrl+C now stops the consumer, which at this earlier moment has read nothing.
   expect(terminal.entries.map(({ output }) => output[0]?.text)).toEqual(['Processed a total of 0 messages\n']);
-  expect(store.state.shown?.board).toMatchObject({ producers: [], consumers: [] });
+  expect(store.state.shownRun?.board).toMatchObject({ producers: [], consumers: [] });
 });
 
 it('opens an editor for a missing file, and reruns the command when the file is saved', () => {

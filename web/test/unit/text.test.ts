@@ -87,12 +87,12 @@ describe('glossary terms', () => {
     ).toBeUndefined();
   });
 
-  it('are defined if a panel passes them to `termButton`', () => {
-    const termButtonCalls = Object.values(sources).flatMap((source) => [
-      ...source.matchAll(/\btermButton\([^,]+, '([^']+)'\)/g),
+  it('are defined if a panel passes them to `glossaryButton`', () => {
+    const buttonCalls = Object.values(sources).flatMap((source) => [
+      ...source.matchAll(/\bglossaryButton\([^,]+, '([^']+)'\)/g),
     ]);
-    expect(termButtonCalls.length).toBeGreaterThan(2);
-    for (const [, name] of termButtonCalls) expect(allTerms).toContain(name);
+    expect(buttonCalls.length).toBeGreaterThan(2);
+    for (const [, name] of buttonCalls) expect(allTerms).toContain(name);
   });
 
   it('include those that learners need', () => {

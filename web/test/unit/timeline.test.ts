@@ -1,5 +1,6 @@
 // Tests how the page joins the parts of a time line that the engine sends, and which lanes (rows of partitions) it draws.
-// `mergeTimeline(known, part, from, kinds)` keeps what precedes the position `from`, and takes the rest from the new part.
+// `mergeTimeline(known, part, from, kinds)` keeps the moments, captions and acts before the position `from`, and takes the rest
+// from the new part.
 // The fixtures `caption` and `userAct` take a position and a time.
 
 import { describe, expect, it } from 'vitest';
@@ -8,6 +9,7 @@ import type { TimelinePart } from '../../src/engine/view';
 import { drawnLanes, laneRowsOf, VISIBLE_LANES } from '../../src/model/lanes';
 import { caption, userAct } from '../fixtures/moments';
 
+/** The engine's table of the kinds of moment. A weight is the kind's importance; these two are arbitrary and only passed on. */
 const kinds = [
   { name: 'appended', weight: 6 },
   { name: 'acted', weight: 10 },
@@ -27,12 +29,14 @@ describe('a time line', () => {
     ]);
   });
 
-  it('forgets a caption’s stop if the new part begins before it', () => {
+  it('keeps a caption’s stop at or before the start of the new part, and forgets a later one', () => {
     // The stop is where playback pauses for a caption. Without one, it pauses at the caption's own place.
     const stop = { position: 7, time: 250 };
     const known = mergeTimeline(null, part([], { captions: [{ ...caption(2, 50), stop }] }), 0, kinds);
-    expect(mergeTimeline(known, part([]), 7, kinds).captions.map(captionStop)).toEqual([stop]);
-    expect(mergeTimeline(known, part([]), 6, kinds).captions.map(captionStop)).toEqual([{ position: 2, time: 50 }]);
+    const stopsAfterMergingFrom = (from: number) =>
+      mergeTimeline(known, part([]), from, kinds).captions.map(captionStop);
+    expect(stopsAfterMergingFrom(stop.position)).toEqual([stop]);
+    expect(stopsAfterMergingFrom(stop.position - 1)).toEqual([{ position: 2, time: 50 }]);
   });
 
   it('keeps what precedes a new part, and replaces the rest', () => {
@@ -58,6 +62,7 @@ describe('a time line', () => {
     expect(merged.captions.map(({ position }) => position)).toEqual([2]);
     expect(merged.acts.map(({ position }) => position)).toEqual([4, 5]);
     expect(merged.partitions).toHaveLength(3);
+    // Merging does not change the old time line.
     expect(known.moments).toHaveLength(3);
   });
 });
@@ -67,20 +72,22 @@ describe('the rows of the time line', () => {
 
   it('are the open partition, and the others sorted by topic and number', () => {
     // `laneRowsOf` takes the names, the partition that the user has opened and the first visible row. It returns indexes of names.
-    const { open, others } = laneRowsOf(names, 't-2', 0);
-    expect(open).toBe(1);
-    expect(others.map((index) => names[index])).toEqual(['a-0', 't-0', 't-1', 't-10', 'with-dash-1']);
-    expect(laneRowsOf(names, null, 0)).toMatchObject({ open: null });
+    const { openIndex, otherIndexes } = laneRowsOf(names, 't-2', 0);
+    expect(openIndex).toBe(1);
+    expect(otherIndexes.map((index) => names[index])).toEqual(['a-0', 't-0', 't-1', 't-10', 'with-dash-1']);
+    expect(laneRowsOf(names, null, 0)).toMatchObject({ openIndex: null });
   });
 
-  it('are fetched only around the visible ones', () => {
+  it('are drawn only around the visible ones', () => {
     const many = Array.from({ length: 1000 }, (_, i) => `t-${i}`);
     const rows = laneRowsOf(many, 't-0', 500);
     const drawnRows = drawnLanes(rows).map(({ row }) => row);
-    expect(drawnRows.length).toBeLessThan(12);
+    // Three more rows are drawn on each side, ready for scrolling.
+    expect(drawnRows).toHaveLength(3 + VISIBLE_LANES + 3);
     for (let row = 500; row < 500 + VISIBLE_LANES; row++) expect(drawnRows).toContain(row);
     // Scrolling too far stops at the last of the 999 other partitions.
-    expect(laneRowsOf(many, 't-0', 5000).first).toBe(999 - VISIBLE_LANES);
+    expect(laneRowsOf(many, 't-0', 5000).firstRow).toBe(999 - VISIBLE_LANES);
+    // The open partition is drawn separately, so a single partition leaves no rows.
     expect(drawnLanes(laneRowsOf(['t-0'], 't-0', 0))).toEqual([]);
   });
 });

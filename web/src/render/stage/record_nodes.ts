@@ -5,6 +5,7 @@ import { Directive, directive } from 'lit/directive.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { PanelScene } from '../../scene/stage/replica';
 
+/** The visible records of one replica's log, in the order of their offsets. A panel is the stage's box for one replica. */
 type Records = PanelScene['records'];
 
 export const recordNodes = directive(
@@ -16,8 +17,9 @@ export const recordNodes = directive(
     render(records: Records, template: (record: Records[number]) => unknown) {
       const [oldFirst, newFirst] = [this.#drawnRecords[0], records[0]];
       const offsetChange = oldFirst === undefined || newFirst === undefined ? 0 : newFirst.offset - oldFirst.offset;
-      // If no drawn record stays visible, shift the keys so that the new records take over the old nodes.
-      if (offsetChange >= this.#drawnRecords.length || -offsetChange >= records.length) this.#keyShift += offsetChange;
+      const areAllRecordsNew = offsetChange >= this.#drawnRecords.length || -offsetChange >= records.length;
+      // Shifting the keys lets the new records take over the old nodes.
+      if (areAllRecordsNew) this.#keyShift += offsetChange;
       this.#drawnRecords = records;
       return repeat(records, ({ offset }) => offset - this.#keyShift, template);
     }

@@ -114,7 +114,7 @@ export class RunCamera implements Camera {
     const presenter = this.#presenter;
     const frame = frameWithRecords(presenter, () => {
       presenter.showAt(place);
-      return frameOf(presenter.state, presenter.state.shown as ShownRun);
+      return frameOf(presenter.state, presenter.state.shownRun as ShownRun);
     });
     const isHere = ({ position, time }: Mark) => position === place.position && time === place.time;
     // Nothing moves where playback stops for a caption.

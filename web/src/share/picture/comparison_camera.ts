@@ -13,10 +13,11 @@ export function comparisonCamera(comparison: Comparison, pageState: State, story
   const { headline, summary, differenceTime } = comparison.report;
   const sides = comparison.report.sides.map((side) => ({ ...side, viewport: emptyViewport }));
   // The selection and the playback of the single run do not apply to a comparison.
-  const clearedFields = { selected: null, skipping: null, isOpenedAtSetup: false };
+  const clearedFields = { selected: null, skipNotice: null, isOpenedAtSetup: false };
   const state: State = { ...pageState, ...clearedFields, openPartition: comparison.partition };
   const paneAt = (time: number, side: (typeof sides)[number], animates: boolean) => {
-    const sideAtTime = () => comparison.shownAt(sides.indexOf(side), time, side.viewport, state.shown as ShownRun);
+    const sideAtTime = () =>
+      comparison.shownRunAt(sides.indexOf(side), time, side.viewport, state.shownRun as ShownRun);
     const frame = { ...frameWithRecords(side, () => frameOf(state, sideAtTime())), animates };
     const label = { headline: say(side.label), text: pictureWords.outcome(say(side.outcome)), isWarning: side.harmed };
     return { frame, hasOverview: false, label };
