@@ -1,5 +1,6 @@
-//! Copies the shipped stories to `OUT_DIR`, where `catalog` embeds them, and leaves out two parts that the engine does not
-//! need: the recorded output after `---`, and the questions (`ask`, `answer`, `reveal`), which only the course uses.
+//! Copies the shipped stories to `OUT_DIR`, where `catalog` embeds them, and leaves out two parts that the engine does
+//! not need: the recorded output after `---`, and the questions (`ask`, `answer`, `reveal`), which only the course
+//! uses.
 
 use std::path::PathBuf;
 use std::{env, fs};

@@ -1,4 +1,5 @@
-//! Exports the console's shell to the page. A shell outlives runs, so each call is given the session and the position on screen.
+//! Exports the shell of the page's console, in which the user types Kafka's commands. A shell outlives runs, so each
+//! call is given the session (the current run) and the position on screen (a number of steps).
 
 use view::console::{self, Cursor};
 use wasm_bindgen::JsValue;
@@ -22,7 +23,8 @@ fn cursor(position: f64, wait_until: Option<f64>) -> Cursor {
 
 #[wasm_bindgen]
 impl Shell {
-    /// Runs what the user typed. `position` and `wait_until`, here and below, are the fields of a `Cursor`.
+    /// Runs what the user typed. `wait_until`, here and below, is the time on screen, if the first action has to wait
+    /// for it. `playing` is false while playback is paused.
     pub fn enter(
         &mut self,
         session: &mut Session,
@@ -34,10 +36,12 @@ impl Shell {
         to_js(&session.view.console(cursor(position, wait_until), &mut |host| self.0.enter(host, text, playing)))
     }
 
+    /// Continues with the input that an earlier reply returned as its `rest`.
     pub fn resume(&mut self, session: &mut Session, position: f64, wait_until: Option<f64>, rest: &str) -> JsValue {
         to_js(&session.view.console(cursor(position, wait_until), &mut |host| self.0.resume(host, rest)))
     }
 
+    /// Stops the command with the id `job`. Without an id it acts as Ctrl+C.
     pub fn stop(&mut self, session: &mut Session, position: f64, wait_until: Option<f64>, job: Option<u32>) -> JsValue {
         to_js(&session.view.console(cursor(position, wait_until), &mut |host| self.0.stop(host, job)))
     }

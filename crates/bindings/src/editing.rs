@@ -20,24 +20,28 @@ pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
     to_js(&editing::highlight(text, &Vec::from_iter(errors.chunks_exact(2).map(|at| (at[0], at[1])))))
 }
 
+/// Whether the story describes an existing cluster, like those made from the pasted output of Kafka's tools.
 #[wasm_bindgen(js_name = isImported)]
 #[must_use]
 pub fn is_imported(text: &str) -> bool {
     editing::is_imported(text)
 }
 
+/// The first sentence of the story's opening comment.
 #[wasm_bindgen(js_name = storySummary)]
 #[must_use]
 pub fn story_summary(text: &str) -> String {
     editing::summary(text)
 }
 
-/// The story, changed to have `count` controllers, which share the brokers' processes if `combined`. Throws a `StoryError`.
+/// The story, changed to have `count` controllers, which share the brokers' processes if `combined`. Throws a
+/// `StoryError`.
 #[wasm_bindgen(js_name = withControllers)]
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, JsValue> {
     editing::with_controllers(text, count, combined).map_err(|mistake| to_js(&mistake))
 }
 
+/// Whether the story describes somebody's own cluster under its real names.
 #[wasm_bindgen(js_name = hasPastedNames)]
 #[must_use]
 pub fn has_pasted_names(text: &str) -> bool {

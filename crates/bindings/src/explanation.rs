@@ -1,4 +1,5 @@
-//! The session's explanations, as messages that the page formats.
+//! The session's explanations, as messages: ids of Fluent sentences with their arguments, which the page formats.
+//! Positions (`position`, `from`, `to`) count the steps of the run.
 
 use explain::inspector::Selection;
 use serde::Deserialize;
@@ -37,7 +38,8 @@ impl Session {
         Ok(to_js(&parse_selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
     }
 
-    /// The rows of `Session::ledger`, with their totals and the history of the `n`-th record of `producer`.
+    /// What became of the `newest` records sent and of those lost or duplicated, with totals and the history of the
+    /// `n`-th record of `producer`.
     #[wasm_bindgen(js_name = explainLedger)]
     #[must_use]
     pub fn explain_ledger(&self, newest: u32, producer: Option<String>, n: Option<u32>) -> JsValue {

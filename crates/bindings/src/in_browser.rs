@@ -39,7 +39,8 @@ enum Shape {
     Numbers(Vec<i64>, Option<u16>),
 }
 
-/// The numbers that `crates/simulation/src/digest.rs` asserts natively: lengths and variants are hashed alike on 32 bits.
+/// The numbers that `crates/simulation/src/digest.rs` asserts natively: lengths and variants are hashed alike on 32
+/// bits.
 #[wasm_bindgen_test]
 fn digests_in_wasm_equal_the_native_ones() {
     let found = [
@@ -68,7 +69,8 @@ fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
     let mut partitions = |viewport: &str| {
         session.board(end, object(viewport)).map(|board| Array::from(&property(&board, "partitions")).length())
     };
-    // `1e999` parses as Infinity, so the board is never split into pages.
+    // `whole` is the size up to which all partitions are returned, and `1e999` parses as Infinity. Without it, `count`
+    // rows are returned of those that match `find`.
     assert_eq!(partitions(r#"{"whole": 1e999, "message": null}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "find": "orders"}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "find": "payments"}"#), Ok(0));

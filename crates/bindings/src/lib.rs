@@ -1,7 +1,8 @@
-//! WebAssembly exports of the engine. The planner and the search for a loss are separate wasm files, built from
+//! WebAssembly exports of the engine. The planner and the search for a lost record are separate wasm files, built from
 //! `planner_bindings` and `loss_bindings`.
 //!
-//! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
+//! Results are plain objects, with 64-bit integers as numbers. An error in a story (a scenario as text) is thrown as a
+//! plain `StoryError`.
 
 mod compare;
 mod console;
@@ -94,14 +95,14 @@ pub fn without_expectations(text: &str) -> String {
     session_view::without_expectations(text)
 }
 
-/// Every kind of moment. The time line refers to a kind by its index in this list.
+/// Every kind of moment (a step worth showing). The time line refers to a kind by its index in this list.
 #[wasm_bindgen(js_name = momentKinds)]
 #[must_use]
 pub fn moment_kinds() -> JsValue {
     to_js(&view::read_timeline::moment_kinds())
 }
 
-/// The kinds of traffic that can follow the colon in `b2>b1:fetch`.
+/// The kinds of traffic that a story can name after a connection, as in `b2>b1:fetch` (broker 2's fetches to broker 1).
 #[wasm_bindgen(js_name = trafficKinds)]
 #[must_use]
 pub fn traffic_kinds() -> JsValue {
@@ -126,6 +127,7 @@ pub struct Session {
 
 #[wasm_bindgen]
 impl Session {
+    /// The settings of all topics and processes at the current position.
     #[must_use]
     pub fn configs(&self) -> JsValue {
         to_js(&self.view.configs())
@@ -137,13 +139,15 @@ impl Session {
         self.view.partition_for(topic, key)
     }
 
+    /// The time line from the position `from` on.
     pub fn timeline(&mut self, from: f64) -> JsValue {
         to_js(&self.view.timeline(to_u64(from)))
     }
 
     /// The time line's lanes (one row per partition), divided into columns. `edges` are the columns' boundaries,
     /// flattened: time, position, time, position, … `full` and `others` are partitions' indexes: the former get offsets
-    /// and client results, the latter only leader and ISR.
+    /// and client results, the latter only leader and ISR. Clients' sends, results and reads within `per_mark` columns
+    /// are merged into one mark.
     #[must_use]
     pub fn lanes(&self, edges: &[f64], per_mark: u32, full: &[u32], others: &[u32]) -> JsValue {
         let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, to_u64(edge[1])));
@@ -151,6 +155,7 @@ impl Session {
         to_js(&self.view.lanes(&columns, full, others))
     }
 
+    /// The earliest scheduled event of each kind, sorted by time.
     #[must_use]
     pub fn scheduled(&self) -> JsValue {
         to_js(&self.view.scheduled())
@@ -162,7 +167,8 @@ impl Session {
         Session { view: self.view.clone() }
     }
 
-    /// Seeks to a position and returns the part of its state that is in the viewport. Throws if the viewport is malformed.
+    /// Seeks to a position and returns the part of its state that is in the viewport. Throws if the viewport is
+    /// malformed.
     pub fn board(&mut self, position: f64, viewport: JsValue) -> Result<JsValue, JsValue> {
         Ok(to_js(&self.view.board(to_u64(position), &request::viewport(viewport)?)))
     }
@@ -178,13 +184,13 @@ impl Session {
         to_js(&self.view.latest_events(to_u64(position), count as usize))
     }
 
-    /// The chain of causes. Empty if the question is malformed.
+    /// The chain of causes that answers a "Why?" question. Empty if the question is malformed.
     pub fn why(&mut self, question: JsValue) -> JsValue {
         let question = request::question(question);
         to_js(&question.map_or_else(Vec::new, |question| self.view.why(&question)))
     }
 
-    /// A row for each of the `newest` records, and for those that are lost or duplicated.
+    /// What became of the records sent: a row for each of the `newest` ones, and for those that are lost or duplicated.
     #[must_use]
     pub fn ledger(&self, newest: u32) -> JsValue {
         to_js(&self.view.ledger(newest as usize))
@@ -242,7 +248,8 @@ impl Session {
         self.view.by_hand()
     }
 
-    /// Up to `limit` messages that are in flight at `from` or sent by `to`. `idle` adds routine ones, such as heartbeats.
+    /// Up to `limit` messages that are in flight at some point between the positions `from` and `to`. `idle` adds
+    /// routine ones, such as heartbeats.
     pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
         to_js(&self.view.trace_messages(to_u64(from), to_u64(to), idle, limit as usize))
     }

@@ -11,8 +11,8 @@ use crate::{Session, to_js, to_u64};
 /// A unit of work is about one step of a small cluster, so this much work takes well under a millisecond.
 const WORK_BETWEEN_CLOCK_READINGS: u32 = 200;
 
-/// Runs the story `text`, then the story lines `user_actions`, then on to the time `until`, within `work_limit` units
-/// of work. `is_shipped` says that the story comes with Highwater. Throws a `StoryError`.
+/// Runs the story `text`, then the story lines `user_actions`, then on to the time `until` (µs), within `work_limit`
+/// units of work. `is_shipped` says that the story comes with Highwater. Throws a `StoryError`.
 #[wasm_bindgen]
 pub fn open(
     text: &str,
@@ -44,13 +44,15 @@ pub fn start_opening(
 
 #[wasm_bindgen]
 impl Session {
-    /// Like `act`, but on a copy that the caller plays slice by slice.
+    /// Like `Session::act`, applies a story line at a position, but on a copy of the session that the caller plays
+    /// slice by slice.
     #[wasm_bindgen(js_name = startAct)]
     pub fn start_act(&self, position: f64, line: &str) -> Result<Opening, JsValue> {
         self.view.start_act(to_u64(position), line).map(Opening).map_err(|mistake| to_js(&mistake))
     }
 
-    /// Continues this session with the copy that `startAct` returned for this position, and frees `act`.
+    /// Continues this session with `act`, the copy that `startAct` returned for this position, and frees that object.
+    /// Returns the run's new end.
     #[wasm_bindgen(js_name = finishAct)]
     pub fn finish_act(&mut self, position: f64, act: Opening) -> Result<JsValue, JsValue> {
         self.view.finish_act(to_u64(position), act.0).map(|end| to_js(&end)).map_err(|mistake| to_js(&mistake))

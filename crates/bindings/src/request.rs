@@ -7,7 +7,8 @@ use view::viewport::Viewport;
 use view::why::Question;
 use wasm_bindgen::JsValue;
 
-/// A `Viewport` under the page's field names. The function `viewport` maps each to its documented field.
+/// A `Viewport` (the part of the cluster's state that the page wants) under the page's field names. The function
+/// `viewport` below shows what each stands for.
 #[derive(Deserialize, Default)]
 #[serde(default)]
 struct ViewportFields {
@@ -51,10 +52,12 @@ struct QuestionFields {
     producer: Option<String>,
     group: Option<String>,
     node: Option<String>,
+    /// Identifies a message in flight or a request in a broker's purgatory; not a record's key.
     key: Option<String>,
     offset: Option<f64>,
     broker: Option<f64>,
     position: Option<f64>,
+    /// The number of a record among those that `producer` has sent.
     n: Option<f64>,
 }
 

@@ -44,13 +44,15 @@ pub fn run() -> Result<(), String> {
     measure_checks(&mut print_line)
 }
 
-/// Compares the time to run and check a story with the time only to run it, for growing numbers of records and partitions.
+/// Compares the time to run and check a story with the time only to run it, for growing numbers of records and
+/// partitions.
 fn measure_checks(print_line: &mut impl FnMut(String)) -> Result<(), String> {
     let records = |count: u32| {
         let burst = "produce t k{n} count=200 rate=100\nrun 2s\n";
         format!("cluster brokers=3\ntopic t assignment=1,2,3\n{}", burst.repeat(count as usize / 200))
     };
-    // The group forms first. Records that waited for metadata would share batches, and fewer batches are less work.
+    // One record and `settle` let the group form and the producer get its metadata before the main load. Records that
+    // waited for metadata would share batches, and fewer batches are less work.
     let group = |partitions: u32, records: u32| {
         format!(
             "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t partitions={partitions} replication-factor=3\n\
@@ -65,18 +67,18 @@ fn measure_checks(print_line: &mut impl FnMut(String)) -> Result<(), String> {
     });
     for (name, text) in stories.into_iter().chain(group_stories) {
         let story = Story::parse(&text).map_err(|error| error.to_string())?;
-        let (mut run, mut run_and_check_seconds) = (f64::MAX, f64::MAX);
+        let (mut run_seconds, mut run_and_check_seconds) = (f64::MAX, f64::MAX);
         for _ in 0..SAMPLES {
             let begin = Instant::now();
             let mut runner = scenario::runner::run(&story).map_err(|error| error.to_string())?;
-            run = run.min(begin.elapsed().as_secs_f64());
+            run_seconds = run_seconds.min(begin.elapsed().as_secs_f64());
             black_box(runner.history.check());
             run_and_check_seconds = run_and_check_seconds.min(begin.elapsed().as_secs_f64());
         }
         print_line(format!(
             "check, {name}\t{:.0} ms, {:.1} × run\t≤ 10 × run",
             run_and_check_seconds * 1e3,
-            run_and_check_seconds / run
+            run_and_check_seconds / run_seconds
         ));
     }
     Ok(())
@@ -84,6 +86,7 @@ fn measure_checks(print_line: &mut impl FnMut(String)) -> Result<(), String> {
 
 struct Rate {
     steps_per_second: f64,
+    /// The fraction of steps in which no replica changed and no client returned a result.
     idle_share: f64,
     acknowledged_per_second: f64,
 }
@@ -91,6 +94,7 @@ struct Rate {
 fn measure_rate(brokers: i32, partitions: i32) -> Rate {
     let shape = WorkloadConfig { brokers, partitions, ..WorkloadConfig::default() };
     let mut workload = Workload::start(shape);
+    // A warm-up, which is not measured.
     workload.produce_for(Micros(2 * MICROS_PER_SECOND));
     let mut world = workload.history.world().clone();
     let mut load = workload.load.clone();

@@ -48,7 +48,8 @@ enum Command {
 pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
     let command = match parse(arguments) {
         Ok(command) => command,
-        // For a question to `plan` and for `find-loss`, status 1 means "no" or "loss found", so their usage errors exit with 2.
+        // `use_stderr` tells a usage error from a request for help or the version. Status 1 means "no" for a question
+        // to `plan`, and "loss found" for `find-loss`, so their usage errors exit with 2.
         Err(error) if error.use_stderr() && plan::is_question(arguments) => {
             eprint!("{error}");
             return Ok(ExitCode::from(planner::report::UNUSABLE_INPUT));
@@ -98,7 +99,8 @@ fn parse(arguments: &[String]) -> Result<Command, clap::Error> {
     Command::from_arg_matches(&matches)
 }
 
-/// Suggests a command for a typo. Clap's own measure of likeness misses two swapped letters in a short word, such as `rnu`.
+/// Suggests a command for a typo. Clap's own measure of likeness misses two swapped letters in a short word, such as
+/// `rnu`.
 fn with_suggestion(mut error: clap::Error) -> clap::Error {
     if let (Some(ContextValue::String(typed)), None) =
         (error.get(ContextKind::InvalidSubcommand), error.get(ContextKind::SuggestedSubcommand))

@@ -61,7 +61,8 @@ fn search(args: &Args) -> Result<LossReport, String> {
     let request = LossRequest { source: LossSource::SetUp, faults, allow, disk_faults: None, acks: None };
     let with_story_name = |error| format!("{name}: {error}");
     let mut search = LossSearch::new(&text, request).map_err(with_story_name)?;
-    // The bar counts the ways to add the next fault. Its length comes with each report.
+    // The search adds one fault at a time, and the bar counts the ways to add the next. Its length starts at 0 and is
+    // set from each report.
     let bar = progress::bar(0, "ways");
     loop {
         let report = search.advance(STEPS_PER_UPDATE).map_err(with_story_name)?;

@@ -25,8 +25,9 @@ use crate::progress;
 
 /// The folder for stories that reproduce a violation.
 const VIOLATIONS_FOLDER: &str = "target/fuzz";
-/// A story lasts at most an hour, and the cluster needs time to settle after the faults.
+/// The limit for `--minutes`. A story lasts at most an hour, and the cluster needs time to settle after the faults.
 const MAX_MINUTES: u64 = 50;
+const MICROS_PER_MINUTE: u64 = 60_000_000;
 
 #[derive(clap::Args)]
 #[command(args_conflicts_with_subcommands = true, disable_help_subcommand = true)]
@@ -78,7 +79,7 @@ impl Options {
             eprintln!("warning: --minutes {} is above the limit; running {MAX_MINUTES} minutes", self.minutes);
         }
         FuzzOptions {
-            length: self.minutes.min(MAX_MINUTES) * 60_000_000,
+            length: self.minutes.min(MAX_MINUTES) * MICROS_PER_MINUTE,
             without: self.without.clone(),
             controllers: self.controllers,
             groups: self.groups,
@@ -143,7 +144,9 @@ fn mutations(options: &Options) -> Result<(), String> {
         let fuzz_options = FuzzOptions { without: mutation.rules.to_vec(), ..fuzz_options.clone() };
         let rules = mutation.rules.join(", ");
         let label = format!("({} of {}) without {rules}", index + 1, mutations.len());
-        let results = run_seeds(from, seeds, &fuzz_options, 1, &progress::bar(seeds, "seeds").with_message(label));
+        let max_failures = 1;
+        let results =
+            run_seeds(from, seeds, &fuzz_options, max_failures, &progress::bar(seeds, "seeds").with_message(label));
         if let Some(seed) = results.panicked.first() {
             return Err(format!("without {rules}: seed {seed} panicked"));
         }
@@ -171,7 +174,7 @@ struct Results {
     steps: u64,
     /// Model time in µs, summed over all partitions.
     partition_time: u128,
-    /// The part of `partition_time` in which a partition was exempt from the invariants.
+    /// The part of `partition_time` in which the invariants about committed records did not apply to a partition.
     exempt_time: u128,
     /// The highest exempt share of any run in percent, with its seed.
     most_exempt: (f64, u64),

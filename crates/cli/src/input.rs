@@ -53,7 +53,8 @@ fn guess_encoding(bytes: &[u8]) -> &'static Encoding {
     }
 }
 
-/// A story by file or name. `more_names` are only suggested when the name is unknown.
+/// The text of a story, given as a path, as `-` or by the name of a shipped one. `more_names` are not looked up: they
+/// are only further suggestions in the error for an unknown name.
 pub fn read_story(story: &str, more_names: &[String]) -> Result<String, String> {
     let path = Path::new(story);
     if story == "-" || (path.exists() && !path.is_dir()) {

@@ -1,4 +1,4 @@
-//! `highwater explain`: what the page would narrate after each act of a story.
+//! `highwater explain`: what the page would narrate after each act (a story line that does something to the cluster).
 
 use explain::narration::{Audience, narrate};
 use explain::{Catalog, Message};
@@ -9,11 +9,12 @@ use view::viewport::Viewport;
 use crate::input::read_story;
 use crate::play::{StoryArgs, parse};
 
-/// The most moments that are narrated after one act. If there are more, evenly spaced ones are chosen.
+/// The most moments (steps worth showing) that are narrated after one act. Of more, evenly spaced ones are chosen.
 const MAX_MOMENTS: usize = 400;
 
 pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     let text = read_story(story, &[])?;
+    // Parsed only to report all of the story's errors at once.
     parse(story, &text)?;
     let mut view = SessionView::open(&text).map_err(|error| format!("{story}: {}", error.message))?;
     let timeline = view.timeline(0);
@@ -28,7 +29,8 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
         let last = timeline.acts.get(index + 1).map_or(timeline.end.position, |next| next.position - 1);
         let (mut last_caption, mut changes) = (Default::default(), Vec::new());
         for position in positions_to_narrate(&view, act.position, last) {
-            // `board` also seeks to the position, which `narrate` relies on. Only the time is needed of it.
+            // `board` seeks to the position, which `narrate` relies on, and returns the cluster's state there. Only its
+            // time is needed, so the viewport asks for as little as possible.
             let time = view
                 .board(
                     position,
@@ -41,6 +43,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
                 outln!("{}    {}\n{:14}{}", format_time(time), caption.0, "", caption.1);
                 last_caption = caption;
             }
+            // Only the last narration's list of changes is printed.
             changes = narration.changes;
         }
         for change in changes {

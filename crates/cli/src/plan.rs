@@ -63,8 +63,8 @@ pub struct Args {
     lag: Vec<String>,
 }
 
-/// Whether the arguments are `plan` with an option within two typos of one under "Questions". A usage error must then
-/// not exit with 1, which means "no".
+/// Whether the command is `plan` with a question: an option under the help heading "Questions", give or take two typos.
+/// A usage error must then not exit with 1, which means "no".
 pub fn is_question(arguments: &[String]) -> bool {
     let options = <Args as clap::Args>::augment_args(clap::Command::new("plan"));
     let questions = options.get_arguments().filter(|option| option.get_help_heading() == Some("Questions"));

@@ -40,7 +40,8 @@ pub fn parse(name: &str, text: &str) -> Result<Story, String> {
         .map_err(|_| Vec::from_iter(Story::mistakes(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
 }
 
-/// The error of the failed line. If the line had a condition, all facts of its subject follow.
+/// The error of the failed line. If the line had a condition, such as `orders-0 leader=2`, all facts (`name=value`) of
+/// its subject (`orders-0`) follow.
 fn describe_failure(name: &str, error: &StoryError, runner: &Runner) -> String {
     let Some(Command::Expect(condition) | Command::RunUntil { condition, .. }) =
         runner.executed.last().map(|executed| &executed.line.command)
@@ -81,8 +82,8 @@ pub fn check(files: &[String]) -> Outcome {
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
-/// Checks the story's expectations, its questions or challenge, and all invariants at each step. Violations caused by a switched-off rule are
-/// printed.
+/// Checks the story's expectations, its questions or challenge, and all invariants at each step. A story may switch off
+/// one of Kafka's safety rules and list the violations that it expects; those do not fail it, and are only printed.
 fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
     let unexpected_violations = unexpected(&story, &mut runner.history);

@@ -1,4 +1,4 @@
-//! `highwater why`: the questions that the page offers about a selection, with their answers.
+//! `highwater why`: the "Why?" questions that the page offers about a selected item, with their answers.
 
 use explain::Catalog;
 use explain::inspector::Selection;
@@ -37,6 +37,8 @@ pub fn run(args: &Args) -> Result<(), String> {
     let timeline = session.timeline(0);
     let Mark { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
     let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));
+    // The board is the cluster's state at one position. Ask for all of it, with the subject opened if it is a
+    // partition.
     let open = timeline.partitions.iter().filter(is_subject).cloned().collect();
     let board = session.board(
         position,
@@ -77,7 +79,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     Ok(())
 }
 
-/// One cause a line. Causes that hold at the same time are items of a list.
+/// Prints one cause a line. A step's `branches` are causes that hold at the same time, and become items of a list.
 fn print_chain(catalog: &Catalog, chain: &[Step], first_indent: &str, indent: &str) {
     for (index, step) in chain.iter().enumerate() {
         outln!("{}{}", if index == 0 { first_indent } else { indent }, catalog.format(&step.message));
@@ -109,7 +111,8 @@ fn resolve_moment(session: &mut SessionView, timeline: &TimelinePart, at: Option
     Ok(session.position_at(micros as i64))
 }
 
-/// What the subject's words select: one item, a replica or record of a partition, or the connection between two processes.
+/// What the subject's words select: one item, a replica or record of a partition, or the connection between two
+/// processes.
 fn parse_selection(board: &Board, name: &str, more_words: &[String]) -> Result<Selection, String> {
     match (find(board, name)?, more_words) {
         (found, []) => Ok(found),

@@ -5,7 +5,8 @@ use std::process::{Command, Stdio};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_highwater");
 
-/// An invocation, its exit status, and text that its standard output has. A failure prints only to standard error.
+/// An invocation, its exit status, and text that its standard output contains; "" means that it must be empty.
+/// `highwater` below replaces `RULE0` and `RULE1`. The test creates the files, including one named `help`.
 const RELEASED: &[(&str, i32, &str)] = &[
     ("", 1, ""),
     ("help", 0, "fuzz"),

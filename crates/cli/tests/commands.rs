@@ -35,6 +35,7 @@ fn five_stories_run_the_same_in_every_encoding() {
     for story in &STORIES[..5] {
         let clean = highwater(&["run", story.name], b"");
         assert_eq!(clean.0, Some(0));
+        // A byte order mark and CRLF. What follows the `---` line is a story's recorded output, which a run ignores.
         let windows = format!("\u{feff}{}\n--- \nold output\n", story.text).replace('\n', "\r\n");
         let utf16_le: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
         let utf16_be: Vec<u8> = windows.encode_utf16().flat_map(u16::to_be_bytes).collect();
@@ -106,6 +107,7 @@ fn the_manual_names_every_command() {
 
 #[test]
 fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
+    // A form is a sample of what a user may paste: the output of Kafka's tools.
     let forms = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../paste/tests/forms")).unwrap();
     for form in forms.flatten().filter(|form| form.file_name().to_string_lossy().starts_with(char::is_numeric)) {
         let (path, text) = (form.path(), std::fs::read_to_string(form.path()).unwrap());
@@ -146,12 +148,14 @@ fn a_question_is_answered_in_the_exit_status() {
 #[test]
 fn the_commands_on_the_other_pages_of_the_manual_run() {
     let program = format!("'{}' ", env!("CARGO_BIN_EXE_highwater"));
-    // A folder of its own, emptied first: a command must not pass on a file that another test or an earlier run has saved.
+    // A folder of its own, emptied first: a command must not pass on a file that another test or an earlier run has
+    // saved.
     let folder = Path::new(concat!(env!("CARGO_TARGET_TMPDIR"), "/other_pages"));
     std::fs::remove_dir_all(folder).ok();
     std::fs::create_dir(folder).unwrap();
     let first_story = code_blocks(include_str!("../../../docs/stories.md"), "highwater")[0];
     std::fs::write(folder.join("failover.story"), first_story).unwrap();
+    // The script first creates the files that the manual's commands read.
     let mut script = String::from(
         r#"echo 'Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3' > topics.txt
         echo 'Topic: orders Partition: 1 Leader: 2 Replicas: 2,3,4 Isr: 2,3,4' >> topics.txt

@@ -1,5 +1,5 @@
-//! Formats messages with the embedded Fluent files. `web/src/text/formatter.ts` does the same for the page, and both are
-//! tested against `messages/examples.json`.
+//! Formats messages with the embedded Fluent files. `web/src/text/formatter.ts` does the same for the page, and both
+//! are tested against `messages/examples.json`.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -55,7 +55,8 @@ impl Catalog {
         Catalog::with_sentences(SENTENCES)
     }
 
-    /// A catalog of the messages in `sources` (Fluent text). Durations, lists and process names are formatted in English.
+    /// A catalog of the messages in `sources` (Fluent text). Durations, lists and process names are formatted in
+    /// English.
     pub fn with_sentences(sources: &[&str]) -> Catalog {
         let formats = Arc::new(Formats(bundle(FORMAT)));
         let mut sentences = bundle(sources);
@@ -107,6 +108,7 @@ impl Catalog {
 
 fn bundle(sources: &[&str]) -> Bundle {
     let mut bundle = Bundle::new_concurrent(vec!["en".parse().expect("a language tag")]);
+    // Otherwise Fluent puts invisible marks for the writing direction around each argument.
     bundle.set_use_isolating(false);
     // A long sentence may be wrapped in its file.
     bundle.set_transform(Some(|text| text.replace('\n', " ").into()));
@@ -188,7 +190,8 @@ fn clock(micros: i64) -> String {
     format!("{}{}.{:03}", if micros < 0 { "-" } else { "" }, millis / 1000, millis % 1000)
 }
 
-/// The messages of `format.ftl`. They have a bundle of their own, because a function cannot call the bundle that owns it.
+/// The messages of `format.ftl`. They have a bundle of their own, because a function cannot call the bundle that owns
+/// it.
 struct Formats(Bundle);
 
 impl Formats {
@@ -196,7 +199,7 @@ impl Formats {
         format(&self.0, id, &args.into_iter().collect())
     }
 
-    /// Uses the unit that keeps two or three digits.
+    /// The absolute value in µs, ms, s, or minutes and seconds. Values in ms or s get one decimal below 100.
     fn duration(&self, micros: i64) -> String {
         let micros = micros.abs();
         let rounded = |unit: i64| (micros + unit / 2) / unit;

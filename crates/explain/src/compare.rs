@@ -1,4 +1,5 @@
-//! *What if …?*: plays the acts of a run again with one setting changed, and says how the two runs differ.
+//! *What if …?*: plays the acts of a run (what was done to the cluster) again with one setting changed, and says how
+//! the two runs differ.
 //!
 //! The result is two story texts, which anybody can run alone. All times are µs since each story's own `begin`.
 
@@ -23,7 +24,8 @@ use self::setting::{Change, Setting};
 use crate::Message;
 use crate::message::sentences;
 
-/// The work that each run may take (see `WorkBudget`). A comparison is computed in one piece, so this bounds the wait.
+/// The work that each run may take, in units of about one step of a small cluster. A comparison is computed in one
+/// piece, so this bounds the wait.
 const WORK_LIMIT: u64 = 100_000;
 /// The number of notes that a report lists. Further ones are only counted.
 const MAX_NOTES: usize = 12;
@@ -97,6 +99,7 @@ fn play_original(text: &str) -> Result<(String, Runner), Message> {
     while lines.pop_if(|line| line.starts_with("run to ") && line.contains(" steps=")).is_some() {}
     let text = lines.join("\n");
     let mut story = Story::parse(&text).map_err(problem)?;
+    // In a story with a challenge (a goal for the user), `finish` and the lines after it are left to `play_ending`.
     let finish = story.lines.iter().position(|line| matches!(line.command, Command::Finish));
     let after_finish = finish.map(|index| story.lines.drain(index..).skip(1).collect());
     let (mut runner, result) = run_to_first_error(&story, WorkBudget::new(Some(WORK_LIMIT)));
@@ -104,13 +107,13 @@ fn play_original(text: &str) -> Result<(String, Runner), Message> {
     Ok((text, runner))
 }
 
-/// Plays a challenge's ending (the lines that its `finish` command runs), and then `rest`. They are played singly, not as
-/// one act, so that each can be changed. As in the challenge, a line that fails does not stop the others.
+/// Plays a challenge's ending (the lines that its `finish` command runs), and then `rest`. They are played singly, not
+/// as one act, so that each can be changed. As in the challenge, a line that fails does not stop the others.
 fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryError> {
     let Some(attempt) = runner.attempt.take() else { return Ok(()) };
     for line in attempt.challenge.ending.iter().chain(&rest) {
         let from = runner.mark();
-        match runner.shared_line(line.clone(), false) {
+        match runner.shared_line(line.clone(), /* is_user_action */ false) {
             Err(error) if exceeds_limit(&error) => return Err(error),
             // A failed line that advanced the run is kept, so that the replay plays it too.
             Err(_) if runner.mark() != from => {
@@ -131,6 +134,7 @@ fn play_ending(runner: &mut Runner, rest: Vec<Arc<Line>>) -> Result<(), StoryErr
 /// Replays the first run with the change, lets both runs end at the same time, and reports how they differ.
 fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfReport, Message> {
     let (changed_text, mut second, mut notes) = replay::replay(&first, change)?;
+    // Every pair from here on has the first run at index 0, and the second at index 1.
     let in_use = |setting: Setting| [setting.in_use(&first), setting.in_use(&second)];
     let (values, idempotence) = (in_use(change.setting), in_use(Setting::Idempotence));
     // The change had no effect: the setting has the same values as before, and they are not the requested one.
@@ -161,13 +165,13 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
         let (outcome, harmed) = outcomes[index].verdict();
         WhatIfSide { story, label: change.setting.label(&values[index]), outcome, harmed, facts }
     };
-    let [harmed, harmed_in_second] = outcomes.each_ref().map(|outcome| outcome.harmed_partition.clone());
+    let [harmed_in_first, harmed_in_second] = outcomes.each_ref().map(|outcome| outcome.harmed_partition.clone());
     Ok(WhatIfReport {
         headline: outcomes[0].headline(&outcomes[1]),
         summary: sentences(&summary),
         sides: stories.into_iter().enumerate().map(side).collect(),
         difference_time: difference.time,
-        partition: harmed.or(harmed_in_second).or(difference.partition),
+        partition: harmed_in_first.or(harmed_in_second).or(difference.partition),
         notes,
     })
 }

@@ -42,7 +42,8 @@ pub fn spans(output: &str) -> Vec<OutputSpan> {
     annotate(output).into_iter().map(explain).collect()
 }
 
-/// The meaning of a piece of output: `kind` is a `Span`'s `meaning`, and `values` are its values.
+/// The sentence that explains a piece of output. `kind` is a field's name as Kafka prints it, or the id of a kind of
+/// line. `values` holds the field's value; only an offset has three.
 pub fn describe(kind: &str, values: &[String]) -> Message {
     if let [topic, partition, offset] = values {
         return message!("console-offset", topic, partition, offset);

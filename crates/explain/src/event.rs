@@ -27,8 +27,8 @@ pub struct LogLine {
     pub refused: bool,
 }
 
-/// Turns events into log lines. Equal responses to several followers share a line, and so do records that a producer
-/// gets at once.
+/// Turns events into log lines. Equal responses to several followers share a line, and so do records that the
+/// application hands to a producer at once.
 pub fn log(events: &[TimedEvent]) -> Vec<LogLine> {
     let mut groups = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event)).peekable();
     let mut lines = Vec::new();
@@ -40,7 +40,8 @@ pub fn log(events: &[TimedEvent]) -> Vec<LogLine> {
     lines
 }
 
-/// Whether `event` is an act that needs no line, because its effect `next` says the same: "Broker 1 crashed".
+/// Whether `event` is an act (a command of the story or the user) that needs no line, because its effect `next` says
+/// the same: "Broker 1 crashed".
 pub(crate) fn is_repeated_by(event: &TimedEvent, next: &TimedEvent) -> bool {
     matches!(&event.event, Event::Acted { parsed, .. } if event.position == next.position && act::has_own_event(parsed))
 }
@@ -51,6 +52,7 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
             Event::FetchAnswered { leader, partition, base_offset, records, .. },
             Event::FetchAnswered { leader: l, partition: p, base_offset: o, records: r, .. },
         ) => (leader, partition, base_offset, records) == (l, p, o, r),
+        // `given` is set if the act hands records to a producer. Those handed over at a steady rate are never merged.
         (Event::Acted { given: Some(a), .. }, Event::Acted { given: Some(b), .. }) => {
             a.rate.or(b.rate).is_none() && a.producer == b.producer && a.topic == b.topic && a.size == b.size
         }
@@ -76,8 +78,8 @@ pub fn message(event: &Event) -> Message {
     describe(event, &[], &[]).about_its_arguments()
 }
 
-/// An event's message. `names` are those of its records, and `merged` the later events that share the line. Every message names its partition,
-/// also where the English does not.
+/// An event's message. `names` are those of its records, and `merged` the later events that share the line. A message
+/// has its partition as an argument even where the English sentence does not use it, because `line` reads it.
 fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
     match event {
         Event::Acted { given: Some(given), .. } => records_given(given, merged),
@@ -191,8 +193,8 @@ fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
     }
 }
 
-/// The message for an event that is only a kind and named fields: the id is `event-` plus the kind, and the arguments are
-/// the fields. Fluent cannot calculate, so a few kinds get derived arguments too.
+/// The message for an event that is only a kind and named fields: the id is `event-` plus the kind, and the arguments
+/// are the fields. Fluent cannot calculate, so a few kinds get derived arguments too.
 fn describe_plain(event: &Fields<Value>, names: &[String]) -> Message {
     let arg = |value: &Value| match value {
         Value::Bool(flag) => flag.to_arg(),

@@ -1,4 +1,6 @@
-//! An interval of a run as text and as a Mermaid sequence diagram. The caller formats and escapes the messages.
+//! An interval of a run as text and as a Mermaid sequence diagram. `from` and `to` are positions: numbers of steps.
+//!
+//! A `Message` is a sentence, which the caller formats and escapes. A `MessageView` is a Kafka request or response.
 
 use serde::Serialize;
 use view::board::{MessageKind, MessageView};
@@ -12,7 +14,7 @@ use crate::{Arg, Message, ToArg};
 
 /// The limit for events and for messages. A larger diagram is unreadable.
 const MAX_SHOWN: usize = 300;
-/// Messages that are looked at, as most of them may turn out to be repeated fetches.
+/// The most network messages that are read. It exceeds `MAX_SHOWN` because most may be dropped as repeated fetches.
 const MAX_MESSAGES_SEARCHED: usize = 20 * MAX_SHOWN;
 
 /// A statement of a diagram, such as `n0->>n1: `, and the text that completes it.
@@ -83,6 +85,7 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
     }
     let mut positions = Vec::from_iter(events.iter().map(|event| event.position));
     positions.dedup();
+    // For these positions, the process that took the step.
     let actors = view.actors(&positions);
 
     let mut rows: Vec<Row> = Vec::new();
@@ -119,7 +122,8 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
     declarations.chain(statements).collect()
 }
 
-/// The processes that take part, in the page's order from left to right. Those that the board lacks come last.
+/// The processes that take part, in the page's order from left to right. Those that do not exist at `position` come
+/// last.
 fn participants(view: &mut SessionView, position: u64, rows: &[Row]) -> Vec<String> {
     let board = view.board(
         position,
@@ -151,13 +155,14 @@ fn is_routine(message: &MessageView) -> bool {
         || message.api == "ApiVersions"
 }
 
-/// Drops each Fetch that asks for the same as the one before it on its connection, and is likewise lost or delivered. The retry after an error
-/// stays.
+/// Drops each Fetch that asks for the same as the one before it on its connection, and is likewise lost or delivered.
+/// The retry after an error stays.
 fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
     // The last Fetch of each connection.
     let mut latest: Vec<MessageTrace> = Vec::new();
     traces.retain(|one| {
         let message = &one.message;
+        // A part is one partition's share of a message. After an error response, forget the Fetch that it answers.
         if message.parts.iter().any(|part| part.error.is_some()) {
             latest.retain(|fetch| fetch.message.from != message.to || fetch.message.to != message.from);
         }
@@ -172,10 +177,11 @@ fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
     });
 }
 
+/// The arrow for a network message. One that is still in flight at the position `to` comes after all others.
 fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[MessageTrace], to: u64) -> Row {
     let label = label(message, all);
     // Mermaid's arrows, each as a pair: solid for a request, dashed for a response.
-    let (arrows, text) = match (ended, lost) {
+    let ([request_arrow, response_arrow], text) = match (ended, lost) {
         (None, _) => (["-)", "--)"], message!("export-in-flight", label)),
         (_, true) => (["-x", "--x"], message!("export-undelivered", label)),
         _ => (["->>", "-->>"], label),
@@ -183,12 +189,13 @@ fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[MessageTra
     Row {
         order: 2 * ended.unwrap_or(to + 1),
         processes: vec![message.from.clone(), message.to.clone()],
-        arrow: Some(arrows[usize::from(request_key(message).is_some())]),
+        arrow: Some(if request_key(message).is_some() { response_arrow } else { request_arrow }),
         text,
     }
 }
 
-/// For a response, the key of its request, which has `>` in place of `<`. `None` for a request.
+/// A key identifies a network message. A response has its request's key with `<` in place of `>`, so for a response
+/// this returns the request's key, and for a request `None`.
 fn request_key(message: &MessageView) -> Option<String> {
     message.key.contains('<').then(|| message.key.replace('<', ">"))
 }
@@ -197,7 +204,8 @@ fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a str> {
     message.fields.iter().find(|field| field.name == name).map(|field| &*field.value)
 }
 
-/// The text on a message's arrow. Of several partitions only the first is described. `all` is searched for a vote's request.
+/// The text on a message's arrow. Of several partitions only the first is described. `all` is searched for a vote's
+/// request.
 fn label(message: &MessageView, all: &[MessageTrace]) -> Message {
     let api = &message.api;
     let Some(part) = message.parts.first() else {

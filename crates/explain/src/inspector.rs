@@ -14,7 +14,8 @@ use view::board::{Board, PartitionView, ReplicaView};
 use crate::why::{SuggestedQuestion, questions_about};
 use crate::{Arg, Message, ToArg};
 
-/// Something on the board, by the names that the board gives it.
+/// Something on the board (the engine's view of the cluster at one step), by the names that the board gives it. A
+/// `node` is a process's name, such as `c1`, and a `key` identifies a request or response.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Selection {
     Broker {
@@ -60,7 +61,7 @@ pub enum Selection {
 }
 
 impl Selection {
-    /// Whether this is a connection that includes the one between these processes, in either direction.
+    /// Whether this selects the connection between the processes `a` and `b`, in either direction.
     pub(crate) fn connects(&self, a: &str, b: &str) -> bool {
         let Selection::Connection { from, to } = self else { return false };
         let matches = |a: &str, b: &str| from == a && to.as_ref().is_none_or(|to| to == b);

@@ -1,4 +1,4 @@
-//! Puts the ledger into words: its totals, and the history of one record.
+//! Puts the ledger (what became of every record sent) into words: its totals, and the history of one record.
 
 use serde::Serialize;
 use view::board::ProcessState;
@@ -37,7 +37,7 @@ pub struct Problem {
     pub prevention: Remedies,
 }
 
-/// `expanded` is a producer and the number of one of its records.
+/// `expanded` selects the row whose history is told, by a producer and the number of one of its records.
 pub fn explain(ledger: Ledger, expanded: Option<(&str, u32)>) -> ExplainedLedger {
     // Folded records are those that have no row.
     let (count, harmed) = (ledger.folded, ledger.folded_harmed);
@@ -69,6 +69,7 @@ pub fn summary(counts: &LedgerCounts) -> Message {
 /// The steps of one record from `send()` until now, and its loss or duplication.
 pub fn history(row: &LedgerRow) -> History {
     let mut steps = vec![sent(row), producer_result(row)];
+    // A place is where a leader appended the record. A retried record may have several.
     for (index, LedgerPlace { broker, offset, epoch, at: time, .. }) in row.places.iter().enumerate() {
         steps.push(message!("history-appended", broker, offset, epoch, at = at(*time), again = index > 0));
     }
@@ -153,6 +154,7 @@ fn removed(LedgerRemoval { broker, by, epoch, at: time }: &LedgerRemoval, copies
 
 fn loss_problem(row: &LedgerRow) -> Option<Problem> {
     let lost = row.loss.as_ref()?;
+    // What the application believes. `promised`: the producer reported success. `Unasked`: it sent with acks=0.
     let belief = match row.told {
         _ if !lost.promised => message!("history-belief-none"),
         ProducerResult::Unasked { .. } => message!("history-belief-assumed"),
@@ -167,6 +169,7 @@ fn loss_problem(row: &LedgerRow) -> Option<Problem> {
 fn duplicate_problem(row: &LedgerRow) -> Option<Problem> {
     // `once_with` lists the settings under which the record would have been stored once.
     let prevention = loss::remedies(row.once_with.as_ref()?, /* promised */ true);
+    // `holds`: the current leader's log still has the record at that place.
     let offsets = Vec::from_iter(row.places.iter().filter(|place| place.holds).map(|place| place.offset));
     let message = match row.told {
         ProducerResult::Acknowledged { offset, .. } => message!("history-duplicated-and-acknowledged", offsets, offset),

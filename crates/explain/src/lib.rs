@@ -1,6 +1,7 @@
-//! Decides what is said about a run, as messages: an id, arguments and subjects.
+//! Decides what is said about a run, as messages: a sentence's id, its arguments, and the subjects that it is about.
 //!
-//! The wording is in the Fluent files of `messages/`. The page formats messages itself; the command line uses `Catalog`.
+//! The wording is in the Fluent files of `messages/`. The page formats messages itself; the command line uses
+//! `Catalog`.
 
 #[macro_use]
 mod message;

@@ -11,6 +11,7 @@ pub fn cause(cause: &LossCause) -> Message {
         None => cause,
     };
     match cause {
+        // `read_by` is the broker that read the Produce request, not a consumer.
         LossCause::NeverAppended { sent_to, read_by: None, .. } => message!("loss-request-reached-nobody", sent_to),
         LossCause::NeverAppended { read_by, led, .. } => message!("loss-not-appended", broker = read_by, led),
         LossCause::NotCopied { appended_by: broker, ended, leader, epoch } => {
@@ -58,8 +59,8 @@ pub struct Remedy {
     pub reason: Message,
 }
 
-/// Each of `ways` is a combination of settings that would have prevented the harm; a setting without a value is a safety
-/// rule. `promised` says that the producer reported success.
+/// Each of `ways` is a combination of settings that would have prevented the harm; a setting without a value is a
+/// safety rule of Kafka that the run has switched off. `promised` says that the producer reported success.
 pub fn remedies(ways: &[Vec<SettingValue>], promised: bool) -> Remedies {
     let title = match ways.len() {
         0 if !promised => message!("remedies-not-needed"),
@@ -75,7 +76,7 @@ pub fn remedies(ways: &[Vec<SettingValue>], promised: bool) -> Remedies {
     Remedies { title, remedies: ways.iter().filter_map(remedy).collect() }
 }
 
-/// What the last setting of a combination would have changed.
+/// Why a setting would have helped. `None` for a setting without such a sentence, whose remedy is then left out.
 fn reason(SettingValue { name, value }: &SettingValue) -> Option<Message> {
     let Some(value) = value else { return Some(message!("remedy-rule-reason")) };
     Some(match name.as_str() {

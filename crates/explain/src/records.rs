@@ -1,9 +1,10 @@
-//! Phrases that name records as the stage does, with their offsets.
+//! Phrases that name records as the page's picture of the logs does, with their offsets.
 
 use crate::Message;
 
-/// "record G", "records G and H" or "6 records from A to F". `names` are those of `TimedEvent::records`. `None` if there are
-/// no names, or if the first and last of a range are the same.
+/// "record G", "records G and H" or "6 records from A to F". `names` has the names of all `count` records, or only of
+/// the first and the last, as in `TimedEvent::records`. `None` if there are no names, or if the first and last of a
+/// range are the same.
 pub fn named(names: &[String], count: i64) -> Option<Message> {
     let (first, last) = (names.first()?, names.last()?);
     match names.len() as i64 == count {
@@ -12,7 +13,7 @@ pub fn named(names: &[String], count: i64) -> Option<Message> {
     }
 }
 
-/// "record G (offset 6)", or without names "offset 6".
+/// "record G (offset 6)", or without names "offset 6". `first` is the offset of the first record.
 pub fn at(names: &[String], first: i64, count: i64) -> Message {
     message!("records-at", named = named(names, count), first, count)
 }

@@ -14,7 +14,8 @@ pub struct NextTimer {
     pub effect: Message,
 }
 
-/// The earliest timer that is not routine (as a heartbeat is), or else the earliest of all. `scheduled` is sorted by time.
+/// The earliest timer that is not routine, or else the earliest of all. A routine timer, such as a heartbeat's, recurs
+/// even in an idle cluster. `scheduled` is sorted by time, and times are in µs.
 pub fn next(scheduled: &[ScheduledEvent], now: i64) -> Option<NextTimer> {
     let ScheduledEvent { time, kind, node, partition, .. } =
         scheduled.iter().find(|timer| !timer.routine).or(scheduled.first())?;

@@ -39,13 +39,15 @@ pub fn ask(view: &mut SessionView, question: &Question) -> Answer {
     let chain = view.why(question);
     let history = view.session().history();
     let names = Names::new(history);
+    // The name of the record asked about.
     let own = match question {
         Question::Acknowledgement { producer, n } | Question::Loss { producer, n } => {
             history.world().cluster.client_named(producer).map(|producer| names.of(RecordId { producer, n: *n }))
         }
         _ => None,
     };
-    // A refusal is explained by the state at its time, and the offset may hold another record by now.
+    // A refusal is explained by the state at its time, and the offset may hold another record by now. So its answer
+    // names no records.
     let is_past = matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. });
     let names = Some(&names).filter(|_| !is_past);
     let records = Records { names, partition: partition_of(question), own: own.filter(|name| !name.is_empty()) };
@@ -73,6 +75,7 @@ fn steps(chain: &[Cause], records: &Records<'_>) -> Vec<Step> {
 /// Names the records of one answer.
 #[derive(Default)]
 struct Records<'a> {
+    /// `None` if records are to be given by their offsets alone.
     names: Option<&'a Names<'a>>,
     /// The question's partition.
     partition: Option<&'a String>,

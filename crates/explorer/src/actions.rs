@@ -1,6 +1,12 @@
 //! Building blocks of the fuzzer's fault plans, which are short random sequences of faults and waits.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. A value that is repeated in a
+//! list for `pick` is drawn more often. `picked` is a partition of the topic `t`, and `picked.record` is the
+//! controller's metadata about it.
+//!
+//! In a story line, `a>b` is one direction of a link, `a-b` is both, and `:fetch` narrows it to one kind of traffic.
+//! `hold` queues a link's messages until `release`, `cut` breaks it until `heal`, `reset` closes its connections, and
+//! `lose` drops its next message.
 
 use replication::base::id::BrokerId;
 
@@ -27,7 +33,7 @@ pub fn leader_and_follower(run: &mut FuzzRun, picked: &PartitionState) -> Option
     Some((leader, run.random.pick_if_any(&followers)?))
 }
 
-/// Holds fetches between some of the replicas other than `excluded`.
+/// Holds fetches between up to two random pairs of replicas other than `excluded`.
 pub fn hold_fetches(run: &mut FuzzRun, picked: &PartitionState, excluded: BrokerId) {
     let remaining: Vec<BrokerId> =
         picked.record.replicas.iter().copied().filter(|broker| *broker != excluded).collect();
@@ -41,7 +47,7 @@ pub fn hold_fetches(run: &mut FuzzRun, picked: &PartitionState, excluded: Broker
     }
 }
 
-/// Stops or crashes the leader, or requests an election. Does nothing if the leader is not up.
+/// Takes the leader down, or requests an election. Does nothing if the leader is not up.
 pub fn depose(run: &mut FuzzRun, picked: &PartitionState, leader: BrokerId) {
     if !run.is_up(leader) {
         return;
@@ -54,6 +60,7 @@ pub fn depose(run: &mut FuzzRun, picked: &PartitionState, leader: BrokerId) {
     }
 }
 
+/// Requests an election: usually of the preferred leader, and one time in four an unclean one.
 pub fn elect(run: &mut FuzzRun, picked: &PartitionState) {
     let election = run.random.pick(&["preferred", "preferred", "preferred", "unclean"]);
     run.execute(format!("elect {election} {}", picked.name()));
@@ -72,7 +79,7 @@ pub fn take_down(run: &mut FuzzRun, broker: BrokerId) {
     run.execute(format!("{command} {broker}"));
 }
 
-/// A random link between the replicas, the controller and the producers, as a story writes it.
+/// A random link between the replicas, the controller and the producers `careful` and `hasty`, as a story writes it.
 pub fn random_link(run: &mut FuzzRun, picked: &PartitionState) -> String {
     let mut ends: Vec<String> = picked.record.replicas.iter().map(ToString::to_string).collect();
     ends.extend([run.controller.to_string(), "careful".into(), "hasty".into()]);
@@ -112,6 +119,7 @@ pub fn produce(run: &mut FuzzRun, partition: u64) {
     let count = run.random.pick(&[1, 1, 1, 2, 3]);
     let first = run.sent;
     run.sent += count;
+    // The story language replaces `{n}` with each record's number, counting from `first`, so that every key is new.
     run.execute(format!("produce t k{{n}} first={first} count={count} partition={partition} from={from}{acks}"));
 }
 

@@ -1,11 +1,15 @@
 //! Rates, disk space, retention and throttles in a fuzz run: their settings, and how they are relaxed in the end.
+//!
+//! `run.execute` runs one story line. `chance` takes a percentage, and a value that is repeated in a list for `pick` is
+//! drawn more often.
 
 use replication::base::id::BrokerId;
 
 use crate::run::FuzzRun;
 
-/// The rate of whatever stays limited once the faults are healed, in bytes per second. A full Fetch response must take less
-/// than `request.timeout.ms` at a fair share of it, or else a follower never catches up, in Kafka as here.
+/// The rate of whatever stays limited once the faults are healed, in bytes per second. At its fair share of this rate,
+/// a full Fetch response must take less than `request.timeout.ms`, or else a follower never catches up, in Kafka as
+/// here.
 const FINAL_RATE: u64 = 2_000_000;
 
 /// Draws the racks and the periodic tasks, and returns their part of the `cluster` line.
@@ -31,12 +35,14 @@ pub(crate) fn set_up(run: &mut FuzzRun) {
     }
 }
 
+/// Sets or removes a random limit on the rate of a broker's network, its disk, or both.
 pub(crate) fn change_bandwidth(run: &mut FuzzRun, broker: BrokerId) {
     let rate = run.random.pick(&["300KB/s", "2MB/s", "10MB/s", "100MB/s", "off"]);
     let only = run.random.pick(&["", "", " only=network", " only=disk"]);
     run.execute(format!("bandwidth {broker} {rate}{only}"));
 }
 
+/// Gives the topic `t` small segments and random retention limits, of which -1 means none.
 pub(crate) fn change_retention(run: &mut FuzzRun) {
     let bytes = run.random.pick(&[-1, 0, 1_000_000, 4_000_000]);
     let (millis, roll) = (run.random.pick(&[-1, 3_000, 40_000]), run.random.pick(&[5_000, 600_000]));
@@ -59,7 +65,8 @@ pub(crate) fn enlarge_disks(run: &mut FuzzRun) {
     }
 }
 
-/// Removes all limits on disk space, and sets every bandwidth to `FINAL_RATE`. The cluster has to recover under those rates.
+/// Removes all limits on disk space, and sets every bandwidth to `FINAL_RATE`. The cluster has to recover under those
+/// rates.
 pub(crate) fn relax_hardware(run: &mut FuzzRun) {
     enlarge_disks(run);
     for broker in run.brokers() {
@@ -67,7 +74,7 @@ pub(crate) fn relax_hardware(run: &mut FuzzRun) {
     }
 }
 
-/// Throttles every broker to `FINAL_RATE`, which applies to the replicas that earlier fault plans have listed.
+/// Throttles every broker to `FINAL_RATE`, which applies to the replicas that earlier faults have marked as throttled.
 pub(crate) fn relax_throttles(run: &mut FuzzRun) {
     for broker in run.brokers() {
         set_throttle(run, broker, &FINAL_RATE.to_string(), &FINAL_RATE.to_string());

@@ -1,4 +1,5 @@
-//! Runs one seed: a cluster under random faults, then healing, then the checks of liveness.
+//! Runs one seed: a cluster under random faults, then healing, then the check of liveness, which is that the healed
+//! cluster recovers. A step is one delivered message, fired timer or fault.
 
 use scenario::checking::violation_at_step;
 use scenario::language::error::StoryError;
@@ -18,7 +19,7 @@ const MAX_STEPS: u64 = 800_000;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FuzzResult {
     pub steps: u64,
-    /// The digest of all state at the end.
+    /// A hash of all state at the end.
     pub digest: u64,
     /// How much of the run the invariants applied to.
     pub coverage: Coverage,
@@ -28,7 +29,7 @@ pub struct FuzzResult {
 /// A violated invariant, or a cluster that did not recover.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
-    /// The position after the step that caused it.
+    /// The number of steps up to and including the one that caused it.
     pub position: Position,
     /// The number of the invariant, such as `I-12`, or `liveness`.
     pub code: &'static str,
@@ -58,6 +59,8 @@ pub fn fuzz(seed: u64, options: &FuzzOptions) -> FuzzResult {
     }
 }
 
+/// Runs fault plans (short random sequences of faults) until the time or the steps are used up, and then heals the
+/// cluster. A violated invariant ends the run without healing. The error says that the cluster did not settle.
 fn run_faults_and_heal(seed: u64, options: &FuzzOptions) -> (FuzzRun, Result<(), StoryError>) {
     let mut run = setup::start(seed, options, FAULT_PLANS.len());
     while run.now() < options.length && run.world().cluster.steps < MAX_STEPS && run.violations().is_empty() {

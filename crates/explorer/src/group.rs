@@ -2,6 +2,9 @@
 //!
 //! Three members read `t` and `jobs`, and commit whenever a fault plan produces. `__consumer_offsets` usually has the
 //! same replicas as `t-0`, so that a fault plan aimed at that partition also hits the coordinator.
+//!
+//! A fault plan is a short random sequence of faults, and `run.execute` runs one story line. A value that is repeated
+//! in a list for `pick` is drawn more often.
 
 use replication::base::coordinator::OFFSETS_TOPIC;
 use replication::base::id::NodeId;
@@ -30,6 +33,7 @@ pub(crate) fn settings(run: &mut FuzzRun) -> String {
 
 /// Adds the topics and the members.
 pub(crate) fn set_up(run: &mut FuzzRun) {
+    // The replicas of `t-0`.
     let shared = Vec::from_iter(run.state_of(0).record.replicas.iter().map(|id| id.0.to_string())).join(",");
     let (replicas, min_isr) = (run.random.pick(&[&*shared, &shared, "3,1,2"]), run.random.pick(&[1, 2, 2]));
     run.execute(format!("topic {OFFSETS_TOPIC} assignment={replicas} min.insync.replicas={min_isr}"));
@@ -105,12 +109,13 @@ pub(crate) fn elect_leaders(run: &mut FuzzRun) {
 
 /// Makes every member of a healed cluster run, poll and subscribe again.
 pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
-    // If the coordinator's log mixes records from before and after a loss, two members can be assigned the same partition, and
-    // one waits for ever. Restarted members get new ids, which ends that.
+    // If the coordinator's log mixes records from before and after a loss, two members can be assigned the same
+    // partition, and one waits for ever. Restarted members get new ids, which ends that. `truth` is the simulation's
+    // own account of what happened to each partition.
     let World { cluster, truth, .. } = run.world();
     let mixes_histories =
         |tracked: &PartitionTruth| tracked.gaps.logs_may_differ() || tracked.reused_below > Offset::ZERO;
-    if cluster.group_partition(GROUP).is_some_and(|log| mixes_histories(&truth.partitions[&log])) {
+    if cluster.group_partition(GROUP).is_some_and(|id| mixes_histories(&truth.partitions[&id])) {
         for name in MEMBERS {
             if state_of(run, name) != "down" {
                 run.execute(format!("crash {name}"));
@@ -130,9 +135,13 @@ pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     // A run without a group has nothing to check.
     cluster.client_named(MEMBERS[0])?;
-    let log = cluster.group_partition(GROUP)?;
+    let offsets_partition = cluster.group_partition(GROUP)?;
     // A group cannot recover if a loss of records has left its partition of `__consumer_offsets` without a leader.
-    if (is_exempt(world, log) || has_uncovered_loss(world, log)) && cluster.acting_leader(log).is_none() {
+    // A partition is exempt while the guarantee of acks=all is suspended, and a loss is uncovered if disks lost more
+    // than that guarantee allows for.
+    if (is_exempt(world, offsets_partition) || has_uncovered_loss(world, offsets_partition))
+        && cluster.acting_leader(offsets_partition).is_none()
+    {
         return None;
     }
     let assigned_partitions =

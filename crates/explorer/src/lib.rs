@@ -8,8 +8,8 @@
 //! and elections close together. So a run consists of *fault plans*, short sequences of that kind, and each seed
 //! weights them differently.
 //!
-//! Modules use only those before them: `random`, `options`, `run`, the features (`capacity`, `group`, `quorum`, `txn`), `actions`,
-//! then `setup`, `faults` and `liveness`, and last `fuzz`.
+//! Modules use only those before them: `random`, `options`, `run`, the features (`capacity`, `group`, `quorum`, `txn`),
+//! `actions`, then `setup`, `faults` and `liveness`, and last `fuzz`.
 
 mod actions;
 mod capacity;

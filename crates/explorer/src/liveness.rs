@@ -4,6 +4,10 @@
 //! replica must be caught up and in the ISR. The story command `settle` checks those. This file adds that no
 //! reassignment hangs and that no partition stays without a leader although it has a candidate. Where Kafka cannot
 //! recover by itself, it first does what an operator would.
+//!
+//! `run.execute` runs one story line. Times are in µs, and the first argument of `wait_until` is a time limit. A
+//! `record` is the controller's metadata about a partition, and `truth` is the simulation's own account of what
+//! happened to it.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -15,7 +19,10 @@ use crate::actions::restart_all;
 use crate::run::{FuzzRun, PartitionState, leaders_without_their_last_epoch};
 use crate::{capacity, group, txn};
 
-/// Heals all faults and waits for the cluster to settle.
+/// Kafka's default interval between checks for preferred leaders, in µs.
+const PREFERRED_LEADER_CHECK_MICROS: u64 = 300_000_000;
+
+/// Heals all faults, does what an operator would where that is needed, and waits for the cluster to settle.
 pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     if run.transactions.is_some() {
         txn::abandon(run);
@@ -32,7 +39,7 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
         }
     }
     // A broker that could not register may still exit by itself, and a stopping one exits once its leaderships have
-    // moved.
+    // moved. So whatever is down is started again in several rounds.
     for wait in [1_000_000, 1_000_000, 20_000_000] {
         run.wait(wait);
         restart_all(run);
@@ -71,7 +78,9 @@ pub(crate) fn repair(run: &mut FuzzRun) -> Result<(), StoryError> {
     // A broker that came back on a new disk is not elected when it is unfenced, but by the next preferred-leader check.
     for picked in run.partition_states() {
         if picked.leader().is_none() && run.disks_lose_records {
-            run.wait_until(300_000_000, |run, world| run.leader_in(world, picked.partition).is_some());
+            run.wait_until(PREFERRED_LEADER_CHECK_MICROS, |run, world| {
+                run.leader_in(world, picked.partition).is_some()
+            });
         }
     }
     // A cancellation is refused while it would leave the ISR empty, so the cancellation above may have failed.
@@ -108,7 +117,7 @@ fn stuck_followers(world: &World, id: TopicPartition) -> Vec<(BrokerId, Offset)>
 }
 
 /// Replaces the disks that only an operator can fix: those of stuck followers whose divergence the leader epochs do not
-/// show (see `Gaps`), and those of leaders that keep their followers truncating.
+/// show (`Gaps` tracks when Kafka allows that), and those of leaders that keep their followers truncating.
 fn replace_diverged_copies(run: &mut FuzzRun) {
     let world = run.world();
     let mut stuck = leaders_without_their_last_epoch(world);
@@ -123,8 +132,8 @@ fn replace_diverged_copies(run: &mut FuzzRun) {
     }
 }
 
-/// Deleted records that a crash brought back have lost their epochs, so a leader cannot tell that a follower diverges among
-/// them. If such a follower is stuck, an operator deletes the records again and restarts the follower.
+/// Deleted records that a crash brought back have lost their epochs, so a leader cannot tell that a follower diverges
+/// among them. If such a follower is stuck, an operator deletes the records again and restarts the follower.
 fn free_stuck_followers(run: &mut FuzzRun, state: &PartitionState) {
     let (Some(leader), Some(id)) = (state.leader(), run.world().cluster.partition_named("t", state.partition as i32))
     else {

@@ -1,6 +1,6 @@
 //! Rules to switch off, to prove that the fuzzer notices their absence.
 
-/// A safety rule of Kafka to switch off.
+/// One or more safety rules of Kafka to switch off together.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mutation {
     /// The names of the rules. There are several where a newer rule makes up for the lack of an older one.

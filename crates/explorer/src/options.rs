@@ -1,12 +1,12 @@
-//! The options that are the same for every seed.
+//! The fuzzer's options, which are the same for every seed.
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FuzzOptions {
     /// Model time, in µs, after which all faults are healed.
     pub length: u64,
-    /// Rules that are switched off from the beginning.
+    /// Safety rules of Kafka that are switched off from the beginning, to prove that the fuzzer notices.
     pub without: Vec<&'static str>,
-    /// Voters of a controller quorum; `None` for the single controller.
+    /// The number of voters in a controller quorum; `None` for the single controller.
     pub controllers: Option<u64>,
     /// Whether transactional producers take part.
     pub transactions: bool,

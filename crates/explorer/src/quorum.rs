@@ -1,4 +1,6 @@
 //! The controller quorum of a fuzz run: its settings, and restarting its controllers.
+//!
+//! `run.execute` runs one story line. A value that is repeated in a list for `pick` is drawn more often.
 
 use replication::base::id::{ControllerId, NodeId};
 use scenario::facts::state;
@@ -14,6 +16,7 @@ pub(crate) fn settings(run: &mut FuzzRun, controllers: u64) -> String {
         QuorumKind::Reconfigured,
         QuorumKind::LosingDisks,
     ]) {
+        // A kind that this cluster is too small for falls back to static voters.
         QuorumKind::Combined if controllers > run.brokers().len() as u64 => QuorumKind::Static,
         QuorumKind::Reconfigured | QuorumKind::LosingDisks if controllers < 3 => QuorumKind::Static,
         kind => kind,

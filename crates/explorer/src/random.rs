@@ -20,6 +20,7 @@ impl Random {
     /// A number in `min..=max`.
     pub fn between(&mut self, min: u64, max: u64) -> u64 {
         self.draws += 1;
+        // `draw` hashes the seed and a key, so each new count of draws gives a new number.
         draw(self.seed, &("fuzz", self.draws), min, max)
     }
 

@@ -1,5 +1,6 @@
-//! A fuzz run in progress: it executes story lines one by one, and answers the queries from which fault plans choose
-//! the next line.
+//! A fuzz run in progress: it executes story lines one by one, and answers the queries from which fault plans (short
+//! random sequences of faults) choose the next line. A `World` is the whole state of the simulation, and a step is one
+//! delivered message, fired timer or fault.
 
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::base::set::Set;
@@ -25,7 +26,9 @@ const SPINNING_STEPS: u64 = 3_000;
 pub(crate) struct FuzzRun {
     pub random: Random,
     runner: Runner,
+    /// The names that the lines so far have declared, which the parser needs.
     declared: Declarations,
+    /// The story lines executed so far.
     lines: Vec<String>,
     /// How often this seed picks each fault plan.
     pub weights: Vec<u64>,
@@ -38,16 +41,18 @@ pub(crate) struct FuzzRun {
     pub request_timeout: u64,
     /// The producer id expiration in µs, if it is shorter than a run.
     pub producer_id_expiration: Option<u64>,
+    /// The number of partitions of the topic `t`.
     pub partitions: u64,
+    /// The number of brokers, whose ids start at 1.
     pub brokers: u64,
-    /// How many keys have been used.
+    /// How many numbered record keys have been used, which is the number of the next.
     pub sent: u64,
     /// The names of the consumers other than the one named `reader`, which every run has.
     pub consumers: Vec<&'static str>,
     pub quorum: Option<QuorumKind>,
     pub transactions: Option<TxnKind>,
     pub group: Option<Protocols>,
-    /// As `FuzzOptions::capacity`.
+    /// Whether the run has large records, limited rates and disks, retention, throttles and racks.
     pub capacity: bool,
     /// The controller that was active when the current fault plan began.
     pub controller: ControllerId,
@@ -56,7 +61,9 @@ pub(crate) struct FuzzRun {
 /// What kind of quorum a seed has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum QuorumKind {
+    /// A fixed set of voters, each in a process of its own.
     Static,
+    /// A fixed set of voters, each in the process of a broker.
     Combined,
     /// Dynamic voters (`kraft.version=1`); controller c1 leaves the voters and joins them again at any moment.
     Reconfigured,
@@ -86,6 +93,7 @@ pub(crate) enum Protocols {
 #[derive(Clone, Debug)]
 pub(crate) struct PartitionState {
     pub partition: u64,
+    /// The controller's metadata: replicas, leader, ISR and ELR.
     pub record: PartitionRegistration,
 }
 
@@ -131,7 +139,7 @@ impl FuzzRun {
     pub fn try_execute(&mut self, text: String) -> Result<(), StoryError> {
         let line = line(self.lines.len() as u32 + 1, &text, &mut self.declared)?.expect("it is not empty");
         self.lines.push(text);
-        self.runner.line(&line, false)
+        self.runner.line(&line, /* is_user_action */ false)
     }
 
     /// Executes a line that must succeed. A failure is a bug in the fault plan.
@@ -147,7 +155,7 @@ impl FuzzRun {
 
     /// Lets time pass. A consumer that is ahead of its broker's high watermark fetches in a tight loop until that
     /// moves, as in Kafka (DelayedFetch.tryComplete). That would use up the run's steps, so its connection is slowed
-    /// down.
+    /// down. So are the connections of a leader that keeps its followers truncating.
     pub fn wait(&mut self, micros: u64) {
         let mut left = micros.max(1);
         while left > 0 {
@@ -184,7 +192,7 @@ impl FuzzRun {
         self.wait(micros);
     }
 
-    /// Runs for a random time, between a message's latency and a session time-out.
+    /// Runs for a random time: usually up to three seconds, and sometimes past the session time-out or the lag limit.
     pub fn wait_random(&mut self) {
         let (session, lag) = (self.session_timeout, self.lag_timeout);
         let (min, max) = match self.random.weighted_index(&[4, 4, 3, 2, 1]) {
@@ -229,7 +237,8 @@ impl FuzzRun {
         scenario::facts::state(&self.world().cluster, NodeId::Broker(broker)) == "down"
     }
 
-    /// Whether its metadata from the controller is being held.
+    /// Whether a metadata response from the controller to this broker is waiting on a link that a `hold` line has
+    /// blocked.
     pub fn has_held_metadata(&self, broker: BrokerId) -> bool {
         let links = self.world().cluster.network.links();
         let mut metadata_links = links.filter(|link| {
@@ -300,8 +309,8 @@ impl FuzzRun {
 /// The leaders whose epoch cache lacks the epoch of their last batch.
 ///
 /// A replica that has lost its tail twice can lack the cache entry for the epoch of its last batch
-/// (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries). While it leads and appends nothing, its followers copy that epoch and
-/// are told to truncate it, without a pause.
+/// (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries). While it leads and appends nothing, its followers copy that
+/// epoch and are told to truncate it, over and over without a pause.
 pub(crate) fn leaders_without_their_last_epoch(world: &World) -> Set<BrokerId> {
     let cluster = &world.cluster;
     let leaders = cluster.partitions().into_iter().filter_map(|id| {

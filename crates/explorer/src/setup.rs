@@ -1,12 +1,15 @@
 //! Draws the cluster, the topic `t` and the clients of a fuzz run from its seed.
+//!
+//! `run.execute` runs one story line. `chance` takes a percentage, and a value that is repeated in a list for `pick` is
+//! drawn more often.
 
 use crate::options::FuzzOptions;
 use crate::random::Random;
 use crate::run::{FuzzRun, TxnKind};
 use crate::{capacity, group, quorum, txn};
 
-/// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each of the
-/// `fault_plans`.
+/// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each fault plan (a short
+/// random sequence of faults). `fault_plans` is their number.
 pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> FuzzRun {
     let mut random = Random::new(seed);
     let brokers = random.pick(&[3, 3, 3, 4, 4, 5]);
@@ -62,6 +65,7 @@ pub(crate) fn start(seed: u64, options: &FuzzOptions, fault_plans: usize) -> Fuz
     run
 }
 
+/// Runs the `cluster` line. `settings` is appended to it, and is empty or begins with a space.
 fn add_cluster(run: &mut FuzzRun, lag_ms: u64, session_ms: u64, settings: &str) {
     let (brokers, seed) = (run.brokers, run.random.seed());
     let elr = run.random.pick(&[1, 1, 0]);

@@ -1,9 +1,14 @@
 //! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
 //! healed. `highwater fuzz` runs more.
+//!
+//! A test that says "needs each of its rules" switches Kafka's safety rules off one by one (the mutations), and expects
+//! the fuzzer to find a violation of the matching invariant. Their codes, such as `Q-01`, are listed in
+//! `docs/invariants.md`. `length` is in µs.
 
 use explorer::{FuzzOptions, GROUP_MUTATIONS, MUTATIONS, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
-/// Runs `seed_count` seeds from `first_seed` on. Each test takes one range, so that the test runner's threads share the work.
+/// Runs `seed_count` seeds from `first_seed` on. Each test takes one range, so that the test runner's threads share the
+/// work.
 fn assert_no_failure(first_seed: u64, seed_count: u64) {
     let (mut total, mut exempt) = (0, 0);
     for seed in first_seed..first_seed + seed_count {
@@ -13,7 +18,8 @@ fn assert_no_failure(first_seed: u64, seed_count: u64) {
         }
         (total, exempt) = (total + outcome.coverage.total, exempt + outcome.coverage.exempt);
     }
-    // A clean run proves little if partitions were exempt from the invariants, so that must be under 4 % of the time.
+    // A clean run proves little if partitions were exempt from the invariants, as they are after an unclean election,
+    // for example. So that must be under 4 % of the time.
     assert!(exempt * 25 < total, "{exempt} of {total} µs of partition time were exempt");
 }
 

@@ -2,7 +2,8 @@
 //!
 //! A story's `produce` leaves it to the client which broker to ask and how often. An act is a single request to a
 //! single broker, so it means the same on both sides. Partitions are written `orders.placed-0`. Nodes are numbers, and
-//! controllers start at 100. A recording is the file of what a real Kafka cluster did in a story.
+//! controllers start at 100. A field `to` is the broker that gets the request. A recording is the file of what a real
+//! Kafka cluster did in a story. The lab is the program that makes it, and its proxy sits between Kafka's processes.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -75,7 +76,7 @@ pub enum Act {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         offset: Option<i64>,
     },
-    /// `at` is a timestamp, or -1 for the latest offset and -2 for the earliest.
+    /// `at` is a timestamp, or -1 for the latest offset, -2 for the earliest, and -3 for that of the largest timestamp.
     ListOffsets {
         partition: String,
         to: i32,
@@ -200,15 +201,15 @@ pub enum Act {
     Line {
         text: String,
     },
-    /// Runs one of Kafka's tools with the command line that the console shows.
+    /// Runs one of Kafka's tools with the command line that the page's console shows.
     Tool(Tool),
     Describe {
         topic: String,
     },
 }
 
-/// A run of one of Kafka's tools. `Line` covers every tool that the story language has; the other forms also take arguments
-/// that the language would refuse, such as a topic that does not exist.
+/// A run of one of Kafka's tools. `Line` covers every tool that the story language has; the other forms also take
+/// arguments that the language would refuse, such as a topic that does not exist.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "tool", rename_all = "snake_case")]
 pub enum Tool {

@@ -2,7 +2,8 @@
 //! acts with their results, waits, and snapshots of the cluster.
 //!
 //! Fields that depend on timing or chance are excluded. `exclusion` lists their kinds, and each exclusion is counted.
-//! Throughout, `kafka` is the value from the first recording and `ours` the value from the second.
+//! Throughout, `kafka` is the value from the first recording and `ours` the value from the second. An `n` in a
+//! recording numbers its acts and waits.
 
 mod quorum;
 mod timing;
@@ -86,10 +87,11 @@ impl Comparison {
     }
 }
 
-/// Replays a recording on the engine and compares the two. Tests switch a rule off to prove that the comparison can
-/// fail.
+/// Replays a recording on the engine and compares the two. Tests switch the safety rule `without` off, to prove that
+/// the comparison can fail.
 pub fn with_engine(kafka: &Recording, without: Option<Rule>) -> Result<Comparison, Unsupported> {
     if pauses_a_process(kafka) {
+        // Nothing is compared in such a story, so the second argument does not matter.
         return Ok(compare(kafka, kafka));
     }
     Ok(compare(kafka, &replay(kafka, without)?))
@@ -163,6 +165,7 @@ struct Comparer {
     proposed: [BTreeMap<String, Value>; 2],
     /// The act, wait or snapshot that is being compared, as `Difference::point` names it.
     point: String,
+    /// The story line of `point`.
     line: u32,
     is_first_snapshot: bool,
     /// The quorum's epoch at the previous snapshot.
@@ -259,16 +262,15 @@ impl Comparer {
         };
         self.counted_field("tool: command", "command", &masked(command), &masked(our_command));
         self.counted_field("tool: exit status", "exit status", &kafka["exit"], &ours["exit"]);
-        let [kafka, ours] = [kafka, ours].map(|result| {
+        // For each side: its normalised lines, and what was left out of them.
+        let [(mut kafka, left_out), (mut ours, _)] = [kafka, ours].map(|result| {
             let lines = result["printed"].as_array().into_iter().flatten();
             let lines: Vec<String> = lines.filter_map(|line| Some(line.as_str()?.to_string())).collect();
             comparable(command, &lines)
         });
-        // Each side is now a pair: its normalised lines, and what was left out of them.
-        for kind in kafka.1 {
+        for kind in left_out {
             self.exclude(kind);
         }
-        let (mut kafka, mut ours) = (kafka.0, ours.0);
         if kafka != ours && (as_broker_timeout(&kafka) == ours || as_broker_timeout(&ours) == kafka) {
             self.exclude(Exclusion::WhoTimedOut);
             (kafka, ours) = (as_broker_timeout(&kafka), as_broker_timeout(&ours));
@@ -278,7 +280,8 @@ impl Comparer {
         }
     }
 
-    /// Compares the request and response of a Fetch that was stepped through a held link.
+    /// Compares the request and response of a Fetch that was let through, on its own, on a link that queues its
+    /// messages.
     fn step(&mut self, partition: &str, kafka: &Value, ours: &Value) {
         let label = |name: &str| format!("{partition} {name}");
         self.counted_field("step: request", &label("request"), &kafka["req"], &ours["req"]);
@@ -333,12 +336,12 @@ impl Comparer {
             let kept = without_second_fencing(changes, &mut self.fenced[side]);
             (changes.len() - kept.len(), with_sorted_sets(kept))
         });
-        for _ in 0..changes[0].0 {
+        let [(repeated_on_kafka, mut records), (_, mut our_records)] = changes;
+        for _ in 0..repeated_on_kafka {
             self.exclude(Exclusion::SecondFencing);
         }
         // Brokers register in any order at start-up, so the first snapshot compares only the records of partitions.
         let is_first_snapshot = std::mem::take(&mut self.is_first_snapshot);
-        let [(_, mut records), (_, mut our_records)] = changes;
         if kafka.quorum.is_some() && !is_first_snapshot && records.len() != our_records.len() {
             self.exclude(Exclusion::FencingOvertaken);
             drop_fencing_before_registration(&mut records);
@@ -368,7 +371,8 @@ impl Comparer {
         }
     }
 
-    /// Compares record by record if the counts match, else as whole lists.
+    /// Compares two lists of metadata records or AlterPartition proposals: one by one if the counts match, else as
+    /// whole lists.
     fn records(&mut self, category: &str, partition: &str, mut kafka: Vec<Value>, mut ours: Vec<Value>) {
         for _ in 0..without_order_of_joining(&mut kafka, &mut ours) {
             self.exclude(Exclusion::OrderOfJoining);
@@ -382,6 +386,8 @@ impl Comparer {
         }
     }
 
+    /// Compares a partition's metadata and each of its replicas. `is_unsettled`: the logs were still growing, so of
+    /// their content only the end offsets are compared, within a tolerance.
     fn partition(&mut self, name: &str, kafka: &Partition, ours: &Partition, is_unsettled: bool) {
         let numbers = [
             ("leader", kafka.leader, ours.leader),
@@ -436,6 +442,7 @@ impl Comparer {
             self.counted_field("log end offset", &label("log end offset"), &json!(kafka.leo), &json!(ours.leo));
             self.counted_field("leader epochs", &label("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
             self.exclude(Exclusion::HighWatermarkCheckpoint);
+            // Otherwise the broker was down, or answered with an error.
             if kafka.hw.is_number() {
                 self.counted_field("high watermark", &label("high watermark"), &kafka.hw, &ours.hw);
             }
@@ -455,7 +462,8 @@ fn joining_below_min_isr(snapshot: &Snapshot) -> impl Iterator<Item = String> {
     joining.map(|(name, _)| name.clone())
 }
 
-/// Whether one Produce failed with a storage error, and the other lost its connection.
+/// Whether one Produce failed with a storage error, and the other lost its connection. A broker with a full disk may
+/// halt before or after it answers.
 fn is_halt_race(kafka: &Value, ours: &Value) -> bool {
     let errors = [kafka, ours].map(|result| result["error"].as_str());
     errors.contains(&Some("KAFKA_STORAGE_ERROR")) && errors.contains(&Some("DISCONNECTED"))

@@ -1,8 +1,8 @@
 //! Renders the conformance page: what was compared with a real Kafka in each story, what was not, and why.
 //!
-//! The page is generated from the recordings alone (the files of what a real Kafka did in each story).
-//! A test checks that `web/conformance.html` and the README's summary
-//! line are up to date. The page is self-contained: it has no script and loads no other file.
+//! The page is generated from the recordings alone (the files of what a real Kafka did in each story). A test checks
+//! that `web/conformance.html` and the README's summary line are up to date. The page is self-contained: it has no
+//! script and loads no other file.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -40,6 +40,7 @@ impl StoryResult {
         self.fields() - differ as u32
     }
 
+    /// How a second recording of the story, made on a busy machine, compared with the first.
     fn second_run(&self) -> Option<&SecondRun> {
         match self.recording.lines.last() {
             Some(Line::End(end)) => end.again_under_load.as_ref(),
@@ -92,6 +93,7 @@ pub fn page(results: &[StoryResult]) -> String {
     html
 }
 
+/// One story's row of the table.
 fn row(result: &StoryResult) -> String {
     let header = &result.recording.header;
     let cluster = format!(
@@ -121,6 +123,7 @@ fn row(result: &StoryResult) -> String {
             ("–".into(), "–".into())
         }
     };
+    // A CSS class that marks the number of agreeing fields.
     let differs = if fields == agree { "" } else { " differs" };
     let _ = writeln!(
         row,
@@ -216,6 +219,7 @@ fn left_out(results: &[StoryResult]) -> String {
     html
 }
 
+/// The versions of Kafka on which the stories were recorded.
 fn versions(results: &[StoryResult]) -> String {
     let versions: BTreeSet<&str> = results.iter().map(|result| result.recording.header.kafka.as_str()).collect();
     versions.into_iter().collect::<Vec<_>>().join(" and ")

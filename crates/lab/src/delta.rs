@@ -1,9 +1,10 @@
-//! Delta encoding of snapshots: each stores only what changed since the previous one.
+//! Delta encoding of the snapshots in a recording of real Kafka: each stores only what changed since the previous one.
 //!
-//! An omitted field is unchanged, and a removed replica is null. A changed log is its first `kept` entries followed by
-//! `log`.
+//! An omitted field is unchanged, and a removed replica is null. A changed log is stored as `kept`, the number of
+//! entries that it shares with the previous one, and `log`, the entries after those.
 //!
-//! The JSON maps each partition's name to its fields. The field `on` maps each broker's id to the fields of its replica.
+//! The JSON maps each partition's name to its fields. The field `on` maps each broker's id to the fields of its
+//! replica.
 
 use serde_json::{Map, Value, json};
 

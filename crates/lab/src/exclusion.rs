@@ -1,8 +1,11 @@
-//! The kinds of values that are excluded from a comparison, because they depend on timing or chance or cannot be
-//! observed.
+//! The kinds of values that are excluded when the engine is compared with a recording of real Kafka, because they
+//! depend on timing or chance or cannot be observed.
 //!
 //! Everything else in a recording is compared. Each exclusion is counted, and the conformance page lists the counts
 //! with these texts. A field that differs between two recordings of one story either belongs here or shows a bug.
+//!
+//! In the texts, "the lab" is the program that runs a story on real Kafka and records it, and a held link is one on
+//! which its proxy queues the messages.
 
 use std::fmt;
 

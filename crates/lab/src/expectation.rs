@@ -13,7 +13,7 @@ use crate::exclusion::Exclusion;
 /// One `expect` line.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
 pub struct Expect {
-    /// The number of the last act before this line.
+    /// The number, in the recording, of the last act (an operation on the cluster) before this line.
     pub n: u32,
     /// The story's line.
     pub line: u32,
@@ -77,6 +77,7 @@ impl SkipReason {
 }
 
 impl FactResult {
+    /// The value on Kafka. `None` if the fact was skipped.
     pub fn found(&self) -> Option<&str> {
         match self {
             FactResult::Observed { found, .. } => Some(found),
@@ -94,6 +95,7 @@ impl Expect {
         self.facts.iter().any(|fact| fact.checked.failed())
     }
 
+    /// Whether at least one of its facts was checked on Kafka.
     pub fn is_checked(&self) -> bool {
         self.facts.iter().any(|fact| fact.checked.found().is_some())
     }
@@ -119,6 +121,7 @@ impl fmt::Display for Expect {
             (true, false) => {}
             (false, _) => write!(f, "fails: {}", failed.join(", "))?,
         }
+        // Each reason for skipping, with the names of the facts that it applies to.
         let mut reasons: Vec<(&str, Vec<&str>)> = Vec::new();
         for fact in &self.facts {
             if let FactResult::Skipped { not_checked, why } = &fact.checked {
@@ -137,6 +140,7 @@ impl fmt::Display for Expect {
     }
 }
 
+/// Such as "leader is 3". `None` unless the fact is false on Kafka.
 fn describe_failure(fact: &Fact) -> Option<String> {
     match &fact.checked {
         FactResult::Observed { holds: false, found, engine } => {

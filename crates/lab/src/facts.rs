@@ -33,6 +33,7 @@ pub fn is_transient(name: &str, value: &str) -> bool {
 pub fn is_busy(facts: &Facts) -> bool {
     facts.values().any(|facts| {
         let count = |name: &str| facts.get(name).and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
+        // A producer is also busy while some of its records have no result.
         facts.iter().any(|(name, value)| is_transient(name, value))
             || count("sent") > count("acknowledged") + count("failed")
     })

@@ -24,10 +24,12 @@ pub fn transaction_value(state: &str, producer_epoch: i16, mut partitions: Vec<S
 /// Normalises a transaction log. Two partitions may be added in either order, so an `Ongoing` record that is followed
 /// by another keeps only the number of its partitions.
 pub fn without_order_of_adding(log: &[Entry]) -> Vec<Entry> {
-    let ongoing_value = |entry: &Entry| entry.3.clone().filter(|value| value.starts_with("Ongoing "));
+    // An entry is (offset, epoch, key, value).
+    let ongoing_value = |(_, _, _, value): &Entry| value.clone().filter(|value| value.starts_with("Ongoing "));
     let value_with_count = |at: usize| {
-        // An entry is (offset, epoch, key, value). Go on only if the next record with this key is `Ongoing` too.
-        ongoing_value(log[at + 1..].iter().find(|next| next.2 == log[at].2)?)?;
+        let (_, _, key, _) = &log[at];
+        // Go on only if the next record with this key is `Ongoing` too.
+        ongoing_value(log[at + 1..].iter().find(|(_, _, next_key, _)| next_key == key)?)?;
         let value = ongoing_value(&log[at])?;
         let (head, partitions) = value.rsplit_once('=')?;
         Some(format!("{head}={}", partitions.split(',').count()))
@@ -36,8 +38,8 @@ pub fn without_order_of_adding(log: &[Entry]) -> Vec<Entry> {
     entries.map(|(at, (offset, epoch, key, value))| (offset, epoch, key, value_with_count(at).or(value))).collect()
 }
 
-/// The offsets committed for each key in order, and under `markers` the ends of transactions. Repeats are dropped, because
-/// automatic commits write the same offset again at every interval.
+/// The offsets committed for each key in order, and under `markers` the ends of transactions. Repeats are dropped,
+/// because automatic commits write the same offset again at every interval.
 pub fn commits(log: &[Entry]) -> BTreeMap<&str, Vec<&str>> {
     let mut commits: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (_, _, key, value) in log {
@@ -64,6 +66,7 @@ pub fn without_idle_changes(partitions: &BTreeMap<String, Partition>) -> BTreeMa
             replica.hw_checkpoint = None;
             if name.starts_with(OFFSETS_TOPIC) {
                 let distinct = commits(&replica.log).values().flatten().count();
+                // The number of distinct commits stands in for the log end offset, so that a new commit still shows.
                 (replica.leo, replica.hw, replica.log) = (distinct as i64, Value::Null, Vec::new());
             }
         }

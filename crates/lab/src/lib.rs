@@ -1,9 +1,9 @@
 //! Compares the engine with recordings of a real Apache Kafka cluster. It only reads files; the crate `real_kafka` runs
 //! the cluster.
 //!
-//! `recording` is the format; `act` and `tool` are what can be done to either side; `replay` runs a recording on the
-//! engine; `compare` finds the differences; `expectation` holds the results of `expect` lines; `conformance` renders the
-//! page.
+//! A recording is the file of what that cluster did in one story. `recording` is its format; `act` and `tool` are what
+//! can be done to either side; `replay` runs a recording on the engine; `compare` finds the differences; `expectation`
+//! holds the results of `expect` lines; `conformance` renders the web page that reports the comparison.
 
 pub mod act;
 mod by_node;

@@ -1,7 +1,7 @@
 //! The state of a controller quorum, as stored in a recording of a story on real Kafka.
 //!
-//! An idle leader appends two no-op records a second, so offsets mean nothing here. A log is described by the records in it
-//! that change a broker or a partition.
+//! An idle leader appends two no-op records a second, so offsets mean nothing here. A log is described by the records
+//! in it that change a broker or a partition.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::by_node::by_node;
 
-/// A recording's header has this property if the story has a quorum. Its value is 0 for static voters, 1 for dynamic ones.
+/// A recording's header has this property if the story has a quorum. Its value is 0 for static voters, 1 for dynamic
+/// ones.
 pub const KRAFT_VERSION: &str = "kraft.version";
 /// The property that marks combined nodes: controller 100 runs in the process of broker 1, and so on.
 pub const PROCESS_ROLES: &str = "process.roles";
@@ -28,6 +29,7 @@ pub struct Quorum {
     pub on: BTreeMap<i32, Controller>,
 }
 
+/// The state of one controller. A change is a metadata record about a broker or a partition.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct Controller {
     /// `up`, `down` or `paused`.

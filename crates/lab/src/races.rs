@@ -1,4 +1,4 @@
-//! Distinguishes a bug in the engine from a race.
+//! Tells whether a difference between the engine and a recording of real Kafka is a bug in the engine or a race.
 //!
 //! A difference counts as a bug only if it appears again when Kafka runs a second time, and when the engine runs with
 //! other latencies. Otherwise the story has more than one outcome.
@@ -12,7 +12,7 @@ const OTHER_SEEDS: [u64; 4] = [101, 201, 301, 401];
 
 /// Replays the recording of a real Kafka once for each of `OTHER_SEEDS`, and compares each replay with it.
 pub fn with_other_latencies(kafka: &Recording) -> Vec<Comparison> {
-    let replays = OTHER_SEEDS.iter().filter_map(|seed| replay_from_seed(kafka, None, *seed).ok());
+    let replays = OTHER_SEEDS.iter().filter_map(|seed| replay_from_seed(kafka, /* without */ None, *seed).ok());
     replays.map(|ours| compare(kafka, &ours)).collect()
 }
 

@@ -1,19 +1,22 @@
 //! Normalises metadata records and AlterPartition requests for comparison. It removes what depends on timing: repeats
 //! that change nothing, and the order in which two brokers did the same thing.
 //!
-//! Both are JSON objects, as a snapshot stores them:
+//! `kafka` is the real cluster's side and `ours` the engine's. Records and requests are JSON objects, as a snapshot
+//! stores them:
 //!
-//! - A *change* is a metadata record, and `rec` is its type. A broker's record has `broker`, and `fenced` if it sets that
-//!   flag. A partition's record has `partition`, the lists that it sets (such as `isr`), and under the key `->` the
-//!   resulting `[leader, leader epoch, partition epoch]`.
-//! - A *proposal* is one partition of an AlterPartition request. It has `broker`, `partition`, `leader_epoch` and `new_isr`.
+//! - A *change* is a metadata record, and `rec` is its type. A broker's record has `broker`, and `fenced` if it sets
+//!   that flag. A partition's record has `partition`, the lists that it sets (such as `isr`), and under the key `->`
+//!   the resulting `[leader, leader epoch, partition epoch]`.
+//! - A *proposal* is one partition of an AlterPartition request. It has `broker`, `partition`, `leader_epoch` and
+//!   `new_isr`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
 /// Drops repeated fencings and registrations. A fenced broker is fenced again when its old session ends, and a broker
-/// registers again if the response was late. `fenced` carries each broker's state from one snapshot to the next.
+/// registers again if the response was late. `fenced` carries whether each broker is fenced from one snapshot to the
+/// next.
 pub fn without_second_fencing(changes: &[Value], fenced: &mut BTreeMap<i64, bool>) -> Vec<Value> {
     let mut kept = Vec::new();
     // The brokers whose latest record is their registration.
@@ -44,8 +47,8 @@ pub fn without_second_fencing(changes: &[Value], fenced: &mut BTreeMap<i64, bool
     kept
 }
 
-/// Drops each fencing that is directly followed by that broker's registration. A registration that comes before the controller
-/// has noticed the end of the old session changes the partitions in the same way, but no fencing is written.
+/// Drops each fencing that is directly followed by that broker's registration. A registration that comes before the
+/// controller has noticed the end of the old session changes the partitions in the same way, but no fencing is written.
 /// Source: ClusterControlManager.registerBroker.
 pub fn drop_fencing_before_registration(changes: &mut Vec<Value>) {
     let is_fenced_then_registered = |pair: &[Value]| {

@@ -1,8 +1,9 @@
 //! The format of recordings: what a real Kafka cluster did in a story, as JSON lines. `recordings/README.md` describes
 //! it.
 //!
-//! A header is followed by acts with their results, waits, snapshots of the settled cluster, and the results of
-//! `expect` lines. A snapshot is stored as its difference from the previous one (see `delta`).
+//! A header is followed by acts (operations on the cluster) with their results, waits, snapshots of the settled
+//! cluster, and the results of `expect` lines. A snapshot is stored as its difference from the previous one (see
+//! `delta`).
 
 use std::collections::BTreeMap;
 
@@ -20,11 +21,11 @@ use crate::quorum::Quorum;
 pub const FORMAT: u32 = 3;
 /// How long the real cluster and the engine are given for `WaitCondition::Reassigned`.
 pub const REASSIGNMENT_TIMEOUT_MS: u32 = 180_000;
-/// The property that a story with retention settings has in its header.
+/// The property that a recording has in its header if its story has retention settings.
 pub const RETENTION_CHECK_INTERVAL: &str = "log.retention.check.interval.ms";
 
-/// One JSON line of a recording. In all of them, `n` is the number of the latest act or wait, `line` the story's line, and
-/// `ms` the wall time since the recording began.
+/// One JSON line of a recording. In all of them, `n` is the number of the latest act or wait, `line` the story's line,
+/// and `ms` the wall time since the recording began.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "lowercase")]
 pub enum Line {
@@ -41,7 +42,9 @@ pub enum Line {
 pub struct Header {
     pub format: u32,
     pub story: String,
+    /// What the story is about.
     pub summary: String,
+    /// Kafka's version.
     pub kafka: String,
     pub metadata_version: String,
     /// The day it was recorded, such as 2026-11-30.
@@ -51,7 +54,7 @@ pub struct Header {
     /// The rack of each broker.
     #[serde(deserialize_with = "by_node")]
     pub racks: BTreeMap<i32, String>,
-    /// Story lines that were skipped, such as those that switch a rule off.
+    /// Story lines that were skipped, such as those that switch a safety rule off, which only the engine can.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<String>,
     /// The properties of every node, without addresses and paths.
@@ -122,7 +125,7 @@ pub enum WaitCondition {
         subject: String,
         facts: BTreeMap<String, String>,
     },
-    /// A message is queued on a held link.
+    /// A message is queued on a link that an `Act::Hold` has blocked.
     Held {
         link: crate::act::Link,
     },
@@ -164,6 +167,7 @@ pub struct Snapshot {
 /// The controller's record of a partition, and in `on` the state of each replica, by broker.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct Partition {
+    /// -1 if there is none.
     pub leader: i32,
     pub leader_epoch: i32,
     pub partition_epoch: i32,
@@ -179,7 +183,7 @@ pub struct Partition {
     pub on: BTreeMap<i32, Replica>,
 }
 
-/// Offset, epoch, key, value.
+/// One record of a log: its offset, leader epoch, key and value.
 pub type Entry = (i64, i32, Option<String>, Option<String>);
 
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
@@ -197,6 +201,7 @@ pub struct Replica {
     pub epochs: Vec<(i32, i64)>,
 }
 
+/// The last line of a recording.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
 pub struct End {
     pub ms: u64,

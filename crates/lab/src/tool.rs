@@ -1,7 +1,8 @@
-//! Converts between acts and runs of Kafka's command-line tools.
+//! Converts between acts (the operations in a recording of real Kafka) and runs of Kafka's command-line tools.
 //!
 //! Some tools only read. Others send the request of an act, and then both their effect and their output are compared.
-//! On real Kafka, the lab runs exactly the command line that the console shows, with plans and topic lists in files.
+//! The lab, which makes the recordings, runs exactly the command line that the page's console shows, with plans and
+//! topic lists in files.
 
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
@@ -21,7 +22,8 @@ use serde_json::json;
 use crate::act::{Act, Tool};
 
 impl Tool {
-    /// What the tool does, in the engine's types. `partitions` are those created so far, by name.
+    /// What the tool does, in the engine's types. `partitions` are those created so far, by name. `None` if a name or a
+    /// line does not parse, or if an act has no request.
     pub fn invocation<'a>(&self, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
         Some(Invocation::Query(match self {
             Tool::Describe { topic, only, exclude_internal, from } => Printed::Describe(DescribeOptions {
@@ -83,6 +85,7 @@ impl Invocation {
     /// cluster and the topics to be declared.
     fn parse<'a>(line: &str, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
         let mut declared = Declarations::default();
+        // `declare_despite_error` declares a name without a complete, valid line.
         declared.declare_despite_error("cluster");
         for partition in partitions {
             declared.declare_despite_error(&format!("topic {}", named(partition)?.topic));
@@ -195,6 +198,7 @@ pub fn request(act: &Act) -> Option<Request> {
                     placement: match assignment.is_empty() {
                         false => Placement::Assignment(assignment.iter().map(|ids| brokers(ids)).collect()),
                         true => Placement::Automatic {
+                            // -1 asks for the cluster's default.
                             partitions: partitions.unwrap_or(-1),
                             replication_factor: replication_factor.unwrap_or(-1),
                         },

@@ -44,6 +44,7 @@ pub fn prints_tables(command: &str) -> bool {
 /// the width of a column depends on the values that were masked.
 pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> {
     let patterns = PATTERNS.map(|(pattern, kind)| (Regex::new(pattern).expect("a valid pattern"), kind));
+    // For each column of the current table: why it is masked, or `None`.
     let mut columns: Vec<Option<Exclusion>> = Vec::new();
     let mut lines = Vec::new();
     for line in printed {
@@ -86,9 +87,10 @@ pub fn masked(printed: &[String], left_out: &mut Vec<Exclusion>) -> Vec<String> 
     lines
 }
 
-/// Kafka lists the offsets of members with equally many partitions in the order of their random ids. Each member's own rows
-/// keep their order.
+/// Kafka lists the offsets of members with equally many partitions in the order of their random ids. Each member's own
+/// rows keep their order.
 fn sort_by_member(rows: &mut [String], left_out: &mut Vec<Exclusion>) {
+    // The last cell is the client id, or `-` in the rows without a member, which come last.
     let client = |row: &String| row.rsplit(' ').next().map(String::from);
     let rows_with_member = rows.iter().take_while(|row| !row.ends_with(" -")).count();
     if rows[..rows_with_member].iter().any(|row| client(row) != client(&rows[0])) {

@@ -1,5 +1,5 @@
-//! Normalises a tool's output for comparison, by removing what differs between any two clusters. `exclusion` lists the
-//! kinds.
+//! Normalises a tool's output for comparison, by removing what differs between any two clusters. `Exclusion` lists the
+//! kinds of things that are removed.
 
 use similar::{Algorithm, capture_diff_slices};
 
@@ -39,6 +39,7 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<Exclus
             left_out.push(Exclusion::LogFolder);
             line = kept;
         }
+        // The messages about a failed request contain times and counters.
         if line.contains("Call(callName=") || line.contains(" request with correlation id ") {
             left_out.push(Exclusion::WallTime);
             line = without_numbers(&line);
@@ -78,6 +79,7 @@ pub fn has_line(command: &str, printed: &[String], wanted: &str) -> bool {
 }
 
 /// Pairs the lines of two outputs by a diff, so that a line which only one of them has does not shift the rest.
+/// `kafka` is what the real tool printed, and `ours` what the engine's did.
 pub fn aligned<'a>(kafka: &'a [String], ours: &'a [String]) -> Vec<[Option<&'a String>; 2]> {
     let pairs = capture_diff_slices(Algorithm::Myers, kafka, ours).into_iter().flat_map(|change| {
         let (kafka, ours) = (&kafka[change.old_range()], &ours[change.new_range()]);
@@ -116,7 +118,7 @@ fn without_section(line: &str, start: &str, ends: &[char]) -> Option<String> {
     Some(format!("{before}{}", &after[end..]))
 }
 
-/// `"log_dirs":["/lab/n1","any"]` → `"log_dirs":["…","any"]`
+/// Masks quoted absolute paths: `["/lab/n1","any"]` becomes `["…","any"]`. `None` if the line has none.
 fn without_folders(line: &str) -> Option<String> {
     let parts: Vec<String> =
         line.split('"').map(|part| if part.starts_with('/') { "…".into() } else { part.to_string() }).collect();

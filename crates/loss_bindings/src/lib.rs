@@ -1,7 +1,8 @@
 //! Exports the search behind "Can my settings lose a record?" as a separate WebAssembly module. The search needs the
-//! code that plays stories, which the planner's module leaves out so that only those who search download it.
+//! code that plays stories. The planner's module, which answers the other questions about a pasted cluster, leaves that
+//! code out, so that only those who search download it.
 //!
-//! Values cross as JSON text, as in `planner_bindings`.
+//! Values pass between Rust and JavaScript as JSON text, as in `planner_bindings`.
 
 use wasm_bindgen::prelude::*;
 
@@ -12,8 +13,8 @@ pub struct LossSearch(planner::loss::LossSearch);
 
 #[wasm_bindgen]
 impl LossSearch {
-    /// `text` is the pasted text, and `request` the search's options as JSON. An error, here or in `advance`, is thrown in
-    /// JavaScript as a string for the user.
+    /// `text` is the pasted text, and `request` the search's options as JSON. An error, here or in `advance`, is thrown
+    /// in JavaScript as a string for the user.
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, request: &str) -> Result<LossSearch, String> {
         console_error_panic_hook::set_once();

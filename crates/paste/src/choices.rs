@@ -1,4 +1,7 @@
-//! The user's corrections and additions to a paste, or a whole cluster built without one. They override the text.
+//! The user's corrections and additions to a paste (the output of Kafka's tools, pasted into the page), or a whole
+//! cluster built without one. They override the pasted text.
+//!
+//! A "late" replica is one that is out of the ISR although its broker runs. `copies` is a replication factor.
 
 use std::collections::BTreeMap;
 
@@ -22,8 +25,8 @@ pub struct Choices {
     /// Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
     pub ignored_topics: Vec<String>,
     pub controllers: Option<Controllers>,
-    // Rates as typed, such as `100MB/s`, or empty: each broker's network bandwidth, the writes to all topics together (or a list
-    // such as `orders=20MB/s,payments=1MB/s`), and the replication throttle.
+    // Rates as typed, such as `100MB/s`, or empty: each broker's network bandwidth, the writes to all topics together
+    // (or a list such as `orders=20MB/s,payments=1MB/s`), and the replication throttle.
     pub bandwidth: String,
     pub write_rate: String,
     pub throttle: String,

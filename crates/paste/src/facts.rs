@@ -21,11 +21,11 @@ pub struct Facts {
     pub listing: Listing,
     /// Broker settings and cluster-wide defaults. Each has the value from its source with the highest precedence.
     pub settings: Settings,
-    /// Where the settings come from.
+    /// The source of each of `settings`, by its name.
     pub sources: BTreeMap<String, Source>,
     /// Every default of `min.insync.replicas` in the text. Brokers may disagree.
     pub default_min_isr: BTreeMap<Source, BTreeSet<usize>>,
-    /// `acks` and `enable.idempotence`.
+    /// The producer's settings `acks` and `enable.idempotence`.
     pub producer: Settings,
     pub version: Version,
     pub uses_zookeeper: bool,
@@ -36,7 +36,7 @@ pub struct Facts {
     pub hanging: BTreeMap<PartitionName, i64>,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
-    /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
+    /// Partitions that a reassignment plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
     /// The lowest replication throttle among the brokers' settings, in bytes per second.
     pub configured_throttle: Option<u64>,
@@ -61,7 +61,7 @@ pub struct Listing {
     pub has_named_topics: bool,
     /// A command had a filter such as `--under-replicated-partitions`.
     pub is_filtered: bool,
-    /// The text is a story, which defines its whole cluster.
+    /// The text is a story (a scenario of the playground), which defines its whole cluster.
     pub is_story: bool,
     /// The story says that it has only a part of a larger cluster.
     pub is_excerpt: bool,
@@ -120,17 +120,20 @@ pub struct TopicFacts {
     pub settings: Settings,
     /// A header of kafka-topics listed its settings.
     pub has_configs_column: bool,
-    /// From `--under-min-isr-partitions`. Zero if unknown.
+    /// A lower bound for its `min.insync.replicas`, from the ISRs that `--under-min-isr-partitions` lists. Zero if
+    /// unknown.
     pub min_isr_at_least: usize,
     pub marked_for_deletion: bool,
     /// Some partition is listed more than once, in different states.
     pub repeated: bool,
+    /// By partition number.
     pub rows: BTreeMap<i32, Row>,
 }
 
 /// What the text states about one partition.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Row {
+    /// The number of the line in the text that the row comes from.
     pub line: usize,
     /// A tool listed the partition. That is the present state, while log lines describe the past.
     pub listed: bool,
@@ -138,7 +141,7 @@ pub struct Row {
     pub leader: Option<Option<i32>>,
     pub replicas: Option<Vec<i32>>,
     pub isr: Option<Vec<i32>>,
-    /// From a refusal that gives the size of the ISR without its members.
+    /// From a NOT_ENOUGH_REPLICAS message that gives the size of the ISR without its members.
     pub isr_size: Option<usize>,
     /// From a metric that counts the replicas.
     pub replica_count: Option<usize>,
@@ -183,12 +186,13 @@ pub struct Quorum {
 
 /// `controller.quorum.fetch.timeout.ms`. A voter that runs fetches several times within it. Source: QuorumConfig.
 pub(crate) const FETCH_TIMEOUT_MS: i64 = 2_000;
-/// An idle metadata log grows by two records a second, so a voter that lacks this many has missed ten fetch time-outs.
+/// An idle metadata log grows by two records a second, so a voter that lacks this many records has missed ten fetch
+/// time-outs.
 pub(crate) const SILENT_LAG: i64 = 40;
 
 impl Quorum {
-    /// Whether `--status` shows that some voter does not fetch. The time is -1 if that voter has never caught up with
-    /// this leader. Source: MetadataQuorumCommand.handleDescribeStatus.
+    /// Whether `--status` shows that some voter does not fetch; `None` without that output. `max_lag_ms` is -1 if that
+    /// voter has never caught up with this leader. Source: MetadataQuorumCommand.handleDescribeStatus.
     pub(crate) fn has_lagging_voter(&self) -> Option<bool> {
         let lag = self.max_lag?;
         Some(lag > 0 && self.max_lag_ms.map_or(lag >= SILENT_LAG, |ms| !(0..=FETCH_TIMEOUT_MS).contains(&ms)))
@@ -204,10 +208,11 @@ impl Facts {
         self.topics.entry(name.into()).or_default()
     }
 
-    /// Records a broker setting, unless a source of higher precedence has set it.
+    /// Records a broker setting, unless a source of higher precedence has set it. A throttle goes into
+    /// `configured_throttle` instead.
     pub(crate) fn set_default(&mut self, source: Source, name: String, value: String) {
         if name.ends_with(".replication.throttled.rate") {
-            // Kafka's default, the largest long, is above what `rate::parse` accepts.
+            // Kafka's default, the largest long, is above what `rate::parse` accepts, and so counts as no throttle.
             self.configured_throttle = self.configured_throttle.into_iter().chain(crate::rate::parse(&value)).min();
             return;
         }
@@ -225,7 +230,8 @@ impl Facts {
         (self.version, self.uses_zookeeper) = (Version::Before3_7, true);
     }
 
-    /// Merges a row into what is known of the partition. A listing wins over a log line, otherwise the later row wins.
+    /// Merges a row into what is known of the partition. A row that a tool listed wins over one from a log line,
+    /// otherwise the later row wins.
     pub(crate) fn add_row(&mut self, topic: &str, partition: i32, new: Row) {
         let topic = self.topic(topic);
         let Some(old) = topic.rows.remove(&partition) else {
@@ -269,7 +275,8 @@ impl Facts {
 pub(crate) fn distinct(ids: impl IntoIterator<Item = i32>) -> Vec<i32> {
     let mut ids = Vec::from_iter(ids);
     // Nearly every list is short and has no repeats, and then a set is not worth building.
-    if ids.len() > 16 || (1..ids.len()).any(|at| ids[..at].contains(&ids[at])) {
+    const MAX_COMPARED_IN_PAIRS: usize = 16;
+    if ids.len() > MAX_COMPARED_IN_PAIRS || (1..ids.len()).any(|at| ids[..at].contains(&ids[at])) {
         let mut seen = BTreeSet::new();
         ids.retain(|id| seen.insert(*id));
     }

@@ -25,7 +25,7 @@ pub struct Progress {
     pub owner: Owner,
 }
 
-/// `None` where the tool prints a dash.
+/// The offsets in one row of the tool's output. Each is `None` where the tool prints a dash.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Offsets {
     pub committed: Option<i64>,

@@ -1,5 +1,8 @@
 //! A complete cluster built from a pasted text ("the text" below), and the notes that say which parts of it were read
 //! and which were guessed.
+//!
+//! A replica is "late" if it is out of the ISR although its broker runs. A row is a partition's line in the text, and a
+//! header is its topic's. A plan is a reassignment plan.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -29,7 +32,7 @@ pub struct Layout {
     pub has_running_moves: bool,
     pub version: Version,
     pub uses_zookeeper: bool,
-    /// `acks` and `enable.idempotence`.
+    /// The producer's settings `acks` and `enable.idempotence`.
     pub producer: Settings,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
@@ -41,8 +44,11 @@ pub struct Layout {
     pub groups: BTreeMap<String, Group>,
     /// The first offset of each hanging transaction.
     pub hanging: BTreeMap<PartitionName, i64>,
+    /// The address in a pasted command line.
     pub bootstrap_server: Option<String>,
+    /// The file that a pasted command line gives to `--command-config`.
     pub command_config: Option<String>,
+    /// Sorted by kind.
     pub notes: Vec<Note>,
 }
 
@@ -70,13 +76,14 @@ pub enum Scope {
     SomePartitions,
 }
 
-/// A part of the cluster that exists but that the text does not show. With any of these, the planner cannot answer "Yes".
+/// A part of the cluster that exists but that the text does not show. With any of these, the planner cannot answer
+/// "Yes" to a question such as "May I restart this broker?".
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Gap {
     UnreadableRows,
     /// A header counts more partitions than there are rows.
     MissingRows,
-    /// The command had a filter.
+    /// The command had a filter, such as `--under-replicated-partitions`.
     Filtered,
     /// The partitions are an example, made from settings or headers.
     MadeUpTopics,
@@ -133,7 +140,7 @@ pub struct Topic {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Partition {
     pub number: i32,
-    /// Never empty. Includes the leader and the members of the five lists below.
+    /// Never empty. Includes the leader and the members of `isr`, `elr`, `last_known_elr`, `adding` and `removing`.
     pub replicas: Vec<i32>,
     pub leader: Option<i32>,
     pub isr: Vec<i32>,
@@ -240,6 +247,7 @@ impl Layout {
         Vec::from_iter(counts.map(|(n, noun)| count(n, noun))).join(", ")
     }
 
+    /// Adds a note after the others of its kind.
     pub fn note(&mut self, kind: NoteKind, text: impl Into<String>) {
         let place = self.notes.partition_point(|note| note.kind <= kind);
         self.notes.insert(place, Note { kind, text: text.into() });

@@ -1,8 +1,8 @@
 //! Reads the texts that Kafka operators have at hand: tool output, configuration files and log lines.
 //!
 //! `read` collects the [`facts::Facts`] that a text states, and nothing else. `resolve` completes them to a
-//! [`layout::Layout`], a cluster that can be run, and writes a note for every gap it had to fill. This crate does not depend
-//! on the engine.
+//! [`layout::Layout`], a cluster that can be run, and writes a note for every gap it had to fill. This crate does not
+//! depend on the engine.
 
 pub mod choices;
 pub mod facts;

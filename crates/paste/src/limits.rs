@@ -1,9 +1,13 @@
-//! The size limits of a paste. A story has tighter limits, so a story made from a large paste has only a part of its cluster.
+//! The size limits of a paste, which is the text about a cluster that the user pastes. Each constant is a maximum. A
+//! story (a scenario of the playground) has tighter limits, so a story made from a large paste has only a part of its
+//! cluster.
 
 pub const TEXT_BYTES: usize = 64 * 1024 * 1024;
 pub const BROKERS: usize = 256;
+/// Voters of the controller quorum.
 pub const VOTERS: usize = 5;
 pub const TOPICS: usize = 20_000;
+/// Of all topics together.
 pub const PARTITIONS: usize = 200_000;
 /// Source: Topic.MAX_NAME_LENGTH.
 pub const NAME_CHARACTERS: usize = 249;

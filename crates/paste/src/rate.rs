@@ -3,7 +3,8 @@
 /// The highest rate that is read: 1 TB/s.
 pub(crate) const MAX_RATE: u64 = 1_000_000_000_000;
 
-/// Bytes per second, from `10MB/s`, `1.5 GiB/s`, `10 Gbit/s`, `1Gbps`, `1.2E7` or a plain number. Fractions of a byte are dropped.
+/// Bytes per second, from `10MB/s`, `1.5 GiB/s`, `10 Gbit/s`, `1Gbps`, `1.2E7` or a plain number. Fractions of a byte
+/// are dropped. `None` if the text is no rate, or one above `MAX_RATE`.
 pub fn parse(text: &str) -> Option<u64> {
     let text = String::from_iter(text.chars().filter(|c| !c.is_whitespace() && *c != '_'));
     let (number, unit) = text.split_at(text.rfind(|c: char| c.is_ascii_digit())? + 1);
@@ -24,9 +25,11 @@ pub fn parse(text: &str) -> Option<u64> {
 fn bits_per_unit(unit: &str) -> Option<u128> {
     let unit = ["/sec", "/s", "/S"].iter().find_map(|suffix| unit.strip_suffix(suffix)).unwrap_or(unit);
     let lower = unit.to_ascii_lowercase();
-    // The power of the prefix: 1 for kilo up to 4 for tera, and 0 without one. `rest` is what follows the prefix's letter.
+    // The power of the prefix: 1 for kilo up to 4 for tera, and 0 without one. `rest` is what follows the prefix's
+    // letter.
     let power = "kmgt".find(|prefix| lower.starts_with(prefix)).map_or(0, |index| index + 1);
     let rest = &lower[power.min(1)..];
+    // An `i`, as in `MiB`, makes the prefix binary.
     let (base, rest) = rest.strip_prefix('i').map_or((1_000u128, rest), |rest| (1_024, rest));
     let bits = match rest {
         "bit" | "bits" => 1,

@@ -11,7 +11,7 @@ pub fn count(n: impl Display, noun: &str) -> String {
     }
 }
 
-/// "a", "a and b", "a, b, c and 7 more".
+/// "none", "a", "a and b", and so on up to four items. Of five or more it names three: "a, b, c and 7 more".
 pub fn list(items: impl IntoIterator<Item = impl Display>) -> String {
     let mut rest = items.into_iter();
     let items: Vec<String> = rest.by_ref().take(5).map(|item| item.to_string()).collect();
@@ -33,7 +33,7 @@ pub fn agree<'a>(n: usize, singular: &'a str, plural: &'a str) -> &'a str {
     if n == 1 { singular } else { plural }
 }
 
-/// "1,2,3", as Kafka's tools and stories write a list.
+/// "1,2,3", as Kafka's tools and the playground's stories write a list.
 pub fn commas(items: impl IntoIterator<Item = impl Display>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(",")
 }

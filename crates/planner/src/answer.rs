@@ -1,4 +1,7 @@
 //! The questions that can be asked about a cluster, and the structure of an answer.
+//!
+//! The paste is the text about the cluster that the user pasted. A story is a scenario that the playground can play,
+//! and its `begin` line ends the set-up.
 
 use std::fmt;
 

@@ -1,9 +1,9 @@
 //! Answers an operator's questions about a pasted cluster by trying things on copies of it in the engine.
 //!
 //! `model` runs the cluster, once for each plausible interpretation of the paste. `answers` drafts an answer for one
-//! interpretation, using steps from `advice`, and `verdict` combines the drafts. `copying` adds durations and throttles.
-//! The command line ([`report`]) and the page ([`overview`], [`view`]) both get their sentences from [`Planner`].
-//! [`loss`] searches for the faults that lose a record.
+//! interpretation, using steps from `advice`, and `verdict` combines the drafts. `copying` adds durations and
+//! throttles. The command line ([`report`]) and the page ([`overview`], [`view`]) both get their sentences from
+//! [`Planner`]. [`loss`] searches for the faults that lose a record.
 //!
 //! The *paste* is the tool output that the user pasted, and the *layout* is the cluster as read from it.
 //! Throughout the crate, a partition is a `usize`: its index among all partitions of the layout, topic by topic.
@@ -44,12 +44,14 @@ pub struct Planner {
     positions: Vec<(u32, u32)>,
     /// The cluster in the pasted state, for each interpretation. The most likely one comes first.
     interpretations: Vec<(Interpretation, Cluster)>,
-    /// The cluster with a quorum among its brokers, if the text names no controllers. See `verdict`.
+    /// The cluster as it would be if some of its brokers were also the controllers, which is possible if the text names
+    /// none. It is built on first use; see `verdict`.
     combined: OnceCell<Result<Cluster, String>>,
     copying: copying::CopyCache,
 }
 
-/// The story of a pasted text, with what was read and guessed as comments.
+/// The story (a scenario for the playground) that sets up the cluster of a pasted text, with what was read and guessed
+/// as comments.
 pub fn import(text: &str) -> Result<String, String> {
     let layout = read_layout(text, &Choices::default())?;
     let excerpt = story::Excerpt::of(&layout, &[], &[]);
@@ -67,6 +69,7 @@ fn read_layout(text: &str, choices: &Choices) -> Result<Layout, String> {
 }
 
 impl Planner {
+    /// `choices` are the user's corrections to the text. The error is a message for the user.
     pub fn new(text: &str, choices: &Choices) -> Result<Planner, String> {
         let layout = read_layout(text, choices)?;
         let samples = Rc::new(Samples::new(settings::process_configs(&layout)));
@@ -172,6 +175,7 @@ impl Planner {
         .collect()
     }
 
+    /// Whether the layout has all brokers of the target as down.
     fn is_down(&self, target: &Target) -> bool {
         self.members(target).iter().all(|id| self.layout.broker(*id).is_some_and(|broker| broker.down))
     }

@@ -86,6 +86,7 @@ impl Planner {
     pub fn overview(&self) -> Result<Overview, String> {
         let (layout, cluster) = (&self.layout, self.likely());
         let lagging = LaggingReplicas::of(cluster, &cluster.select(&|state| !state.is_healthy()));
+        // By broker, the lagging replicas that can catch up without a start or a repair.
         let late = lagging.retain(|id, index| cluster.runs(id) && !cluster.is_offline(id, index));
         let broker_row = |broker: &Broker| {
             let (tone, verdict) = self.restart_label(broker)?;

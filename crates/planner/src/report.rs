@@ -1,4 +1,5 @@
-//! What `highwater plan` and `highwater-playground plan` print, and their exit status. Both only parse their arguments.
+//! What `highwater plan` and `highwater-playground plan` print, and their exit status. The two programs only parse
+//! their arguments, and leave the rest to this module.
 
 use paste::choices::Choices;
 use paste::layout::{Note, NoteKind};
@@ -75,8 +76,9 @@ impl Request {
         questions
     }
 
-    /// `text` is the paste, or why it could not be read.
+    /// `text` is the paste (the output of Kafka's tools on the user's cluster), or why it could not be read.
     pub fn run(&self, text: Result<&str, &str>) -> Report {
+        // Without a question, 1 cannot be mistaken for "no".
         let error_status = if self.questions().is_empty() { 1 } else { UNUSABLE_INPUT };
         let report = text.map_err(String::from).and_then(|text| self.report(text));
         report.unwrap_or_else(|message| Report { stdout: String::new(), stderr: message + "\n", status: error_status })

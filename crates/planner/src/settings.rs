@@ -28,7 +28,8 @@ const TOPIC_SETTINGS: [(&str, &str); 4] = [
 pub(crate) const FLUSH_MESSAGES: &str = "flush.messages";
 pub(crate) const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
 
-/// Leaves only the settings that the engine is given, with the defaults written into each topic, and notes the others.
+/// Removes from `layout` (the cluster as it was read from the text) the settings that are not listed above, and writes
+/// the brokers' defaults into each topic. Adds notes for the user on unused and invalid settings.
 pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
     let (mut unused, mut invalid) = (Settings::new(), Settings::new());
     let mut defaults = std::mem::take(&mut layout.settings);

@@ -1,5 +1,5 @@
-//! Writes a layout, and what is tried on it, in the story language. A story has tighter limits than a paste, so the story
-//! of a large cluster is an excerpt.
+//! Writes a layout (the cluster as it was read from pasted text), and what is tried on it, in the story language. A
+//! story has tighter limits than a paste, so the story of a large cluster is an excerpt.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,11 +17,12 @@ const MOVES_PER_LINE: usize = 8;
 /// The story line that waits for the cluster to settle. Its limit allows for a long pasted session time-out.
 const SETTLE: &str = "settle max=10min\n";
 
-/// A part of what the stage plays for an answer.
+/// A part of what the stage (the page's picture of the logs) plays for an answer.
 #[derive(Clone)]
 pub(crate) enum Scene {
     Question,
-    /// The place of the caption with the verdict, which is known only when all interpretations have been tried.
+    /// The place of the caption with the verdict, which is known only when all interpretations of the paste have been
+    /// tried.
     Verdict,
     /// A finished caption.
     Say(String),
@@ -32,7 +33,7 @@ pub(crate) enum Scene {
     CrashActiveController,
     PastedPlan,
     Do(Action),
-    /// Lines about a consumer group, and the partitions that they need.
+    /// The indexes of the partitions that some story lines about a consumer group need, and those lines.
     Group(Vec<usize>, String),
 }
 
@@ -139,12 +140,12 @@ impl<'a> Excerpt<'a> {
         }
         let down = Vec::from_iter(brokers.iter().filter(|broker| broker.down).map(|broker| broker.id));
         lines.push(format!("restore{}", optional_argument("down", &down)));
-        let restored = lines.len();
+        let lines_up_to_restore = lines.len();
         for (name, partition) in self.named_partitions() {
             lines.extend(partition.caught_up.iter().map(|broker| format!("release-replica b{broker} {name}")));
         }
         lines.extend(layout.quorum.silent.iter().map(|id| format!("crash c{id}")));
-        lines.extend((lines.len() > restored).then(|| "settle".into()));
+        lines.extend((lines.len() > lines_up_to_restore).then(|| "settle".into()));
         lines.join("\n") + "\nbegin\n"
     }
 
@@ -200,7 +201,7 @@ impl<'a> Excerpt<'a> {
         match action {
             Action::Start(id) | Action::Replace(id) => self.on_nodes("start", &[*id]),
             Action::Stop(ids) => self.on_nodes("stop", ids),
-            // In a story, only replicas that are late in the paste are held back.
+            // In a story, only replicas that the paste shows outside the ISR are kept from fetching and need a release.
             Action::AwaitIsr { broker, partitions } => {
                 let runs = self.layout.broker(*broker).is_some_and(|broker| !broker.down);
                 let is_late = |index: &usize| {

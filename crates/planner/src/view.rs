@@ -80,8 +80,8 @@ impl AnswerView {
 }
 
 impl Planner {
-    /// At most `limit` of the partitions whose name contains the filter: those of the findings first, then those that lack
-    /// a copy.
+    /// At most `limit` of the partitions whose name contains the filter: those that the answer's findings name first,
+    /// then other unhealthy ones. Each partition is a column of the page's grid.
     pub fn columns(&self, answer: &Answer, filter: &str, limit: usize) -> Columns {
         let (cluster, unaffected) = (self.likely(), answer.findings.len());
         // A partition's rank is the index of its worst finding. Other unhealthy partitions come next, healthy ones

@@ -12,7 +12,8 @@ use wasm_bindgen::prelude::*;
 #[derive(Debug)]
 pub struct Planner {
     planner: planner::Planner,
-    /// The latest answer, cached because the page asks for its columns again whenever the user edits the filter.
+    /// The latest answer, cached because the page asks for its columns (one for each partition) again whenever the user
+    /// edits the filter.
     last: Option<(Question, Answer)>,
 }
 

@@ -52,7 +52,8 @@ pub async fn create_partitions(
     Ok(json!({"error": error_name(created.error_code), "message": message(created.error_message)}))
 }
 
-/// Returns the error and message for each partition.
+/// Reassigns each partition of `plan` to its replicas, or cancels its move if it has `None`. Returns the error and
+/// message for each partition.
 pub async fn reassign_plan(
     port: u16,
     plan: &BTreeMap<String, Option<Vec<i32>>>,
@@ -149,7 +150,8 @@ pub async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> L
 const TOPIC_RESOURCE_TYPE: i8 = 2;
 const BROKER_RESOURCE_TYPE: i8 = 4;
 
-/// Changes the settings of `topic` or of `broker`. If both are `None`, changes the cluster-wide defaults.
+/// Changes the settings of `topic` or of `broker`. If both are `None`, changes the cluster-wide defaults. A value of
+/// `None` deletes the setting.
 pub async fn config(
     port: u16,
     topic: Option<&str>,

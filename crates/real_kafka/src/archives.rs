@@ -31,7 +31,8 @@ pub async fn build(kafka: &Kafka) -> LabResult<()> {
     cluster.processes.start_archiving(FIRST_CONTROLLER, &temporary(&controller))?;
     cluster.processes.start_archiving(1, &temporary(&broker))?;
     cluster.ready().await?;
-    // Create a topic and write to it, so that the classes for both are loaded. Each JVM writes its archive on exit.
+    // Create a topic and write to it, so that the classes for both are loaded. Each JVM writes its archive on exit. The
+    // first argument of `act` is only a serial number.
     let topic = Act::CreateTopic {
         partitions: None,
         replication_factor: None,

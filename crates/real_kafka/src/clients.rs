@@ -1,5 +1,5 @@
-//! The state of the story's producers and consumers in the lab: pending batches, sequence numbers, positions. `driver` sends
-//! their requests.
+//! The state of the story's producers and consumers in the lab (which runs stories on a real Kafka): pending batches,
+//! sequence numbers, positions. `driver` sends their requests.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -26,7 +26,7 @@ pub(crate) struct Batch {
     pub(crate) acks: i16,
     /// The producer id, epoch and first sequence number, once an idempotent producer has assigned them.
     pub(crate) numbered: Option<Numbered>,
-    /// The number of the act that sent this batch, while its response is pending.
+    /// The serial number of the act (the recorded action) that sent this batch, while its response is pending.
     pub(crate) pending_act: Option<u32>,
     /// Whether it has been sent at least once.
     pub(crate) was_sent: bool,
@@ -60,6 +60,7 @@ pub(crate) struct Producer {
 pub(crate) struct Consumer {
     pub(crate) rack: Option<String>,
     pub(crate) read_committed: bool,
+    /// The next offset to read. This map and those below are keyed by partition name.
     pub(crate) positions: BTreeMap<String, i64>,
     /// Offsets committed without a group. As in the engine, the consumer stores them itself.
     pub(crate) saved: BTreeMap<String, i64>,
@@ -156,7 +157,7 @@ impl Clients {
         Ok(())
     }
 
-    /// The value of a fact about a producer, for an `expect` line.
+    /// The value of a fact (a named value) about a producer, for an `expect` line, or why the lab cannot check it.
     pub fn producer_fact(&self, name: &str, fact: &str) -> Result<FactValue, (SkipReason, Option<&'static str>)> {
         let Some(producer) = self.producers.get(name) else {
             return Err((
@@ -176,7 +177,7 @@ impl Clients {
         })
     }
 
-    /// The value of a fact about a consumer's position, for an `expect` line.
+    /// The value of the fact `position` or `lag` of a consumer in one partition, or why the lab cannot check it.
     pub fn position_fact(
         &self,
         name: &str,
@@ -251,7 +252,7 @@ impl Producer {
         }
     }
 
-    /// Closes a batch for sending, and assigns its sequence numbers the first time.
+    /// Closes the batch at index `at` for sending. An idempotent producer gives it sequence numbers if it has none.
     pub(crate) fn number(&mut self, at: usize) {
         let batch = &mut self.batches[at];
         batch.closed = true;

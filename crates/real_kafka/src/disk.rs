@@ -44,16 +44,18 @@ pub fn batches(bytes: &Bytes) -> Vec<Vec<Record>> {
     found
 }
 
-/// The text of a key or value, without the zero bytes that pad it to a `size=`. `None` if there is only padding.
+/// The text of a key or value, without the zero bytes that pad it to a story's `size=`. `None` if there is only
+/// padding.
 fn text(bytes: &Option<Bytes>) -> Option<String> {
     let bytes = bytes.as_ref().filter(|bytes| bytes.first() != Some(&0))?;
     Some(String::from_utf8_lossy(bytes.split(|byte| *byte == 0).next()?).into_owned())
 }
 
-/// A record as a recording stores it. A transaction marker has no key, and the value `commit` or `abort`.
+/// A record as a recording (the file of a run on real Kafka) stores it: offset, leader epoch, key and value. A
+/// transaction marker has no key, and the value `commit` or `abort`.
 pub fn entry(record: &Record) -> Entry {
     let (key, value) = match record.control {
-        // A marker's key is a version and a type, of two bytes each. Source: ControlRecordType.
+        // A marker's key is a version and a type, of two bytes each; type 1 is commit. Source: ControlRecordType.
         true if record.key.as_ref().and_then(|key| key.get(3)) == Some(&1) => (None, Some("commit".into())),
         true => (None, Some("abort".into())),
         false => (text(&record.key), text(&record.value)),
@@ -61,7 +63,7 @@ pub fn entry(record: &Record) -> Entry {
     (record.offset, record.partition_leader_epoch, key, value)
 }
 
-/// `leader-epoch-checkpoint`: epoch and start offset, from its third line.
+/// Each epoch and its start offset in `leader-epoch-checkpoint`, which has two header lines.
 pub fn epochs(folder: &Path) -> Vec<(i32, i64)> {
     let text = fs::read_to_string(folder.join("leader-epoch-checkpoint")).unwrap_or_default();
     text.lines()
@@ -73,7 +75,7 @@ pub fn epochs(folder: &Path) -> Vec<(i32, i64)> {
         .collect()
 }
 
-/// The checkpointed high watermark.
+/// The checkpointed high watermark. `data` is the broker's log directory (`log.dirs`).
 pub fn checkpoint(data: &Path, topic: &str, partition: i32) -> Option<i64> {
     offset_in(&data.join("replication-offset-checkpoint"), topic, partition)
 }

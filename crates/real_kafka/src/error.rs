@@ -1,4 +1,4 @@
-//! Errors of the lab itself, worded for the person who runs it.
+//! Errors of the lab (the runner of stories on a real Kafka) itself, worded for the person who runs it.
 
 use std::fmt;
 

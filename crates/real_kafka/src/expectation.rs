@@ -1,9 +1,10 @@
-//! Checks a story's `expect` lines against a real cluster.
+//! Checks a story's `expect` lines against a real cluster. A *fact* is one named value in such a line, a *snapshot* is
+//! the cluster's state at rest, and the *lab* is the program that runs the story on Kafka.
 //!
-//! Partition records, logs, high watermarks and epochs come from the last snapshot; responses from the act that sent the
-//! request; client state from the lab's clients. Two facts need a request of their own: a replica's role (ListOffsets,
-//! which only a leader answers) and its leader epoch (a Fetch that names one). The engine runs the same story
-//! alongside, to tell a line that fails everywhere from one that fails only on Kafka.
+//! Partition records (the controller's metadata), logs, high watermarks and epochs come from the last snapshot;
+//! responses from the act that sent the request; client state from the lab's clients. Two facts need a request of their
+//! own: a replica's role (ListOffsets, which only a leader answers) and its leader epoch (a Fetch that names one). The
+//! engine runs the same story alongside, to tell a line that fails everywhere from one that fails only on Kafka.
 
 pub mod printed;
 mod quorum;
@@ -25,7 +26,7 @@ use serde_json::Value;
 
 use crate::clients::Clients;
 
-/// Long enough for messages in flight to arrive, and shorter than a session or lag time. In µs.
+/// Long enough for messages in flight to arrive, and shorter than a session or lag time.
 const ARRIVAL_TIME_MICROS: u64 = 3_000_000;
 /// How many seconds the engine is run ahead, so that sessions and lag times end.
 const LOOKAHEAD_SECONDS: u64 = 60;
@@ -69,7 +70,8 @@ impl Engine {
         is_fenced == Some(true)
     }
 
-    /// The engine's values of the facts that it does not meet, by name: now, and after the messages in flight have arrived.
+    /// The engine's values of the facts that it does not meet, by name: first now, then after the messages in flight
+    /// have arrived.
     fn unmet(&self, line: &StoryLine, condition: &Condition) -> [BTreeMap<String, String>; 2] {
         let Some(runner) = &self.runner else {
             return Default::default();
@@ -81,8 +83,8 @@ impl Engine {
         [unmet_by_name(condition, runner), unmet_by_name(condition, &later)]
     }
 
-    /// Whether the engine reaches Kafka's value once a session or lag time expires. The lab's are shorter than a
-    /// story's.
+    /// Whether the engine's fact `name` reaches `found`, Kafka's value, once a session or lag time expires. Those times
+    /// are shorter in the lab than in a story.
     fn reaches_later(&self, line: &StoryLine, condition: &Condition, name: &str, found: &str) -> bool {
         let Some(mut later) = self.runner.clone() else {
             return false;
@@ -112,7 +114,7 @@ pub struct Observed<'a> {
     pub clients: &'a Clients,
     /// The number of controllers.
     pub controllers: usize,
-    /// Controllers by role and alias.
+    /// The node id of a controller by its role, such as `active`, or by an alias that the story has given it.
     pub roles: &'a BTreeMap<String, i32>,
     /// The last snapshot is out of date, because a dead broker is still waiting to be fenced.
     pub is_stale: bool,
@@ -298,7 +300,8 @@ impl Observed<'_> {
                 require_settled()?;
                 let record = last_partition_state(self.lines, &partition.to_string());
                 let held = record.and_then(|record| record.on.get(&broker.unwrap_or(record.leader)));
-                let entry = held.and_then(|replica| replica.log.iter().find(|entry| entry.0 == *offset));
+                let entry =
+                    held.and_then(|replica| replica.log.iter().find(|(entry_offset, ..)| entry_offset == offset));
                 record_fact(entry, name)
             }
             Subject::Server(server) if name == "state" => {
@@ -322,7 +325,8 @@ impl Observed<'_> {
         }
     }
 
-    /// A fact of the quorum, or one that the snapshot has under the story's own name for it.
+    /// A fact of the quorum or of a controller, or one that the snapshot has under the story's own name for it. `None`
+    /// if it has to be looked for elsewhere.
     fn in_last_snapshot(&self, condition: &Condition, name: &str, kind: FactKind) -> Option<Observation> {
         let snapshot = last_snapshot(self.lines)?;
         let controller = match &condition.subject {
@@ -445,6 +449,7 @@ impl Observed<'_> {
         let Some(result) = result else {
             return unobservable("the lab keeps no answer of this name");
         };
+        // `open` means that the response has not arrived yet.
         if result["open"] == true {
             return match name {
                 "error" => Ok(FactValue::Text("waiting".into())),

@@ -26,6 +26,7 @@ pub fn entry(topic: &str, record: &Record) -> Entry {
         .map_or_else(|| disk::entry(record), |(key, value)| (record.offset, record.partition_leader_epoch, key, value))
 }
 
+/// The key and value as text. Only offset commits are decoded; any other record gets its type as the value.
 fn decode_group_record(mut key: Bytes, value: Option<Bytes>) -> Option<(Option<String>, Option<String>)> {
     let kind = key.try_get_i16().ok()?;
     if kind != OFFSET_COMMIT_KEY_TYPE {

@@ -1,4 +1,5 @@
-//! A JVM that runs Kafka's own clients and tools for the lab. Its sources are in `java/`, and are compiled on first use.
+//! A JVM that runs Kafka's own clients and tools for the lab (the runner of stories on a real Kafka). Its sources are
+//! in `java/`, and are compiled on first use.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -53,7 +54,7 @@ impl JavaHost {
     pub async fn start(kafka: &Kafka) -> LabResult<JavaHost> {
         let classes = compile_host(kafka).await?;
         let mut java = Command::new(&kafka.java);
-        // The brokers' class archive fits any class path that begins with theirs. JVM logging is off, because
+        // The brokers' class archive (AppCDS) fits any class path that begins with theirs. JVM logging is off, because
         // its warnings would get mixed with the replies.
         java.args(JVM).arg(format!("-XX:SharedArchiveFile={}", kafka.archive("broker").display()));
         java.args(["-Xlog:disable", &kafka.tool_logging(), "-cp"]);

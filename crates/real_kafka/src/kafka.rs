@@ -1,7 +1,7 @@
 //! Downloads Kafka's jars with Maven, and caches them with the files that `StorageTool format` writes.
 //!
-//! The cache is `$XDG_CACHE_HOME/highwater` or `~/.cache/highwater`. A lock file keeps two labs from filling it at
-//! once.
+//! The cache is `$XDG_CACHE_HOME/highwater` or `~/.cache/highwater`. A lock file keeps two labs (runs of stories on a
+//! real Kafka) from filling it at once.
 
 use std::fmt;
 use std::fs::{self, File, TryLockError};
@@ -19,7 +19,7 @@ pub const VERSION: &str = "4.3.1";
 const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The cluster id of every cluster that the lab starts.
 pub const CLUSTER_ID: &str = "SGlnaHdhdGVyLWxhYi0wMQ";
-/// JVM options for a small node. Options that change the memory layout would invalidate the class archives.
+/// JVM options for a small node. Options that change the memory layout would invalidate the class archives (AppCDS).
 pub const JVM: [&str; 5] = ["-Xmx256m", "-Xms64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"];
 
 const LOG4J: &str = r#"<Configuration status="WARN"><Appenders><Console name="out"><PatternLayout pattern="%d{HH:mm:ss,SSS} %p %m (%c{1})%n"/></Console></Appenders>
@@ -56,8 +56,9 @@ impl Kafka {
         kafka.fetch_jars().await?;
         kafka.write("log4j2.xml", LOG4J)?;
         kafka.write("tools-log4j2.xml", TOOLS_LOG4J)?;
-        kafka.cache_bootstrap_checkpoint(true).await?;
-        kafka.cache_bootstrap_checkpoint(false).await?;
+        for elr in [true, false] {
+            kafka.cache_bootstrap_checkpoint(elr).await?;
+        }
         Ok(kafka)
     }
 

@@ -3,8 +3,9 @@
 //!
 //! From the bottom up: `kafka` downloads Kafka, `processes` runs its nodes, and `proxy` sits between them. `wire`,
 //! `requests` and `admin_requests` speak Kafka's protocol; `disk` and `metadata_log` read its files. `cluster` combines
-//! these to perform acts and take snapshots. `support` says which stories can run, `driver` turns story lines into
-//! acts, `expectation` checks `expect` lines, and `record` produces the recording.
+//! these to perform acts (single actions, such as a request or a crash) and take snapshots of the state. `support` says
+//! which stories can run, `driver` turns story lines into acts, `expectation` checks `expect` lines, and `record`
+//! produces the recording.
 
 #![allow(
     clippy::disallowed_types,

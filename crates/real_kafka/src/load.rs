@@ -1,4 +1,5 @@
-//! Keeps every core busy, to show that a recording does not depend on the speed of the machine.
+//! Keeps every core busy, to show that the recorded result of a story on a real Kafka does not depend on the speed of
+//! the machine.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -21,9 +21,9 @@ type Uuid = u128;
 /// The state after replaying the log.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct MetadataLog {
-    /// By name.
+    /// Topic ids by name. A deleted topic keeps its entry.
     pub topics: BTreeMap<String, Uuid>,
-    /// Each partition's record, without its replicas' own state.
+    /// Each partition's metadata, by topic name and number. `on`, the replicas' own state, is left empty.
     pub partitions: BTreeMap<(String, i32), Partition>,
     /// Brokers and whether they are fenced.
     pub brokers: BTreeMap<i32, bool>,
@@ -116,6 +116,7 @@ impl MetadataLog {
         let tags = tags(fields)?;
         let mut change = json!({"rec": "BrokerRegistrationChangeRecord", "broker": broker});
         let byte = |tag: u32| Some(i8::from_be_bytes([*tags.get(&tag)?.first()?]));
+        // Tag 0 is Fenced, and tag 1 is InControlledShutdown. In both, the value 1 means true.
         if let Some(fenced) = byte(0) {
             self.brokers.insert(broker, fenced == 1);
             change["fenced"] = json!(fenced == 1);
@@ -140,6 +141,7 @@ impl MetadataLog {
             assert_eq!(directories.len(), replicas.len());
         }
         let tags = tags(fields)?;
+        // Tag 0 is the leader recovery state, 1 the ELR, and 2 the last known ELR.
         let list = |tag: u32| tags.get(&tag).and_then(|bytes| ints(&mut bytes.clone())).unwrap_or_default();
         let partition = Partition {
             leader,

@@ -1,8 +1,8 @@
 //! The processes of one cluster: a folder, a block of ports, and a JVM for each node.
 //!
-//! Ports come in blocks of a hundred below the ephemeral range. A lab reserves a block by binding its first port, so
-//! two labs never collide. A watchdog shell reads a pipe from the lab: however the lab dies, the pipe closes, and the
-//! shell kills the nodes and removes the folder.
+//! Ports come in blocks of a hundred below the ephemeral range. A lab (a run of stories on a real Kafka) reserves a
+//! block by binding its first port, so two labs never collide. A watchdog shell reads a pipe from the lab: however the
+//! lab dies, the pipe closes, and the shell kills the nodes and removes the folder.
 //!
 //! A `node` is the lab's number for a broker (below 100) or a controller (from `FIRST_CONTROLLER`, 100). Usually each has
 //! its own JVM. With combined nodes, controller 100 runs in the JVM of broker 1, controller 101 in that of broker 2, and so
@@ -139,7 +139,7 @@ impl Processes {
         tmpfs::resize(&self.mount_point(broker), bytes)
     }
 
-    /// Whether a broker is down, and its last run ended because a write found no space.
+    /// Whether a broker is down, and the output of its last run shows that a write found no space.
     pub fn has_halted_on_full_disk(&mut self, broker: i32) -> bool {
         if !self.spec.on_tmpfs.contains(&broker) || self.state(broker) != "down" {
             return false;
@@ -320,7 +320,7 @@ impl Processes {
         Ok(())
     }
 
-    /// The end of a node's log, to append to an error message.
+    /// The last lines of a node's output, to append to an error message.
     pub fn log_tail(&self, node: i32) -> String {
         let text = fs::read_to_string(self.node_folder(node).join("out.log")).unwrap_or_default();
         let lines: Vec<&str> = text.lines().collect();

@@ -1,4 +1,5 @@
-//! Prints a recording's acts, results, states and expectations while it is being made.
+//! Prints the acts, results, states and expectations of a recording (the file of a story's run on a real Kafka) while
+//! it is being made.
 
 use lab::act::{Act, FIRST_CONTROLLER, Link};
 use lab::recording::{Line, Partition, Snapshot, WaitCondition};
@@ -136,7 +137,7 @@ fn act_text(act: &Act) -> String {
     }
 }
 
-/// Whether a field differs from its usual value.
+/// Whether a field of a result is worth printing: it is not null, nor the -1 by which Kafka says "none" in these three.
 fn is_notable(name: &str, value: &Value) -> bool {
     let usual: &[(&str, i64)] = &[("preferred_read_replica", -1), ("epoch", -1), ("timestamp", -1)];
     !value.is_null() && !usual.iter().any(|(field, usual)| *field == name && value == usual)

@@ -1,8 +1,9 @@
 //! Runs a story on a real cluster, and returns its recording: each act, wait, snapshot and checked expectation.
 //!
-//! A comment can set node properties: `# Lab: controllers=3 replica.lag.time.max.ms=3600000`. The settings of the
-//! `cluster` line apply too. Only a story that cuts a link between brokers gets a short `replica.lag.time.max.ms`. In the
-//! others it is an hour, so that the ISR does not shrink merely because real time passes.
+//! The program that does this is called the lab. A story's comment can set node properties: `# Lab: controllers=3
+//! replica.lag.time.max.ms=3600000`. The settings of the `cluster` line apply too. Only a story that cuts a link
+//! between brokers gets a short `replica.lag.time.max.ms`. In the others it is an hour, so that the ISR does not shrink
+//! merely because real time passes.
 
 use std::collections::BTreeMap;
 
@@ -161,7 +162,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     Ok(Recording { header, lines: recorder.lines().to_vec() })
 }
 
-/// Writes into a recording what differed when its story was recorded again under load.
+/// Writes into a recording what differed when its story was recorded again with every core kept busy.
 pub fn store_second_run(recording: &mut Recording, comparison: &Comparison) {
     let mut differed: BTreeMap<String, u32> = BTreeMap::new();
     for difference in &comparison.differences {

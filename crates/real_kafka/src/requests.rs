@@ -28,7 +28,7 @@ const CONSUMER: i32 = -1;
 const PRODUCER_ID_TIMEOUT: Duration = Duration::from_secs(10);
 const PRODUCER_ID_POLL: Duration = Duration::from_millis(50);
 
-/// The recorded result for a broker that could not be reached.
+/// Replaces any failure of a request with the result for a broker that could not be reached.
 fn or_disconnected(result: LabResult<Value>) -> Value {
     result.unwrap_or_else(|_| json!({"error": "DISCONNECTED"}))
 }
@@ -45,7 +45,8 @@ pub async fn produce(
 ) -> LabResult<Value> {
     let (topic, number) = partition_of(partition)?;
     let data = PartitionProduceData::default().with_index(number).with_records(Some(batch(records, numbered, size)?));
-    // From version 12 on, a transactional Produce adds its partition to the transaction, and a raw request has none.
+    // From version 12 on, a transactional Produce adds its partition to the transaction, and a story's `request` line
+    // has no real transaction.
     let transactional = numbered.is_some_and(|numbered| numbered.transactional);
     let version = if transactional { 11 } else { 12 };
     let request = ProduceRequest::default()
@@ -129,7 +130,7 @@ pub async fn fetch(port: u16, partition: &str, params: FetchParams<'_>) -> LabRe
     let records = part.records.clone().unwrap_or_default();
     let records: Vec<_> = disk::batches(&records).iter().flatten().map(disk::entry).collect();
     // A response holds whole batches, so a consumer skips the records before its position.
-    let records: Vec<_> = records.into_iter().filter(|entry| entry.0 >= params.offset).collect();
+    let records: Vec<_> = records.into_iter().filter(|(offset, ..)| *offset >= params.offset).collect();
     let mut json = json!({
         "error": error_name(part.error_code),
         "hw": part.high_watermark,
@@ -147,7 +148,8 @@ pub async fn fetch(port: u16, partition: &str, params: FetchParams<'_>) -> LabRe
     Ok(json)
 }
 
-/// Sends a Fetch in a fetch session. `session` holds the id of the session granted last, and is updated.
+/// Sends a Fetch in a fetch session. `session` holds the id of the session granted last, and is updated. Without
+/// `offset`, the request lists no partition.
 pub async fn session_fetch(
     port: u16,
     partition: &str,

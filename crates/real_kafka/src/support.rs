@@ -191,7 +191,8 @@ fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'st
     })
 }
 
-/// Whether the lab skips a line: it switches a rule off, or only prints something that the lab does not compare.
+/// Whether the lab skips a line: it switches one of Kafka's safety rules off, or only prints something that the lab
+/// does not compare.
 pub(crate) fn is_left_out(line: &Line) -> bool {
     line.lab == Lab::Skips
 }
@@ -203,6 +204,7 @@ pub fn left_out(story: &Story) -> Vec<String> {
 
 /// Every line of a story that the lab cannot do, with the reason.
 pub fn refusals(story: &Story) -> Vec<String> {
+    // The number of partitions of each topic that the lines so far have created with an assignment.
     let mut partitions: BTreeMap<&str, usize> = BTreeMap::new();
     let are_java_clients = has_java_clients(story);
     let mut refused = Vec::new();

@@ -58,7 +58,7 @@ fn encoded<R: Request>(version: i16, request: &R) -> Bytes {
     framed.freeze()
 }
 
-/// Sends a request that has no response, and returns whether the broker closed the connection.
+/// Sends a request that has no response, and returns whether the broker closed the connection within 300 ms.
 pub async fn send_without_response<R: Request>(port: u16, version: i16, request: &R) -> LabResult<bool> {
     let sending = async {
         let mut stream = TcpStream::connect(("127.0.0.1", port)).await?;

@@ -21,8 +21,8 @@ fn recorded() -> Vec<(String, String, Recording)> {
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "jsonl"));
     paths.sort();
     let story_of = |name: &str| {
-        // A recording names lines by number, so prefer the text that was run: the catalog's, which lacks the
-        // questions that the story's file has.
+        // A recording names lines by number, so prefer the text that was run: that of the catalog of shipped stories,
+        // which lacks the questions that the story's file has.
         let shipped = scenario::catalog::find(name).ok().map(|listed| listed.text.to_string());
         let folders = ["scenario/cases", "lab/stories"];
         let texts = folders.map(|folder| fs::read_to_string(crates.join(folder).join(format!("{name}.story"))));
@@ -56,6 +56,7 @@ fn judge_expectations(text: &str, recording: &Recording) -> Vec<Expect> {
         };
         let so_far = recording.lines.iter().take_while(|recorded| story_line_of(recorded) <= line.at.0).count();
         let lines = &recording.lines[..so_far];
+        // A snapshot is the cluster's state at rest. It is stale if anything may have changed the cluster since.
         let since_snapshot = lines.iter().rev().take_while(|line| !matches!(line, Line::Snapshot(_)));
         let may_change_cluster = |line: &Line| match line {
             Line::Expect(_) => false,
@@ -73,7 +74,9 @@ fn judge_expectations(text: &str, recording: &Recording) -> Vec<Expect> {
             is_stale: since_snapshot.filter(|line| may_change_cluster(line)).count() > 0,
         };
         let source = text.lines().nth(line.at.0 as usize - 1).unwrap_or_default();
-        found.push(judge((line, source), condition, &observed, &engine, 0));
+        // The verdict only carries this number, and no test looks at it.
+        let last_act = 0;
+        found.push(judge((line, source), condition, &observed, &engine, last_act));
     }
     found
 }
@@ -93,7 +96,7 @@ fn expectations_hold_in_the_recordings() {
     assert!(tally.passed > 100, "{tally:?}");
 }
 
-/// A wrong value is reported for each kind of fact.
+/// Each case has a part of the story, a wrong version of it, and the start of the message that reports it.
 #[test]
 fn a_wrong_expectation_is_reported() {
     let stories = recorded();

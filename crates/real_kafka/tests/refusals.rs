@@ -33,8 +33,8 @@ fn the_reference_and_the_lab_agree_on_supported_commands() {
             let spec = find(words.next().unwrap_or_default(), words.next()).expect("a command of the language");
             let is_refused = refused.iter().any(|refusal| refusal.contains(&format!(", {}: ", line.text)));
             let is_not_done = is_refused || left_out.contains(&line.text);
-            let entry = found.entry(spec.name).or_insert((spec.lab == Lab::Runs, 0, 0));
-            *(if is_not_done { &mut entry.2 } else { &mut entry.1 }) += 1;
+            let (_, done, not_done) = found.entry(spec.name).or_insert((spec.lab == Lab::Runs, 0, 0));
+            *(if is_not_done { not_done } else { done }) += 1;
         }
     }
     let wrong: Vec<_> = found

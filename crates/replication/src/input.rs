@@ -17,7 +17,8 @@ pub enum Input<'a> {
     Retention(TopicPartition, Offset),
     /// These replicas have just entered or left `Disk::held_back`, the set that a story keeps from fetching.
     HeldBack(&'a [TopicPartition]),
-    /// The controller appends these records without validating them, so that a run can start from a pasted cluster.
+    /// The controller appends these records without validating them, so that a run can start from the state of a real
+    /// cluster, whose tool output the user has pasted.
     WriteMetadata(&'a [MetadataRecord]),
     /// SIGTERM: begin a controlled shutdown.
     Stop,

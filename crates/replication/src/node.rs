@@ -23,7 +23,7 @@ pub enum Node {
 }
 
 impl Node {
-    /// Makes a restarted client ignore responses that were meant for its previous incarnation.
+    /// Tells a client which start of its process this is, so that it ignores responses meant for an earlier one.
     pub fn set_client_incarnation(&mut self, incarnation: IncarnationId) {
         match self {
             Node::Producer(producer) => producer.client.set_incarnation(incarnation),

@@ -1,4 +1,4 @@
-//! The effects that a handler requests: an append-only list that the simulation applies afterwards.
+//! The effects that a process asks for while it handles one input: a list that the simulation applies afterwards.
 
 use crate::base::id::{CorrelationId, NodeId};
 use crate::base::time::{Micros, Millis};
@@ -23,7 +23,7 @@ impl From<Millis> for Delay {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Effect {
     Send(Envelope),
-    /// Replaces a running timer of the same name.
+    /// Starts the timer, or restarts it if an equal `Timer` is running.
     SetTimer {
         timer: Timer,
         delay: Delay,
@@ -33,7 +33,7 @@ pub enum Effect {
     Disconnect(Connection),
     /// A client reports the result of a call to its application.
     Complete(Completion),
-    /// Why something happened, was refused or has to wait.
+    /// Tells the user why something happened, was refused or has to wait. No process sees it.
     Explain(Why),
     /// The process exits.
     Exit,

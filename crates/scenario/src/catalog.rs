@@ -16,7 +16,7 @@ pub struct ShippedStory {
 }
 
 impl ShippedStory {
-    /// The name as a sentence.
+    /// The name written as a sentence, without its underscores.
     pub fn title(&self) -> String {
         title(self.name)
     }

@@ -1,8 +1,8 @@
 //! A challenge, and the judging of a player's attempt at it.
 //!
-//! A challenge asks a player to reach a goal with a given set of moves (story lines). Each `Goal` is one part of that goal.
-//! The runner calls `Attempt::observe` after every step, which records the positions at which a part of the goal changes.
-//! The verdict for any position is then a lookup, and going back in time only truncates that record.
+//! A challenge asks a player to reach a goal with a given set of moves (story lines). Each `Goal` is one *part* of that
+//! goal. The runner calls `Attempt::observe` after every step, which records the positions (numbers of steps) at which
+//! a part changes. The verdict for any position is then a lookup, and going back in time only truncates that record.
 
 use std::sync::Arc;
 
@@ -66,14 +66,14 @@ pub struct Verdict {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Progress {
     state: GoalState,
-    /// The time since which the condition of a `GoalKind::For` has held.
+    /// The time, in µs since the run began, since which the condition of a `GoalKind::For` has held.
     since: Option<u64>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Attempt {
     pub challenge: Arc<Challenge>,
-    /// The position before each move, and the move's index.
+    /// The position before each move that was made, and its index in `Challenge::moves`.
     made: Vec<(Position, usize)>,
     /// The progress of all parts, from each position at which one of them changed.
     progress: Vec<(Position, Vec<Progress>)>,
@@ -212,5 +212,6 @@ fn applies(line: &Line, cluster: &Cluster) -> bool {
     use Command::{Crash, Pause, Resume, Start, Stop};
     let (Crash(names) | Stop(names) | Start(names) | Pause(names) | Resume(names)) = &line.command else { return true };
     let applicable = names.iter().filter(|name| can_apply(&line.command, name, cluster)).count();
+    // A line that names a rack skips the brokers to which it does not apply, so one is enough.
     if line.racks.is_empty() { applicable == names.len() } else { applicable > 0 }
 }

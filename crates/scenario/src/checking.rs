@@ -1,4 +1,5 @@
-//! Checks every invariant along a whole run: what each step touched, and everything at the end.
+//! Reports the invariants that a run violates: those found after each step, in what it touched, and those that a check
+//! of everything finds at the end.
 
 pub mod lesson;
 
@@ -14,7 +15,7 @@ use crate::facts::{node_name, partition_name};
 use crate::language::command::Command;
 use crate::story::Story;
 
-/// The violations that no `expect finding` line lists, one for each invariant and partition.
+/// The violations that no `expect finding` line of the story lists; only the first for each invariant and partition.
 pub fn unexpected(story: &Story, history: &mut History) -> Vec<(Position, Violation)> {
     let expects = |invariant| {
         let expected = |command: &Command| matches!(command, Command::ExpectFinding(some) if some.contains(&invariant));

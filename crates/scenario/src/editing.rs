@@ -9,7 +9,7 @@ use crate::language::spelling::keyword;
 use crate::language::token::{Token, is_blank};
 use crate::story::text_lines;
 
-/// Whether a story describes an existing cluster, as those do that an import writes.
+/// Whether a story describes an existing cluster in `given` lines, as one does that was made from pasted tool output.
 pub fn is_imported(story: &str) -> bool {
     has_line(story, "given", &["topic", "partition"])
 }
@@ -28,7 +28,8 @@ fn has_line(text: &str, command: &str, arguments: &[&str]) -> bool {
     })
 }
 
-/// The definition of the next argument: by its key, or else by its position after `before`. `None` for a setting or a fact.
+/// The definition of the argument that follows the arguments `before`: found by its key if it is `key=value`, else by
+/// its position. `None` for a Kafka setting or a condition's fact, which `spec` does not list.
 fn argument_of(spec: &Spec, before: &[Token], key: Option<&str>) -> Option<&'static Arg> {
     match key {
         Some(key) => spec.keys.iter().find(|arg| arg.name == key),

@@ -1,4 +1,8 @@
 //! Evaluates conditions: resolves a story's names to ids and reads each subject's facts from the current state.
+//!
+//! In `expect orders-0 leader=2` the subject is `orders-0` and the fact is `leader`. A fact's name has been checked by
+//! the parser, so a last `_` arm that returns a value stands for the one remaining fact. A fact of `FactKind::Label` is
+//! never compared: it only says from when a time counts. `world.truth` is the simulation's own record of what happened.
 
 mod capacity;
 mod group;
@@ -78,7 +82,8 @@ pub struct NamedRequest {
     pub at: Position,
     /// Identifies the response; `None` if the tool sent no request.
     pub tag: Option<u32>,
-    /// The tool's output, if it does not follow from the response: the tool refused to send the request, or sent several.
+    /// The tool's output, if it does not follow from the response: the tool refused to send the request, or sent
+    /// several.
     pub printout: Option<Printout>,
 }
 
@@ -253,7 +258,7 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
     }
 }
 
-/// The records from an offset on, each by its key.
+/// The records from an offset on, joined by commas: each by its key, else its value, and a marker by its result.
 fn keys<'a>(batches: impl Iterator<Item = &'a std::sync::Arc<RecordBatch>>, from: Offset) -> FactValue {
     let keys = batches.flat_map(|batch| {
         let marker = batch.control.map(|marker| transaction_result(marker.result));
@@ -417,6 +422,7 @@ fn position_fact(world: &World, id: ClientId, partition: &PartitionName, name: &
     match name {
         "position" => position.map(offset),
         "saved" => consumer.saved().get(&named).map(|saved| offset(saved.offset)),
+        // `lag`
         _ => consumer.records_lag(&named, config.isolation).map(FactValue::Number),
     }
 }
@@ -483,7 +489,7 @@ fn answer_fact(answer: &Answer, name: &str) -> FactValue {
     response_fact(response, name).unwrap_or(FactValue::Nothing)
 }
 
-/// A raw request names one partition, so its answer has one.
+/// Reads the first partition of the response, since a story's `request` line names only one.
 fn response_fact(response: &Response, name: &str) -> Option<FactValue> {
     let broker = |id: Option<BrokerId>| FactValue::Broker(id.map(|id| id.0));
     Some(match (name, response) {

@@ -1,8 +1,9 @@
 //! Stories (scenario files that serve as test, lesson and documentation) and interactive sessions that continue them.
 //!
 //! `language` parses a story, `runner` runs it on a `simulation::History`, `facts` evaluates its expectations,
-//! and `recording` writes its output. `session` adds a user's actions, `rebuild` changes static settings, `challenge`
-//! judges a player's moves, and `catalog` lists the shipped stories. This crate changes the cluster only through acts.
+//! and `recording` writes its output. `session` adds a user's actions, `rebuild` edits start-up settings in a story's
+//! text, `challenge` judges a player's moves, and `catalog` lists the shipped stories. This crate changes the cluster
+//! only through acts.
 
 pub mod catalog;
 pub mod challenge;

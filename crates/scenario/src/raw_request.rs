@@ -94,7 +94,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
     }
 }
 
-/// The records in one batch, numbered after what this client sent before.
+/// The records as one batch. Their ids continue the count of the records that this client has sent.
 fn batch(world: &World, sender: ClientId, records: &Records, timestamp: i64) -> RecordBatch {
     // `world.truth` is what the simulation observes from outside, including every record sent.
     let sent = world.truth.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);

@@ -35,13 +35,15 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
     Ok(text)
 }
 
-/// The story with another number of controllers on its `cluster` line. One is the default single controller.
+/// The story with another number of controllers on its `cluster` line. A `count` of 1 gives the default single
+/// controller without a quorum. With `combined`, each controller of a quorum shares its process with a broker.
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
     let mut written: Vec<String> = text_lines(split_recorded(text).0).map(String::from).collect();
     // An empty owner selects the `cluster` line.
     let Edit::Change(at) = find_edit(&parse_lines(&written)?, "", "")? else { unreachable!("the cluster has a line") };
     let voters = count.to_string();
     let quorum = [("controllers", &*voters), ("kraft.version", "1"), ("process.roles", "broker,controller")];
+    // An empty value removes the key.
     for key in ["controllers", "controller-ids", "active", "quorum-epoch", "process.roles", "kraft.version"] {
         written[at] = with_key(&written[at], key, "")?;
     }
@@ -107,6 +109,7 @@ fn find_edit(lines: &[Option<Line>], owner: &str, name: &str) -> Result<Edit, St
     if let Some(at) = started {
         return Ok(Edit::Change(at));
     }
+    // A client without a line of its own is started by its first `produce` or `consume`. Its line goes before that.
     let introduced = lines.iter().enumerate().find_map(|(at, line)| {
         let begin = match &line.as_ref()?.command {
             Command::Produce(produce) if produce.from.new && produce.from.name == owner => {
@@ -122,6 +125,7 @@ fn find_edit(lines: &[Option<Line>], owner: &str, name: &str) -> Result<Edit, St
 
 /// A single broker's or controller's setting goes on its `config process` line right after the `cluster` line.
 fn find_server_edit(lines: &[Option<Line>], cluster: usize, owner: &str) -> Edit {
+    // The head: the lines after `cluster`, as long as they are blank, comments, or settings of single processes.
     let head = lines.iter().enumerate().skip(cluster + 1);
     let mut head = head.map_while(|(at, line)| match line.as_ref().map(|line| &line.command) {
         None => Some((at, false)),
@@ -180,7 +184,7 @@ fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
     Ok(format!("{}{written}{}", substring(0, cut_start), substring(cut_end, letters.len())))
 }
 
-/// A value as a line writes it.
+/// The value, in quotes if a line needs them.
 fn quoted(value: &str) -> String {
     let plain = value.chars().all(|c| c.is_ascii_graphic() && !matches!(c, '"' | '\'' | '#' | '\\'));
     if plain { value.to_string() } else { in_quotes(value) }

@@ -21,7 +21,7 @@ pub fn recording(run: &mut Runner, trace_all: bool) -> String {
     let begin = run.begin.unwrap_or(Mark { position: 0, time: 0 });
     let mut out = OutputWriter { begin_time: begin.time, out: String::new() };
     let violations = run.history.track().violations().to_vec();
-    // The history keeps only the important moments of a long run, so the steps are replayed to get all of them.
+    // Of a long run the history keeps only the important moments, so the steps are replayed to get every moment.
     let mut replay = run.history.replay_from(begin.position);
     for executed in run.executed.iter().filter(|executed| executed.from.position >= begin.position) {
         out.line(executed);
@@ -39,16 +39,19 @@ pub fn recording(run: &mut Runner, trace_all: bool) -> String {
 }
 
 struct OutputWriter {
+    /// The time of the story's `begin`, in µs since the run began.
     begin_time: u64,
     out: String,
 }
 
 impl OutputWriter {
+    /// Writes one line of output, after the seconds from `begin` to `time` (in µs).
     fn add(&mut self, time: u64, what: &str) {
         let since = time.saturating_sub(self.begin_time);
         let _ = writeln!(self.out, "{:>4}.{:06}  {what}", since / 1_000_000, since % 1_000_000);
     }
 
+    /// Writes a caption's headline, or a story line that changes the cluster or prints, with what it printed.
     fn line(&mut self, executed: &ExecutedLine) {
         let text = &executed.line.text;
         match &executed.line.command {

@@ -1,5 +1,5 @@
-//! Runs a story line by line on a history. This file holds the state of the run and takes single steps; `dispatch` maps each
-//! command to the module that carries it out.
+//! Runs a story line by line on a `History` (the simulation with its past steps). This file holds the state of the run
+//! and takes single steps; `dispatch` maps each command to the module that carries it out.
 //!
 //! Before `begin`, requests to the controller wait for their answers. After it they return at once, so that their effects
 //! can be watched. An operation that cannot apply (starting a running broker) is an error of the story, with its line.
@@ -43,7 +43,7 @@ use crate::language::value::{At, NodeName, PartitionName, print_duration};
 use crate::story::Story;
 use crate::work_budget::WorkBudget;
 
-/// Setting up may take this long, in µs.
+/// The longest that one wait of the set-up (the lines before `begin`) may take, in µs of model time.
 const SET_UP_TIMEOUT: u64 = 60_000_000;
 
 /// A point in the run: the number of steps taken, and the time in µs since the run began.
@@ -93,12 +93,12 @@ pub struct Runner {
     pub attempt: Option<Attempt>,
     /// The point of the `begin` line, where set-up ends.
     pub begin: Option<Mark>,
-    /// The remaining work budget.
+    /// How much more work the run may do. It bounds the run of a story from a stranger's link.
     pub budget: WorkBudget,
     /// The line in progress. `tasks` holds what it still has to do.
     current: Option<ExecutedLine>,
     tasks: VecDeque<Task>,
-    /// The `show` line of the last caption.
+    /// The `show` line of the last caption, which says where playback stops for it.
     show_line: Option<ShowLine>,
 }
 
@@ -141,7 +141,8 @@ impl Runner {
         self.shared_line(Arc::new(line.clone()), is_user_action)
     }
 
-    /// Carries out one line. The page's engine uses only this form, which keeps `Command::clone` out of its module.
+    /// Carries out one line. The page's engine does not call `line`, which keeps `Command::clone` out of its
+    /// WebAssembly.
     pub fn shared_line(&mut self, line: Arc<Line>, is_user_action: bool) -> Outcome {
         self.start_line(line, is_user_action)?;
         self.resume(u64::MAX).map(drop)
@@ -158,7 +159,8 @@ impl Runner {
         Ok(())
     }
 
-    /// Continues the current line until the history's cost reaches `pause_at`. Returns whether the line is finished.
+    /// Continues the current line until `History::cost`, a count of the work done, reaches `pause_at`. Returns whether
+    /// the line is finished.
     pub(crate) fn resume(&mut self, pause_at: u64) -> Result<bool, StoryError> {
         self.run_tasks(pause_at, self.current.as_ref().map_or((1, 1), |current| current.line.at))?;
         if let Some(current) = self.current.take_if(|_| self.tasks.is_empty()) {
@@ -167,7 +169,7 @@ impl Runner {
         Ok(self.tasks.is_empty())
     }
 
-    /// One step. All steps of a story pass here, so this is where the limits apply.
+    /// Takes one step for the line at `at`. All steps of a story pass here, so this is where the limits apply.
     pub fn advance(&mut self, act: &Act, at: At) -> Result<Step, StoryError> {
         let world = self.history.world();
         if world.cluster.steps >= limits::STEPS || world.cluster.now.0 > limits::MODEL_TIME {
@@ -220,7 +222,8 @@ pub fn run(story: &Story) -> Result<Runner, StoryError> {
     outcome.map(|()| runner)
 }
 
-/// Also returns the run when a line fails. That line is then the last of `executed`, with the steps it took.
+/// Like `run`, but within a budget, and returns the runner even if a line fails. That line is then the last of
+/// `executed`, with the steps it took.
 pub fn run_to_first_error(story: &Story, budget: WorkBudget) -> (Runner, Result<(), StoryError>) {
     let mut runner = Runner::for_story(story);
     runner.budget = budget;

@@ -31,9 +31,10 @@ const STEPS_AT_ONCE: u64 = 10_000;
 pub struct Session {
     /// The story as it was typed, with its comments and blank lines.
     script: Arc<str>,
-    /// How many of its lines are commands.
+    /// How many lines of `script` are commands.
     commands: usize,
     runner: Runner,
+    /// The names that the lines so far have introduced.
     declared: Declarations,
 }
 
@@ -71,7 +72,7 @@ impl Session {
         &self.runner.questions
     }
 
-    /// `None` if the story is no challenge.
+    /// The player's progress; `None` if the story is no challenge.
     pub fn attempt(&self) -> Option<&Attempt> {
         self.runner.attempt.as_ref()
     }
@@ -108,7 +109,8 @@ impl Session {
         self.runner.print(tool)
     }
 
-    /// Runs story lines at a position, atomically. Everything after that position is dropped. Returns the new end.
+    /// Runs story lines at a position; if one fails, nothing changes. Everything after that position is dropped.
+    /// Returns the new end.
     pub fn act(&mut self, position: Position, text: &str) -> Result<Mark, StoryError> {
         *self = self.start_act(position, text)?.finish()?;
         Ok(self.runner.mark())
@@ -130,6 +132,7 @@ impl Session {
         Ok(SessionLoader::of_lines(next, lines, true))
     }
 
+    /// Fails for a command that only the story's own text may have.
     fn check_user_action(line: &Line) -> Result<(), StoryError> {
         if !matches!(line.command, Command::Begin | Command::TraceAll | Command::Lesson(_)) {
             return Ok(());
@@ -142,7 +145,7 @@ impl Session {
         ))
     }
 
-    /// A line of several steps is atomic: a position inside it moves to its end.
+    /// The position itself or, if it lies among the steps of a line that changes the cluster, the end of that line.
     fn between_lines(&self, position: Position) -> Position {
         let within = self.acts().find(|executed| executed.from.position < position && position < executed.to.position);
         within.map_or(position, |executed| executed.to.position)

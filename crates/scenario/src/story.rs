@@ -23,7 +23,7 @@ pub struct Story {
 }
 
 impl Story {
-    /// Reads a story.
+    /// Parses a story, up to its first mistake.
     pub fn parse(text: &str) -> Result<Story, StoryError> {
         if text.len() > limits::TEXT_BYTES {
             let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
@@ -79,7 +79,8 @@ pub fn text_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r'))
 }
 
-/// Splits a text at its line `---`, which a word processor may have turned into a long dash. A byte order mark is dropped.
+/// Splits a text into the script and the output recorded after its line `---`, which a word processor may have turned
+/// into a long dash. A byte order mark is dropped.
 pub fn split_recorded(text: &str) -> (&str, Option<&str>) {
     let text = text.trim_start_matches('\u{feff}');
     let mut start = 0;
@@ -97,7 +98,7 @@ pub fn split_recorded(text: &str) -> (&str, Option<&str>) {
     (text, None)
 }
 
-/// The first line of the opening comment, continued to the end of its sentence.
+/// The first line of the first comment, joined with the comment lines after it that begin in lower case.
 pub fn summary(script: &str) -> String {
     let lines = text_lines(script).map(str::trim_start).skip_while(|line| !line.starts_with('#'));
     let mut comments = lines.map_while(|line| line.strip_prefix('#')).map(str::trim);

@@ -12,7 +12,7 @@ use crate::facts::{node_name, partition_name};
 pub fn unsettled(world: &World) -> Vec<String> {
     match settled(world) {
         Ok(()) => Vec::new(),
-        Err(open) => open.iter().map(|what| phrase(world, what)).collect(),
+        Err(reasons) => reasons.iter().map(|what| phrase(world, what)).collect(),
     }
 }
 

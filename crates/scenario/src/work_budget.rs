@@ -1,7 +1,7 @@
 //! A work limit for untrusted runs, such as a stranger's link.
 //!
 //! Work is counted, not timed, so the same run costs the same on every machine. One unit is a step of a small cluster.
-//! A step of a large cluster costs more units, because it is more expensive to checkpoint and to draw.
+//! A step of a large cluster costs more units, because it is more expensive to copy for going back, and to draw.
 
 use replication::client::producer::Producer;
 use replication::node::Node;
@@ -11,7 +11,7 @@ use simulation::cluster::Cluster;
 const CONNECTIONS_PER_UNIT: u64 = 150;
 const REPLICAS_PER_UNIT: u64 = 100;
 const QUEUED_RECORDS_PER_UNIT: u64 = 50;
-/// The cost of a step is recomputed once in this many steps.
+/// `WorkBudget::step_cost` is recomputed once in this many steps.
 const RECOUNT_STEPS: u64 = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -69,7 +69,7 @@ pub enum Operation {
         client: ClientId,
         feed: Feed,
     },
-    /// Changes the interval between the records that an application still has to send, or pauses it.
+    /// Changes the interval between the records that a `Feed` still has to send. `None` pauses it.
     Rate {
         client: ClientId,
         every: Option<Micros>,
@@ -94,7 +94,7 @@ pub enum Operation {
         partition: TopicPartition,
         below: Offset,
     },
-    /// These followers of a broker stop fetching, or resume. Its other replicas are not affected.
+    /// A broker stops fetching these partitions (`held`), or resumes. Its other replicas are not affected.
     HoldReplicas {
         broker: BrokerId,
         partitions: Vec<TopicPartition>,
@@ -134,7 +134,7 @@ pub enum Operation {
         name: Arc<str>,
         value: Arc<str>,
     },
-    /// Switches one of Kafka's safety rules off or on in every process.
+    /// Switches one of Kafka's safety rules off or on in every process. Stories do so to show what a rule prevents.
     SwitchRule {
         rule: Rule,
         on: bool,

@@ -1,4 +1,4 @@
-//! Copies of the world from which any position of a run is reached by replaying.
+//! Checkpoints: copies of the simulation's whole state, from which any position of a run is reached by replaying steps.
 //!
 //! They are spaced by the cost of replaying: a unit is a step, or a replica changed in one. A short run has them close together,
 //! so that seeking is nearly free. As the run grows their number stays bounded and they move apart evenly.
@@ -10,7 +10,7 @@ use crate::world::World;
 
 /// A checkpoint takes some 35 KB in a small busy cluster. Fewer would make seeking in a long run slower.
 const MAX_CHECKPOINTS: usize = 40;
-/// Bounds of the cost between the newest checkpoint and the end of the run. A unit takes about a microsecond.
+/// Bounds of the cost after which the next checkpoint is taken. A unit takes about a microsecond.
 const MIN_SPACING: u64 = 400;
 const MAX_SPACING: u64 = 5_000;
 
@@ -65,7 +65,8 @@ impl Checkpoints {
     }
 }
 
-/// Frees the spare capacity of what has changed since the last checkpoint. The next checkpoint would never release it.
+/// Frees the spare capacity of what has changed since the last checkpoint, which the new one would otherwise keep
+/// allocated.
 fn shrink_to_fit(world: &mut World) {
     world.cluster.network.shrink_to_fit();
     for slot in world.cluster.slots.values_mut().filter_map(shrink_unshared) {
@@ -80,7 +81,8 @@ fn shrink_to_fit(world: &mut World) {
     }
 }
 
-/// Replaces a value that has no other owner by its clone, whose collections have no spare capacity.
+/// Replaces a value by its clone, whose collections have no spare capacity, and returns it. A value with another owner
+/// is left alone, and gives `None`.
 pub(crate) fn shrink_unshared<T: Clone>(value: &mut Arc<T>) -> Option<&mut T> {
     let value = Arc::get_mut(value)?;
     *value = value.clone();

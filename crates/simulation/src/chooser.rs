@@ -1,8 +1,8 @@
 //! The source of all randomness in a run.
 //!
-//! A handler never draws a number: it gives a range, and the simulation asks a chooser. The default answer is a hash of
-//! the seed, the question and how often it was asked before. With a sequential generator, one changed setting would
-//! reshuffle every later latency. A scripted chooser answers from its list first.
+//! A simulated process never draws a number: it gives a range, and the simulation asks a *chooser* function. The
+//! default answer is a hash of the seed, the question and how often it was asked before. With a sequential generator,
+//! one changed setting would reshuffle every later latency. A scripted chooser answers from its list first.
 
 use std::collections::VecDeque;
 use std::hash::Hash;

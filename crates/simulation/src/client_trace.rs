@@ -1,6 +1,7 @@
 //! Client activity for the time line: one mark for each request sent, refused, acknowledged, failed or read.
 //!
-//! A long run has too many to keep or draw. Neighbouring marks of the same kind are then merged into one with a count.
+//! A long run has too many to keep or draw. Each mark is then merged with the next one of the same activity and
+//! partition, whatever other marks lie between them.
 //!
 //! A *mark* is one entry of this trace. A *raw* request is one that the admin client sends exactly as given, without a
 //! producer.
@@ -51,6 +52,7 @@ pub struct ClientMark {
     pub activity: ClientActivity,
     /// `None` for records that failed before they were assigned a partition.
     pub partition: Option<TopicPartition>,
+    /// The number of records, or 0 if it is not counted: for a refusal, a failed read and the answer to a raw request.
     pub records: u64,
     /// The number of marks merged into this one.
     pub count: u32,
@@ -59,6 +61,7 @@ pub struct ClientMark {
 impl Row for ClientMark {
     type Columns = [u64; 7];
 
+    /// `None` for a mark without a partition, which the list then keeps uncompressed.
     fn to_columns(&self) -> Option<Self::Columns> {
         let TopicPartition { topic, partition } = self.partition?;
         Some([
@@ -142,10 +145,12 @@ impl ClientTrace {
         }
     }
 
-    /// Halves the number of marks by merging consecutive pairs of the same kind and partition.
+    /// Among the marks of each activity and partition, merges the second into the first, the fourth into the third, and
+    /// so on.
     fn merge_pairs(&mut self) {
+        // Room for half of the marks and some more: each activity and partition can have one without a partner.
         let mut kept: Vec<ClientMark> = Vec::with_capacity(MAX_MARKS * 5 / 8);
-        // For each kind and partition, the index of the mark that the next one is merged into.
+        // For each activity and partition, the index in `kept` of the mark that still waits for its partner.
         let mut open: Map<_, Option<usize>> = Map::new();
         for mark in self.marks() {
             let open = open.entry((mark.activity, mark.partition)).or_default();

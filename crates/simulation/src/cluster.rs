@@ -34,7 +34,7 @@ use crate::network::{Content, LinkId, Network, Packet, TransferState, direction_
 use crate::raft::Quorum;
 use crate::schedule::Schedule;
 
-/// A process together with what survives its restarts: disk and configuration.
+/// The place of one process, running or not, with what survives its restarts: disk and configuration.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Slot {
     /// `None` while it is down.
@@ -60,6 +60,7 @@ pub struct ScheduledTimer {
     pub at: SimTime,
     /// Orders events that are due in the same microsecond.
     pub seq: u64,
+    /// The step that set the timer.
     pub caused_by_step: u64,
 }
 
@@ -196,7 +197,8 @@ impl Cluster {
         self.queue.next_at()
     }
 
-    /// The deliveries that could happen next, in a stable order. Operations are not listed.
+    /// The acts that could come next, in a stable order: `Act::Due`, and each delivery ahead of its time. Operations
+    /// are not listed.
     pub fn enabled(&self) -> Vec<Act> {
         let mut acts = Vec::from_iter(self.next_due());
         for link in self.network.links() {
@@ -217,6 +219,7 @@ impl Cluster {
         self.apply_observed(act, chooser, &mut ())
     }
 
+    /// Like `apply`, and shows `observer` what the processes do.
     pub fn apply_observed<W: Observer>(&mut self, act: &Act, chooser: &mut Chooser<'_>, observer: &mut W) -> Step {
         self.steps += 1;
         let mut context = StepContext {
@@ -385,6 +388,8 @@ impl Cluster {
 
     /// Drops a message on arrival and resets its connection. Both sides are notified.
     fn lose(&mut self, id: LinkId, direction: Direction, packet: Packet) -> StepKind {
+        // The fault takes only one message. It may have been set for this kind of traffic or for all, so both are
+        // cleared.
         let path = self.network.link(id).path(direction);
         self.network.change(path.into(), |condition| condition.lose = false);
         self.network.change(path.without_purpose().into(), |condition| condition.lose = false);
@@ -485,13 +490,15 @@ impl Cluster {
                     .slots
                     .get(&connection.from)
                     .is_some_and(|slot| matches!(slot.config.process, ProcessConfig::Admin));
+                // The receiver answers one request before it reads the next, unless they are the admin client's.
                 self.network.link_for(connection, !is_admin_client)
             }
         };
-        let append = self.append_time(&envelope);
+        let disk_delay = self.append_time(&envelope);
         let (now, step) = (self.now, self.steps);
-        self.network.link_mut(id).send(envelope, now, append, step);
+        self.network.link_mut(id).send(envelope, now, disk_delay, step);
         self.reschedule(id, direction);
+        // Once it has answered, the receiver reads the next request.
         if direction == Direction::Response {
             self.reschedule(id, Direction::Request);
         }
@@ -587,7 +594,7 @@ impl Cluster {
         }
     }
 
-    /// Removes a process, cancels its timers and closes its connections.
+    /// Ends a process, cancels its timers and closes its connections. Its slot stays.
     pub(crate) fn end(&mut self, id: NodeId, end: End) {
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;

@@ -44,6 +44,7 @@ impl Hasher for Digest {
         if !rest.is_empty() {
             let mut last = [0; 8];
             last[..rest.len()].copy_from_slice(rest);
+            // The length tells trailing zero bytes from the padding.
             last[7] = rest.len() as u8;
             self.mix_in(u64::from_le_bytes(last));
         }

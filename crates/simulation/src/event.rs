@@ -131,7 +131,8 @@ pub enum StepKind {
 /// Why an act changed nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Rejected {
-    /// No event is scheduled, or no packet on that lane can be delivered.
+    /// There is nothing to act on: no scheduled event, no packet that can be delivered, or no feed whose rate could
+    /// change.
     NothingDue,
     /// There is no such process.
     Unknown(NodeId),
@@ -143,6 +144,7 @@ pub enum Rejected {
     NotPaused(NodeId),
     /// The operation needs a controller, and none has been added.
     NobodyToTalkTo,
+    /// The process has no such setting, or the value does not fit it.
     Config(ConfigError),
     /// The default single controller has no disk that could be lost or slowed.
     NeedsQuorum,

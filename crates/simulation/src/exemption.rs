@@ -1,9 +1,11 @@
-//! When the invariants about committed records do not apply to a partition.
+//! Exemptions: periods in which the invariants about committed records do not apply to a partition. The end of one is a
+//! *recovery*. A replica is *damaged* if its disk has lost records.
 //!
 //! An exemption begins when Kafka's guarantee ends: at an unclean election, in one of Kafka's own gaps (`gaps.rs`), or
 //! when a replica that has lost records beyond what min ISR covers becomes leader. It ends when the ISR has all that is
 //! committed again and no log differs from the leader's. From then on only the records that were lost meanwhile may be
-//! missing. The exemption returns only if a replica restarts with a checkpoint from before the loss.
+//! missing. The exemption returns only if a replica restarts with a high watermark or log start checkpoint from before
+//! the loss.
 
 use std::sync::Arc;
 
@@ -67,7 +69,7 @@ pub fn is_exempt(world: &World, partition: TopicPartition) -> bool {
 /// | setting | what the guarantee covers |
 /// | --- | --- |
 /// | min ISR 1, or ELR off | any number of processes killed, no records lost by a disk |
-/// | min ISR m >= 2, ELR on | any number of processes killed; or fewer than m ended uncleanly, records lost or not |
+/// | min ISR m >= 2, ELR on | any number killed without a loss; or fewer than m ended uncleanly, with any loss |
 pub fn has_uncovered_loss(world: &World, partition: TopicPartition) -> bool {
     let Some(tracked) = world.truth.partitions.get(&partition).filter(|tracked| tracked.worst_failures.lossy_disks > 0)
     else {
@@ -147,6 +149,7 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     let (broker, leader) = cluster.acting_leader(partition)?;
     let (leading, leaders_log) = (cluster.leading(broker, partition)?, cluster.log(broker, partition)?);
     let is_in_sync = |id: &BrokerId| {
+        // A member must also have all that the leader believes it has.
         let believed = leading.followers.iter().find(|known| known.broker == *id).map(|known| known.log_end_offset);
         let needed = leader.high_watermark.max(believed.unwrap_or(Offset::ZERO));
         cluster.node(NodeId::Broker(*id)).is_some_and(accepts_requests)

@@ -103,6 +103,7 @@ impl Cluster {
             }
             Operation::WriteMetadata(records) => {
                 let id = NodeId::Controller(self.deciding_controller().ok_or(Rejected::NobodyToTalkTo)?);
+                // Only to reject the operation if the controller is down.
                 self.running_slot(id)?;
                 self.run(id, Input::WriteMetadata(records), context);
                 Ok(())
@@ -141,6 +142,7 @@ impl Cluster {
                 }
                 Ok(())
             }
+            // With a quorum, `operate_with_quorum` has dealt with these.
             Operation::ControllerDisk { .. } | Operation::AliasController { .. } => Err(Rejected::NeedsQuorum),
             Operation::Configure { node, name, value } => self.configure(*node, name, value),
             Operation::SwitchRule { rule, on } => {
@@ -173,6 +175,7 @@ impl Cluster {
             Operation::Lose(links) => self.change_links(*links, |condition| condition.lose = true),
             Operation::StepLink(links) => self.step_links(*links),
             Operation::Reset(links) => {
+                // Both lanes of a connection may be listed, and it is reset only once.
                 let mut lanes = self.network.lanes_of(*links);
                 lanes.dedup_by_key(|(link, _)| *link);
                 for (link, _) in lanes {
@@ -314,7 +317,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Kills the broker if it runs, and cuts from each log the unflushed batches that the chooser does not let survive.
+    /// Kills the broker if it runs, and cuts from each log the unflushed batches that the chooser (the source of random
+    /// numbers) does not let survive. By default none survives.
     fn lose_power<W: Observer>(&mut self, broker: BrokerId, context: &mut StepContext<'_, '_, W>) -> Outcome {
         let id = NodeId::Broker(broker);
         let is_running = self.slot_mut(id)?.process.is_some();
@@ -357,6 +361,7 @@ impl Cluster {
     fn configure(&mut self, id: NodeId, name: &str, value: &str) -> Outcome {
         let slot = self.slot_mut(id)?;
         if let Some(Node::Consumer(consumer)) = slot.process.as_mut().map(Arc::make_mut) {
+            // With another setting, its next Fetch may differ in every partition.
             consumer.end_steady_state();
         }
         let config = Arc::make_mut(&mut slot.config);

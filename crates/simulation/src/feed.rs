@@ -23,7 +23,7 @@ pub struct Feed {
     pub payload: Arc<Payload>,
     /// `None` leaves the choice to the producer's partitioner.
     pub partition: Option<i32>,
-    /// Number of the next record.
+    /// The number that replaces `{n}` in the key and value of the next record.
     pub next: i64,
     /// Records still to be sent; at least one.
     pub left: u64,
@@ -77,7 +77,8 @@ impl Cluster {
         Ok(())
     }
 
-    /// Sends the next record of a feed.
+    /// Sends the next record of a feed, and schedules the one after it. A feed that has sent its last record is
+    /// removed.
     pub(crate) fn feed<W: Observer>(&mut self, feed_id: u64, context: &mut StepContext<'_, '_, W>) -> StepKind {
         let Some(mut active) = self.feeds.remove(&feed_id) else {
             return StepKind::Rejected(Rejected::NothingDue);
@@ -140,6 +141,7 @@ impl Cluster {
         }
     }
 
+    /// Schedules the feed's next record one interval from now, unless the feed is paused.
     fn schedule_feed(&mut self, feed_id: u64) {
         let seq = self.take_seq();
         let Some(active) = self.feeds.get_mut(&feed_id) else {

@@ -1,8 +1,9 @@
-//! Situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine behaves like Kafka, so
-//! each of them begins an exemption from the invariants (`exemption.rs`). `recorder.rs` and `ground_truth/updates.rs`
-//! detect them.
+//! *Gaps*: situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine behaves like
+//! Kafka, so each of them begins an exemption from the invariants (`exemption.rs`). `recorder.rs` and
+//! `ground_truth/updates.rs` detect them.
 
-/// Which of these situations have arisen for one partition since it was last healthy.
+/// Which of these situations have arisen for one partition since it was last healthy: in sync, with no log that differs
+/// from the leader's.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Gaps {
     /// A leader was re-elected without having learnt that another broker led in between. It kept the log end offsets of

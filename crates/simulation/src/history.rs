@@ -58,7 +58,7 @@ impl ObservedStep {
     }
 }
 
-/// In check-only mode, the full invariant check runs at this interval.
+/// In check-only mode (see `History::check_every_step`), the full invariant check runs at this interval.
 const STEPS_BETWEEN_CHECKS: Position = 1_000;
 /// After a long replay, the state this many steps before the target is cached, so that stepping backwards is cheap.
 const CACHE_DISTANCE: Position = 128;
@@ -68,7 +68,7 @@ const RECENT_MOMENTS: usize = 16;
 #[derive(Clone, Debug)]
 pub struct History {
     world: World,
-    /// What the last step cost and touched.
+    /// How much work the last step was, and which partitions and connections it touched.
     notes: StepNotes,
     /// Keyed by the position before the step.
     choices: Map<Position, Choice>,
@@ -114,7 +114,8 @@ impl History {
         self.checks = Some(Checker::default());
     }
 
-    /// How much of a run in check-only mode was exempt from the invariants.
+    /// For how much of a run in check-only mode Kafka's guarantees were suspended, so that some invariants did not
+    /// apply.
     pub fn coverage(&self) -> Coverage {
         self.checks.as_ref().map(Checker::coverage).unwrap_or_default()
     }
@@ -382,7 +383,8 @@ impl History {
             }
             return step;
         }
-        // Invariants are checked only while a rule is switched off, because that needs a copy of the world.
+        // Checking invariants needs a copy of the world, so it is done only while a story has switched a safety rule
+        // off.
         let before = self.world.cluster.rules.off().next().map(|_| self.world.clone());
         let observed = replay_observed(&mut self.world, &self.choices, &mut self.notes);
         self.track.record(&observed);
@@ -398,6 +400,7 @@ impl History {
         replay(&mut self.world, &self.choices, &mut self.notes)
     }
 
+    /// Adds to the track the new leader and ISR of each partition in which the step changed either.
     fn note_leaders(&mut self, step: &Step, changes: &[Change]) {
         let partitions = changes.iter().filter_map(|change| match change {
             Change::IsrChanged { partition, .. } | Change::LeaderChanged { partition, .. } => Some(*partition),

@@ -1,8 +1,8 @@
 //! The simulation: scheduling, network, faults and history.
 //!
 //! A `Cluster` is a value that only `Cluster::apply` changes. It contains no Kafka rule: it delivers messages, fires
-//! timers and injects faults. `World` adds the ground truth, the facts that no process can know but that the ledger and
-//! the invariants need.
+//! timers and injects faults. `World` adds the ground truth, the facts that no process can know but that the ledger
+//! (what became of every record) and the invariants need.
 
 pub mod act;
 pub mod bandwidth;

@@ -100,13 +100,14 @@ pub fn purpose_name(purpose: Purpose) -> &'static str {
     PURPOSES.iter().find(|(_, p)| *p == purpose).map_or("client", |(name, _)| name)
 }
 
-/// A length of time as a story writes it: exact, in the largest unit that needs at most three digits before the point.
+/// A length of time as a story writes it: exact, in the largest of us, ms and s that it reaches.
 pub fn print_duration(micros: u64) -> String {
     let (unit, name) = match micros {
         0..1_000 => (1, "us"),
         1_000..1_000_000 => (1_000, "ms"),
         _ => (1_000_000, "s"),
     };
+    // The part after the point, in millionths of the unit.
     let fraction = format!("{:06}", micros % unit * (1_000_000 / unit));
     let fraction = fraction.trim_end_matches('0');
     match fraction {
@@ -123,7 +124,7 @@ pub fn print_bytes(bytes: u64) -> String {
     format!("{}{}{name}", bytes / unit, fraction.trim_end_matches('0').trim_end_matches('.'))
 }
 
-/// The controller that committed the latest metadata.
+/// The name of the controller that committed the latest metadata. Without a quorum it is always c1.
 pub fn committer(cluster: &Cluster) -> String {
     cluster.quorum.as_ref().map_or("c1".into(), |quorum| quorum.committed_by.to_string())
 }

@@ -75,7 +75,9 @@ impl From<Path> for Links {
 /// The faults on a path; by default none.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Condition {
+    /// Nothing arrives, and neither side is told.
     pub cut: bool,
+    /// Messages are stopped just before delivery.
     pub held: bool,
     /// `held` applies to requests only.
     pub responses_pass: bool,
@@ -214,7 +216,8 @@ impl Link {
         self.one_at_a_time && self.unanswered.iter().any(|request| request.delivered)
     }
 
-    /// Whether the next request opens a client's connection and the TCP handshake can complete.
+    /// Whether the next request is the ApiVersions with which a client opens a connection, and the TCP handshake can
+    /// complete.
     pub(crate) fn completes_handshake(&self) -> bool {
         let first = self.requests.packets.front().map(|packet| &packet.content);
         !self.responses.condition.cut
@@ -243,6 +246,7 @@ impl Link {
         let direction = direction_of(&envelope);
         match direction {
             Direction::Request => {
+                // The other side has closed the connection, and the sender has not learnt of that yet.
                 if self.responses.ends_closed() {
                     return;
                 }
@@ -276,6 +280,7 @@ impl Link {
     /// Closes the connection from one side. The other side is notified; if `orderly`, it first receives what was in
     /// flight.
     pub(crate) fn close(&mut self, by: NodeId, orderly: bool, now: SimTime, sent_in_step: u64) {
+        // "Client" is the side that opened the connection, which can be a broker.
         let by_client = by == self.connection.from;
         let (outgoing, incoming) = match by_client {
             true => (Direction::Request, Direction::Response),
@@ -438,13 +443,14 @@ impl Network {
         Condition { held: faults.held && !(faults.responses_pass && direction == Direction::Response), ..faults }
     }
 
-    /// The faults on a path: those of its purpose, or of the whole pair.
+    /// The faults on a path: those set for its purpose, together with those set for all purposes of the pair.
     pub fn condition_of(&self, path: Path) -> Condition {
         let of = |purpose| self.conditions.get(&Path { purpose, ..path }).copied().unwrap_or_default();
         let (own, all_purposes) = (of(path.purpose), of(None));
         Condition {
             cut: own.cut || all_purposes.cut,
             held: own.held || all_purposes.held,
+            // Only if there is a hold, and every hold lets responses pass.
             responses_pass: (own.held || all_purposes.held)
                 && [own, all_purposes].iter().all(|one| one.responses_pass || !one.held),
             lose: own.lose || all_purposes.lose,

@@ -1,6 +1,8 @@
-//! Every event, defined once. `diff` detects them by comparing the state before and after a step.
+//! Every event (a variant of `Change`), defined once. `diff` detects them by comparing the state before and after a
+//! step.
 //!
-//! An entry gives the event's fields, and then, with those fields and `cluster` (the state after the step) in scope:
+//! An entry gives the event's fields, and then these clauses, which have the fields and `cluster` (the state after the
+//! step) in scope. A moment's weight is its importance, from 1 to 10.
 //!
 //! - `moment Kind("name", weight, "label") in partition if condition;` puts it on the time line. The first that applies counts;
 //!   without the brackets it reuses another entry's kind. Only steps with a moment appear in the page's log and in `run`.
@@ -43,7 +45,7 @@ use crate::queries::Role;
 events! {
     with cluster;
 
-    // Moments of a step as a whole, which `track` assigns.
+    // Moments that belong to no event but to a step as a whole. `track.rs` assigns them.
     step_moment Acknowledged("acknowledged", 6, "acknowledged");
     step_moment Refused("refused", 8, "failed");
     step_moment ConsumerRead("consumer-read", 4, "records read");
@@ -213,7 +215,7 @@ events! {
         page none;
     }
 
-    /// A leader learnt from a Fetch that a follower is at another offset.
+    /// A leader learnt from a Fetch that a follower's log ends at `asked_for`, and no longer at `knew`.
     FollowerHeard {
         leader: BrokerId,
         follower: BrokerId,
@@ -386,7 +388,7 @@ events! {
         page none;
     }
 
-    /// A log was forced to disk up to here.
+    /// A log was forced to disk below the offset `to`.
     Flushed { broker: BrokerId, partition: TopicPartition, to: Offset } => {
         trace Detail format!("{broker} flushes {} up to {to}", partition.label(cluster));
         page none;
@@ -728,7 +730,7 @@ events! {
         }
     }
 
-    /// A consumer saved its position in its own store.
+    /// A consumer without a group saved its position in its application's own store.
     Saved { client: ClientId, partition: TopicPartition, offset: Offset } => {
         moment ConsumerSaved("consumer-saved", 3, "position saved") in partition;
         trace Always format!("{} saves {offset} of {}", client.label(cluster), partition.label(cluster));

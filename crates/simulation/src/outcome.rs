@@ -15,7 +15,7 @@ use crate::digest::Digest;
 use crate::ground_truth::{BatchTruth, Outcome};
 use crate::world::World;
 
-/// A partition by its topic's name.
+/// A topic's name and a partition's number.
 type PartitionName = (String, i32);
 
 #[derive(Hash)]
@@ -57,6 +57,7 @@ struct SendResult {
     first: u32,
     records: u32,
     partition: Option<PartitionName>,
+    /// As in Kafka's protocol, where -1 is `all`.
     acks: Option<i16>,
     /// The name of the result, and the base offset if one was acknowledged.
     result: Option<(String, Option<i64>)>,

@@ -9,11 +9,10 @@ use std::sync::Arc;
 
 use replication::base::chunks::Chunks;
 
-/// Items in a block.
 const ITEMS_PER_BLOCK: usize = 32;
 /// This many of the newest items stay uncompressed, because they are the ones that still change.
 const UNCOMPRESSED_ITEMS: usize = 16;
-/// A column's header is one word: its minimum, and in the lowest bits its width.
+/// A column's header is one word: its minimum, and in this many lowest bits its width, the number of bits per value.
 const WIDTH_BITS: u32 = 6;
 
 /// An item as a fixed number of integers. The conversion need only cover the common case: a block with an item that does not
@@ -29,6 +28,7 @@ pub trait Row: Clone + PartialEq {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct PackedList<T> {
     blocks: Chunks<Block<T>>,
+    /// The newest items, which are in no block yet.
     tail: Arc<Vec<T>>,
 }
 
@@ -125,6 +125,7 @@ impl<T: Row> Block<T> {
             let columns = item.to_columns().filter(|columns| T::from_columns(columns) == *item);
             columns.map(|columns| values.extend_from_slice(columns.as_ref())).is_some()
         });
+        // Any value may be its column's minimum, which has to leave room for the width in the header.
         match all_convert && values.iter().all(|value| value.leading_zeros() >= WIDTH_BITS) {
             true => Block::Packed(pack(&values)),
             false => Block::Plain(Arc::new(items.to_vec())),
@@ -161,6 +162,7 @@ impl<T: Row> Block<T> {
 fn pack(values: &[u64]) -> Arc<[u64]> {
     let columns = values.len() / ITEMS_PER_BLOCK;
     let mut words = vec![0; columns];
+    // Where the next value is written, in bits from the start of `words`.
     let mut bit = 64 * columns;
     for column in 0..columns {
         let values = values[column..].iter().step_by(columns);
@@ -244,6 +246,7 @@ mod tests {
     #[test]
     fn a_counter_takes_five_bits_an_item_and_a_constant_none() {
         let items = Vec::from_iter((0..32).map(|n| (1_000_000 + n, 42, false)));
+        // Two headers, and then five bits for each of the 32 counter values.
         assert!(matches!(Block::of(&items), Block::Packed(words) if words.len() == 2 + (32 * 5usize).div_ceil(64)));
     }
 }

@@ -1,4 +1,4 @@
-//! Read-only access to the state of processes, for the ground truth, the invariants and the view.
+//! Read-only access to the state of processes, for the simulation's own records, the invariants and the page.
 //!
 //! These functions return what a broker believes or what the controller has recorded, and decide nothing. Decisions and
 //! their reasons are in the replication crate.
@@ -211,8 +211,8 @@ impl Cluster {
         leading_of(self.node(NodeId::Broker(broker))?, partition)
     }
 
-    /// Whether the fetch session counts the high watermark and log start as sent although the follower discarded that
-    /// response. They are sent again only when they change or records arrive.
+    /// Whether the leader's fetch session counts its current high watermark and log start as sent, and no response is
+    /// in flight. A follower that discarded that response gets them again only when they change or records arrive.
     pub fn session_omits_watermarks(&self, leader: BrokerId, follower: BrokerId, partition: TopicPartition) -> bool {
         let connection =
             Connection { from: NodeId::Broker(follower), to: NodeId::Broker(leader), purpose: Purpose::Fetch };
@@ -279,6 +279,7 @@ impl Cluster {
         }
     }
 
+    /// The metadata of the single controller while it is up; `None` with a quorum.
     fn running_controllers_image(&self) -> Option<&MetadataImage> {
         if self.quorum.is_some() {
             return None;
@@ -287,7 +288,7 @@ impl Cluster {
         controllers.filter_map(|(_, slot)| slot.node()).find_map(image_of)
     }
 
-    /// The controller's record of a partition.
+    /// A partition's replicas, ISR, leader and epochs in the controller's metadata.
     pub fn registration(&self, partition: TopicPartition) -> Option<&PartitionRegistration> {
         self.metadata()?.partitions.get(&partition).map(AsRef::as_ref)
     }

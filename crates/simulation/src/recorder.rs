@@ -43,8 +43,11 @@ pub struct StepNotes {
     pub(crate) may_have_recovered: Vec<TopicPartition>,
     /// The number of inputs that brokers handled in this step. `affected` belongs to the last of them.
     broker_inputs: u32,
+    /// The partitions that a broker's input can change, sorted.
     affected: Vec<TopicPartition>,
+    /// The state of each of them before the input, in the same order.
     before: Vec<ReplicaBefore>,
+    /// An empty list, lent to each process for its effects.
     effects: Vec<Effect>,
 }
 
@@ -188,6 +191,7 @@ impl Observer for Recorder<'_> {
 
     fn ended(&mut self, when: &StepTime, id: NodeId, end: End) {
         self.truth.ends.push(ProcessEnd { node: id, end, at: when.at, step: when.step });
+        // If this is a consumer, its first read after a restart need not continue its last one.
         self.truth
             .restarted
             .extend(self.truth.reads.keys().copied().filter(|(client, _)| id.client() == Some(*client)));
@@ -275,6 +279,7 @@ impl Recorder<'_> {
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
         if is_leader && before.map(role) != Some(role(after)) && accepts_requests(node) {
             self.truth.on_became_leader(partition, broker, &after);
+            // It was still leading in an earlier epoch.
             let led = before.filter(|before| before.role == Role::Leader);
             if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {
                 self.truth.on_reelected(partition, broker, led.leader_epoch, &leading);
@@ -297,7 +302,8 @@ impl Recorder<'_> {
             let checkpoint = disk.log_start_offset_checkpoint.get(&partition);
             tracked.gaps.stale_log_start |= tracked.has_stale_log_start(checkpoint, &after);
         }
-        // Loading a log and truncating it can be one step, so a log that was wholly deleted and then cut counts too.
+        // Records without any leader epoch are the gap `lost_epochs` (`gaps.rs`). Loading a log and truncating it can
+        // be one step, so a log that was wholly deleted and then cut counts too.
         let has_records = |log: &Log| log.log_start_offset() < log.log_end_offset();
         let was_cut_on_loading =
             before.is_none() && new_end < old_end && old_log.as_deref().is_some_and(|old| !has_records(old));
@@ -312,6 +318,7 @@ impl Recorder<'_> {
         }
         if is_leader && new_end > old_end.max(log.log_start_offset()) {
             self.truth.on_appended(when, broker, log, old_end);
+            // A starting leader whose disk has lost records writes others at their offsets.
             if !accepts_requests(node)
                 && self.truth.disk_lost_records(broker, partition)
                 && let Some(tracked) = self.truth.partition_mut(partition)
@@ -362,6 +369,7 @@ impl Recorder<'_> {
         }
     }
 
+    /// Records committed metadata. `image` already includes `records`.
     fn note_metadata(
         &mut self,
         when: &StepTime,
@@ -541,6 +549,7 @@ impl Recorder<'_> {
                 self.truth.record_result(when, records, outcome);
             }
             Completion::Received { partition, batches, left_out, from, next } => {
+                // `left_out` has the base offsets of the batches that the application does not get.
                 let delivered = batches.iter().filter(|batch| left_out.binary_search(&batch.base_offset).is_err());
                 let records: i64 = delivered.map(|batch| batch.next_offset().0 - batch.base_offset.max(*from).0).sum();
                 *self.truth.received.entry(client).or_default() += records as u64;

@@ -25,7 +25,7 @@ use crate::cluster::Cluster;
 
 /// The client that writes the assumed records.
 pub const WRITER: &str = "earlier-producers";
-/// Keeps the writer's answers apart from those of a story's requests, which are tagged with their position.
+/// A tag identifies the answer to a request. This one differs from those of a story's requests, which are positions.
 const WRITER_TAG: u32 = u32::MAX;
 
 /// A topic as it was observed, which a story declares with `given`.
@@ -79,6 +79,7 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
             });
         }
     }
+    // The id of the next assumed record. The writer will be the next client to be added.
     let mut next = RecordId { producer: ClientId(cluster.clients.len() as u16), n: 0 };
     let now = cluster.now.as_millis();
     let phases = [
@@ -91,6 +92,7 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
         change_partitions(&partitions, &GivenPartition::without_lagging_replicas),
         produce(&partitions, &["c"], &mut next, now),
         vec![Operation::WriteMetadata(min_isr)],
+        // Members of the ELR must not fetch, or they would rejoin the ISR.
         hold_replicas(&partitions, true, &|given, id| given.leader.is_some() && given.elr.contains(&id)),
         change_partitions(&partitions, &|given| (!given.is_healthy()).then(|| given.to_observed_state())),
         down.iter().map(|id| Operation::Stop(NodeId::Broker(*id))).collect(),
@@ -104,7 +106,7 @@ pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Ve
 }
 
 impl GivenPartition {
-    /// The leader, or the most likely last one.
+    /// The broker that leads while the assumed records are written: the observed leader, or the most likely last one.
     fn writing_leader(&self) -> BrokerId {
         let mut candidates = self.leader.iter().chain(&self.isr).chain(&self.last_known_elr).chain(&self.elr);
         *candidates.next().unwrap_or(&self.replicas[0])
@@ -139,8 +141,9 @@ impl GivenPartition {
         }
     }
 
-    /// Naming the leader again starts a new epoch. Without a new epoch it would go on waiting for the dropped replicas until
-    /// `replica.lag.time.max.ms` is over.
+    /// The change that shrinks the ISR to the complete replicas, if any lags. It names the leader again, which starts a
+    /// new epoch. Without that, the leader would go on waiting for the dropped replicas until `replica.lag.time.max.ms`
+    /// is over.
     fn without_lagging_replicas(&self) -> Option<PartitionChange> {
         let (isr, leader) = (self.complete_replicas(), Some(Some(self.writing_leader())));
         (isr != self.replicas).then(|| PartitionChange { isr: Some(isr), leader, ..PartitionChange::default() })

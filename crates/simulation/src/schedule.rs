@@ -42,7 +42,8 @@ impl Schedule {
         }
     }
 
-    /// How many entries are due later. Most events are due soon, so the last four entries are tried before a binary search.
+    /// The index at which `due` is or belongs: the number of entries that are due later. Most events are due soon, so
+    /// the last four entries are tried before a binary search.
     #[inline]
     fn index_of(&self, due: Due) -> usize {
         let is_later = |(other, _): &(Due, Event)| *other > due;

@@ -161,6 +161,7 @@ fn check_clients(world: &World, pending: &mut Vec<NotSettled>) {
 
 /// Whether a raw request on this link has no response yet.
 fn has_open_raw_request(link: &Link) -> bool {
+    // Only the admin client's connections take several requests at a time.
     !link.one_at_a_time && !link.unanswered.is_empty()
 }
 
@@ -279,6 +280,7 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
             pending.push(NotSettled::NotInIsr { broker, partition });
         }
     }
+    // Consumers without a group that have read this partition. `group/settle.rs` checks the others.
     for ((client, of), reads) in &world.truth.reads {
         let next = reads.last().map_or(Offset::ZERO, |read| read.next);
         let node = world

@@ -1,10 +1,10 @@
 //! The index of a run for the time line and for playback: its moments, and each partition's leaders and offsets.
 //!
 //! It is recorded when a step is first run, and only read after that. A moment is a notable step, whose kind has a
-//! weight (its importance, 1 to 10). A partition's lane keeps every change of leader and ISR, and a sample of its high
-//! watermark and log end offset.
+//! weight (its importance, 1 to 10). A *lane* is the history of one partition: it keeps every change of leader and ISR,
+//! and a sample of its high watermark and log end offset.
 //!
-//! A *lane* is the history of one partition. A *raw* request is one that the admin client sends exactly as given.
+//! A *raw* request is one that the admin client sends exactly as given.
 
 use std::ops::Range;
 
@@ -45,6 +45,7 @@ pub struct Lane {
     pub offsets: Vec<OffsetPoint>,
     /// After each kept change of the offsets, this many are skipped.
     stride: u32,
+    /// How many have been skipped since the last kept one.
     skipped: u32,
 }
 
@@ -75,10 +76,12 @@ const MIN_KEPT_WEIGHT: u8 = 7;
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Track {
     moments: PackedList<PackedMoment>,
-    /// This many moments at the front have survived thinning and are not examined again.
+    /// This many moments at the front have survived `thin`, which drops those of low weight, and are not examined
+    /// again.
     thinned: usize,
     lanes: Map<TopicPartition, Lane>,
     partitions: Vec<TopicPartition>,
+    /// The index of each partition in `partitions`.
     indexes: Map<TopicPartition, u16>,
     /// Each with the position after the step that caused it.
     violations: Vec<(Position, Violation)>,
@@ -91,6 +94,7 @@ pub struct Track {
 pub struct RawResult {
     /// The position after the step that delivered it.
     pub position: Position,
+    /// The number that the sender gave the request, to find its answer by.
     pub tag: u32,
     pub answer: Answer,
 }
@@ -163,7 +167,7 @@ impl Track {
         }
     }
 
-    /// Drops the routine moments from the older half of those that have not been thinned yet.
+    /// Drops the moments below `MIN_KEPT_WEIGHT` from the older half of those that have not been thinned yet.
     fn thin(&mut self) {
         let all = self.moments.clone();
         let middle = self.thinned.midpoint(all.len());
@@ -274,7 +278,7 @@ impl Track {
     }
 
     /// The first violation of each invariant and partition, with the position after its step. To save time, an
-    /// interactive run checks invariants only while a rule is switched off.
+    /// interactive run checks invariants only while a story has switched a safety rule off.
     pub fn violations(&self) -> &[(Position, Violation)] {
         &self.violations
     }

@@ -63,18 +63,18 @@ pub struct Workload {
     pub load: SteadyProduce,
 }
 
-/// The load generator: yields the next act.
+/// The load generator. It yields acts: a `send()` at each interval, and the steps and waits in between.
 #[derive(Clone, Debug)]
 pub struct SteadyProduce {
     producer: ClientId,
     partitions: i32,
     topic: Arc<str>,
     payload: Arc<Payload>,
+    /// The number of records sent so far.
     sent: u32,
     next_send: SimTime,
 }
 
-/// Records per batch, and the time from batch to batch.
 const RECORDS_PER_BATCH: u32 = 10;
 const BATCH_INTERVAL: Micros = Micros(100_000);
 

@@ -1,4 +1,4 @@
-//! A cluster together with its ground truth. This is what a checkpoint holds.
+//! A cluster together with its ground truth. This is the whole state of a run at one position.
 //!
 //! The *ground truth* is what no Kafka process can know, such as the fate of each record.
 
@@ -28,10 +28,13 @@ impl World {
         self.apply(act, &mut chooser, &mut StepNotes::default())
     }
 
-    /// Applies an act and updates the ground truth. `notes` receives what the step cost and touched.
+    /// Applies an act and updates the ground truth. `chooser` supplies the random numbers. `notes` receives how many
+    /// replicas and metadata records the step changed, and which partitions and connections it touched.
     pub fn apply(&mut self, act: &Act, chooser: &mut Chooser<'_>, notes: &mut StepNotes) -> Step {
         let mut recorder = self.truth.recorder(notes);
         let step = self.cluster.apply_observed(act, chooser, &mut recorder);
+        // Kafka's guarantees are suspended for a partition after an unclean election, for example. That period, an
+        // exemption, ends once the partition is healthy again.
         while let Some(partition) = notes.may_have_recovered.pop() {
             end_if_recovered(self, partition);
         }

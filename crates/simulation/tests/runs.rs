@@ -55,8 +55,8 @@ fn with_seed(seed: u64) -> WorkloadConfig {
     WorkloadConfig { seed, ..WorkloadConfig::default() }
 }
 
-/// With a rule switched off, an ordinary history would compare whole logs after every step. `violations` replays such a
-/// run with checks of its own, so the quicker check-only mode is enough.
+/// Starts a workload. With a safety rule switched off, an ordinary history would compare whole logs after every step.
+/// `violations`, below, replays such a run with checks of its own, so the quicker check-only mode is enough.
 fn start(config: WorkloadConfig) -> Workload {
     let mut run = Workload::start(config);
     if run.config.without.is_some() {
@@ -65,7 +65,7 @@ fn start(config: WorkloadConfig) -> Workload {
     run
 }
 
-/// Every kind of fault in turn, with records in between.
+/// A crash, a cut, a pause and a clean stop in turn, while records are sent.
 fn run_with_every_fault(config: WorkloadConfig) -> Workload {
     let mut run = start(WorkloadConfig { consumer: true, ..config });
     run.produce_for(SECOND);
@@ -150,6 +150,7 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
     run.history.advance(&run.history.act_at(end - 20));
     assert_eq!(run.history.end(), end);
     run.operate(Operation::Crash(NodeId::Broker(BrokerId(1))));
+    // From `end - 20`: the repeated step, then the crash.
     assert_eq!(run.history.end(), end - 18);
     run.history.seek(end);
     assert_eq!(run.history.position(), end - 18);
@@ -192,7 +193,7 @@ fn divergent_run(config: WorkloadConfig) -> Workload {
     let leader = NodeId::Broker(cluster.registration(partition).unwrap().leader.unwrap());
     let others = cluster.slots.keys().filter(|id| id.client().is_none() && **id != leader);
     let links: Vec<Links> = others.map(|other| Links::both(leader, *other)).collect();
-    // First the followers, so that they leave the ISR, then the controller too.
+    // First the followers are cut off, so that they leave the ISR, and later the controller (the first link) too.
     let (_, followers) = links.split_first().unwrap();
     let apply_to_all = |run: &mut Workload, links: &[Links], operation: fn(Links) -> Operation| {
         links.iter().for_each(|links| run.operate(operation(*links)));
@@ -229,7 +230,7 @@ fn lossy_run(config: WorkloadConfig) -> Workload {
     run
 }
 
-/// A batch of one record, for a raw request.
+/// A batch of one record, for a raw request: one that the admin client, `ClientId(0)`, sends exactly as given.
 fn raw_batch(value: &str) -> RecordBatch {
     RecordBatch::of(Arc::new([Record::new(
         RecordId { producer: ClientId(0), n: 0 },
@@ -426,6 +427,7 @@ fn the_track_records_moments_and_is_truncated_with_the_history() {
     let mut run = Workload::start(WorkloadConfig { consumer: true, ..WorkloadConfig::default() });
     run.produce_for(SECOND);
     let count = |history: &History, kind| history.track().moments().filter(|moment| moment.kind == kind).count();
+    // One second is ten batches, and two followers copy each.
     assert_eq!(count(&run.history, MomentKind::Appended), 10);
     assert_eq!(count(&run.history, MomentKind::Pulled), 20);
     assert_eq!(count(&run.history, MomentKind::HighWatermarkMoved), 10);

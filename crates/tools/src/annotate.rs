@@ -1,5 +1,5 @@
 //! Finds the parts of a tool's output that the page explains: the fields of `kafka-topics --describe`, and whole lines.
-//! `explain` turns them into messages.
+//! The crate `explain` turns them into messages.
 
 use crate::text::{is_digits, is_name_char};
 
@@ -9,7 +9,7 @@ pub struct Span {
     pub text: String,
     /// A field's name as Kafka prints it, or the id of a kind of line; `None` for text that is not explained.
     pub meaning: Option<&'static str>,
-    /// A field's value; for `offset`, the topic, the partition and the offset.
+    /// A field's value; for the meaning `offset`, the topic, the partition and the offset; otherwise empty.
     pub values: Vec<String>,
 }
 
@@ -30,7 +30,8 @@ pub const FIELDS: [&str; 13] = [
     "Removing Replicas",
 ];
 
-/// For each kind of line: its id, its prefix, and a text that it contains. The first match wins.
+/// For each kind of line: its id, its prefix, and a text that it contains. An empty text fits every line.
+/// The first match wins.
 const LINES: [(&str, &str, &str); 25] = [
     ("offset-skipped", "Skip getting offsets", ""),
     ("elected", "Successfully completed leader election", ""),
@@ -71,7 +72,7 @@ pub fn annotate(output: &str) -> Vec<Span> {
     let mut spans: Vec<Span> = Vec::new();
     // Adjacent pieces without a meaning are merged into one span.
     let mut add = |text: &str, meaning: Option<&'static str>, values: &[&str]| match spans.last_mut() {
-        Some(last) if last.meaning.or(meaning).is_none() => last.text += text,
+        Some(last) if last.meaning.is_none() && meaning.is_none() => last.text += text,
         _ if text.is_empty() => {}
         _ => spans.push(Span { text: text.into(), meaning, values: values.iter().map(ToString::to_string).collect() }),
     };
@@ -94,10 +95,12 @@ pub fn annotate(output: &str) -> Vec<Span> {
                     Some(field) => add(text, Some(field), &[value.trim_start()]),
                     None => add(text, None, &[]),
                 }
-                add(&cell[text.len()..], None, &[]);
+                let tab = &cell[text.len()..];
+                add(tab, None, &[]);
             }
         }
-        add(&terminated[line.len()..], None, &[]);
+        let line_feed = &terminated[line.len()..];
+        add(line_feed, None, &[]);
     }
     spans
 }

@@ -1,4 +1,5 @@
 //! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
+//! A story is a scenario as text, and the console's prompt takes its commands too.
 
 use replication::base::config::{DynamicBrokerConfig, broker_setting_name, has_cluster_default};
 use replication::base::id::NodeId;
@@ -23,7 +24,7 @@ pub struct Candidate {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Completion {
-    /// The end of the text before the cursor, which a candidate replaces.
+    /// What has been typed of the word to complete. A candidate replaces it.
     pub typed: String,
     pub candidates: Vec<Candidate>,
 }
@@ -93,8 +94,9 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
 /// Adds the candidates for a line that names none of Kafka's tools: programs, story commands and their first argument.
 fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, offered: &mut Candidates) {
     let commands = host.story_commands();
+    // A story command's name may have two words. This gives the first word and the rest.
     let split = |name: &'static str| split_while(name, |c| c != ' ');
-    // A story command's name may have two words. These are the commands whose first word has been typed.
+    // The commands whose first word has been typed.
     let variants = Vec::from_iter(commands.iter().filter(|command| words.first() == Some(&split(command.name).0)));
     if variants.is_empty() && words.first().is_some_and(|program| builtins::find(program).is_some()) {
         return offered.add_files(shell);
@@ -135,6 +137,7 @@ fn add_tool_arguments(
         return offered.add_all(subcommands);
     }
     for flag in tool.flags.iter().filter(|flag| !flag.help.is_empty()) {
+        // A flag that sets one name is offered again after it has been given.
         if flag.value == "NAME=VALUE" || !words.contains(&&*flag.written()) {
             offered.add(&flag.written(), flag.help);
         }
@@ -142,6 +145,7 @@ fn add_tool_arguments(
 }
 
 /// Adds the candidates for a flag's value: settings, names from the cluster or the shell, and the flag's fixed choices.
+/// `words` are the finished words of the command, and `typed` is the beginning of the value.
 fn add_flag_values(
     flag: &Flag,
     words: &[&str],
@@ -152,6 +156,7 @@ fn add_flag_values(
 ) {
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
+    // For brokers, offer the topic settings that have a cluster-wide default, by their broker names, and the rates.
     let throttle_rates = DynamicBrokerConfig::SETTINGS.iter().filter(|_| is_about_brokers && !flag.settings.is_empty());
     for setting in flag
         .settings

@@ -1,4 +1,6 @@
 //! The context of a running command: the cluster, files and input that it can use, and the output that it produces.
+//!
+//! A command changes the cluster only by adding lines to the story, the text from which the run is replayed.
 
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
@@ -75,7 +77,7 @@ impl Output {
         }
     }
 
-    /// Adds a failure's output and sets the status.
+    /// If the outcome is a failure, adds its message and note, and sets the exit status to 1.
     pub(crate) fn end(&mut self, outcome: Outcome) {
         if let Err(Failure(details)) = outcome {
             self.push(Stream::Stderr, &details.message);
@@ -121,13 +123,14 @@ pub struct Context<'a> {
     pub mode: Mode,
     /// `None` when input comes from the keyboard.
     pub stdin: Option<String>,
-    /// The output goes to a pipe, a file or a story, so the command has to end.
+    /// Whether the output goes to a pipe, a file or a story, so that the command may not leave a `job` running.
     pub must_end: bool,
     pub output: Output,
     /// Set in `Mode::Check`.
     pub effect: Option<Effect>,
     /// A client that keeps running after the command has returned.
     pub job: Option<Job>,
+    /// A file to open in the editor.
     pub draft: Option<Draft>,
 }
 
@@ -160,7 +163,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Prints a tool's output, or fails with it.
+    /// Prints an `Ok` text on standard output, or fails with an `Err` text as the tool's output.
     pub fn finish(&mut self, text: Text) -> Outcome {
         self.stdout(&text?);
         Ok(())
@@ -177,8 +180,9 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Declares what the command will do. A tool calls this after it has checked its arguments and before it reads the cluster.
-    /// In `Mode::Check` it records the effect and returns an empty failure, which ends the tool.
+    /// Declares what the command will do. A tool calls this after it has checked its arguments and before it reads the
+    /// cluster. In `Mode::Check` it records the effect and returns an empty failure, which ends the tool. In the other
+    /// modes it does nothing.
     pub fn announce(&mut self, effect: Effect) -> Outcome {
         if self.mode != Mode::Check {
             return Ok(());
@@ -192,7 +196,8 @@ impl<'a> Context<'a> {
         self.announce(Effect::Change(Some(named_request(line))))
     }
 
-    /// Fails as a tool does when no broker is up. A story command can read the controller's metadata even then.
+    /// Fails with the tool's time-out if no broker is up. Tools have to ask for this check, because the story commands
+    /// that print for them read the controller's metadata even then.
     pub fn require_broker(&self) -> Outcome {
         metadata::image(self.cluster()).map(drop)
     }
@@ -221,7 +226,8 @@ impl<'a> Context<'a> {
         self.host.act(lines).map_err(Failure::refusal)
     }
 
-    /// Sends an administrator's request, lets model time pass until it is answered, and returns the tool's output.
+    /// Runs the story line of an administrator's request, lets model (simulated) time pass until it is answered, and
+    /// returns the tool's output. The outer error is Highwater's refusal, and the inner one the tool's own failure.
     pub fn request(&mut self, line: &str) -> Outcome<Text> {
         self.act(&named_request(line))?;
         let answer = Tool::Answer(REQUEST_NAME.into());
@@ -269,6 +275,7 @@ impl<'a> Context<'a> {
     }
 }
 
+/// The story line with a name for its request, by which `Tool::Answer` finds the answer.
 fn named_request(line: &str) -> String {
     format!("{line} as={REQUEST_NAME}")
 }

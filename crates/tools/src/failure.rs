@@ -1,4 +1,5 @@
-//! The ways in which a command fails: a Java exception, a plain message of the tool, or a refusal of the model.
+//! The ways in which a command fails: with a Java exception or a plain message, as Kafka's tool would, or with a
+//! refusal, which is Highwater's own and has no counterpart in Kafka.
 
 use replication::base::error_code::ErrorCode;
 
@@ -18,7 +19,7 @@ pub struct Details {
     pub causes: String,
     /// A note from Highwater, shown apart from Kafka's output.
     pub note: String,
-    /// Kafka can do what was asked, and the model cannot.
+    /// Whether the reason is that Kafka can do what was asked, and Highwater's model of it cannot.
     pub is_not_modelled: bool,
 }
 

@@ -1,4 +1,6 @@
-//! What the tools and the shell need from the run that they work on.
+//! What the tools and the shell need from the run (the simulation of a cluster) that they work on.
+//!
+//! A run is changed by story lines, the commands of a scenario. Its position is the number of steps taken so far.
 
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
@@ -6,14 +8,14 @@ use simulation::history::{History, Position};
 use crate::kafka::metadata;
 use crate::printed::{Printout, Tool};
 
-/// Model time is in µs.
+/// One second of model (simulated) time, which is counted in µs.
 pub const SECOND: u64 = 1_000_000;
 
 /// A run at one position. An `Err` is a message for the user.
 pub trait Host {
     fn cluster(&self) -> &Cluster;
 
-    /// `None` while a command line is only being checked.
+    /// The steps of the run. `None` while a command line is only being checked, not run.
     fn history(&mut self) -> Option<&mut History>;
 
     /// What a tool prints at the current position.
@@ -63,6 +65,7 @@ pub trait ConsoleHost: Host {
 pub struct Action {
     /// The position after its first step.
     pub position: Position,
+    /// In µs of model time.
     pub time: u64,
     pub line: String,
 }

@@ -1,5 +1,5 @@
-//! Reads JSON, with Kafka's error messages for a value of the wrong shape. A JSON library would add more to the WebAssembly
-//! module than all the tools that read JSON.
+//! Reads JSON, with Kafka's error messages for a value of the wrong shape. It is written by hand because a JSON library
+//! would take more room in the WebAssembly module than all the tools that read JSON.
 //!
 //! Source: Json, JsonValue, DecodeJson; RFC 8259.
 
@@ -8,6 +8,7 @@ use std::fmt;
 use crate::failure::{Failure, Outcome};
 use crate::text::split_while;
 
+/// The limit on nested arrays and objects, which bounds the parser's recursion.
 const MAX_DEPTH: usize = 32;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -44,7 +45,7 @@ impl Json {
         self.optional(name)?.ok_or_else(|| mapping_error(&format!("No such field exists: `{name}`")))
     }
 
-    /// The items of an array that is a field of this object.
+    /// The items of the array in this object's field `name`; `None` if there is no such field.
     pub fn list(&self, name: &str) -> Outcome<Option<&[Json]>> {
         self.optional(name)?.map(Json::items).transpose()
     }
@@ -71,6 +72,7 @@ impl Json {
         }
     }
 
+    /// The text of a literal. For any other value it is empty, which parses as no number.
     fn literal(&self) -> &str {
         if let Json::Literal(text) = self { text } else { "" }
     }
@@ -172,6 +174,7 @@ impl Parser<'_> {
     }
 }
 
+/// Reads what follows a backslash, and returns the character that it stands for.
 fn unescape(chars: &mut std::str::Chars<'_>) -> Option<char> {
     Some(match chars.next()? {
         c @ ('"' | '\\' | '/') => c,

@@ -1,8 +1,9 @@
-//! Kafka's command-line tools, from arguments to output and exit status, and the small shell that the console runs them in.
+//! Kafka's command-line tools, from arguments to output and exit status, and the small shell of the page's console.
 //!
-//! `kafka` has one module for each tool. A tool checks its arguments as Kafka's does, reads the cluster, and changes it only by
-//! giving story lines to its `Host`. `printed` formats the output, `annotate` finds the parts of it that the page explains,
-//! `shell` adds pipes, files and jobs, and `complete` suggests the next word.
+//! `kafka` has one module for each tool. A tool checks its arguments as Kafka's does, reads the cluster, and changes it
+//! only by giving its `Host` story lines, the commands in which scenarios are written. `printed` formats the output,
+//! `annotate` finds the parts of it that the page explains, `shell` adds pipes, files and jobs, and `complete` suggests
+//! the next word.
 
 pub mod annotate;
 pub mod complete;

@@ -22,13 +22,13 @@ pub struct Flag {
     /// Its argument as `--help` names it, in brackets if optional; empty if it takes none. TOPIC, BROKER, GROUP,
     /// TRANSACTIONAL-ID and FILE are completed.
     pub value: &'static str,
-    /// A flag without help is not modelled: it is accepted, and a note says that it has no effect.
+    /// Empty if the flag is deprecated or not modelled. The latter is accepted, and a note says that it has no effect.
     pub help: &'static str,
     /// Values to complete, separated by blanks.
     pub choices: &'static str,
     /// The settings that its argument names.
     pub settings: &'static [Setting],
-    /// It is deprecated, and counts as this other flag.
+    /// For a deprecated flag, the name of the flag that it counts as; otherwise empty.
     pub replaced_by: &'static str,
     pub short: Option<char>,
     pub is_repeatable: bool,
@@ -91,9 +91,9 @@ pub struct KafkaTool {
     pub summary: &'static str,
     /// Each subcommand with its own flags, separated by blanks. Flags that are not named here belong to all.
     pub subcommands: &'static [(&'static str, &'static str)],
-    /// Without arguments it runs, where other tools print their help.
+    /// Whether it runs when it is given no arguments. Otherwise it prints its help then.
     pub runs_without_arguments: bool,
-    /// It uses words that belong to no flag, such as a file name.
+    /// Whether it uses words that belong to no flag, such as a file name.
     pub takes_operands: bool,
     pub flags: &'static [Flag],
     /// Flags of older versions, each with its replacement.
@@ -138,7 +138,7 @@ impl KafkaTool {
         outcome.map_err(|failure| self.reported(failure, while_parsing))
     }
 
-    /// Turns an exception into the tool's output.
+    /// Turns an exception into the tool's output. Any other failure is returned as it is.
     fn reported(&self, mut failure: Failure, while_parsing: bool) -> Failure {
         if failure.0.class.is_empty() {
             return failure;
@@ -190,7 +190,7 @@ impl KafkaTool {
     }
 }
 
-/// Two lines a row, because the console is often narrow.
+/// One entry of a help text. The meaning has a line of its own, because the console is often narrow.
 pub fn help_row(term: &str, meaning: &str) -> String {
     format!("  {term}\n      {meaning}\n")
 }
@@ -233,7 +233,8 @@ impl<'a> Options<'a> {
         Ok(options)
     }
 
-    /// Fails if a flag that takes one value is given twice. Tools with subcommands allow it, and the last value counts.
+    /// Fails if a flag with a value is given twice and is not repeatable. Tools with subcommands allow that, and the
+    /// last value counts.
     fn check_repetitions(&self) -> Outcome {
         let is_single =
             |flag: &&Flag| self.tool.subcommands.is_empty() && !flag.is_repeatable && !flag.value.is_empty();
@@ -300,7 +301,8 @@ impl<'a> Options<'a> {
         if is_error { Err(self.usage_error(message)) } else { Ok(()) }
     }
 
-    /// Kafka prints its whole table of flags after the message; here that would push the message out of sight.
+    /// A failure with this message and a pointer to `--help`. Kafka prints its whole table of flags instead, which here
+    /// would push the message out of sight.
     pub fn usage_error(&self, message: &str) -> Failure {
         Failure::line(message).with_note(self.tool.see_help())
     }
@@ -323,7 +325,7 @@ impl<'a> Options<'a> {
         Ok(warnings)
     }
 
-    // The methods below are for the tools with subcommands.
+    // The methods below are for the tools with subcommands, and fail with argparse4j's messages.
 
     pub fn subcommand(&self) -> Outcome<&'static str> {
         let subcommands = self.tool.subcommands;

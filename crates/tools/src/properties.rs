@@ -46,7 +46,7 @@ pub fn choices(kind: Kind) -> &'static [&'static str] {
 pub struct Properties(pub Vec<(String, String)>);
 
 impl Properties {
-    /// Source: Properties.load, without its escapes.
+    /// Parses the text of a properties file. Source: Properties.load, without its escapes.
     pub fn parse(text: &str) -> Outcome<Properties> {
         if text.lines().count() > MAX_ITEMS {
             return Err(Failure::too_large("lines of settings", MAX_ITEMS));
@@ -108,7 +108,7 @@ impl Properties {
         Properties(self.0.iter().filter(|(name, _)| is_modelled(name)).cloned().collect())
     }
 
-    /// The settings as ` name=value` words, to append to a story line.
+    /// The settings as ` name=value` words, to append to a command of a story (a scenario as text).
     pub fn story_words(&self) -> String {
         self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))).collect()
     }

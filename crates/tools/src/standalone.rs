@@ -1,4 +1,5 @@
-//! Parses, checks and runs one Kafka command without the shell, for story lines and for the planner's advice.
+//! Parses, checks and runs one Kafka command without the shell. This serves the lines of a story (a scenario as text),
+//! and the commands that the planner advises for a pasted cluster.
 
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
@@ -56,9 +57,9 @@ impl CommandLine {
         CommandLine { program: program.into(), args }
     }
 
-    /// Reads a line with the shell's quoting. A prompt, a path and a wrapper such as `docker exec` may precede the tool. Returns
-    /// `None` if the line does not call one of Kafka's tools. Otherwise returns the command, and its text without prompt
-    /// and comment.
+    /// Reads a line with the shell's quoting. A prompt, a path and a wrapper such as `docker exec` may precede the
+    /// tool. Returns `None` if the line does not call one of Kafka's tools. Otherwise returns the command, and its text
+    /// without prompt and comment.
     pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), CommandError>> {
         let text = paste::strip_prompt(line.trim_start_matches(['\u{feff}', '\u{200b}'])).trim();
         let words = Vec::from_iter(text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()));
@@ -121,7 +122,8 @@ impl CommandLine {
     }
 }
 
-/// The host of a check. Tools announce their effect before they print, act or wait, and that ends the check.
+/// The host for `CommandLine::check`, with an empty cluster. It never has to print, act or wait: a tool first announces
+/// its `Effect`, and that ends the check.
 struct NoCluster<'a> {
     cluster: Cluster,
     names: &'a dyn Names,

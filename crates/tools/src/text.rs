@@ -11,7 +11,7 @@ pub fn join_lines(lines: &[&str]) -> String {
     lines.iter().flat_map(|line| [line, "\n"]).collect()
 }
 
-/// There are no folders: `plans/plan.json` and `./plan.json` are the same file.
+/// The last part of a path. The console has no folders, so `plans/plan.json` and `./plan.json` are the same file.
 pub fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
@@ -49,7 +49,7 @@ pub fn to_strings(numbers: &[i32]) -> Vec<String> {
     numbers.iter().map(ToString::to_string).collect()
 }
 
-/// A value as one word of a story line.
+/// A value as one word of a command in a story (a scenario as text), in double quotes only if it needs them.
 pub fn quoted(text: &str) -> String {
     if !text.is_empty() && text.chars().all(|c| is_name_char(c) || ":/+,>".contains(c)) {
         return text.into();

@@ -1,4 +1,5 @@
 //! Describes a story line for the page: its command's name, the processes that it names, and a short label.
+//! A story is a scenario as text, and an act is one of its lines that does something to the cluster.
 
 use replication::base::config::ConfigResource;
 use replication::message;
@@ -44,8 +45,8 @@ pub fn processes(act: &ExecutedLine, history: &History) -> Vec<String> {
     resolve(&named_processes(&act.line.command), act, history)
 }
 
-/// The board's names of some of an act's processes. A role such as `active` stands for the controller that had it
-/// when the act began.
+/// The names that the page shows for these processes of an act, each once. A role such as `active` stands for the
+/// controller that had it when the act began.
 pub fn resolve(processes: &[NodeName], act: &ExecutedLine, history: &History) -> Vec<String> {
     let name = |process: &NodeName| match process {
         NodeName::Role(_) => {
@@ -110,6 +111,7 @@ pub fn links(command: &Command) -> Option<&LinksName> {
     }
 }
 
+/// The name of the producer or consumer that a command is about.
 fn client(command: &Command) -> Option<&String> {
     use GroupCommand::{Commit, Polling, Subscribe, Unsubscribe};
     use TxnCommand::{Call, Copy, Offsets};
@@ -134,6 +136,7 @@ pub fn new_topic(command: &Command) -> Option<String> {
 
 /// The line with only its most important arguments, short enough for a button.
 pub fn label(line: &Line) -> String {
+    // The line number matters only for errors, which are ignored here.
     let line_number = 1;
     let words = tokens(line_number, &line.text).unwrap_or_default();
     let kept = words.iter().filter(|word| word.key.as_deref().is_none_or(|key| LABEL_KEYS.contains(&key)));

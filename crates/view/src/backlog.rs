@@ -27,8 +27,8 @@ use crate::time::Clock;
 
 /// All times are in µs.
 const SECOND: u64 = 1_000_000;
-/// A new forecast starts at each multiple of this time and after each act. The starts depend only on the run, so a
-/// position shows the same figures however the user got there.
+/// A new forecast starts at each multiple of this time and after each act (something done to the cluster). The starts
+/// depend only on the run, so a position (a number of steps) shows the same figures however the user got there.
 const PERIOD: u64 = 10 * SECOND;
 /// A forecast runs for this long, which is four of Kafka's default quota windows, or for `MAX_STEPS`.
 const HORIZON: u64 = 45 * SECOND;
@@ -40,6 +40,7 @@ const STALLED_AFTER: u64 = 25 * SECOND;
 /// A broker's replication throttles, if it has any.
 pub fn throttle(cluster: &Cluster, broker: BrokerId) -> Option<ThrottleView> {
     let config = cluster.metadata()?.dynamic_broker_config(broker);
+    // `i64::MAX` is the default, and means no throttle.
     let rate = |rate: i64| (rate < i64::MAX).then_some(rate as u64);
     let (leader, follower) = (rate(config.leader_throttled_rate), rate(config.follower_throttled_rate));
     leader.or(follower).map(|_| ThrottleView { leader, follower })
@@ -126,7 +127,8 @@ impl<'a> Follower<'a> {
         let end = episode.and_then(Episode::end).map(|end| end.max(now));
         let (rate, write_rate) = rates.unwrap_or_default();
         let bottleneck = episode.and_then(Episode::main_bottleneck).or_else(|| self.bottleneck());
-        // A fetch counts in full when it arrives, even if its transfer began before the measurement.
+        // A fetch counts in full when it arrives, even if its transfer began before the measurement. So the measured
+        // rate can exceed the limit of a network or disk, and is capped at it.
         let rate = bottleneck.filter(|it| !it.kind.is_throttle()).map_or(rate, |it| rate.min(it.limit));
         Some(BacklogView {
             bytes,
@@ -164,8 +166,9 @@ struct Episode {
     log_ends: [Offset; 2],
     /// For how many samples each limit held the follower up.
     bottlenecks: Vec<(Bottleneck, u32)>,
-    /// The follower was no longer behind at the latest sample, or no longer a follower.
+    /// Whether the episode has ended: the follower is no longer behind, or no longer a follower.
     is_over: bool,
+    /// Whether it ended because the follower caught up or became the leader.
     has_caught_up: bool,
 }
 
@@ -222,8 +225,8 @@ impl Episode {
         Some((per_second(last.copied - first.copied), per_second(last.written - first.written)))
     }
 
-    /// When the follower catches up. `None` if it gains less than a twentieth of what it copies, which is within the
-    /// error of the measurement.
+    /// When the follower catches up. `None` if that is not known, or if its backlog shrinks by no more than a twentieth
+    /// of what it copies, which is within the error of the measurement.
     fn end(&self) -> Option<SimTime> {
         if self.is_over {
             return self.has_caught_up.then_some(self.latest.at);
@@ -246,7 +249,8 @@ pub struct Forecast {
 }
 
 impl Forecast {
-    /// Runs until `period_end`, and on from there while a follower whose broker is up is behind.
+    /// Runs until `period_end`, and on from there while a follower whose broker is up is behind, but never beyond
+    /// `HORIZON` or `MAX_STEPS`.
     fn run(mut world: World, period_end: SimTime) -> Forecast {
         let mut forecast = Forecast::default();
         let (mut at, mut steps) = (world.cluster.now, 0);
@@ -302,7 +306,7 @@ impl Forecast {
 /// Keeps the latest forecast. It must be replaced when the run changes.
 #[derive(Clone, Default, Debug)]
 pub struct ForecastCache {
-    /// The forecast, with the position after the last act and the start of its period.
+    /// The forecast, after the key that it was made for: the position after the last act, and the start of its period.
     latest: Option<((Position, u64), Arc<Forecast>)>,
 }
 

@@ -1,7 +1,9 @@
-//! The board: a snapshot of the cluster at one position of a run, from which the page draws its stage.
+//! The board: a snapshot of the cluster after some number of steps, from which the page draws its stage, the picture of
+//! logs with brokers as rows.
 //!
 //! These are plain data types that are serialised to JSON; `read_board` fills them in. Times are in µs since the
-//! story's `begin`.
+//! `begin` line of the story (the scenario as text), which ends its set-up. A partition is *open* if the page shows its
+//! records. An *act* is something done to the cluster by the story or the user.
 
 mod capacity;
 mod group;

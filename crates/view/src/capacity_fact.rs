@@ -1,5 +1,5 @@
-//! The facts about bandwidth, throttles, disk space and retention in the answer to a "why?". Amounts are in bytes, rates
-//! in bytes per second, and times are durations in µs.
+//! The facts about bandwidth, throttles, disk space and retention with which the page answers a user's "why?".
+//! Amounts are in bytes, rates in bytes per second, and times are durations in µs.
 
 use serde::Serialize;
 

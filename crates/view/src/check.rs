@@ -1,4 +1,5 @@
-//! Checks a story for a documentation build: its expectations, its questions or challenge, and every invariant after every step.
+//! Checks a story (a scenario as text) for a documentation build: its expectations, its questions or challenge, and
+//! every invariant after every step.
 
 use scenario::checking::{lesson, unexpected, violation_at_step};
 use scenario::language::error::{Code, StoryError as LanguageError};
@@ -9,7 +10,8 @@ use scenario::story::Story;
 use crate::session_view::story_error;
 use crate::story::StoryError;
 
-/// Runs a story and returns the output to record below its `---` line, or the first thing that fails.
+/// Runs a story and returns its output, or the first thing that fails. A story's file keeps that output below a line
+/// `---`.
 pub fn check_story(text: &str) -> Result<String, StoryError> {
     output_of(text).map_err(|error| story_error(&error))
 }

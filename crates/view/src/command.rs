@@ -1,6 +1,7 @@
 //! Lists the commands of the story language, with their arguments and settings, for the page's menus, forms and editor.
 //!
-//! Everything comes from the language's registry, so a new command needs no change here.
+//! A story is a scenario as text. Everything comes from the language's registry, its table of commands, so a new
+//! command needs no change here.
 
 use replication::base::config::Setting;
 use scenario::language::command::Group;

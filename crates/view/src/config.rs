@@ -1,4 +1,5 @@
-//! Lists Kafka's settings for the page's settings dialog, and the values that topics and processes have at a position.
+//! Lists Kafka's settings for the page's settings dialog, and the values that topics and processes have at a position,
+//! that is, after some number of steps.
 //!
 //! The list comes from the registries in `replication::base::config`.
 
@@ -106,6 +107,7 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         choices: choices.to_vec(),
         default: setting.default,
         meaning: setting.meaning,
+        // Only topic settings can be changed at run time.
         // Source: DynamicBrokerConfig.AllDynamicConfigs of 4.3 has none of the settings of processes that are modelled.
         dynamic: scope == ConfigScope::Topic,
     }
@@ -135,7 +137,7 @@ fn unit(setting: &Setting) -> &'static str {
 pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
     let mut all = Vec::new();
     if let Some(image) = cluster.metadata() {
-        let of = |resource: &ConfigResource| ConfigView {
+        let view_of = |resource: &ConfigResource| ConfigView {
             scope: ConfigScope::Topic,
             of: match resource {
                 ConfigResource::Topic(topic) => topic.to_string(),
@@ -144,13 +146,13 @@ pub fn configured_values(cluster: &Cluster) -> Vec<ConfigView> {
             values: image
                 .configs
                 .iter()
-                .filter(|((of, _), _)| of == resource)
+                .filter(|((owner, _), _)| owner == resource)
                 .map(|((_, name), value)| ConfigValueView { name: name.to_string(), value: value.to_string() })
                 .collect(),
         };
-        all.push(of(&ConfigResource::Cluster));
+        all.push(view_of(&ConfigResource::Cluster));
         let topics = image.topic_ids.keys();
-        all.extend(topics.map(|topic| of(&ConfigResource::Topic(topic.clone()))));
+        all.extend(topics.map(|topic| view_of(&ConfigResource::Topic(topic.clone()))));
     }
     let processes = cluster.slots.iter();
     all.extend(processes.filter_map(|(id, slot)| {

@@ -1,8 +1,8 @@
-//! Finds the consequences of an act for the narration: elections, ISR changes, refusals and truncations, each with its
-//! reason, and the records that were lost.
+//! Finds the consequences of an act (something done to the cluster) for the sentences that narrate it: elections, ISR
+//! changes, refusals and truncations, each with its reason, and the records that were lost.
 //!
-//! The history's track, its index of notable steps, says when these happened.
-//! Only those steps are replayed, and the results are cached.
+//! A position is a number of steps. The history's track, its index of notable steps (*moments*) and of each partition's
+//! leaders (*lanes*), says when these changes happened. Only those steps are replayed, and the results are cached.
 
 use std::sync::Arc;
 
@@ -24,9 +24,8 @@ use crate::internal;
 use crate::read_board::as_broker;
 
 /// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
-/// ISR changes, deletions, refusals), only the first and the newest are read. Refusals are searched for among
-/// `MOMENTS_PER_END` moments at
-/// either end of the interval.
+/// ISR changes, deletions, refusals), only the first and the newest are read. Of the moments since the act, only
+/// `MOMENTS_PER_END` at either end are looked at.
 const FIRST_STEPS: usize = 32;
 const NEWEST_STEPS: usize = 128;
 const MOMENTS_PER_END: usize = 5000;
@@ -125,8 +124,9 @@ pub struct Losses {
 /// Reads consequences and caches them. It must be replaced when the run changes.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
+    /// The consequences of each step that has been replayed, by the position after it.
     steps: Map<Position, Vec<Consequence>>,
-    /// The first records of the batches that were lost at a position.
+    /// A position, and the first record of each batch that was already lost there.
     lost_at: Option<(Position, Set<RecordId>)>,
 }
 
@@ -142,7 +142,8 @@ impl Reader {
         let world = history.world();
         let mut all = Vec::from_iter(self.steps.values().flatten().cloned());
         for loss in world.truth.losses.iter().rev().take_while(|loss| loss.step > after) {
-            // Offsets below the start of the log were deleted before.
+            // The log's end fell from `loss.from` to `loss.to`. The count begins at the first removed batch if that is
+            // later, because offsets below the start of the log were deleted before.
             let Some(first) = loss.batches.first().map(|batch| batch.base_offset.max(loss.to).0) else { continue };
             all.push(Consequence {
                 position: loss.step,
@@ -177,6 +178,7 @@ impl Reader {
     }
 }
 
+/// The batches that are lost in this world, none of them flagged as new.
 fn lost_in(world: &World, history: &History) -> Losses {
     let ledger = Ledger::new(world, history.track());
     let mut losses = Losses { batches: Vec::new(), is_complete: true };
@@ -206,6 +208,7 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
             }
         }
     }
+    // Of the `count` moments up to the current position, take the first ones, then the newest among the rest.
     let count = track.moments_from(after + 1).len().saturating_sub(track.moments_from(current_position + 1).len());
     let newest =
         track.moments_up_to(current_position).rev().take(count.saturating_sub(MOMENTS_PER_END).min(MOMENTS_PER_END));
@@ -433,7 +436,7 @@ impl<'a> StepSummary<'a> {
     fn departure_reason(&self, partition: TopicPartition, broker: BrokerId) -> Reason {
         let cluster = &self.world.cluster;
         let broker_record = cluster.metadata().and_then(|image| image.brokers.get(&broker));
-        let (Some(broker_record), Some(record)) = (broker_record, cluster.registration(partition)) else {
+        let (Some(broker_record), Some(registration)) = (broker_record, cluster.registration(partition)) else {
             return Reason::Unregistered;
         };
         let slot = |id| cluster.slot(NodeId::Broker(id));
@@ -441,7 +444,7 @@ impl<'a> StepSummary<'a> {
         let is_stopping = slot(broker)
             .and_then(as_broker)
             .is_some_and(|process| process.lifecycle.state == BrokerState::PendingControlledShutdown);
-        if !record.replicas.contains(&broker) {
+        if !registration.replicas.contains(&broker) {
             Reason::Moved
         } else if self.registered.contains(&broker) {
             Reason::Restarted
@@ -451,7 +454,7 @@ impl<'a> StepSummary<'a> {
             || broker_record.fenced && (is_stopping || self.died_within_session(broker))
         {
             Reason::ShutsDown
-        } else if record.in_lost_directory.contains(&broker) {
+        } else if registration.in_lost_directory.contains(&broker) {
             Reason::LostDirectory
         } else if self.unclean_election(partition).is_some() {
             Reason::Unclean
@@ -459,7 +462,8 @@ impl<'a> StepSummary<'a> {
             // A quorum commits the fencing some steps after the session has expired.
             Reason::SessionEnded
         } else {
-            let lag_limit_ms = record.leader.and_then(slot).map(|slot| slot.config.broker().replica_lag_time_max.0);
+            let leader_slot = registration.leader.and_then(slot);
+            let lag_limit_ms = leader_slot.map(|slot| slot.config.broker().replica_lag_time_max.0);
             Reason::Lagged(lag_limit_ms.unwrap_or_default() * 1000)
         }
     }

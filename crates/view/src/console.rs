@@ -1,4 +1,5 @@
 //! The console's shell for the page: the result of a command, the running console clients, and tab completion.
+//! A position is a number of simulation steps, and a job is a console producer or consumer that keeps running.
 
 use scenario::session::console::{Move, SessionHost};
 use serde::Serialize;
@@ -102,7 +103,7 @@ pub struct Candidate {
     pub help: &'static str,
 }
 
-/// The user's position in the run; see `SessionHost::new`.
+/// The user's position in the run (not the text cursor); see `SessionHost::new`.
 #[derive(Clone, Copy, Debug)]
 pub struct Cursor {
     pub position: u64,

@@ -1,4 +1,4 @@
-//! Completion, highlighting and renaming in a story's text, as plain data.
+//! Completion, highlighting and renaming for the page's editor of stories (scenarios as text), as plain data.
 
 pub use scenario::editing::highlight::highlight;
 pub use scenario::editing::is_imported;
@@ -29,7 +29,7 @@ pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String
     scenario::rebuild::with_controllers(text, count, combined).map_err(|error| story_error(&error))
 }
 
-/// The first sentence of a story's opening comment.
+/// The first sentence of a story's opening comment; empty if it does not begin with a comment.
 pub fn summary(text: &str) -> String {
     let is_comment = text.trim_start_matches(scenario::language::token::is_blank).starts_with('#');
     if is_comment { scenario::story::summary(text) } else { String::new() }

@@ -1,4 +1,6 @@
 //! The events of a run, for the event log, the time line and the pacing of playback. `read_event` builds them.
+//!
+//! A position is a number of simulation steps, and times are in µs. A story line is a command of the scenario language.
 
 use std::sync::Arc;
 

@@ -38,15 +38,20 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
             loss.and_then(|loss| mentions_between(*to, *from, &|offset| batch_at(&loss.batches, offset)))
         }
         Change::Completed { completion: Completion::Received { batches, left_out, from, next, .. }, .. } => {
+            // If batches were left out, the consumer did not get every record between the two offsets.
             mentions_between(*from, *next, &|offset| batch_at(batches, offset)).filter(|_| left_out.is_empty())
         }
         Change::Completed { completion: Completion::Sent { records, .. }, .. } => {
             sample_mentions(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
         }
         Change::ProduceSent { first, records, .. } => {
-            // A batch has consecutive records only if the producer sends to one partition.
+            // The event gives only the first record and a count. The others are the producer's next records, unless
+            // some of those went to another partition, so check that they are all in the same batch.
             let nth = |index| RecordId { n: first.n + index, ..*first };
-            let batch_of = |index| Some(after.truth.record(nth(index))?.1?.first);
+            let batch_of = |index| {
+                let (_, batch) = after.truth.record(nth(index))?;
+                Some(batch?.first)
+            };
             let is_consecutive = (1..*records).all(|index| batch_of(index).is_some_and(|it| Some(it) == batch_of(0)));
             sample_mentions(i64::from(*records), &|index| is_consecutive.then(|| (nth(index as u32), None)))
         }

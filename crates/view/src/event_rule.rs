@@ -1,4 +1,5 @@
-//! The rules of Kafka that events follow, as the page lists them. They are defined in `simulation::observe`.
+//! The rules of Kafka that events follow, as the page lists them. An event's rule says why it happened.
+//! They are defined in `simulation::observe`.
 
 use serde::Serialize;
 use simulation::observe::{self, rules};

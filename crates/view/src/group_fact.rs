@@ -1,4 +1,4 @@
-//! The facts about consumer groups in the answer to a "why?". Times are in µs.
+//! The facts about consumer groups with which the page answers a user's "why?". Times are durations in µs.
 
 use serde::Serialize;
 
@@ -50,6 +50,7 @@ pub enum GroupFact {
         epoch: i32,
         members: u32,
     },
+    /// The latest change of the group, and the member that caused it, if any.
     LastChange {
         cause: String,
         member: Option<String>,
@@ -59,7 +60,7 @@ pub enum GroupFact {
     InitialDelay {
         ends_in: i64,
     },
-    /// The coordinator waits for a request of this API.
+    /// The coordinator waits for this consumer to send a request of this API, and to give up these partitions.
     WaitsFor {
         consumer: String,
         api: String,
@@ -91,7 +92,7 @@ pub enum GroupFact {
         consumer: String,
         phase: String,
     },
-    /// There are more members than partitions.
+    /// The consumer has no partition, because there are more members than partitions.
     Spare {
         consumer: String,
     },
@@ -104,6 +105,7 @@ pub enum GroupFact {
     PartitionMissing {
         partitions: i32,
     },
+    /// The coordinator is still loading the group from its log.
     Loading {
         broker: i32,
     },

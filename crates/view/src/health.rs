@@ -30,7 +30,7 @@ impl Health {
         }
     }
 
-    /// The letter for a partition in `TopicView::health`.
+    /// The letter that stands for this health in `TopicView::health`, which has one for each partition.
     pub fn letter(self) -> char {
         match self {
             Health::Healthy => 'w',

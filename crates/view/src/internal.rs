@@ -11,9 +11,8 @@ pub fn unused(cluster: &Cluster) -> Set<TopicPartition> {
     if has(OFFSETS_TOPIC) || has(TRANSACTION_STATE_TOPIC) { coordinator::unused(cluster) } else { Set::new() }
 }
 
-/// A lane is a partition's row in the time line, and the track is the history's summary of all partitions.
-/// Maps between a partition's index in the track and its index in the page's time line, which omits the
-/// unused partitions.
+/// Maps between a partition's two indexes: that in the track, the history's summary of all partitions, and that of its
+/// lane (its row) in the page's time line, which omits the unused partitions.
 #[derive(Clone, Debug, Default)]
 pub struct LaneIndexes {
     /// The track indexes of the omitted partitions, ascending.
@@ -32,7 +31,7 @@ impl LaneIndexes {
         self.omitted.binary_search(&index).err().map(|omitted_before| index - omitted_before as u32)
     }
 
-    /// The inverse of `on_page`.
+    /// The inverse of `on_page`: each omitted partition at or before the index moves it up by one.
     pub fn in_track(&self, index: u32) -> u32 {
         self.omitted.iter().fold(index, |index, gap| index.saturating_add(u32::from(*gap <= index)))
     }
@@ -57,8 +56,8 @@ mod coordinator {
             _ => None,
         });
         let used_by_clients: Vec<_> = keys.filter_map(|(kind, key)| internal_partition(cluster, kind, key)).collect();
-        let unused = image.partitions.iter().filter(|(id, record)| {
-            let mut logs = record.replicas.iter().filter_map(|broker| cluster.log(*broker, **id));
+        let unused = image.partitions.iter().filter(|(id, registration)| {
+            let mut logs = registration.replicas.iter().filter_map(|broker| cluster.log(*broker, **id));
             topics.contains(&Some(&id.topic))
                 && !used_by_clients.contains(id)
                 && logs.all(|log| log.log_end_offset().0 == 0)

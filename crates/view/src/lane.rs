@@ -1,7 +1,7 @@
 //! The lanes of the time line, reduced to screen resolution. A lane is one partition's row in it.
 //!
-//! The caller gives the position at which each pixel column starts. Changes within a column are merged, so the result's
-//! size depends on the screen and not on the length of the run.
+//! The caller gives the position (the number of steps) at which each pixel column starts. Changes within a column are
+//! merged, so the result's size depends on the screen and not on the length of the run.
 
 use serde::Serialize;
 

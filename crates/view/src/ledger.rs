@@ -1,5 +1,7 @@
-//! The durability ledger at one position of a run: one row for each record that was passed to `send()`, and the costs
-//! in latency and bytes. `read_ledger` fills in these types.
+//! The ledger, which says what has become of each record that was passed to `send()`, and at what cost in latency and
+//! bytes. It describes one position of a run, that is, a number of steps. `read_ledger` fills in these types.
+//!
+//! Times are in µs since the `begin` line of the story (the scenario as text), which ends its set-up.
 
 use serde::Serialize;
 

@@ -1,7 +1,8 @@
 //! Questions, challenges and verdicts, as the page shows them.
 //!
-//! A challenge's *ending* is a fixed series of story lines that runs after the user's moves, before the goal is judged.
-//! A `Mark` is a point of the run.
+//! A challenge asks the user to reach goals with *moves*, which are the commands that it allows. Its *ending* is a
+//! fixed series of story lines (commands) that runs after the moves, before the goals are judged. A `Mark` is a
+//! position and a time of the run.
 
 use replication::base::time::SimTime;
 use scenario::challenge;

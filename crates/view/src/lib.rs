@@ -1,9 +1,9 @@
-//! Turns a run into plain data for the page and the command line: the board at one position, events, the time line, the
-//! ledger, and answers to "why?".
+//! Turns a run into plain data for the page and the command line: the board (the cluster at one position, that is,
+//! after some number of steps), events, the time line, the ledger (what became of each record), and answers to "why?".
 //!
 //! Nothing here changes a run. The data holds facts and names, but no coordinates and no wording (see `explain` for
-//! that). Times are µs since the story's `begin`. Partitions are named like `orders-0`, brokers like `b1`, controllers
-//! like `c1`, and clients by their own names.
+//! that). Times are µs since the `begin` line of the story (the scenario as text), which ends its set-up. Partitions
+//! are named like `orders-0`, brokers like `b1`, controllers like `c1`, and clients by their own names.
 //!
 //! A module `x` defines types, and `read_x` builds them. `session_view` is the entry point.
 

@@ -16,7 +16,7 @@ use crate::viewport::{Viewport, VisiblePartitions};
 #[serde(rename_all = "camelCase")]
 pub struct MessageTrace {
     pub message: MessageView,
-    /// The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.
+    /// The position after the step in which it arrived or was lost; none if it is in flight when the interval ends.
     pub ended: Option<u64>,
     /// It was not delivered: its connection closed, or its receiver was down.
     pub lost: bool,
@@ -24,7 +24,8 @@ pub struct MessageTrace {
 
 pub type Filter<'a> = &'a dyn Fn(&MessageView) -> bool;
 
-/// Up to `max_messages` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
+/// Up to `max_messages` wanted messages, oldest first, that are in flight at the position `from` or are sent between it
+/// and the position `to`. A position is a number of steps. The history is left where it was.
 pub fn trace_messages(
     history: &mut History,
     clock: Clock,
@@ -71,7 +72,8 @@ impl Interval {
         }
     }
 
-    /// Finds what one step sent and ended. Untouched connections are shared by both clusters, and skipped by pointer.
+    /// Starts and ends the traces of one step, given the cluster before and after it. A connection that the step did
+    /// not touch is the same allocation in both, and is skipped.
     fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, wanted: Filter<'_>, max_messages: usize) {
         let mut links_before = before.network.links();
         let (viewport, visible) = (Viewport::default(), VisiblePartitions::everything());

@@ -1,4 +1,4 @@
-//! The facts with which "why?" explains a controller quorum. Times are durations in µs.
+//! The facts about a controller quorum with which the page answers a user's "why?". Times are durations in µs.
 //! `node` is the process that a fact is about, and `needed` the size of a majority.
 
 use serde::Serialize;
@@ -52,6 +52,7 @@ pub enum QuorumFact {
     OnAnotherDisk {
         node: String,
     },
+    /// Its metadata log has this many records that the quorum has not committed.
     Uncommitted {
         node: String,
         records: u32,

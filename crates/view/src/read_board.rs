@@ -1,4 +1,4 @@
-//! Builds the `Board` from the cluster's current state.
+//! Builds the `Board`, the snapshot that the page draws, from the cluster's current state.
 //!
 //! A partition's leader, ISR and ELR come from the controller's metadata. A replica's role and high watermark come from
 //! its broker's process, and its log from the broker's disk, which can be read while the process is down.
@@ -47,7 +47,8 @@ use crate::read_message::messages;
 use crate::time::Clock;
 use crate::viewport::{Viewport, VisiblePartition, VisiblePartitions};
 
-/// The part of the board that the viewport asks for.
+/// The part of the board that the viewport (what the page shows) asks for. `truth` is the simulation's record of what
+/// was sent and acknowledged. Some optional fields are left `None`, for `add_capacity` and the like to fill in.
 pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Viewport) -> Board {
     let image = cluster.metadata();
     let mut visible =
@@ -139,7 +140,7 @@ impl BoardReader<'_> {
             fenced,
             broker_epoch: registration.map_or(-1, |registration| registration.broker_epoch.0),
             metadata_offset: applied,
-            // An idle quorum keeps appending records that change nothing.
+            // An idle quorum keeps appending records that change nothing. Lacking only those does not count as behind.
             metadata_behind: if applied < self.cluster.metadata_changed_at() { newest - applied } else { 0 },
             leads: all_partitions.filter(|(_, record)| record.leader == Some(id)).count() as u32,
             slow_disk: slot.slow_disk.0 as i64,
@@ -347,6 +348,7 @@ impl BoardReader<'_> {
             .collect()
     }
 
+    /// The record at index `n` of a batch. `newest_records` sets `committed`, `flushed` and `diverges`.
     fn record(&self, log: &Log, batch: &RecordBatch, n: usize) -> RecordView {
         let record = &batch.records[n];
         RecordView {
@@ -538,6 +540,7 @@ impl BoardReader<'_> {
 fn diverges_at(log: &Log, other: &Log) -> Option<Offset> {
     let (end, common_end) = (log.log_end_offset(), log.log_end_offset().min(other.log_end_offset()));
     let start = log.log_start_offset().max(other.log_start_offset());
+    // Records at one offset are the same if their leader epochs are, so compare only where an epoch begins.
     let begins = |log: &Log| log.epochs.entries().iter().map(|entry| entry.start_offset).collect::<Vec<_>>();
     let mut changes: Vec<Offset> = begins(log).into_iter().chain(begins(other)).collect();
     changes.push(start);
@@ -596,6 +599,7 @@ fn standing(record: &PartitionRegistration, hosted: Option<&Partition>, broker: 
     }
 }
 
+/// A broker's place in the ISR. A change that the leader has proposed takes precedence over the controller's metadata.
 fn membership(record: &PartitionRegistration, leading: Option<&Leader>, broker: BrokerId) -> IsrMembership {
     match leading.map(|leader| &leader.isr_state) {
         Some(IsrState::PendingExpand { new_in_sync_replica, .. }) if *new_in_sync_replica == broker => {

@@ -1,7 +1,7 @@
 //! Turns the changes of one step into the page's events.
 //!
 //! Most changes are passed on with their fields unchanged. Those that `simulation::observe` marks as `page custom` are
-//! built here, because their sentences need more facts from the world.
+//! built here, because the sentences that describe them need more facts from the simulation's state.
 
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
@@ -27,7 +27,8 @@ use crate::name::{self, numbers};
 use crate::read_board::{acks, hosted_partition};
 use crate::read_message::{error_name, response_fields};
 
-/// The events of one step, each with the name of its rule and the records that it is about. Routine steps have none.
+/// The events of one step, each with the name of the rule of Kafka that it follows and the records that it is about.
+/// Routine steps have none, and changes in unused partitions of internal topics are left out.
 pub fn events(observed: &ObservedStep, after: &World) -> Vec<(Event, &'static str, Vec<Mention>)> {
     let reader = EventReader { observed, after: &after.cluster, truth: &after.truth };
     let unused = internal::unused(&after.cluster);
@@ -82,6 +83,7 @@ impl EventReader<'_> {
         }
     }
 
+    /// The event for a change; `None` if the page does not show it.
     fn event(&self, change: &Change) -> Option<Event> {
         Some(match change {
             Change::Appended { broker, partition, base_offset, next_offset, epoch, as_leader, high_watermark } => {
@@ -248,6 +250,7 @@ impl EventReader<'_> {
         })
     }
 
+    /// The event for a result that a client hands to its application.
     fn completion(&self, client: ClientId, completion: &Completion) -> Option<Event> {
         Some(match completion {
             Completion::Sent { records, partition, outcome, .. } => {
@@ -343,7 +346,7 @@ impl EventReader<'_> {
             .collect()
     }
 
-    /// `from` and `to` are the link's conditions before and after the change.
+    /// The event for a network fault that begins or ends. `from` and `to` are the link's conditions before and after.
     fn link_changed(&self, path: Path, from: Condition, to: Condition) -> Option<Event> {
         let (start, end) = (self.node(path.from), self.node(path.to));
         Some(if to.cut && !from.cut {

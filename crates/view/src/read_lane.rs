@@ -59,7 +59,7 @@ impl Columns {
     }
 }
 
-/// Reduces the changes of leader and ISR to at most one per column.
+/// Reduces the changes of leader and ISR to at most one per column. A column shows its worst state, however brief.
 fn bands(points: &[LeaderPoint], columns: &Columns, clock: Clock) -> Vec<Band> {
     let mut result: Vec<(ColumnPoint, &LeaderPoint)> = Vec::new();
     for point in since_begin(points, |point| clock.time(point.at)) {
@@ -70,6 +70,7 @@ fn bands(points: &[LeaderPoint], columns: &Columns, clock: Clock) -> Vec<Band> {
                 let next = columns.next(*last);
                 result.extend(next.map(|next| (next, point)));
             }
+            // Otherwise the later state replaces the last one, which may have been moved beyond this column.
             Some((last, kept)) if last.column >= at.column => *kept = point,
             _ => result.push((at, point)),
         }
@@ -86,7 +87,7 @@ fn bands(points: &[LeaderPoint], columns: &Columns, clock: Clock) -> Vec<Band> {
     result.into_iter().map(band).collect()
 }
 
-/// The last point before the story's `begin`, and all later ones.
+/// The last point at or before time 0, where the scenario's set-up ends, and all later ones.
 fn since_begin<T>(points: &[T], time: impl Fn(&T) -> i64) -> &[T] {
     let begun = points.partition_point(|point| time(point) <= 0);
     &points[begun.saturating_sub(1)..]
@@ -136,7 +137,8 @@ fn offsets(points: &[OffsetPoint], columns: &Columns, clock: Clock) -> Vec<LaneO
     result.into_iter().map(|(_, offsets)| offsets).collect()
 }
 
-/// After a column with merged offsets, adds their final values, unless the next column has its own.
+/// If the last column of `result` shows merged offsets, adds the `latest` real ones in the column after it, unless that
+/// is `next_filled_column` and so gets a point of its own.
 fn push_final_offsets(
     result: &mut Vec<(ColumnPoint, LaneOffsets)>,
     latest: Option<LaneOffsets>,
@@ -153,7 +155,8 @@ fn push_final_offsets(
     }
 }
 
-/// The marks of client activity in some partitions. Neighbours of the same kind are merged.
+/// The marks of client activity in some partitions, and of records that have no partition. Marks of the same kind and
+/// partition are merged within each group of `per_mark` columns, even if other marks lie between them.
 fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -> Vec<ClientMark> {
     let index_of = |id: &TopicPartition| {
         let index = partitions.iter().find(|index| track.partitions().get(**index as usize) == Some(id));
@@ -178,8 +181,8 @@ fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -
         };
         let before = latest_marks.iter().position(is_same_kind);
         if let Some(n) = before {
-            let (index, last) = latest_marks[n];
-            if last == column_group {
+            let (index, its_group) = latest_marks[n];
+            if its_group == column_group {
                 marks[index].count += mark.count;
                 marks[index].records += mark.records;
                 continue;

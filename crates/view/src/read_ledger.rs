@@ -1,4 +1,4 @@
-//! Builds the page's ledger from the simulation's facts about each record.
+//! Builds the page's ledger, which says what became of each record sent, from the simulation's facts about it.
 //!
 //! Only the newest records, and older ones that are lost or duplicated, get a row; the others are counted. Keys and
 //! values come from the `send()` calls in the history, because a lost record may be in no log.
@@ -40,8 +40,8 @@ const MAX_REPLICAS: usize = 100;
 /// The traffic of record batches, by sender and receiver.
 pub type TrafficTotals = Arc<Map<(NodeId, NodeId), Traffic>>;
 
-/// The ledger at the history's current position, with rows for the `newest` records. `before` is the traffic up to the
-/// story's `begin`, which is not counted.
+/// The ledger at the history's current position. `newest` is how many of the latest records get a row in any case.
+/// `before` is the traffic of the scenario's set-up, which is not counted.
 pub fn ledger(history: &History, clock: Clock, newest: usize, before: &TrafficTotals) -> Ledger {
     let world = history.world();
     let reader = LedgerReader {
@@ -107,7 +107,7 @@ impl Entry<'_> {
 }
 
 impl<'a> LedgerReader<'a> {
-    /// Newest first. `batches` are those of each sender.
+    /// An entry for every record, newest first. `batches` has a list for each sender, in the order of `truth.senders`.
     fn entries(&self, batches: &'a [Vec<Cow<'_, BatchTruth>>]) -> Vec<Entry<'a>> {
         let senders = self.facts.world.truth.senders.iter().zip(batches);
         let mut senders: Vec<Vec<Entry<'a>>> =
@@ -124,6 +124,7 @@ impl<'a> LedgerReader<'a> {
         entries
     }
 
+    /// The entries of one sender's records, oldest first.
     fn entries_of(
         &self,
         client: ClientId,
@@ -176,7 +177,7 @@ impl<'a> LedgerReader<'a> {
                 _ => Vec::new(),
             },
             committed_at: batch.and_then(|batch| batch.committed).map(|(at, _)| self.clock.time(at)),
-            // A record that retention has deleted stays committed.
+            // A record that retention has deleted stays committed, so also check that the leader still has it.
             readable: self.is_readable(entry.fate)
                 && batch.is_some_and(|batch| self.facts.appends_at_leader(batch).next().is_some()),
             has_expired: batch.is_some_and(|batch| self.facts.has_expired(batch)),
@@ -194,6 +195,7 @@ impl<'a> LedgerReader<'a> {
 
     /// Whether a `read_uncommitted` consumer can read a record with this fate.
     fn is_readable(&self, fate: FactFate) -> bool {
+        // A scenario can switch this safety rule off, to show what it prevents.
         let to_log_end = !self.cluster.rules.on(Rule::ConsumersReadCommitted);
         fate == FactFate::Committed || to_log_end && fate == FactFate::Uncommitted
     }
@@ -243,19 +245,20 @@ impl<'a> LedgerReader<'a> {
         }
         let copy = |broker| {
             let held = holders.iter().find(|(holder, ..)| *holder == broker);
-            let next = held.map(|(_, _, place)| place.base_offset + i64::from(batch.records));
+            let batch_end = held.map(|(_, _, place)| place.base_offset + i64::from(batch.records));
             let slot = self.cluster.slot(NodeId::Broker(broker));
             LedgerCopy {
                 broker: broker.0,
                 process: slot.map_or(ProcessState::Down, |slot| process_state(slot, ProcessState::Running)),
                 leads: leader == Some(broker),
                 offset: held.map(|(_, _, place)| place.base_offset.0 + index_in_batch),
-                flushed: held.is_some_and(|(_, log, _)| next.is_some_and(|next| next <= log.recovery_point())),
+                flushed: held.is_some_and(|(_, log, _)| batch_end.is_some_and(|end| end <= log.recovery_point())),
             }
         };
         brokers.iter().map(|broker| copy(*broker)).collect()
     }
 
+    /// The names of the consumers that have read the record, at any offset at which it was appended.
     fn read_by(&self, batch: &BatchTruth, index_in_batch: i64) -> Vec<String> {
         let Some(partition) = batch.partition else {
             return Vec::new();

@@ -1,5 +1,5 @@
-//! Decodes the messages in flight for the board: their kind, their content per partition, and their fields under
-//! Kafka's names.
+//! Decodes the messages in flight for the board (the snapshot that the page draws): their kind, their content per
+//! partition, and their fields under Kafka's names. The viewport says which of them the page wants.
 //! A link is a connection, and a lane is one direction of it. A message's "part" is its content for one partition.
 
 mod group;
@@ -32,7 +32,7 @@ use crate::viewport::{Viewport, VisiblePartitions};
 /// How many records of a message are named.
 const MAX_NAMED_RECORDS: usize = 3;
 
-/// The requested messages in flight, by link; requests before responses, oldest first.
+/// The messages in flight that the viewport asks for, by link; requests before responses, oldest first.
 pub fn messages(
     cluster: &Cluster,
     clock: Clock,
@@ -75,6 +75,7 @@ fn message(
         return None;
     };
     let idle = is_idle(cluster, envelope);
+    // This is the test below, for the case in which it needs no key.
     if idle && !viewport.routine_messages && viewport.selected_message.is_none() {
         return None;
     }
@@ -122,6 +123,7 @@ fn transfer(cluster: &Cluster, link: &Link, packet: &Packet, envelope: &Envelope
         link.lane(direction).packets.front().is_some_and(
             |first| matches!(&first.content, Content::Message(it) if it.correlation == envelope.correlation),
         );
+    // A link is muted while the receiver reads no further request, because it has yet to answer one.
     let is_queued = direction == Direction::Request && link.is_muted() || !is_first;
     let queued = (bytes > 0).then_some(TransferView { progress: 0, bytes_left: bytes, rate: 0, bottleneck: None });
     // The share of the message's time in flight that has passed at some time, in thousandths.
@@ -365,6 +367,7 @@ fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
             let Body::Response(Response::Fetch(fetch)) = &envelope.body else {
                 return false;
             };
+            // An empty response is not routine if it tells a follower of a higher high watermark.
             let asker = envelope.receiver().broker();
             !fetch.error.is_error()
                 && fetch.partitions.iter().all(|part| {

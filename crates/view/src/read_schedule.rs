@@ -11,7 +11,8 @@ use crate::name;
 use crate::time::Clock;
 use crate::timeline::ScheduledEvent;
 
-/// The earliest entry of each kind, the next one first.
+/// The earliest pending event of each kind, in the order in which they are due. A kind is a timer's name, or one of
+/// `message`, `transfer`, `feed` and `late`. An event is routine if its kind recurs in an idle cluster.
 pub fn scheduled(cluster: &Cluster, clock: Clock) -> Vec<ScheduledEvent> {
     let mut next: Vec<ScheduledEvent> = Vec::new();
     for (at, event) in cluster.queue.iter() {

@@ -1,4 +1,7 @@
-//! Builds the time line from the history's track and the story's captions and acts.
+//! Builds the time line from the history's track (its summary of the run) and the story's captions and acts.
+//!
+//! A story is a scenario as text, an act is something done to the cluster, and a position is a number of steps.
+//! A moment is a step worth showing, and a finding is a violated invariant.
 
 use replication::quorum::image::MetadataImage;
 use scenario::language::command::Group;
@@ -21,6 +24,7 @@ pub fn moment_kinds() -> Vec<MomentKindView> {
 }
 
 /// The time line from a position, or from the story's `begin` if that is later, to the end of the run so far.
+/// It also sets `indexes` to the numbering of partitions that the result uses.
 pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: &mut LaneIndexes) -> TimelinePart {
     let begin = session.begin();
     let from = from.max(begin.position);
@@ -82,7 +86,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
     }
 }
 
-/// Replaces controller aliases with ids, because the stage knows only those.
+/// Replaces the names that a story has given to controllers with ids such as `c1`, because the page knows only those.
 fn without_aliases(line: &str, quorum: &Quorum) -> String {
     let words = line.split(' ').map(|word| quorum.aliases.get(word).map_or(word.into(), ToString::to_string));
     Vec::from_iter(words).join(" ")

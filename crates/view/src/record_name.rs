@@ -1,7 +1,8 @@
-//! Names records for the stage and captions. A name is the key, or a letter if the record has none.
+//! Names records for the page's picture and its captions. A name is the key, or a letter if the record has none.
 //!
-//! Letters are given in the order of the acts that send, so a record keeps its name whatever happens later.
-//! A feed is an act that sends a stream of records at a fixed rate.
+//! An act is something done to the cluster, and its position is the number of steps before it. Letters are given in the
+//! order of the acts that send, so a record keeps its name whatever happens later. A feed is an act that sends a stream
+//! of records at a fixed rate.
 
 use replication::base::id::{ClientId, RecordId};
 use replication::base::offset::Offset;
@@ -48,7 +49,7 @@ pub struct Names<'a> {
 }
 
 impl Source<'_> {
-    /// The first `RecordId::n`. A feed's records get theirs only when they are due.
+    /// The first record's number (`RecordId::n`). `None` for a feed, whose records get theirs only when they are due.
     fn first(&self) -> Option<u64> {
         match self {
             Source::Send(records) => records.first().map(|record| record.id.n.into()),
@@ -65,6 +66,7 @@ impl Source<'_> {
         }
     }
 
+    /// The name made from the key of the record `id`, which is at `index` in this source. `None` if it has no key.
     fn key(&self, id: RecordId, index: u64) -> Option<String> {
         let key = match self {
             Source::Send(records) => records.get(index as usize).and_then(|it| it.payload.key_of(it.id)),
@@ -90,6 +92,7 @@ impl<'a> Names<'a> {
         let (mut series, mut letters) = (Vec::new(), 0);
         for (position, choice) in history.choices().range(..position) {
             let mut add = |producer, source: Source<'a>| {
+                // The first record decides for the whole series.
                 let has_keys = source.key(RecordId { producer, n: 0 }, 0).is_some();
                 let first_letter = letters;
                 letters += if has_keys { 0 } else { source.count() };

@@ -1,5 +1,5 @@
-//! Adds the ledger's facts to a board: the names of records, what producers were told, what consumers have read, and which
-//! records are lost, duplicated or reordered.
+//! Adds to a board (the snapshot that the page draws) what became of records: their names, what producers were told,
+//! what consumers have read, and which records are lost, duplicated or reordered.
 //! A mark is the `RecordMark` with which the page flags such a record.
 
 use std::borrow::Cow;
@@ -32,7 +32,8 @@ const SEARCHED_BATCHES: usize = 256;
 const SEARCHED_READS: usize = 64;
 const SEARCHED_OVERTAKING_BATCHES: usize = 16;
 
-/// Logs and reads are annotated only for the partitions that have records on the board.
+/// Fills in the names, results and marks of records. Logs and reads get them only in open partitions, which are those
+/// whose records the page shows.
 pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
     let world = history.world();
     let cluster = &world.cluster;
@@ -129,7 +130,7 @@ struct StatusReader<'a> {
 }
 
 impl<'a> StatusReader<'a> {
-    /// Marks a batch that is duplicated or reordered in a log. Only a retry can cause either.
+    /// The mark of a batch that is duplicated or reordered in a log. Only a retry can cause either.
     fn retry_mark(&self, log: &Log, batch: &BatchTruth) -> Option<RecordMark> {
         if batch.attempts < 2 {
             return None;
@@ -158,7 +159,7 @@ impl<'a> StatusReader<'a> {
         (loss.to == log.log_end_offset()).then(|| views.collect())
     }
 
-    /// The mark of a record in one replica's log.
+    /// The mark of a record in one replica's log. Whether it is lost is looked up only if it `may_be_lost`.
     fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {
         let batch = self.world.truth.record(id)?.1?;
         let is_lost = may_be_lost && self.ledger.fate(&batch) == Fate::Lost;
@@ -263,22 +264,25 @@ impl<'a> StatusReader<'a> {
         };
         let mut all = Vec::new();
         for (index, one) in delivered.iter().enumerate() {
-            let (id, earlier) = (one.0, &delivered[..index]);
-            let mark = if lost.iter().any(|lost| lost.0 == id) {
+            let ((id, offset, _), earlier) = (*one, &delivered[..index]);
+            let mark = if lost.iter().any(|(lost_id, ..)| *lost_id == id) {
                 Some(RecordMark::Lost)
-            } else if earlier.iter().any(|other| other.0 == id) {
+            } else if earlier.iter().any(|(other, ..)| *other == id) {
                 Some(RecordMark::Duplicate)
             } else {
-                let is_overtaken =
-                    |other: &LostRecord| other.0.producer == id.producer && other.0.n > id.n && other.1 < one.1;
-                earlier.iter().any(is_overtaken).then_some(RecordMark::Reordered)
+                // Its producer sent the other record later, yet that one has the lower offset.
+                let has_overtaken = |&(other, other_offset, _): &LostRecord| {
+                    other.producer == id.producer && other.n > id.n && other_offset < offset
+                };
+                earlier.iter().any(has_overtaken).then_some(RecordMark::Reordered)
             };
             if mark.is_some() || index + LISTED_RECORDS >= delivered.len() {
                 all.push(view(*one, mark));
             }
         }
         for one @ (_, offset, epoch) in lost.iter().copied().filter(|lost| delivered.iter().all(|it| it.0 != lost.0)) {
-            // The consumer passed this offset. In the lost record's epoch it read that record; in another it missed it.
+            // If the consumer read this offset in the lost record's epoch, it got that record. If it did so only in
+            // another epoch, it missed it.
             let mut covering = runs.iter().filter(|run| (run.from..run.next).contains(&offset));
             let mark = match covering.clone().any(|run| run.epoch == epoch) {
                 true => RecordMark::Lost,

@@ -1,5 +1,8 @@
 //! `SessionView`, the entry point for the page and the command line: it opens a story, moves through the run, applies
 //! the user's acts, and returns the board, events, explanations and time line.
+//!
+//! A story is a scenario as text, whose `begin` line ends its set-up. An act is something done to the cluster. A
+//! position is the number of steps so far, a moment is a step worth showing, and the board is the cluster's snapshot.
 
 use std::cell::LazyCell;
 use std::sync::Arc;
@@ -52,7 +55,8 @@ use crate::why::{Cause, Question};
 
 /// The number of steps whose events are cached.
 const CACHED_STEPS: usize = 512;
-/// The number of steps that are searched for the latest events. The search goes further only to finish an instant.
+/// How many steps are replayed at once to read their events, and how many `latest_events` searches. That search goes
+/// further only to include all steps that have the same time.
 const STEPS_PER_READ: usize = 64;
 
 /// An open story and the current position. Clones are independent.
@@ -180,7 +184,7 @@ impl SessionView {
         board
     }
 
-    /// The last position whose time is not after `time`.
+    /// Seeks to the last position whose time is not after `time`, and returns it.
     pub fn position_at(&mut self, time: i64) -> Mark {
         let at = self.clock.begin.0.saturating_add_signed(time);
         self.session.history_mut().seek_time(SimTime(at));
@@ -197,6 +201,7 @@ impl SessionView {
     pub fn latest_events(&mut self, position: u64, count: usize) -> Vec<TimedEvent> {
         let begin = self.session.begin().position;
         let moments = self.session.history().track().moments_up_to(position).rev();
+        // The position and time of each step to read, newest first.
         let mut positions: Vec<(u64, i64)> = Vec::new();
         for moment in moments.take_while(|moment| moment.position > begin) {
             let step = (moment.position, self.clock.time(moment.at));
@@ -397,7 +402,8 @@ impl SessionView {
         self.extend_run(u64::MAX, |session| session.reach(position))
     }
 
-    /// Extends the run with `play`, and keeps the current position.
+    /// Extends the run with `play`, and keeps the current position. `until` is the time (the engine's, in µs) that the
+    /// caller wants to reach, and caps the time that is reported.
     fn extend_run(&mut self, until: u64, play: impl FnOnce(&mut Session) -> StoryMark) -> RunExtension {
         let original_position = self.session.history().position();
         let end = play(&mut self.session);
@@ -419,7 +425,8 @@ impl SessionView {
         self.session.user_actions()
     }
 
-    /// Up to `limit` messages that are in flight at `from` or sent by `to`. Routine ones are included only with `idle`.
+    /// Up to `limit` messages that are in flight at the position `from`, or are sent between it and the position `to`.
+    /// Routine ones are included only with `idle`.
     pub fn trace_messages(&mut self, from: u64, to: u64, idle: bool, limit: usize) -> Vec<MessageTrace> {
         self.trace_messages_where(from, to, &|message| idle || !message.idle, limit)
     }

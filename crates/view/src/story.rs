@@ -1,4 +1,4 @@
-//! The list of shipped stories, and errors in a story's text, as plain data.
+//! The list of stories (scenarios as text) that come with Highwater, and errors in a story's text, as plain data.
 
 use serde::Serialize;
 

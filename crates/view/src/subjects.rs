@@ -1,5 +1,6 @@
-//! Finds what a caption is about, so that the stage can highlight it or bring it into view. A sign is a detail of the
-//! stage, such as the ISR or the high watermark.
+//! Finds what a story's caption is about, so that the stage (the page's picture of the cluster) can highlight it or
+//! bring it into view. A sign is a detail of the stage, such as the ISR or the high watermark. A story can name signs
+//! in a `focus` line after the caption.
 
 use replication::base::config::ProcessConfig;
 use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
@@ -32,8 +33,8 @@ pub fn of_caption(caption: &Caption, cluster: &Cluster) -> Subjects {
     Subjects { signs: caption.focus.signs.iter().map(|sign| sign.name()).collect(), ..Subjects::default() }
 }
 
-/// Patterns in lower case. `<` stands for the start of a word and `>` for its end. The first six signs are looked for only
-/// in the headline.
+/// The patterns, in lower case, that call for each sign. `<` stands for the start of a word and `>` for its end.
+/// The first six signs are looked for only in the headline.
 const KEYWORDS: [(Sign, &[&str]); 14] = [
     (Sign::Fetches, &["<fetch", "<ask>", "<asks>"]),
     (Sign::HighWatermark, &["high watermark", "committed", "<safe>"]),
@@ -69,7 +70,8 @@ pub fn from_english(headline: &str, text: &str, cluster: &Cluster) -> Subjects {
             subjects.signs.push(sign.name());
         }
     }
-    // Keys such as o1 and p2; b1 and c1 are processes.
+    // A word of one letter and one digit, such as o1 or p2, is taken for a record's key, except that b1 and c1 are
+    // the names of processes.
     if words(&written).any(|word| matches!(word.as_bytes(), [b'a' | b'd'..=b'z', b'0'..=b'9'])) {
         subjects.signs.push(Sign::Keys.name());
     }

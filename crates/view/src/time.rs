@@ -1,4 +1,4 @@
-//! Converts the engine's times to the page's: µs since the story's `begin`.
+//! Converts the engine's times to the page's: µs since the `begin` line that ends the set-up of a story (a scenario).
 
 use replication::base::time::SimTime;
 

@@ -1,4 +1,4 @@
-//! The output of Kafka's command-line tools at a position of a run.
+//! The output of Kafka's command-line tools at a position of a run, that is, after some number of steps.
 
 use replication::base::map::Map;
 use replication::message::Request;
@@ -35,8 +35,9 @@ impl ToolPrinter {
         *self = ToolPrinter::default();
     }
 
-    /// The last `max_lines` lines that a story line would print at the current position. An empty line selects the transcript of
-    /// all admin commands so far, and `reassign verify` without a plan verifies all requested moves.
+    /// The last `max_lines` lines that a story line (a command such as `describe`) would print at the current position.
+    /// An empty line selects the transcript of all admin commands so far, and `reassign verify` without a plan verifies
+    /// all requested moves.
     pub fn print(&mut self, session: &mut Session, line: &str, max_lines: usize) -> Result<Vec<Printed>, StoryError> {
         let position = session.history().position();
         let tool = match line {

@@ -1,4 +1,4 @@
-//! The facts about transactions in the answer to a "why?". Times are in µs.
+//! The facts about transactions with which the page answers a user's "why?". Times are durations in µs.
 
 use serde::Serialize;
 
@@ -16,7 +16,7 @@ pub enum TxnFact {
         state: String,
         epoch: i32,
     },
-    /// The transaction at the last stable offset.
+    /// The transaction that holds back the last stable offset.
     Holds {
         first_offset: i64,
         producer_id: i64,
@@ -62,11 +62,12 @@ pub enum TxnFact {
         error: String,
         is_fatal: bool,
     },
-    /// The leader of this partition coordinates the key.
+    /// The leader of this partition coordinates the key, which is a transactional id or a group id.
     CoordinatedIn {
         key: String,
         partition: String,
     },
+    /// The coordinators' topic does not exist. Creating it takes `replication_factor` brokers; there are `brokers`.
     NoInternalTopic {
         topic: String,
         replication_factor: i32,
@@ -77,6 +78,7 @@ pub enum TxnFact {
         broker: i32,
         transactional_id: String,
     },
+    /// The leader refused a Produce, because the coordinator did not confirm the transaction.
     NotVerified {
         error: String,
     },

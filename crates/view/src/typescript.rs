@@ -1,4 +1,5 @@
 //! Generates the page's types, `web/src/engine/view.ts`, and tests that they are current.
+//! With `BLESS` set in the environment, the test first rewrites that file.
 
 use simulation::observe::{Change, MomentKind};
 use ts_rs::{Config, TS};
@@ -153,6 +154,7 @@ fn events(config: &Config) -> String {
     format!("\nexport {}{};\n", Event::decl(config).trim_end_matches(';'), plain.collect::<String>())
 }
 
+/// A TypeScript constant with the label of each kind of moment (a step worth showing on the time line).
 fn moment_labels() -> String {
     let labels = MomentKind::ALL.iter().map(|kind| format!("  {:?}: {:?},\n", kind.name(), kind.label()));
     format!("\nexport const momentLabels: Record<string, string> = {{\n{}}};\n", labels.collect::<String>())

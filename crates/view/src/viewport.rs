@@ -1,8 +1,9 @@
 //! The viewport: which partitions and messages the page can show.
 //!
-//! Only these are read, so the cost of a board depends on the screen and not on the cluster. A small cluster is
-//! returned whole. A larger one is paginated: it has a summary of each topic, and the visible rows. A row is a
-//! partition of an expanded topic; rows are numbered across topics.
+//! Only these are read, so the cost of a board (the snapshot that the page draws) depends on the screen and not on the
+//! cluster. A small cluster is returned whole. A larger one is paginated: it has a summary of each topic, and the
+//! visible rows. A row is a partition of an expanded topic; rows are numbered across topics. A partition is open if its
+//! logs are shown.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -86,7 +87,8 @@ impl<'a> VisiblePartitions<'a> {
         VisiblePartitions { everything: true, ..VisiblePartitions::default() }
     }
 
-    /// A small cluster omits the `unused` partitions of internal topics. A paginated one lists them under their topic.
+    /// The partitions that the viewport shows. A small cluster omits the `unused` partitions of internal topics, and a
+    /// paginated one lists them under their topic.
     pub fn choose(
         image: &'a MetadataImage,
         viewport: &Viewport,

@@ -94,8 +94,9 @@ impl From<Because> for Cause {
     }
 }
 
-/// A fact. Those listed under "Roots" can end a chain. A variant's "it" is the record, message or broker that
-/// the question is about. "On record" means in the controller's metadata.
+/// A fact. Most of those that can end a chain are listed under "Roots". A variant's "it" is the record, message or
+/// broker that the question is about. "On record" means in the controller's metadata, and a parked request is one that
+/// waits in a broker's purgatory.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 pub enum Because {
@@ -246,7 +247,7 @@ pub enum Because {
         leader: i32,
         partition: String,
     },
-    /// A network fault blocks the message.
+    /// A network fault blocks the message, which is a response if `answer` is true.
     NotArrived {
         api: String,
         answer: bool,
@@ -277,6 +278,7 @@ pub enum Because {
         api: String,
         answers_first: String,
     },
+    /// The connection delays each message by `by`.
     LinkSlow {
         from: String,
         to: String,
@@ -557,10 +559,12 @@ pub enum Because {
         flushed: Vec<i32>,
         all_flushed: bool,
     },
+    /// No log has the record.
     LiesNowhere {
         partition: String,
         offset: i64,
     },
+    /// No leader has appended the record.
     NeverStored {
         producer: String,
     },
@@ -659,12 +663,13 @@ pub enum Because {
         fetch_offset: i64,
         ends_in: i64,
     },
+    /// A consumer's fetch waits at the broker for new records.
     FetchWaits {
         partition: String,
         fetch_offset: i64,
         ends_in: i64,
     },
-    /// A follower does not fetch this partition until `release-replica`.
+    /// The scenario keeps a follower from fetching this partition, until its command `release-replica`.
     ReplicaHeldBack {
         broker: i32,
         partition: String,

@@ -21,7 +21,8 @@ use real_kafka::error::{LabError, LabResult};
 use super::files::{RECORDINGS, name_of, recorded_names, story_text};
 use crate::progress;
 
-/// Started only when the first line of the recording (what was observed on Kafka) arrives, because the lab prints its own messages until the cluster is up.
+/// Started only when the first line of the recording (what was observed on Kafka) arrives, because the code that starts
+/// the cluster prints its own messages until then.
 static SPINNER: OnceLock<ProgressBar> = OnceLock::new();
 
 pub fn stop_spinner() {
@@ -54,7 +55,7 @@ pub async fn run_and_compare(story: &str) -> LabResult<()> {
     let path = std::env::temp_dir().join(format!("{name}.jsonl"));
     fs::write(&path, recording.print()).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     outln!();
-    let comparison = with_engine(&recording, None).map_err(|error| {
+    let comparison = with_engine(&recording, /* rule switched off */ None).map_err(|error| {
         LabError(format!("recorded in {}, but the engine cannot replay it: {}", path.display(), error.0))
     })?;
     let run_again = async || real_kafka::record::record(&kafka, &name, &text).await;
@@ -63,7 +64,8 @@ pub async fn run_and_compare(story: &str) -> LabResult<()> {
     outcome
 }
 
-/// Reports a run on Kafka. If it differs from the engine, the story first runs on Kafka again, to recognise races.
+/// Reports a run on Kafka. If it differs from the engine in more than failed `expect` lines, the story first runs on
+/// Kafka again, to recognise races: differences that another run does not have.
 async fn report_after_rerun(
     recording: &Recording,
     comparison: &Comparison,
@@ -110,8 +112,8 @@ fn report_expectations(recording: &Recording) -> usize {
     tally.failed
 }
 
-/// Prints what was compared, and fails if anything differs or is not as the story expects. `other_runs` are the comparisons of
-/// further runs on Kafka.
+/// Prints what was compared, and fails if anything differs or is not as the story expects. `other_runs` are the
+/// comparisons of further runs on Kafka.
 fn report(recording: &Recording, comparison: &Comparison, mut other_runs: Vec<Comparison>) -> LabResult<()> {
     if !comparison.is_exact() {
         let kind = Exclusion::PausedProcess;
@@ -131,6 +133,7 @@ fn report(recording: &Recording, comparison: &Comparison, mut other_runs: Vec<Co
             comparison.differences.iter().filter(|difference| difference.field.ends_with(field.as_str())).count();
         outln!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
     }
+    // A move is a throttled reassignment.
     for sentence in comparison.describe_moves() {
         outln!("  {sentence}");
     }
@@ -138,6 +141,7 @@ fn report(recording: &Recording, comparison: &Comparison, mut other_runs: Vec<Co
         outln!("  {count:5} not compared: {kind}, because {}", kind.why());
     }
     if !differences.is_empty() {
+        // A difference also counts as a race if it is gone when the engine replays with other random latencies.
         other_runs.extend(with_other_latencies(recording));
     }
     for difference in &differences {

@@ -1,4 +1,4 @@
-//! `highwater lab record`: runs stories on real Kafka clusters and saves the recordings.
+//! `highwater lab record`: runs stories on real Kafka clusters and saves what was observed, as recordings.
 //!
 //! On request each story runs a second time with every core kept busy, and the differences are noted in its recording.
 
@@ -24,7 +24,7 @@ use crate::progress;
 
 /// How many differences are printed per recording; `lab compare` prints all.
 const MAX_DIFFERENCES_SHOWN: usize = 6;
-/// A cluster keeps most of a core busy and takes up to a gigabyte.
+/// The most clusters that run at once. Each keeps most of a core busy and takes up to a gigabyte.
 const MAX_CLUSTERS: usize = 4;
 
 #[derive(clap::Args)]
@@ -70,7 +70,8 @@ pub async fn record(args: &Args) -> LabResult<()> {
     }
 }
 
-/// Runs `task` for each story, one cluster per core, and returns the stories that failed.
+/// Runs `task` for each story, as many at once as there are cores (up to `MAX_CLUSTERS`), and prints the summary that
+/// it returns. Returns the stories that failed.
 async fn for_each_story<F>(
     kafka: &Kafka,
     stories: &[String],
@@ -122,11 +123,12 @@ async fn record_one(kafka: Kafka, story: String) -> LabResult<String> {
     let text = story_text(&story)?;
     let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
     save(&path_of(&story), &recording)?;
-    Ok(match with_engine(&recording, None) {
+    Ok(match with_engine(&recording, /* rule switched off */ None) {
         Ok(comparison) => {
             for difference in comparison.differences.iter().take(MAX_DIFFERENCES_SHOWN) {
                 outln!("  {difference}");
             }
+            // A move is a throttled reassignment.
             for sentence in comparison.describe_moves() {
                 outln!("  {sentence}");
             }
@@ -145,7 +147,8 @@ async fn record_again(kafka: Kafka, story: String) -> LabResult<String> {
     let again = real_kafka::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
     // With a quorum, two real runs may elect different controllers. So the second run is compared with the engine,
     // which can follow either election, instead of with the first run.
-    let comparison = match again.header.properties.contains_key(lab::quorum::KRAFT_VERSION) {
+    let has_quorum = again.header.properties.contains_key(lab::quorum::KRAFT_VERSION);
+    let comparison = match has_quorum {
         true => with_engine(&again, None).map_err(|unsupported| LabError(unsupported.0))?,
         false => compare(&recording, &again),
     };

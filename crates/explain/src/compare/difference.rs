@@ -1,7 +1,7 @@
 //! Finds the first event of one run that the other lacks.
 //!
-//! Any change shifts messages by microseconds, and a long poll by up to half a second. So only events with consequences are
-//! compared, without their incidental numbers, and an event has its counterpart anywhere within a tolerance.
+//! Any change shifts messages by microseconds, and a long poll by up to half a second. So only events with consequences
+//! are compared, without their incidental numbers, and an event has its counterpart anywhere within a tolerance.
 
 use std::mem::discriminant;
 use std::slice;
@@ -12,12 +12,14 @@ use view::session_view::SessionView;
 use super::is_internal;
 use crate::{Arg, Message, event};
 
-/// How far apart in time an event and its counterpart may be, in µs: coarse, then fine. The fine one is tried only if the
-/// coarse one finds no difference.
-const TOLERANCES: [i64; 2] = [1_000_000, 10_000];
+/// How far apart in time an event and its counterpart may be, in µs: coarse, then fine. The fine one is tried only if
+/// the coarse one finds no difference.
+const TOLERANCES: [i64; 2] = [COARSE_TOLERANCE, FINE_TOLERANCE];
+const COARSE_TOLERANCE: i64 = 1_000_000;
+const FINE_TOLERANCE: i64 = 10_000;
 /// The number of events that are read from each run.
 const MAX_EVENTS: usize = 10_000;
-/// The arguments of an event's message that identify it.
+/// An event is compared by its message: the id of its sentence in the event log, and these arguments of that sentence.
 const IDENTIFYING_ARGS: &str =
     "acks base_offset broker consumer error from invariant leader log_end_offset partition position producer to";
 
@@ -36,17 +38,18 @@ struct Entry {
 }
 
 pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
-    // Where one run has more events than were read, nothing can be said from its last one on.
+    // The time up to which events are compared. If a run has more events than were read, it is one coarse tolerance
+    // before the last one read, since a later event's counterpart may not have been read.
     let mut horizon = i64::MAX;
     let entries = runs.each_mut().map(|run| {
         let events = run.events_between(0, u64::MAX, MAX_EVENTS);
-        horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCES[0]));
+        horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - COARSE_TOLERANCE));
         Vec::from_iter(events.into_iter().filter_map(entry))
     });
-    // If the set-ups (the lines before `begin`) differ in length, every heartbeat and election shifts. That is no effect
-    // of the setting, so only the coarse tolerance is used then.
+    // If the set-ups (the lines before `begin`) differ in length, every heartbeat and election shifts. That is no
+    // effect of the setting, so only the coarse tolerance is used then.
     let set_up_difference = runs[0].session().begin().time.abs_diff(runs[1].session().begin().time) as i64;
-    let tolerances = if set_up_difference < TOLERANCES[1] { &TOLERANCES[..] } else { &TOLERANCES[..1] };
+    let tolerances = if set_up_difference < FINE_TOLERANCE { &TOLERANCES[..] } else { &[COARSE_TOLERANCE][..] };
     let (tolerance, until) = (tolerances[tolerances.len() - 1], (horizon < i64::MAX).then_some(horizon.max(0)));
     tolerances.iter().find_map(|tolerance| first_unmatched(&entries, horizon, *tolerance)).unwrap_or_else(|| {
         Difference {
@@ -64,13 +67,15 @@ fn first_unmatched(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> O
         let known = entries[side].iter().take_while(move |entry| entry.happened.time < horizon);
         known.filter(move |entry| !has_counterpart(entry, &entries[1 - side], tolerance))
     };
-    // Among simultaneous events, prefer an election: it explains more than the ISR change of the same step.
+    // Among simultaneous events, prefer an election: it explains more than the ISR change of the same step. Hence two
+    // candidates are taken from each side (each run).
     let order = |(_, event): &(usize, &TimedEvent)| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
     let firsts = (0..2).flat_map(|side| unmatched(side).take(2).map(move |entry| (side, &entry.happened)));
     let (side, first) = firsts.min_by_key(order)?;
     let describe = |happened| event::log(slice::from_ref(happened)).remove(0).message;
     let event = describe(first);
     let partition = partition_of(&event);
+    // Look for what the other run does instead: an unmatched event of the same kind, partition, producer and record.
     let is_alike = |other: &&Entry| {
         discriminant(&other.happened.event) == discriminant(&first.event)
             && partition_of(&other.identity) == partition
@@ -101,7 +106,8 @@ fn entry(happened: TimedEvent) -> Option<Entry> {
     };
     let mut identity = has_consequences.then(|| event::message(&happened.event))?;
     identity.args.retain(|(name, _)| IDENTIFYING_ARGS.split(' ').any(|compared| compared == *name));
-    // Another replication factor changes every ISR's members. So compare only whether it grows, and is under the minimum.
+    // Another replication factor changes every ISR's members. So compare only whether it grows, and is under the
+    // minimum.
     if let IsrChanged { from, to, under_min_isr, .. } = &happened.event {
         identity.args.retain(|(name, _)| *name == "partition");
         identity.args.extend([("grows", Arg::Bool(to.len() > from.len())), ("small", Arg::Bool(*under_min_isr))]);

@@ -1,5 +1,5 @@
 //! Summarises the end of a run for a comparison: what happened to its records, how long sends waited, and how long
-//! partitions had no leader. The facts come from the ledger.
+//! partitions had no leader. The ledger, which knows what became of every record sent, supplies the records' fates.
 
 use replication::base::id::RecordId;
 use replication::base::map::Map;
@@ -28,8 +28,10 @@ pub struct Outcome {
     harms: [(u32, Vec<String>); HARMS.len()],
     pub harmed_partition: Option<String>,
     broken_invariant: Option<&'static str>,
-    /// Of the records that had no answer at `begin`: how many succeeded, and how long each waited (µs), in ascending order.
+    /// How many of the records in `waits` succeeded.
     acknowledged: u32,
+    /// How long each record waited for its answer (µs), in ascending order. Records that were answered before the
+    /// story's `begin` line are left out.
     waits: Vec<u64>,
     /// The name of the record that waited longest, and whether it still does.
     slowest: Option<(String, bool)>,
@@ -48,6 +50,7 @@ impl Outcome {
             leaderless: leaderless(history, begin),
             ..Outcome::default()
         };
+        // The longest wait so far, its record, and whether that still waits.
         let mut slowest: Option<(u64, RecordId, bool)> = None;
         for (producer, sender) in &world.truth.senders {
             // By partition: the highest offset that an earlier batch of this producer has.
@@ -59,6 +62,7 @@ impl Outcome {
                 *highest = offset.max(*highest);
                 (harms(&ledger, &batch, is_reordered), batch.result, batch.partition)
             }));
+            // Stands in for the entry of `batches` (harms, result, partition) if a record is in no batch yet.
             let unsent = (HARMS.map(|harm| harm == "unanswered"), None, None);
             for (record, n) in sender.records.iter().zip(0..) {
                 let id = RecordId { producer: *producer, n };
@@ -112,7 +116,8 @@ impl Outcome {
         message!("compare-headline", what)
     }
 
-    /// A fact is listed if it says something about either run.
+    /// This run's figures, as pairs of label and value. One is listed if it says something about either run, so that
+    /// both get the same labels.
     pub fn facts(&self, other: &Outcome) -> Vec<(Message, Message)> {
         let mut facts = Vec::new();
         if !self.waits.is_empty() || !other.waits.is_empty() {
@@ -141,6 +146,7 @@ fn harms(ledger: &Ledger<'_>, batch: &BatchTruth, is_reordered: bool) -> [bool; 
     let is_acknowledged = result.is_some_and(is_success);
     let is_unanswered = matches!(result, None | Some(ProducerResult::Unknown));
     let was_read = || {
+        // A place is where a leader appended the batch. A retried batch may have several.
         let readers = |place| Some(ledger.readers(batch.partition?, place, place.base_offset));
         appends(batch).filter_map(readers).any(|readers| !readers.is_empty())
     };

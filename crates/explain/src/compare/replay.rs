@@ -1,8 +1,9 @@
 //! Writes the second story by playing the lines of the first run, one by one, on a cluster with the changed setting.
 //!
-//! Acts keep their times. A story often times an act by an event (`run until b1.orders-0 leo=3`), and the act misses its
-//! point if it comes a millisecond off. So such a wait is kept where it ends within `SLACK` of its time in the first run.
-//! Any other wait becomes `run to` that time. Captions and expectations are left out: they are about the first run.
+//! Acts (lines that do something to the cluster) keep their times. A story often times an act by an event (`run until
+//! b1.orders-0 leo=3`), and the act misses its point if it comes a millisecond off. So such a wait is kept where it
+//! ends within `SLACK` of its time in the first run. Any other wait becomes `run to` that time. Captions and
+//! expectations are left out: they are about the first run.
 
 use replication::base::id::BrokerId;
 use replication::message::application::{Answer, Command as ClientCommand};
@@ -21,7 +22,7 @@ use super::setting::{Change, Setting, elects_uncleanly, sends};
 use super::{WORK_LIMIT, exceeds_limit, problem, reason};
 use crate::Message;
 
-/// All times are in µs.
+/// In µs, like all times in this file.
 const SECOND: u64 = 1_000_000;
 /// How far the end of a wait may be from its time in the first run.
 const SLACK: u64 = SECOND / 4;
@@ -29,9 +30,10 @@ const SLACK: u64 = SECOND / 4;
 const SET_UP_SLACK: u64 = 15 * SECOND;
 /// How long both runs go on after a user's last act. A follower that has fallen behind leaves the ISR within 45 s.
 const MIN_TAIL_AFTER_USER_ACT: u64 = 50 * SECOND;
-/// The longest that both runs go on after the last line. A producer gives up after `delivery.timeout.ms`, 120 s by default.
+/// The longest that both runs go on after the last line. A producer gives up after `delivery.timeout.ms`, 120 s by
+/// default.
 const LONGEST_TAIL: u64 = 130 * SECOND;
-/// The work budget of each run for the time after the last line.
+/// The work budget of each run for the time after the last line, in units of about one step of a small cluster.
 const TAIL_WORK: u64 = 30_000;
 
 /// For a line that may take any time.
@@ -41,7 +43,9 @@ const NO_DEADLINE: u64 = u64::MAX;
 struct Replay<'a> {
     first: &'a Runner,
     rewriter: Rewriter<'a>,
+    /// The second run.
     runner: Runner,
+    /// The names that the second story has declared so far, which the parser needs for its next line.
     declared: Declarations,
     /// How far the second run's clock is ahead of the first's, modulo 2⁶⁴. The set-up may be quicker or slower.
     shift: u64,
@@ -95,6 +99,7 @@ impl<'a> Replay<'a> {
                     _ => Ok(()),
                 }
             }
+            // A line that switches the compared safety rule would undo the change, so it is left out.
             Command::Rule { rule, .. } if *setting == Setting::Rule(*rule) => {
                 if !self.is_in_set_up() {
                     self.note(message!("compare-note-overridden", line = executed_line.line.text));
@@ -137,6 +142,7 @@ impl<'a> Replay<'a> {
             self.note(message!("compare-note-overridden", line));
             return self.wait(executed_line);
         }
+        // `lose` drops the next message on a connection. With acks=0 the producer gets no response to drop.
         if let Command::Lose(LinksName::One(link)) = &executed_line.line.command
             && let NodeName::Client(client) = &link.to
             && (*setting, value.as_str()) == (Setting::Acks, "0")
@@ -155,7 +161,8 @@ impl<'a> Replay<'a> {
             match self.act_as_changed(&text) {
                 Ok(()) => {}
                 Err(error) if exceeds_limit(&error) => return Err(error),
-                // Without its topic or its given state, the rest of the story would mean nothing.
+                // `Restore` creates the state that the story's `given` lines describe. Without it, the rest would mean
+                // nothing.
                 Err(error) if self.is_in_set_up() && matches!(executed_line.line.command, Command::Restore { .. }) => {
                     return Err(error);
                 }
@@ -178,7 +185,7 @@ impl<'a> Replay<'a> {
 
     /// Plays a line with the changed setting. If Kafka does not allow that, plays it as it is.
     fn act_as_changed(&mut self, text: &str) -> Result<(), StoryError> {
-        let Some(parsed) = line(1, text, &mut self.declared.clone())? else { return Ok(()) };
+        let Some(parsed) = line(/* number */ 1, text, &mut self.declared.clone())? else { return Ok(()) };
         let Some(changed) = self.rewriter.rewrite(&parsed, self.declared.brokers()) else {
             return self.try_line(text, NO_DEADLINE);
         };
@@ -194,8 +201,9 @@ impl<'a> Replay<'a> {
         Ok(())
     }
 
-    /// An idempotent producer first waits for its id, so sends of one instant would reach the log in another order, and the
-    /// two stages would begin with different logs. A send of the set-up therefore waits for another producer's before it.
+    /// An idempotent producer first waits for its id, so sends of one instant would reach the log in another order, and
+    /// the two runs would reach `begin` with different logs. So if the line before `send` is another producer's send,
+    /// this waits until that is acknowledged.
     fn keep_order_of_sends(&mut self, send: &Line) {
         let previous = self.runner.executed.last().map(|executed_line| &executed_line.line.command);
         let (Some(Command::Produce(previous)), Command::Produce(next)) = (previous, &send.command) else { return };
@@ -206,7 +214,9 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Notes the acts that were played, but that the controller refused, that lose another message, or that aim at a broker
+    /// Notes the acts that were played but missed their point in the second run: a request that the controller refused,
+    /// a
+    /// lost message that no longer causes a retry, or an act on a broker that is now
     /// without a copy.
     fn note_ineffective_acts(&mut self) {
         let holds_copy = |run: &Runner, broker: i32| {
@@ -239,13 +249,13 @@ impl<'a> Replay<'a> {
     /// Plays a line and adds it to the story. If it fails or ends after `deadline`, the run stays as it was.
     fn try_line(&mut self, text: &str, deadline: u64) -> Result<(), StoryError> {
         let mut declared = self.declared.clone();
-        let Some(mut line) = line(1, text, &mut declared)? else { return Ok(()) };
+        let Some(mut line) = line(/* number */ 1, text, &mut declared)? else { return Ok(()) };
         let (before, lines_done) = (self.runner.mark(), self.runner.executed.len());
         if let Command::RunUntil { max, .. } | Command::Settle { max } = &mut line.command {
             *max = deadline.saturating_sub(before.time).min(*max);
         }
         let at = line.at;
-        let mut result = self.runner.shared_line(line.into(), false);
+        let mut result = self.runner.shared_line(line.into(), /* is_user_action */ false);
         if result.is_ok() && self.now() > deadline {
             result = Err(StoryError::new(Code::NeverHappened, at, text, "it ends too late"));
         }
@@ -311,13 +321,16 @@ fn refusal(run: &Runner, executed_line: &ExecutedLine) -> Option<&'static str> {
 pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
     let elapsed = |run: &Runner| run.mark().time - run.context.begin_time;
     let mut end = elapsed(first).max(elapsed(second));
-    // A written story waits for the consequences of its acts. A user's run stops at the last act, so it gets extra time.
+    // A written story waits for the consequences of its acts. A user's run stops at the last act, so it gets extra
+    // time. A saved run has `run to … steps=` before a user's act, to place it at the exact step.
     let positions_a_user_act =
         |executed_line: &ExecutedLine| matches!(executed_line.line.command, Command::RunTo { steps: Some(_), .. });
     let is_by_hand = first.executed.iter().any(positions_a_user_act)
         || first.executed.last().is_some_and(|executed_line| executed_line.line.group.acts());
     let (earliest, latest) = (if is_by_hand { end + MIN_TAIL_AFTER_USER_ACT } else { end }, end + LONGEST_TAIL);
     (first.budget, second.budget) = (WorkBudget::new(Some(TAIL_WORK)), WorkBudget::new(Some(TAIL_WORK)));
+    // Runs both to `time`, and says whether either outcome may still change. `None` if a run fails, as it does when its
+    // budget is used up.
     let mut run_both = |time: u64| {
         let mut either_undecided = false;
         for run in [&mut *first, &mut *second] {
@@ -325,7 +338,7 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
             // The wait is in no story, so it borrows the place and text of the run's first line.
             let Line { at, ref text, lab, .. } = *run.executed[0].line;
             let line = Line { at, text: text.clone(), group: Group::Time, lab, command, tool: None, racks: Vec::new() };
-            run.shared_line(line.into(), false).ok()?;
+            run.shared_line(line.into(), /* is_user_action */ false).ok()?;
             either_undecided |= is_undecided(run);
         }
         Some(either_undecided)
@@ -342,7 +355,7 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
 fn is_undecided(run: &Runner) -> bool {
     use NotSettled::*;
     let pending = settled(run.history.world()).err().unwrap_or_default();
-    // An application that goes on sending always has records without an answer.
+    // An application that goes on sending always has records without an answer, so such a run counts as decided.
     !pending.iter().any(|what| matches!(what, RecordsToSend { .. }))
         && pending
             .iter()

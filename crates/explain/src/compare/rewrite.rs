@@ -41,6 +41,7 @@ impl Rewriter<'_> {
             _ if words.0.iter().any(|word| is_internal(&word.text)) => {}
             (Setting::MinIsr | Setting::UncleanElection, _) if creates_topic => words.set(name, value),
             (Setting::MinIsr | Setting::UncleanElection, Command::Admin(_)) => words.replace(name, value),
+            // `Copies` is the replication factor. A `given` line describes the state that a story starts from.
             (Setting::Copies, Command::Admin(_) | Command::Given | Command::VerifyReassignment { .. }) => {
                 set_copies(&mut words, value.parse().ok()?, brokers);
                 if words.begin_with(&["topic"]) && words.get("assignment").is_none() {
@@ -62,12 +63,14 @@ impl Rewriter<'_> {
     }
 }
 
-/// `produce … acks=1` may start a second producer such as `shop-acks-1`, which later lines can name. So that every producer keeps its
-/// name whatever acks it gets, such a line is split: a `producer` line if the producer is new, and a `produce` that names it.
+/// `produce … acks=1` may start a second producer such as `shop-acks-1`, which later lines can name. So that every
+/// producer keeps its name whatever acks it gets, such a line is split: a `producer` line if the producer is new, and a
+/// `produce` that names it. `None` if the line is no `produce`.
 pub fn with_explicit_producer(line: &Line) -> Option<Vec<String>> {
     let Command::Produce(produce) = &line.command else { return None };
     let (name, config, default) = (&produce.from.name, &produce.config, ProducerConfig::default());
     let mut start = Words::new(&format!("producer {name}"));
+    // Write only the settings that differ from the default and do not follow from acks. An empty value omits a key.
     for setting in ProducerConfig::SETTINGS {
         let is_implied = setting.name == "enable.idempotence" && config.acks != Acks::All;
         let value = config.get(setting.name).filter(|value| Some(value) != default.get(setting.name).as_ref());
@@ -80,7 +83,8 @@ pub fn with_explicit_producer(line: &Line) -> Option<Vec<String>> {
     Some(if produce.from.new { vec![start.text(), send.text()] } else { vec![send.text()] })
 }
 
-/// Cuts every list of replicas to a length, or extends it with the brokers that follow its last one.
+/// Cuts every list of replicas to `copies` entries, or extends it with the brokers that follow its last one, wrapping
+/// round.
 fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
     let all = Vec::from_iter(brokers.iter().map(i32::to_string));
     let resize = |list: &str| {
@@ -113,7 +117,8 @@ fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
     }
 }
 
-/// The line's text. For a call of one of Kafka's tools it is the story command that does the same, if that can hold a setting.
+/// The line's text. For a call of one of Kafka's tools it is the story command that does the same, if that can hold a
+/// setting.
 fn as_story_command(line: &Line) -> Option<String> {
     if line.tool.is_none() {
         return Some(line.text.clone());
@@ -159,7 +164,7 @@ fn as_story_command(line: &Line) -> Option<String> {
     Some(text)
 }
 
-/// The words of a line that has been parsed before.
+/// The words of a story line that is known to be valid. A word is plain text or `key=text`.
 #[derive(Clone)]
 struct Words(Vec<Token>);
 

@@ -11,7 +11,7 @@ use scenario::runner::{ExecutedLine, Runner};
 use super::{WhatIfSetting, is_internal};
 use crate::Message;
 
-/// As many brokers as the stage shows.
+/// The largest replication factor and `min.insync.replicas` on offer: as many brokers as the page's picture shows.
 const MAX_COPIES: usize = 8;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -67,6 +67,7 @@ impl Setting {
         }
     }
 
+    /// The values that the setting can take in a cluster of this many brokers.
     fn values(self, brokers: usize) -> Vec<String> {
         let words: &[&str] = match self {
             Setting::MinIsr | Setting::Copies => {
@@ -103,7 +104,8 @@ impl Setting {
         }
     }
 
-    /// Every value that the setting has in a run: of the producers that send, or of the topics.
+    /// Every value that the setting has in a run: in the producers that send, in the topics, or as a rule's switch. An
+    /// unclean election on request counts as `true` for `UncleanElection`.
     pub fn in_use(self, run: &Runner) -> Vec<String> {
         let mut values = Set::new();
         let mut add = |value: &str| _ = values.insert(value.to_string());
@@ -125,7 +127,8 @@ impl Setting {
         }
         if !matches!(self, Setting::Acks | Setting::Idempotence) {
             let mut history = run.history.clone();
-            // Only a request to the controller or a `rule` line changes these, so the state before each is enough.
+            // Only a request to the controller or a `rule` line changes a topic's setting or a rule, so it is enough to
+            // look before each of those, and at the end.
             let may_change = |executed_line: &&ExecutedLine| {
                 matches!(executed_line.line.command, Command::Admin(_) | Command::Rule { .. })
             };
@@ -154,7 +157,7 @@ impl Setting {
     }
 }
 
-/// The lines after `begin`.
+/// The lines from `begin` on, which ends the story's hidden set-up; all lines if there is no `begin`.
 fn lines_after_begin(run: &Runner) -> impl Iterator<Item = &ExecutedLine> {
     let begin = run.executed.iter().position(|executed_line| matches!(executed_line.line.command, Command::Begin));
     run.executed[begin.unwrap_or(0)..].iter()

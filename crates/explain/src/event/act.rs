@@ -1,4 +1,5 @@
-//! An act of the story or the user as a line of the event log.
+//! An act (something that the story or the user does to the cluster) as a line of the event log. `Line` is the act's
+//! parsed line in the story language.
 
 use replication::base::config::ConfigResource;
 use replication::message::Request;
@@ -22,6 +23,7 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
     if let Some(tool) = &line.tool {
         return message!("event-tool-run", program = tool.program());
     }
+    // An absent argument. Any type would do in place of `bool`.
     let nothing = None::<bool>;
     let name_and_value = |name: &dyn ToArg, value: &dyn ToArg| (name.to_arg(), value.to_arg());
     let (name, value) = match main_command(line) {

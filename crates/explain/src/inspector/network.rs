@@ -16,6 +16,7 @@ pub(super) fn message(message: &MessageView, now: i64) -> Inspection {
     out.note(message!("inspect-route", from, to));
     let sent_at = message!("value-clock", time = message.sent_at);
     out.field(&message!("label-sent-at"), &sent_at, message!("means-simulated-time"));
+    // `held`: a `hold` command keeps the message back. Otherwise, one without a time of delivery is stalled.
     let (arrives, meaning) = match message.deliver_at.filter(|_| !message.held) {
         Some(time) => (message!("value-in", micros = (time - now).max(0)), message!("means-simulated-time")),
         None if !message.held => (message!("not-known"), message!("means-stalled")),

@@ -108,6 +108,7 @@ pub(super) fn record(partition: &str, replica: &ReplicaView, record: &RecordView
     }
     out.field(&"timestamp", &message!("value-timestamp", millis = record.timestamp), message!("means-timestamp"));
     out.field(&"flushed", &message!("value-yes-no", value = record.flushed), message!("means-flushed"));
+    // `n` is the record's number among those that `producer` has sent.
     if !producer.is_empty() {
         out.field(&"producer", &message!("value-sender", producer, n), message!("means-sender"));
     }

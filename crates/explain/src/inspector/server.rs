@@ -14,6 +14,7 @@ const MAX_LISTED: usize = 4;
 pub(super) fn broker(board: &Board, broker: &BrokerView) -> Inspection {
     let mut out = Inspection::new(&message!("inspect-process", node = broker.node));
     leadership_notes(board, broker, &mut out);
+    // A broker halts when its disk is full.
     let state = match (broker.halted, &broker.recovery) {
         (Some(_), _) => message!("means-halted"),
         (_, Some(_)) if broker.state != ProcessState::Paused => message!("means-recovering"),
@@ -70,7 +71,8 @@ fn leadership_notes(board: &Board, broker: &BrokerView, out: &mut Inspection) {
         |wanted: &dyn Fn(&PartitionView) -> bool| Vec::from_iter(board.partitions.iter().filter(|one| wanted(one)));
     let first_names = |all: &[&PartitionView]| Vec::from_iter(all.iter().take(MAX_LISTED).map(|one| one.name.clone()));
 
-    // A large board contains only the visible partitions, so the total comes from the broker.
+    // For a large cluster, `board` (the state that the page shows) has only the visible partitions, so the total comes
+    // from the broker. In the messages below, `partitions` and `more` count those that are not named.
     let names = first_names(&partitions_where(&|partition| partition.leader == Some(id)));
     out.note(match broker.leads as usize {
         0 => message!("inspect-leads-nothing", broker = id),
@@ -101,6 +103,7 @@ fn leadership_notes(board: &Board, broker: &BrokerView, out: &mut Inspection) {
 
 pub(super) fn controller(board: &Board, controller: &ControllerView) -> Inspection {
     let mut out = Inspection::new(&message!("inspect-process", node = controller.node));
+    // Without a `quorum`, the cluster has a single controller.
     let meaning = match (controller.state, &board.quorum) {
         (ProcessState::Running, None) => message!("means-controller-running"),
         (ProcessState::Paused, None) => message!("means-controller-paused"),

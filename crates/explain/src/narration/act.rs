@@ -1,5 +1,6 @@
-//! The caption of the act itself: what was done, and what to watch. A caption is a headline, a text and signs, which are
-//! the details of the stage to highlight.
+//! The caption of an act (something that the story or the user does to the cluster): what was done, and what to watch.
+//! A caption is a headline, a text and signs, which are the details to highlight in the page's picture of the cluster.
+//! A "move" is a partition reassignment.
 
 use replication::base::config::ConfigResource;
 use replication::base::set::Set;
@@ -39,8 +40,8 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         }
         _ => None,
     };
-    // Whether the controller has accepted the act's request. A refusal returns its own caption at once.
-    let done = match answer {
+    // A refusal of the act's request returns its own caption at once.
+    let is_accepted = match answer {
         Some(Answer::Response(response)) if has_changed_a_move(response) => true,
         Some(Answer::Response(response)) => match response.errors().first() {
             Some((error, Some(detail))) if error.is_error() => {
@@ -51,7 +52,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
             }
             _ => true,
         },
-        // A tool that is still running tries again.
+        // A disconnection is final only once the act is over: until then, the administrator's tool tries again.
         Some(Answer::Disconnected) if situation.board.position >= situation.act.to.position => {
             let (headline, text) = (message!("narration-unanswered"), message!("narration-unanswered-text"));
             return Caption::new(Rank::Done, headline, text, &[Controller]);
@@ -59,7 +60,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         Some(Answer::Disconnected | Answer::NotExpected) | None => false,
     };
     let mut caption = match situation.command() {
-        Command::Admin(admin) => of_request(situation, &admin.request, done).map(|mut caption| {
+        Command::Admin(admin) => of_request(situation, &admin.request, is_accepted).map(|mut caption| {
             let throttle = admin.throttle.filter(|_| caption.rank == Rank::Act);
             caption.text.extend(throttle.map(|rate| message!("narration-move-throttle", rate = amount::rate(rate))));
             caption
@@ -82,6 +83,7 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
     else {
         return None;
     };
+    // The tool can have given up only if the act is over and took time.
     if situation.board.position < act.to.position || act.from.time == act.to.time {
         return None;
     }
@@ -102,6 +104,7 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
         else {
             continue;
         };
+        // Any other request means that the tool got past the throttles.
         let Request::AlterConfigs(request) = &**request else { return None };
         if let (ConfigResource::Broker(broker), Some(Answer::Response(_))) =
             (&request.resource, history.track().answer(*tag, act.to.position))
@@ -125,8 +128,9 @@ fn refused(text: Message) -> Caption {
 
 /// The caption of an act on processes, such as a crash. `None` for other commands, as in `of_link` and `of_client`.
 fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
-    // A headline names a rack as a whole.
+    // `nodes` lists every process. `targets`, for headlines, has "rack a" in place of the brokers of a named rack.
     let (nodes, targets) = (&situation.processes, rack::targets(situation, /* starts_sentence */ false));
+    let capitalised_targets = || rack::targets(situation, /* starts_sentence */ true);
     let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
     let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
     let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
@@ -151,12 +155,12 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
             (message!("narration-resume", nodes = targets), message!("narration-resume-text", nodes), &[])
         }
         Command::PowerLoss(_) => (
-            message!("narration-power-loss", nodes = rack::targets(situation, true)),
+            message!("narration-power-loss", nodes = capitalised_targets()),
             message!("narration-power-loss-text", nodes),
             &[Disks],
         ),
         Command::LoseDisk(_) => (
-            message!("narration-lose-disk", nodes = rack::targets(situation, true)),
+            message!("narration-lose-disk", nodes = capitalised_targets()),
             message!("narration-lose-disk-text", nodes),
             &[],
         ),
@@ -189,7 +193,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
 }
 
 /// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
-/// and `name` turns some of those into an argument for the Fluent function `NODE`.
+/// and `name` turns some of those into an argument that the sentence prints as, say, "broker 1 and broker 2".
 pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
     Some(match view::act::links(view::act::main_command(line))? {
         LinksName::One(link) => {
@@ -205,7 +209,8 @@ pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) 
     })
 }
 
-/// The senders and the receivers of the connections that a rack stands for.
+/// The senders and the receivers of the connections in `commands`. A story line that names a rack becomes one command
+/// for each connection.
 fn ends_of_all(commands: &[Command]) -> [Vec<String>; 2] {
     let mut ends = [Vec::new(), Vec::new()];
     for links in commands.iter().filter_map(view::act::links) {
@@ -229,8 +234,9 @@ pub fn device(network: bool, disk: bool) -> &'static str {
 }
 
 fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
-    let link =
-        link(&situation.act.line, &situation.processes, &|ends| rack::with_racks(situation, ends, false).to_arg())?;
+    let link = link(&situation.act.line, &situation.processes, &|ends| {
+        rack::with_racks(situation, ends, /* starts_sentence */ false).to_arg()
+    })?;
     Some(match command {
         Command::Cut(_) => caption_of(message!("narration-cut", link), message!("narration-cut-text")),
         Command::Heal(_) => caption_of(message!("narration-heal", link), message!("narration-goes-on")),
@@ -252,6 +258,7 @@ fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     let acks_of = |acks| acks_arg(&read_board::acks(acks));
     Some(match command {
         Command::Producer { config, .. } => {
+            // `linger` is in ms, and sentences take durations in µs.
             let text = message!("narration-add-producer-text", linger = config.linger.0 * 1000);
             caption_of(message!("narration-add-producer", node, acks = acks_of(config.acks)), text)
         }
@@ -323,7 +330,7 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
         Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
             let settings =
                 request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
-            let (settings, nodes) = (Vec::from_iter(settings), rack::targets(situation, false));
+            let (settings, nodes) = (Vec::from_iter(settings), rack::targets(situation, /* starts_sentence */ false));
             caption_of(message!("narration-config-broker", nodes, settings), message!("narration-config-broker-text"))
         }
         Request::AlterConfigs(request) => {
@@ -385,7 +392,8 @@ pub fn setting(name: &str, value: &str) -> Message {
 
 /// The caption of any act that the other `of_` functions do not cover.
 fn of_cluster(situation: &Situation<'_>) -> Caption {
-    let node = rack::targets(situation, matches!(situation.command(), Command::HoldReplica { .. }));
+    let starts_sentence = matches!(situation.command(), Command::HoldReplica { .. });
+    let node = rack::targets(situation, starts_sentence);
     match situation.command() {
         Command::AddBroker { .. } => {
             caption_of(message!("narration-add-broker", node), message!("narration-add-broker-text"))

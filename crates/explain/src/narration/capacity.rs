@@ -11,7 +11,8 @@ use super::caption::{Caption, Rank};
 use super::situation::{Situation, broker_of};
 use crate::{Message, amount, bottleneck};
 
-/// The caption for brokers that have halted since the act, or else for one that the act has started and that is still recovering.
+/// The caption for brokers that a full disk has halted since the act (the latest thing done to the cluster), or else
+/// for one that the act has started and that is still recovering its logs.
 #[inline(never)]
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     let since_act = |kind, id| situation.consequences.iter().any(|one| one.kind == kind && broker_of(one) == Some(id));
@@ -33,13 +34,14 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     Some(Caption::new(Rank::Recovering, message!("narration-recovering", broker), text, &[]).waiting())
 }
 
-/// Adds what limits the follower with the largest backlog, and what retention has done since the act. Adds nothing if the
-/// act cannot cause either. The sentences have no figures that change with every fetch.
+/// Adds sentences to the caption: what limits the follower with the largest backlog (bytes yet to copy), and what
+/// retention has done since the act. Adds nothing if the act cannot cause either, or if the caption is about a halt, a
+/// recovery or a loss. The sentences have no figures that change with every fetch.
 #[inline(never)]
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let can_cause = match situation.command() {
-        // A single record can wait behind another partition's backlog.
+        // A single record causes no backlog, but can wait behind one. The caption then has the sentence of `transfer`.
         Produce(produce) if produce.every.is_none() && produce.records.count == 1 => {
             caption.text.iter().any(|sentence| sentence.id == "narration-transfer")
         }

@@ -8,7 +8,7 @@ use crate::{Arg, Message};
 /// Ordered from the least to the most important.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Rank {
-    /// The act itself. It is shown until the act has a consequence.
+    /// The act itself: what the story or the user last did to the cluster. It is shown until it has a consequence.
     Act,
     /// Any change in an internal topic, except the loss of a leader.
     Internal,
@@ -50,7 +50,8 @@ pub struct Caption {
     /// Never empty.
     pub headline: Vec<Message>,
     pub text: Vec<Message>,
-    /// What the stage highlights. Its signs are details of the stage, such as the ISR or the high watermark.
+    /// What the page's picture of the cluster highlights: processes, and signs (details such as the ISR or the high
+    /// watermark).
     pub subjects: Subjects,
     pub partition: Option<String>,
     /// It describes a long wait, which the page fast-forwards.

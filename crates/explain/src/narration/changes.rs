@@ -1,4 +1,5 @@
-//! The list of all changes since the act. The same change in several partitions is one sentence.
+//! The narration's list of all changes since the act, which is the last thing that a user or a story did to the
+//! cluster. The same change in several partitions is one sentence.
 
 use replication::base::id::TopicPartition;
 use replication::base::set::Set;
@@ -17,6 +18,7 @@ const MAX_NAMED_PARTITIONS: usize = 6;
 
 /// Sentences for the lost records, then for at most `MAX_SENTENCES` other changes, then one that counts the rest.
 pub fn list(situation: &Situation<'_>) -> Vec<Message> {
+    // One entry for each sentence: the first change of its sort, and all partitions in which such a change happened.
     let mut groups: Vec<(&Consequence, Set<TopicPartition>)> = Vec::new();
     let mut unlisted = 0;
     for one in &situation.consequences {
@@ -40,7 +42,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
 
 /// The records lost since the act: one sentence for each partition and cause.
 fn losses(situation: &Situation<'_>) -> Vec<Message> {
-    // The partition and cause, the name of one of the records, and their number.
+    // The partition and cause, the name of one of the lost records, and how many are lost.
     let mut groups: Vec<(_, String, u32)> = Vec::new();
     let newly_lost = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
     if newly_lost.is_empty() {
@@ -54,6 +56,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
             None => groups.push((key, last_name(situation, batch), batch.records)),
         }
     }
+    // `exact` is false if some batches were not checked, so that more records may be lost.
     let sentences = groups.into_iter().map(|((partition, cause), name, records)| {
         let (partition, exact) = (partition.map(|id| situation.partition_name(id)), situation.losses.is_complete);
         let cause = crate::loss::cause(&read_ledger::cause(cause));
@@ -62,10 +65,12 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
     sentences.collect()
 }
 
+/// The sentence for one change that happened in all of `partitions`.
 fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
     let names = Vec::from_iter(partitions.iter().take(MAX_NAMED_PARTITIONS).map(|id| situation.partition_name(*id)));
     let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
     let node = change.process.map(|id| name::node(situation.cluster(), id));
+    // The previous leader, or the broker that refused.
     let other = change.other.map(|broker| broker.0);
     // Only some reasons set these: the lag limit in µs, and the first offset and number of removed records.
     let (mut limit, mut first, mut count) = (0, 0, 0);

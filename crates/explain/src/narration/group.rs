@@ -1,4 +1,6 @@
 //! The caption that says what a consumer group does after an act on one of its members.
+//!
+//! An act is something that a user or a story does to the cluster.
 
 use replication::base::coordinator::OFFSETS_TOPIC;
 use scenario::language::command::Command;
@@ -9,6 +11,7 @@ use view::board::ProcessState;
 use super::caption::{Caption, Rank};
 use super::situation::Situation;
 
+/// `None` unless the act starts, stops or otherwise changes the membership of a group's consumer.
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     // Whether the act should bring the consumer into the group, rather than out of it.
     let joins = match situation.command() {
@@ -21,6 +24,7 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         Some((group, group.members.iter().find(|member| situation.processes.contains(&member.node))?))
     })?;
     let (name, node) = (&group.name, &member.node);
+    // `signs` are the details of the picture to highlight, such as the group's committed offsets.
     let caption_of = |headline, text, signs: &[_]| Some(Caption::new(Rank::Client, headline, text, signs));
     let Some(coordinator) = group.coordinator else {
         let text = message!("narration-no-coordinator-text", stored_in = group.stored_in);

@@ -1,8 +1,8 @@
-//! Narrates what follows an act.
+//! Narrates what follows an act, which is something that a user or a story does to the cluster.
 //!
-//! Everything comes from the state at the current position and the steps since the act, never from predictions, so the
-//! narration is true at any position. Each submodule proposes a caption, and the one with the highest `Rank` is shown.
-//! `changes` lists everything that happened.
+//! Everything comes from the state at the current position (the number of steps so far) and the steps since the act,
+//! never from predictions, so the narration is true at any position. The submodules propose captions, each a headline
+//! with a text, and the one with the highest `Rank` is shown. `changes` lists everything that happened.
 
 pub(crate) mod act;
 mod capacity;
@@ -58,6 +58,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     // An `attempt` is a challenge in progress, which gets no suggestions.
     let urgent = suggestion::urgent(situation).filter(|_| situation.session.attempt().is_none());
     let mut caption = choose(situation, urgent.is_some());
+    // Whichever caption was chosen, these may add sentences about failed racks and about limited rates.
     rack::add_to(&mut caption, situation);
     capacity::add_to(&mut caption, situation);
     let mut headline = caption.headline;
@@ -88,7 +89,8 @@ pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
     suggestion::next(&Situation::read(view, Audience::Page)?)
 }
 
-/// The caption with the highest rank; the earlier one wins a tie. `is_at_risk`: a crash of the leader now would lose the user's record.
+/// The caption with the highest rank; the earlier one wins a tie. `is_at_risk`: a crash of the leader now would lose
+/// the user's record.
 fn choose(situation: &Situation<'_>, is_at_risk: bool) -> Caption {
     let mut best = act::caption(situation);
     let mut consider = |caption: Option<Caption>| {

@@ -1,4 +1,7 @@
 //! The caption of one partition: who leads it, and who is in sync.
+//!
+//! The act is the last thing that a user or a story did to the cluster. The last argument of `Caption::new` lists the
+//! details of the picture to highlight. A replica's `named` says that the controller's metadata has it as the leader.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
@@ -41,7 +44,6 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     {
         return None;
     }
-    // `named`: the leader according to the controller's metadata.
     let Some(leader) = partition.replicas.iter().find(|replica| replica.named) else {
         return Some(leaderless(situation, partition));
     };
@@ -51,10 +53,11 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     if has(Kind::Elected) {
         return Some(elected(situation, partition, leader));
     }
+    // If the act started several replicas, one that is not in the ISR yet is preferred.
     let started = targeted.iter().find(|replica| !partition.isr.contains(&replica.broker)).or(targeted.first());
     match started.filter(|_| is_start) {
         Some(replica) => restarted_replica(situation, partition, replica, leader.broker),
-        None => membership(situation, partition, leader, &targeted),
+        None => isr_change(situation, partition, leader, &targeted),
     }
 }
 
@@ -86,6 +89,8 @@ fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
         .preceded_by(Some(message!("narration-leaderless-why")))
 }
 
+/// The caption while the controller still has a broker that is down as the leader. `is_crash`: the act crashed one of
+/// the partition's replicas.
 fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Caption {
     let is_by_this_act = is_crash && situation.names_broker(broker);
     let names_one_process = situation.processes.len() == 1;
@@ -112,6 +117,7 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
     let is_settled = leader.standing == RoleStatus::Leads && situation.losses.is_complete;
     // A committed record that was lost before this act also rules out "nothing is lost".
     let id = situation.partition_id(partition);
+    // `is_new`: the batch was lost since the act.
     let mut lost = situation.losses.batches.iter();
     let has_lost = lost.any(|(batch, is_new)| *is_new || batch.partition == id && batch.committed.is_some());
     let text = match reason {
@@ -131,7 +137,7 @@ pub fn under_min_isr_sentence(partition: &PartitionView) -> Message {
     message!("narration-too-few", needed = partition.effective_min_insync_replicas)
 }
 
-/// The followers that their leader has taken out of the ISR since the act, and that are still out.
+/// A sentence about the followers that their leader has taken out of the ISR since the act, and that are still out.
 pub fn lagged(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
     let (mut brokers, mut limit) = (Vec::new(), 0);
     for departure in situation.since(Kind::LeftIsr, partition) {
@@ -148,7 +154,7 @@ pub fn lagged(situation: &Situation<'_>, partition: &PartitionView) -> Option<Me
 
 /// The caption for ISR changes under an unchanged leader. `targeted` are the replicas on the brokers that the act
 /// names.
-fn membership(
+fn isr_change(
     situation: &Situation<'_>,
     partition: &PartitionView,
     leader: &ReplicaView,
@@ -235,11 +241,11 @@ fn restarted_replica(
     })
 }
 
-/// Whether no other broker has ever had the record that this one has, or last had, at an offset.
+/// Whether no other broker has ever had the record that `broker` is about to truncate, or has truncated, at `offset`.
 fn is_only_copy(situation: &Situation<'_>, partition: &PartitionView, broker: i32, offset: i64) -> bool {
     let Some(id) = situation.partition_id(partition) else { return false };
-    // A leader epoch and an offset identify a record, so collect each broker's epochs at this offset: first those in the
-    // logs, then those of removed batches, newest first.
+    // A leader epoch and an offset identify a record, so collect each broker's epochs at this offset: first those in
+    // the logs, then those of removed batches, newest first.
     let mut copies = Vec::new();
     for (holder, log) in situation.cluster().logs(id) {
         copies.extend(log.batch_at(Offset(offset)).map(|batch| (holder.0, batch.leader_epoch)));

@@ -1,4 +1,8 @@
 //! What the narration says about an act on a whole rack, and about a split of the network.
+//!
+//! An act is something that a user or a story does to the cluster, and its line is the command as a story writes it,
+//! such as `crash rack=a b3`. The stage is the page's picture of the cluster, and a sign is a detail of it that a
+//! caption highlights.
 
 use replication::base::id::BrokerId;
 use scenario::language::command::Command;
@@ -14,7 +18,8 @@ fn named_racks<'a>(situation: &'a Situation<'_>) -> impl Iterator<Item = &'a Rac
     situation.board.racks.iter().flatten().filter(|rack| situation.act.line.racks.contains(&rack.name))
 }
 
-/// The act's processes as an argument for the Fluent function `NODE`, with "rack a" in place of the brokers of a rack that the line names.
+/// The act's processes, for a message that turns names such as `b1` into "broker 1". It has "rack a" in place of the
+/// brokers of a rack that the line names.
 pub fn targets(situation: &Situation<'_>, starts_sentence: bool) -> Vec<Arg> {
     with_racks(situation, &situation.processes, starts_sentence)
 }
@@ -45,8 +50,8 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
     };
     let mut caption = Caption::new(Rank::Act, headline, message!("narration-split-text"), &[Controller]);
     if let Some(controller) = situation.board.controllers.iter().find(|controller| controller.active) {
-        // The index is that of the side without the controller.
-        let is_cut_off = |node: &&String| sides[usize::from(sides[0].contains(&controller.node))].contains(node);
+        let far_side = if sides[0].contains(&controller.node) { &sides[1] } else { &sides[0] };
+        let is_cut_off = |node: &&String| far_side.contains(node);
         let is_controller_on_a_side = sides.iter().any(|side| side.contains(&controller.node));
         let brokers =
             situation.board.brokers.iter().filter(|broker| is_controller_on_a_side && is_cut_off(&&broker.node));
@@ -56,7 +61,8 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
     caption
 }
 
-/// After a fault of whole racks, highlights the racks on the stage and says how many partitions have no replica elsewhere.
+/// If the act names racks, highlights the racks on the stage. If it is also a fault, adds a sentence that says how many
+/// partitions have no replica outside the affected brokers.
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let racks = named_racks(situation);
@@ -66,7 +72,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
         return;
     }
-    // The line may name single brokers beside its racks.
+    // The line may name single brokers beside its racks. They count too, except for `isolate`, where only the racks do.
     let is_hit = |broker: &&BrokerView| {
         situation.processes.contains(&broker.node) && !is_isolated
             || racks.clone().any(|rack| rack.brokers.contains(&broker.id))

@@ -1,4 +1,5 @@
-//! The caption that says what the controller quorum does after an act.
+//! The caption that says what the controller quorum does after an act, which is something that a user or a story does
+//! to the cluster.
 
 use scenario::language::command::{Command, Group};
 use view::board::{MetadataChange, ProcessState, QuorumView};
@@ -15,12 +16,14 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
     let active = controllers.iter().find(|controller| controller.active).map(|controller| &controller.node);
     let names_controller =
         situation.processes.iter().any(|node| matches!(Subject::process(node), Subject::Controller { .. }));
+    // Whether the act breaks or repairs a process or the network. `Group::Processes` has `crash`, `start` and the like.
     let is_fault = match situation.command() {
         Command::SlowDisk { .. } | Command::Retention { .. } | Command::HoldReplica { .. } => false,
         Command::Bandwidth { .. } | Command::Capacity { .. } => false,
         Command::Isolate(_) | Command::Split(_) | Command::Heal(_) => true,
         _ => situation.act.line.group == Group::Processes,
     };
+    // A controller may consider itself active while the state of the quorum as a whole is not "active".
     let Some(node) = active.filter(|_| state == "active") else {
         let (headline, text) = match state {
             "no-majority" => {

@@ -1,4 +1,8 @@
 //! What has become of the record that the user sent, and of records that are lost.
+//!
+//! The act is the last thing that a user or a story did to the cluster. The ledger tells each record's `Fate`, and a
+//! `BatchTruth` is what really happened to a batch, whatever its producer knows. `is_at_risk` means that a crash of the
+//! leader now would lose the user's record.
 
 use replication::base::config::Acks;
 use replication::base::error_code::ErrorCode;
@@ -26,7 +30,8 @@ use super::situation::{Situation, last_operation};
 use crate::message::acks_arg;
 use crate::{Arg, Message};
 
-/// A follower that has not confirmed a record after this long (µs) is late. In free play it takes up to 0.6 s.
+/// A follower that has not confirmed a record after this long (µs) is late. In free play (the page without a story to
+/// follow), a healthy follower takes up to 0.6 s.
 const LATE_AFTER_MICROS: u64 = 1_000_000;
 /// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
 const SLOW_DISK_MICROS: i64 = 500_000;
@@ -68,6 +73,7 @@ impl SentRecord {
             Operation::Command { command: ClientCommand::Send { records, .. }, .. } => {
                 records.last().map(|record| (record.id, record.payload.key_of(record.id)))?
             }
+            // A stream of records, which the producer is given at a fixed rate.
             Operation::Feed { client, .. } => {
                 let newest = world.truth.senders.get(client)?.records.len().checked_sub(1)?;
                 (RecordId { producer: *client, n: newest as u32 }, None)
@@ -75,6 +81,7 @@ impl SentRecord {
             _ => return None,
         };
         let (record, batch) = world.truth.record(id)?;
+        // The producer's newest record may still be one from an earlier act.
         if record.sent_at.0 < act.from.time {
             return None;
         }
@@ -114,6 +121,7 @@ impl SentRecord {
         })
     }
 
+    /// How the send ended for the producer. `None` while it has not ended.
     pub fn result(&self) -> Option<ProducerResult> {
         Some(self.batch.as_ref()?.result?.outcome)
     }
@@ -135,6 +143,7 @@ impl SentRecord {
         self.result().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
     }
 
+    /// Why brokers have refused its producer's requests for its partition since the act.
     fn refusals<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
         let of_this_record = (
             Kind::ProduceRefused,
@@ -171,10 +180,12 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let past_holders =
         ledger.holders(batch).map(|(broker, ..)| broker).chain(ledger.removals(batch).into_iter().map(|it| it.broker));
     let past_holders: Vec<BrokerId> = past_holders.collect();
-    // A replica that a reassignment has deleted leaves no trace of what it had.
-    let record = batch.partition.and_then(|id| ledger.registration(id));
-    let is_only_holder =
-        |broker| record.is_some_and(|it| it.replicas.contains(&broker)) && past_holders.iter().all(|it| *it == broker);
+    // A replica that a reassignment has deleted leaves no trace of what it had. So only a broker that is still a
+    // replica is called the only holder.
+    let registration = batch.partition.and_then(|id| ledger.registration(id));
+    let is_only_holder = |broker| {
+        registration.is_some_and(|it| it.replicas.contains(&broker)) && past_holders.iter().all(|it| *it == broker)
+    };
     let text = match lost.cause {
         Cause::TopicDeleted => return None,
         Cause::NotCopied { appended_by, .. } if is_only_holder(appended_by) => {
@@ -206,6 +217,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
 /// The progress of the user's record, if sending it is the current act. A stream of records gets no such caption.
 pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     let record = situation.record.as_ref().filter(|record| !record.is_streamed)?;
+    // A producer has a `state` only while it is down or paused.
     let is_running = |node| situation.board.producers.iter().any(|it| it.node == node && it.state.is_none());
     if !matches!(situation.command(), Command::Produce(_))
         || record.fate == Fate::Lost
@@ -323,6 +335,7 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
     if let Some(transfer) = counted.clone().find_map(|replica| to_follower(replica.broker)) {
         return caption_of(transfer);
     }
+    // The first of those followers that is in the ISR and is delayed, with the name of what delays it.
     let held_up =
         counted.map(|replica| replica.broker).filter(|broker| partition.isr.contains(broker)).find_map(|broker| {
             let slot = situation.cluster().slot(NodeId::Broker(BrokerId(broker)))?;
@@ -333,7 +346,7 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
             Some((broker, known.or((is_late && !has_arrived).then_some("late"))?))
         });
     if let (Some((broker, obstacle)), Some(slot)) = (held_up, situation.cluster().slot(NodeId::Broker(leader))) {
-        let limit = slot.config.broker().replica_lag_time_max.0 * 1000;
+        let limit = slot.config.broker().replica_lag_time_max.0 * 1000; // From ms to µs.
         return caption_of(message!("narration-follower-obstacle", broker, obstacle, limit)).waiting();
     }
     caption_of(match record.result() {
@@ -348,7 +361,8 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
     })
 }
 
-/// What blocks one kind of traffic between a process and a broker, as the `$obstacle` of a message.
+/// What blocks the traffic of one `purpose`, such as "fetch", between the process `peer` and a broker. The result
+/// selects a variant of a Fluent message, as its `$obstacle`.
 fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -> Option<&'static str> {
     let broker = situation.board.brokers.iter().find(|one| one.id == broker)?;
     let has = |state| {

@@ -1,4 +1,7 @@
 //! The facts that narration and suggestions are chosen from.
+//!
+//! An act is something that a user or a story does to the cluster, and a position is the number of steps so far. The
+//! board is the view of the cluster from which the page draws its picture.
 
 use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -34,15 +37,17 @@ pub struct Situation<'a> {
     pub session: &'a Session,
     /// The narrated acts so far, the current one last.
     pub acts: Vec<&'a ExecutedLine>,
+    /// The current act.
     pub act: &'a ExecutedLine,
     /// The processes that the act names.
     pub processes: Vec<String>,
-    /// Since the act, by kind and then in order.
+    /// The changes since the act, sorted by kind and then by position.
     pub consequences: Vec<Consequence>,
     pub losses: Losses,
     /// The last record of the last act that produced.
     pub record: Option<SentRecord>,
-    /// Without records and messages. Of a large cluster it has only the partitions that the act concerns most.
+    /// The board, without records and routine messages. Of a large cluster it has only the partitions that the act
+    /// concerns most.
     pub board: Board,
 }
 
@@ -53,8 +58,8 @@ impl<'a> Situation<'a> {
         let acts = narrated_acts(session, audience);
         let act = *acts.last()?;
         let caption = session.captions().iter().rfind(|caption| caption.at.position <= position);
-        // On the page, a story caption after this position replaces the narration. `finish`, which ends a challenge, plays
-        // lines with captions, so for it even a caption after its first step counts.
+        // On the page, a story caption after the position `first_narrated` replaces the narration. `finish`, which ends
+        // a challenge, plays lines with captions, so for it even a caption after its first step counts.
         let first_narrated = act.from.position + u64::from(!matches!(act.line.command, Command::Finish));
         if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
@@ -77,6 +82,7 @@ impl<'a> Situation<'a> {
                 ..Viewport::default()
             },
         );
+        // The acts are read again, because the calls above borrowed `view` mutably.
         let session = view.session();
         let acts = narrated_acts(session, audience);
         Some(Situation { session, act: acts.last()?, acts, processes, consequences, losses, record, board })
@@ -112,6 +118,7 @@ impl<'a> Situation<'a> {
 
     /// Whether a sentence must say which partition it is about.
     pub fn needs_naming(&self, partition: &str) -> bool {
+        // The board lists `topics` only if there are too many partitions to show at once.
         !self.board.topics.is_empty() || self.user_partitions().any(|other| other.name != partition)
     }
 
@@ -155,13 +162,14 @@ pub fn last_operation<'a>(session: &'a Session, act: &ExecutedLine) -> Option<&'
     choices.rev().find_map(|(_, choice)| if let Act::Operate(operation) = &choice.act { Some(operation) } else { None })
 }
 
+/// The acts between the story's `begin` and the current position that this audience is told of, oldest first.
 fn narrated_acts(session: &Session, audience: Audience) -> Vec<&ExecutedLine> {
     let shown = session.begin().position..session.history().position();
     let is_narrated = |act: &&ExecutedLine| {
         (act.is_user_action || audience == Audience::CommandLine) && shown.contains(&act.from.position)
     };
     let mut acts: Vec<&ExecutedLine> = session.acts().filter(is_narrated).collect();
-    // Free play's Heal button also restores the connection's usual latency with a `slow` line, which is not narrated.
+    // The page's Heal button also restores the connection's usual latency with a `slow` line, which is not narrated.
     acts.dedup_by(|next, before| match (&before.line.command, &next.line.command) {
         (Command::Heal(healed), Command::Slow { .. }) => {
             view::act::links(&next.line.command) == Some(healed) && next.from.time == before.from.time

@@ -1,5 +1,6 @@
-//! What is worth trying next in free play. Followed one after another, the suggestions show a failover, a lost record and
-//! a refusal. Each has a trial: it is run on a clone of the world, and offered only if it reaches its goal there.
+//! What is worth trying next in free play, where the user acts without a story to follow. Followed one after another,
+//! the suggestions show a failover, a lost record and a refusal. Each has a trial: it is run on a clone of the world,
+//! and offered only if it reaches its goal there.
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
@@ -17,8 +18,9 @@ use view::board::{BrokerView, PartitionView, ProcessState};
 use super::situation::Situation;
 use crate::Message;
 
-/// A trial gives up after this much model time (µs), which is more than two broker sessions, or after so many steps.
+/// A trial gives up after this much model time (µs), which is more than two broker sessions.
 const TRIAL_MICROS: u64 = 20_000_000;
+/// A trial also gives up after this many steps.
 const TRIAL_STEPS: usize = 10_000;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -47,7 +49,7 @@ pub enum Action {
     Stories,
 }
 
-/// Whether a trial run has reached what a suggestion promises, given a step and the world after it.
+/// Whether a trial has reached what a suggestion promises, given a step and the simulation's state after it.
 type Goal<'a> = &'a dyn Fn(&World, &Step) -> bool;
 
 /// Suggests crashing the leader while it has the only copy of an acknowledged record.
@@ -98,17 +100,20 @@ pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
         .or_else(|| has_leader.then(|| next_lesson(situation, partition, id))?)
 }
 
+/// Suggests starting controllers that are down, if the quorum has no majority.
 fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
     situation.board.quorum.as_ref().filter(|quorum| quorum.state == "no-majority")?;
     let down = situation.board.controllers.iter().filter(|controller| controller.state == ProcessState::Down);
     let down = Vec::from_iter(down.map(|controller| controller.node.clone()));
-    // The majority has to last: a pending request to remove a voter can end it again.
+    // The majority has to be there three quarters into the trial or later, because a pending request to remove a voter
+    // can end it again.
     let until = situation.cluster().now.0 + TRIAL_MICROS * 3 / 4;
     suggest_start(situation, &down, &|world, _| {
         world.cluster.now.0 >= until && world.cluster.working_controller().is_some()
     })
 }
 
+/// Suggests committing the open transaction that holds back the partition's last stable offset (its `holder`).
 fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> Option<Suggestion> {
     let writer = partition.replicas.iter().find_map(|replica| replica.holder.as_ref()?.node.as_ref())?;
     let transaction =
@@ -125,7 +130,8 @@ fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> O
 
 /// Suggests starting brokers that are down, so that they are active and the partition has a leader.
 fn suggest_restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
-    // A broker that halted would halt again at its next append, unless it has been given room.
+    // A broker that halted would halt again at its next append, unless it has been given room, which here means that
+    // its disk is less than half full.
     let has_room = |broker: &BrokerView| broker.disk.as_ref().is_none_or(|disk| disk.used < disk.capacity / 2);
     let is_full = |id| situation.board.brokers.iter().any(|it| it.id == id && it.halted.is_some() && !has_room(it));
     let can_start = |broker: &i32| situation.is_down(*broker) && !is_full(*broker);
@@ -195,6 +201,7 @@ fn next_lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPa
         .or_else(|| Some(Suggestion { words: message!("narration-try-story"), action: Action::Stories, pauses: false }))
 }
 
+/// What has happened to the batch that carries a record. `None` while the record is in no batch.
 fn batch_of(world: &World, record: RecordId) -> Option<BatchTruth> {
     Some(world.truth.record(record)?.1?.into_owned())
 }
@@ -216,7 +223,7 @@ fn suggest_send(
     acks: &'static str,
     goal: &dyn Fn(&World, &Step, RecordId) -> bool,
 ) -> Option<Suggestion> {
-    // The producer that the page's Send button uses.
+    // The producer that the page's Send button uses. One without a `state` is running.
     let mut usable = situation.board.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
     let from = usable.clone().find(|producer| producer.acks == acks).or_else(|| usable.next());
     let from = from.map_or(String::new(), |producer| format!(" from={}", producer.node));
@@ -225,6 +232,7 @@ fn suggest_send(
         &format!("produce {} value=v partition={} acks={acks}{from}", partition.topic, partition.partition),
     )?;
     let before = situation.cluster();
+    // The line's record belongs to the one producer whose count of records has grown.
     let (producer, _) =
         world.truth.senders.iter().find(|(id, _)| world.cluster.sent_by(**id) > before.sent_by(**id))?;
     let record = RecordId { producer: *producer, n: before.sent_by(*producer) };

@@ -1,4 +1,4 @@
-//! The caption that gives a transaction's state after an act on its producer.
+//! The caption that gives a transaction's state after an act (of a user or a story) on its producer.
 
 use replication::message::txn::TxnCall;
 use scenario::language::command::Command;
@@ -8,6 +8,7 @@ use view::board::ProcessState;
 use super::caption::{Caption, Rank};
 use super::situation::Situation;
 
+/// `None` unless the act names a transactional producer.
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     use Command::{Crash, Pause, Produce, Producer, Resume, Start, Txn};
     if !matches!(
@@ -18,7 +19,8 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     }
     let producer = situation.board.producers.iter().find(|producer| situation.processes.contains(&producer.node))?;
     let (node, transaction) = (&producer.node, producer.transaction.as_ref()?);
-    // The partition whose last stable offset waits for this producer.
+    // The partition whose last stable offset waits for this producer. A `holder` is the open transaction that holds
+    // that offset back.
     let held = situation.board.partitions.iter().find(|partition| {
         let mut holders = partition.replicas.iter().filter_map(|replica| replica.holder.as_ref());
         holders.any(|holder| holder.node.as_ref() == Some(node))

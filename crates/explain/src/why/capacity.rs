@@ -1,4 +1,7 @@
 //! Messages for the answers about slow copying, unfinished moves, halted or recovering brokers, and retention.
+//!
+//! `about_its_arguments` makes the brokers and partitions among a message's arguments its `subjects`, the things that
+//! it is about.
 
 use view::board::{BottleneckKind, Outlook};
 use view::capacity_fact::{CapacityFact, ResourceUser};

@@ -1,4 +1,8 @@
 //! Turns each fact in the answer to a "why?" into a message.
+//!
+//! `records.at` gives the phrase for the record at an offset; without a partition it uses the question's.
+//! `about_its_arguments` makes the processes, partitions and groups among a message's arguments its `subjects`, the
+//! things that it is about.
 
 use view::board::{LinkState, ProcessState};
 use view::why::{Because, CountedAs, ElectionReason, LossKind, NotElectedReason, ProducerFaultView, ReplicaPosition};
@@ -75,6 +79,7 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
             let members = isr.len();
             message!("why-high-watermark-frozen", partition, high_watermark, isr, members, min_insync_replicas)
         }
+        // A negative log end offset means that the leader does not know it yet.
         Because::HeldBackBy { broker, partition, log_end_offset: log_end_offset @ 0.., last_fetch_ago: Some(ago) } => {
             message!("why-held-back-by", broker, partition, log_end_offset, ago)
         }
@@ -87,6 +92,7 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
         Because::HasMoreThanLeaderKnows { broker, partition, log_end_offset, leader_knows } => {
             message!("why-has-more-than-leader-knows", broker, partition, log_end_offset, leader_knows)
         }
+        // `leaders` is the leader's high watermark.
         Because::FollowerHighWatermark { broker, partition, high_watermark, leader, leaders } => {
             message!("why-follower-high-watermark", broker, partition, high_watermark, leader, leaders)
         }
@@ -218,6 +224,7 @@ pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
         Because::DoesNotLead { broker, partition, leader, epoch, leads } => {
             message!("why-does-not-lead", broker, partition, leader, epoch, leads)
         }
+        // `brokers` is the epoch that the broker is in.
         Because::SpokeOfEpoch { node, partition, epoch, broker, brokers, caught_up } => {
             message!("why-spoke-of-epoch", node, partition, epoch, broker, broker_epoch = brokers, caught_up)
         }
@@ -329,7 +336,8 @@ fn followed_by(first: Message, second: Option<Message>) -> Message {
     }
 }
 
-/// The brokers that the leader counts, and their log end offsets in the same order. A negative one is unknown.
+/// The brokers that the leader counts for its high watermark, and their log end offsets in the same order. A negative
+/// offset becomes "not known".
 fn positions(counted: &[ReplicaPosition]) -> (Vec<i32>, Vec<Arg>) {
     let position =
         |offset| if offset < 0 { Arg::Message(Box::new(message!("not-known"))) } else { Arg::Number(offset) };

@@ -1,4 +1,7 @@
 //! Which questions can be asked about a selection, and how each is phrased.
+//!
+//! A selection is what the user has picked on the page, and the board is the view of the cluster from which the page is
+//! drawn. Something `Parked` is a request that waits at a broker for its response.
 
 use serde::Serialize;
 use view::board::{Board, GroupView, MessageView};
@@ -9,7 +12,7 @@ use super::Records;
 use crate::inspector::Selection;
 use crate::{Message, records};
 
-/// Limits the questions about something that touches many partitions or messages.
+/// A selection that touches many partitions or messages gets questions about at most this many of them.
 const MAX_PER_KIND: usize = 4;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -20,7 +23,8 @@ pub struct SuggestedQuestion {
     pub title: Message,
 }
 
-/// The questions about a selection, the most relevant first. Titles name their partition only if the questions concern several.
+/// The questions about a selection, the most relevant first. Titles name their partition only if the questions concern
+/// several.
 pub fn questions_about(board: &Board, selection: &Selection) -> Vec<SuggestedQuestion> {
     let questions = questions(board, selection);
     let mut partitions = questions.iter().filter_map(partition_of);
@@ -40,7 +44,8 @@ fn name_at_offset(board: &Board, selection: &Selection) -> Option<String> {
         let (_, replica) = crate::inspector::replica(board, partition, broker)?;
         replica.records.iter().find(|record| record.offset == *offset)
     };
-    let leader = crate::inspector::replica(board, partition, *broker)?.0.leader;
+    let (partition_view, _) = crate::inspector::replica(board, partition, *broker)?;
+    let leader = partition_view.leader;
     leader.and_then(record_on).or_else(|| record_on(*broker))?.name.clone()
 }
 
@@ -170,6 +175,7 @@ fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
     let leader = board.partitions.iter().find(|found| found.name == partition).and_then(|found| found.leader);
     let mut all = vec![leadership(partition), membership(partition, broker), high_watermark(partition)];
     if leader.is_some_and(|leader| leader != broker) {
+        // For a follower, membership goes first, and its own high watermark comes before the leader's.
         all.swap(0, 1);
         all.insert(2, Question::HighWatermark { partition: partition.into(), broker: Some(broker) });
     }
@@ -198,7 +204,8 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
     }
 }
 
-/// The question before its answer is known. `name` is that of the record at its offset, if known.
+/// The question before its answer is known. With `name_partition` it says which partition it is about. `name` holds the
+/// name of the record at its offset, or is empty.
 fn title(question: &Question, name_partition: bool, name: &[String]) -> Message {
     let partition = partition_of(question).filter(|_| name_partition);
     match question {

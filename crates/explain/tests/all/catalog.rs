@@ -11,6 +11,7 @@ use simulation::observe::Change;
 use simulation::observe::field::{Fields, Value};
 use view::event::{Event, PlainEvent};
 
+/// The functions that a Fluent message may call.
 const FUNCTIONS: [&str; 9] =
     ["DURATION", "CLOCK", "OFFSETS", "NODE", "CAPITAL_NODE", "CAPITALIZE", "COUNT", "AND", "JOIN"];
 
@@ -18,6 +19,7 @@ fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
+/// The contents of a file, by its path from the repository's root.
 pub fn read(path: &str) -> String {
     fs::read_to_string(repository(path)).unwrap()
 }
@@ -62,6 +64,7 @@ impl Needs {
             InlineExpression::MessageReference { id, .. } => _ = self.messages.insert(id.name.into()),
             InlineExpression::FunctionReference { id, arguments } => {
                 assert!(FUNCTIONS.contains(&id.name), "there is no function {}", id.name);
+                // `CAPITALIZE(NODE($x))` would also capitalise a name that the user gave to a client.
                 let is_nested = matches!(arguments.positional[..], [InlineExpression::FunctionReference { .. }]);
                 assert!(id.name != "CAPITALIZE" || !is_nested, "this may change a user's name; use CAPITAL_NODE");
                 arguments.positional.iter().for_each(|argument| self.inline(argument));
@@ -114,7 +117,8 @@ fn find_calls(source: TokenStream, calls: &mut Vec<Call>) {
     }
 }
 
-/// The messages of plain events have no `message!` call: their ids are built at run time. So one of each kind is built.
+/// A plain event passes a `Change` on field by field. Its message has no `message!` call, because its id is built at
+/// run time. So this builds one message of each kind, and lists it as a call.
 fn plain_event_calls() -> impl Iterator<Item = Call> {
     Change::field_types().map(|Fields { kind, fields }| {
         let fields = fields.into_iter().map(|(name, _)| (name, Value::Number(0))).collect();
@@ -123,6 +127,7 @@ fn plain_event_calls() -> impl Iterator<Item = Call> {
     })
 }
 
+/// The messages that are missing or unused, and the variables that a call does not pass.
 fn problems(catalog: &BTreeMap<String, Needs>, calls: &[Call]) -> Vec<String> {
     let mut problems = Vec::new();
     let mut used = BTreeSet::new();
@@ -165,6 +170,8 @@ fn the_comparison_finds_each_kind_of_problem() {
     assert_eq!(problems(&catalog, &calls), ["a is not given $z", "d is missing", "c is unused"]);
 }
 
+/// `messages/examples.json` lists Fluent patterns, their arguments, and the text that the page's formatter must give
+/// too.
 #[test]
 fn the_functions_give_what_the_page_gives() {
     fn arg(value: &serde_json::Value) -> Arg {

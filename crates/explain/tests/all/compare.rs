@@ -1,4 +1,5 @@
-//! Tests of the What-if comparison. The expected outcomes follow from Kafka's documentation of each setting.
+//! Tests of the What-if comparison, which runs a story twice: as written, and with one setting changed. The two runs
+//! are the `sides` of a report. The expected outcomes follow from Kafka's documentation of each setting.
 
 use explain::compare::{WhatIfReport, what_if};
 use explain::{Catalog, Message};
@@ -33,6 +34,7 @@ fn notes(report: &WhatIfReport) -> Vec<String> {
     report.notes.iter().map(english).collect()
 }
 
+/// The value of the report's row with this label, on each side.
 fn fact(report: &WhatIfReport, label: &str) -> [String; 2] {
     [0, 1]
         .map(|side| english(&report.sides[side].facts.iter().find(|(name, _)| english(name) == label).expect(label).1))
@@ -42,7 +44,7 @@ fn shipped(name: &str) -> &'static str {
     find(name).unwrap().text
 }
 
-/// Leaders, logs and answers at the end of a story, and the ledger's counts.
+/// A hash of the leaders, logs and client results at the end of a story, and the counts of what became of its records.
 fn run_alone(text: &str) -> (u64, LedgerCounts) {
     let mut view = SessionView::open(text).unwrap_or_else(|error| panic!("{}\n{text}", error.message));
     view.seek(u64::MAX);
@@ -50,13 +52,15 @@ fn run_alone(text: &str) -> (u64, LedgerCounts) {
 }
 
 /// Makes two stories by replacing `?` with each of `variants`. Changing either into the other must give the same
-/// outcome as running that other story alone. Returns the report for the change from the first to the second.
+/// outcome as running that other story alone. `changes[i]` is the change that leads to variant `i`, and `expected[i]`
+/// is that variant's outcome. Returns the report for the change from the first to the second.
 fn compare_both_ways(story: &str, variants: [&str; 2], changes: [&str; 2], expected: [&str; 2]) -> WhatIfReport {
     let stories = variants.map(|variant| story.replace('?', variant));
     let [_, forwards] = [[1, 0], [0, 1]].map(|order| {
         let report = report(&stories[order[0]], changes[order[1]]);
         assert_eq!(outcomes(&report), order.map(|variant| expected[variant]));
         for (side, variant) in report.sides.iter().zip(order) {
+            // The side's last line says how long it runs, and the story alone has to run as long.
             let end = side.story.lines().last().unwrap();
             let (digest, counts) = run_alone(&format!("{}\n{end}", stories[variant]));
             assert_eq!(run_alone(&side.story), (digest, counts), "{}", side.story);
@@ -108,6 +112,7 @@ begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2
     assert_eq!(fact(&report, "Time without a leader")[0], "none");
 }
 
+/// Story lines in which the response for record D is dropped on its way to the producer.
 const LOST_ANSWER: &str = "produce t warm from=app\nrun 1s\nbegin\nproduce t D from=app\nlose b1>app\nrun 5s";
 const TWICE: &str = "Record D is stored more than once.";
 

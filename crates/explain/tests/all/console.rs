@@ -1,4 +1,5 @@
-//! The meanings of the fields in a tool's output.
+//! Tests the sentences that explain the fields in the output of Kafka's tools. A span is a piece of that output, with
+//! its meaning if it has one.
 
 use explain::Catalog;
 use explain::console::{describe, spans};

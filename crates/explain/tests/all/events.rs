@@ -18,7 +18,7 @@ fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {
     log(&Vec::from_iter(happened)).iter().map(|line| catalog.format(&line.message)).collect()
 }
 
-/// The log's lines about these story lines, without what follows from them.
+/// The log's lines about these story lines, without the lines about their consequences.
 fn act_lines(story_lines: &[&str]) -> Vec<String> {
     let cluster =
         "cluster brokers=1\ntopic t assignment=1\nproducer one\nproducer other\nproducer producer\nsettle\nbegin\n";
@@ -155,6 +155,7 @@ fn an_act_is_a_sentence_and_is_not_told_twice() {
 #[test]
 fn every_command_of_a_menu_has_its_own_sentence() {
     let sentences = crate::catalog::read("messages/en/events.ftl");
+    // The commands that change the cluster and that a menu of the page offers.
     let commands =
         scenario::language::registry::COMMANDS.iter().filter(|spec| spec.group.acts() && !spec.menu.is_empty());
     for name in commands.map(|spec| spec.name.replace(' ', "-")).filter(|name| name != "produce") {
@@ -169,6 +170,7 @@ fn log_of(story: &str) -> String {
     Vec::from_iter(log(&events).iter().map(|line| catalog.format(&line.message))).join("\n")
 }
 
+/// The stage is the page's picture of the logs. It names a record by its key, or else by a letter.
 #[test]
 fn records_are_named_as_on_the_stage_all_along_their_way() {
     let log = log_of(

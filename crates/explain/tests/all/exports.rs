@@ -3,7 +3,9 @@
 use explain::{Catalog, export};
 use view::session_view::{SessionView, story_text};
 
-/// The diagram of a whole story, with the participants' names in place of their aliases.
+/// The diagram of a whole story, with the participants' names in place of their aliases (`n0`, `n1` and so on). With
+/// `routine` it includes the requests that recur in an idle cluster. The lines are in Mermaid's syntax: `a->>b` is a
+/// message that arrives, and `a-xb` one that does not.
 fn diagram(story: &str, routine: bool) -> Vec<String> {
     let (catalog, mut session) = (Catalog::english(), SessionView::open(story).unwrap());
     let timeline = session.timeline(0);
@@ -106,7 +108,8 @@ fn a_long_interval_is_cut_and_says_so() {
     let end = session.timeline(0).end.position;
     let catalog = Catalog::english();
     let text = Vec::from_iter(export::text(&mut session, 0, end).iter().map(|line| catalog.text(line)));
-    // 300 events, and in a diagram 300 messages besides; then the notice, which in the text follows an empty line.
+    // The text is cut at 300 events, followed by an empty line and the notice. The diagram is cut at 300 events and 300
+    // messages, followed by the notice.
     for (lines, most) in [(text, 302), (diagram(story, false), 601)] {
         assert!(lines.len() <= most && lines[lines.len() - 1].ends_with("too long to show in full."), "{lines:#?}");
     }

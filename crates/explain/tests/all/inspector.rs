@@ -1,4 +1,5 @@
-//! The inspector's notes and questions, and that every protocol field, timer and metric has a description.
+//! Tests the inspector, the panel about what the user has selected: its notes and questions, and that every protocol
+//! field, timer and metric has a description.
 
 use explain::inspector::{Selection, inspect};
 use explain::{Catalog, Message, ToArg};
@@ -81,7 +82,8 @@ fn literals_after(path: &str, prefix: &str) -> Vec<String> {
     literals.map(String::from).collect()
 }
 
-/// The names for which message `id`, given the name as `variable`, yields no sentence.
+/// Those of `names` that have no description: the message `id`, with the name as its argument `variable`, is not a
+/// sentence.
 fn unexplained(id: &'static str, variable: &'static str, mut names: Vec<String>) -> Vec<String> {
     assert!(names.len() > 20, "the source was not understood: {names:?}");
     let catalog = Catalog::english();
@@ -99,7 +101,7 @@ fn every_protocol_field_has_a_meaning() {
             names.extend(literals_after(&format!("crates/view/src/read_message{module}.rs"), call));
         }
     }
-    // These become headings.
+    // The inspector shows these as headings, not as fields.
     names.retain(|name| !["partition", "topic", "partitionIndex"].contains(&name.as_str()));
     assert_eq!(unexplained("field-meaning", "name", names), [""; 0]);
 }

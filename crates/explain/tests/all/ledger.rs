@@ -1,4 +1,5 @@
-//! The English sentences of the ledger: its totals, a record's history, and causes of loss.
+//! The English sentences of the ledger, which tells what became of every record sent: its totals, a record's history,
+//! and causes of loss.
 
 use explain::Catalog;
 use explain::ledger::{explain, summary};
@@ -13,7 +14,7 @@ use crate::catalog::read;
 fn history_of_newest(story: &str) -> (Vec<String>, String) {
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
-    // Seeks to the end.
+    // Asking for the board at a position moves the session there.
     session.board(end, &Viewport::default());
     let ledger = session.ledger(1);
     let newest = ledger.rows[0].clone();
@@ -51,6 +52,7 @@ fn a_committed_record_is_in_the_page_cache_of_every_replica() {
 
 #[test]
 fn the_totals_say_how_many_lost_records_were_acknowledged() {
+    // `lost_though_promised` counts the lost records whose producer reported success.
     let english = |lost, lost_though_promised| {
         Catalog::english().format(&summary(&LedgerCounts {
             sent: 3 + lost,

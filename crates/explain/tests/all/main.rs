@@ -1,3 +1,5 @@
+//! The integration tests of `explain`, built as one program.
+
 mod catalog;
 mod compare;
 mod console;

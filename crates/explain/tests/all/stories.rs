@@ -1,5 +1,5 @@
-//! Formats every event, inspector field and answer of the shipped stories. Formatting panics on an argument of the wrong type, which the
-//! comparison of sources in `catalog.rs` cannot see.
+//! Formats every event, inspector field and answer of the shipped stories. Formatting panics on an argument of the
+//! wrong type, which the comparison of sources in `catalog.rs` cannot see.
 
 use explain::inspector::{Selection, inspect};
 use explain::why::{Step, ask};
@@ -9,6 +9,8 @@ use view::board::Board;
 use view::session_view::SessionView;
 use view::viewport::Viewport;
 
+/// Things that a user can select on this board, the view of the cluster that the page shows. Of each replica's records
+/// it takes only the last.
 fn selections(board: &Board) -> Vec<Selection> {
     let mut all = vec![Selection::Connection { from: "b1".into(), to: None }];
     all.extend(board.brokers.iter().map(|one| Selection::Broker { id: one.id }));
@@ -33,6 +35,7 @@ fn selections(board: &Board) -> Vec<Selection> {
     all
 }
 
+/// Adds the messages of an answer's chain of causes to `sentences`, with those of its branches.
 fn flatten(chain: Vec<Step>, sentences: &mut Vec<Message>) {
     for step in chain {
         sentences.push(step.message);
@@ -75,7 +78,8 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
         sentences.extend(session.ledger(20).rows.iter().flat_map(|row| explain::ledger::history(row).steps));
         for message in sentences {
             let text = catalog.format(&message);
-            // Traces of a missing argument ("broker none" in either case), or of the fallback for an act without a sentence.
+            // The first three are traces of a missing argument; "roker" matches "broker" and "Broker". The last is the
+            // fallback for a command that has no sentence of its own.
             let is_broken = ["  ", " .", "roker none", "ran its command"].iter().any(|part| text.contains(part));
             assert!(text.ends_with(['.', '?', ':']) && !is_broken, "{}: {message:?}: {text}", story.name);
         }

@@ -41,6 +41,7 @@ fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
         english(Because::Lost { cause, committed: false, ago: 1_000_000 }),
         "Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it. That was 1 s ago."
     );
+    // Each way is a list of settings that would have kept the record. `promised`: the producer reported success.
     let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
     assert!(
         english(Because::KeptWith { ways, promised: true })
@@ -51,6 +52,7 @@ fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
 
 #[test]
 fn an_isr_shrink_says_what_becomes_of_the_high_watermark() {
+    // `to` is where the high watermark moves once the follower is out, if it moves.
     let leaves = |to, under_min_isr| {
         english(Because::WillLeaveIsr {
             broker: 3,

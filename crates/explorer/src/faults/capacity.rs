@@ -1,8 +1,13 @@
-//! Fault plans around limited resources: faults in the middle of a transfer, throttled moves, full disks, slow recoveries,
-//! retention that overtakes a follower, and the loss of a rack.
+//! Fault plans around limited resources: faults in the middle of a transfer, throttled moves, full disks, slow
+//! recoveries, retention that overtakes a follower, and the loss of a rack.
 //!
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. The producer `careful` uses
-//! acks=all, and `hasty` acks=1.
+//! acks=all, and `hasty` acks=1. `picked` is a partition of the topic `t`, and `picked.record` is the controller's
+//! metadata about it.
+//!
+//! In a story line, `a>b` is one direction of a link. `hold` queues its messages until `release`, `cut` breaks it until
+//! `heal`, `reset` closes its connections, and `lose` drops its next message. A wait over `session_timeout` lets the
+//! controller fence a silent broker, and one over `lag_timeout` lets a follower drop out of the ISR.
 
 use replication::base::id::BrokerId;
 
@@ -10,7 +15,8 @@ use crate::actions::{FaultPlan, depose, leader_and_follower, restart_all, single
 use crate::capacity::{change_bandwidth, change_retention, enlarge_disks, set_throttle};
 use crate::run::FuzzRun;
 
-/// Runs one of the plans below, chosen at random.
+/// Runs one of the plans below, chosen at random. Usually it first lifts the limits on disk space and starts what is
+/// down.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     if run.random.chance(75) {
         enlarge_disks(run);
@@ -74,6 +80,7 @@ fn throttled_move(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     produce_bulk(run, picked.partition);
     run.wait_random();
+    // In bytes per second.
     let rate = run.random.pick(&["20000", "200000", "1000000"]);
     // The throttle rates of the two sides; an empty one means no throttle.
     let (leader, follower) = run.random.pick(&[(rate, rate), (rate, ""), ("", rate)]);

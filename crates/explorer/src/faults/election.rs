@@ -2,7 +2,12 @@
 //! knowing it.
 //!
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. A wait just over
-//! `session_timeout` lets the controller fence a silent broker. To `depose` a leader is to stop it or ask for an election.
+//! `session_timeout` lets the controller fence a silent broker. To `depose` a leader is to take it down or ask for an
+//! election. `picked` is a partition of the topic `t`, and `picked.record` is the controller's metadata about it.
+//!
+//! In a story line, `a>b` is one direction of a link, `a-b` is both, and `:metadata` narrows it to one kind of traffic.
+//! `hold` queues a link's messages, `step` lets one of them through, and `release` ends the hold. `cut` breaks a link
+//! until `heal`.
 
 use crate::actions::{
     depose, elect, hold_fetches, leader_and_follower, produce, produce_and_wait, restart_all, take_down, wait_briefly,
@@ -74,8 +79,10 @@ pub(crate) fn late_metadata(run: &mut FuzzRun) {
     run.wait_random();
 }
 
-/// Holds two elections within two seconds. One broker learns of neither and another only of the first, so each knows a
-/// different epoch. Then the first broker learns of the first election and follows a deposed leader.
+/// Makes three brokers know three different leader epochs. The `preferred` leader is cut off from the controller until
+/// an `interim_leader` replaces it, and is then elected again. Metadata is held for the broker `behind` from the first
+/// of these elections on, and for the interim leader before the second. Then `behind` gets one metadata response, so
+/// that it may follow the interim leader, which is deposed by then.
 pub(crate) fn old_epochs(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     let partition = picked.partition;
@@ -90,8 +97,9 @@ pub(crate) fn old_epochs(run: &mut FuzzRun) {
     run.execute(format!("elect preferred {}", picked.name()));
     wait_briefly(run);
     run.execute(format!("cut {preferred}-{}", run.controller));
-    let at_most = run.session_timeout + 2_000_000;
-    run.wait_until(at_most, |run, world| run.leader_in(world, partition) != Some(preferred));
+    // The first argument of `wait_until` is only a time limit. This one has to outlast the leader's session.
+    let time_limit = run.session_timeout + 2_000_000;
+    run.wait_until(time_limit, |run, world| run.leader_in(world, partition) != Some(preferred));
     run.execute(format!("hold {}>{behind}:metadata", run.controller));
     run.execute(format!("heal {preferred}-{}", run.controller));
     run.wait_until(1_500_000, |run, world| run.isr_in(world, partition).contains(&preferred));
@@ -103,8 +111,8 @@ pub(crate) fn old_epochs(run: &mut FuzzRun) {
     }
     for _ in 0..run.random.between(1, 2) {
         produce(run, partition);
-        let wait = run.random.pick(&[8_000, 20_000, 100_000]);
-        run.wait(wait);
+        let pause_between_sends = run.random.pick(&[8_000, 20_000, 100_000]);
+        run.wait(pause_between_sends);
     }
     if run.has_held_metadata(behind) && run.random.chance(85) {
         run.execute(format!("step {}>{behind}:metadata", run.controller));

@@ -1,6 +1,11 @@
-//! Fault plans aimed at a consumer group: members come and go, and the coordinator fails during a commit or a rebalance.
+//! Fault plans aimed at a consumer group: members come and go, and the coordinator fails during a commit or a
+//! rebalance.
 //!
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//!
+//! In a story line, `a>b:fetch` is one direction of a link, for one kind of traffic. `cut` breaks it, `hold` queues its
+//! messages, `lose` drops the next one, and `reset` closes its connections. The first argument of `wait_until` is a
+//! time limit.
 
 use replication::base::id::BrokerId;
 use replication::client::consumer::Consumer;
@@ -10,7 +15,7 @@ use crate::actions::{FaultPlan, take_down, wait_briefly};
 use crate::group::{GROUP, MEMBERS, commit, consumer, restart, state_of};
 use crate::run::FuzzRun;
 
-/// Runs one of the plans below, chosen at random.
+/// Runs one of the plans below, chosen at random. Sometimes it then makes every member run, poll and subscribe again.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     // `change_member` is listed twice, to double its chance.
     let plans: [FaultPlan; 4] = [change_member, change_member, failover_after_commit, failover_in_rebalance];
@@ -62,6 +67,7 @@ fn failover_after_commit(run: &mut FuzzRun) {
 fn failover_in_rebalance(run: &mut FuzzRun) {
     change_member(run);
     let state = |world: &World| world.cluster.coordinated_group(GROUP).map(|group| group.membership.state());
+    // `wait_until` looks ahead on a copy, so `run.world()` stays the state before the wait.
     run.wait_until(6_000_000, |run, later_world| state(later_world) != state(run.world()));
     if let Some(broker) = coordinator(run) {
         take_down(run, broker);

@@ -3,6 +3,9 @@
 //!
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. A wait over `lag_timeout`
 //! lets a follower drop out of the ISR; one over `session_timeout` lets the controller fence a silent broker.
+//!
+//! `picked` is a partition of the topic `t`. To `depose` its leader is to take it down or ask for an election. In a
+//! story line, `hold a>b:fetch` queues the messages of one kind from `a` to `b`, until `release`.
 
 use crate::actions::{depose, hold_fetches, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
 use crate::run::FuzzRun;

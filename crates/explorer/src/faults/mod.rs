@@ -51,8 +51,9 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     if run.capacity && run.random.chance(60) {
         capacity::run_fault_plan(run);
     }
+    // The plans address this controller: the only one, or the latest leader of the quorum.
     run.controller = run.world().cluster.deciding_controller().unwrap_or(run.controller);
-    // One plan in eight ignores the seed's weights, so that every plan can occur.
+    // About one plan in eight ignores the seed's weights, so that every plan can occur.
     let plan_index = if run.random.chance(12) || run.weights.iter().sum::<u64>() == 0 {
         run.random.between(0, FAULT_PLANS.len() as u64 - 1) as usize
     } else {
@@ -65,7 +66,8 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     }
 }
 
-/// Takes the controller down while records are produced and another fault occurs.
+/// Takes the controller down while records are produced and another fault occurs. With a quorum, runs one of the
+/// quorum's plans instead.
 fn controller_outage(run: &mut FuzzRun) {
     if run.quorum.is_some() {
         return quorum::run_fault_plan(run);

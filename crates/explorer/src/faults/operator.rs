@@ -1,6 +1,8 @@
 //! Fault plans around operators' work: reassignments while brokers are slow or down, and deletion of records.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. `picked` is a partition of the
+//! topic `t`, and `picked.record` is the controller's metadata about it. To `depose` a leader is to take it down or ask
+//! for an election. In a story line, `hold a>b:fetch` queues the messages of one kind from `a` to `b`, until `release`.
 
 use replication::base::id::BrokerId;
 
@@ -56,15 +58,15 @@ pub(crate) fn reassignment(run: &mut FuzzRun) {
     run.wait_random();
 }
 
-/// Reassigns a partition to its leader alone, which leaves the dropped replicas in the ELR. Then stops the leader and adds the
-/// others again, which have deleted their logs by now.
+/// Reassigns a partition to its leader alone, which leaves the dropped replicas in the ELR. Then stops the leader and
+/// adds the others again, which have deleted their logs by now.
 pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
     heal_and_wait(run);
     let picked = run.pick_partition();
     let (partition, replicas) = (picked.partition, &picked.record.replicas);
     let is_healthy = picked.record.isr.len() == replicas.len() && picked.record.adding_replicas.is_empty();
-    // The controller takes min ISR from the replica count of partition 0, so its guarantees fail if partitions differ in
-    // that count. This plan therefore needs a topic with one partition.
+    // The controller takes min ISR from the replica count of partition 0, so its guarantees fail if partitions differ
+    // in that count. This plan therefore needs a topic with one partition.
     let Some(leader) = picked.leader().filter(|_| is_healthy && run.partition_states().len() == 1) else {
         return produce_and_wait(run);
     };
@@ -76,8 +78,8 @@ pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
         run.execute(format!("stop {leader}"));
     }
     run.wait(run.session_timeout);
-    // Kafka refuses to add an emptied ELR member only if it would elect it at once. It would accept a fenced one, elect it
-    // later and lose the records, so try this only while an ELR member is active.
+    // The ELR members have deleted their logs. Kafka refuses to add such a broker only if it would elect it at once. It
+    // would accept a fenced one, elect it later and lose the records. So add them only while one of them is active.
     let is_active = |broker: &BrokerId| {
         run.is_up(*broker) && run.world().cluster.metadata().is_some_and(|image| image.is_active(*broker))
     };
@@ -114,7 +116,7 @@ fn reassign(run: &mut FuzzRun, picked: &PartitionState, target: &[BrokerId]) {
     run.execute(format!("reassign {} replicas={}", picked.name(), target.join(",")));
 }
 
-/// Records are deleted from the start, by request or by the age of one replica's segments.
+/// Deletes a partition's oldest records: by a DeleteRecords request, or on one replica as its retention would.
 pub(crate) fn deletion(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     let Some((leader, follower)) = leader_and_follower(run, &picked) else {

@@ -1,7 +1,12 @@
 //! Fault plans that leave a producer unsure whether a batch was stored: responses are lost or late, it retries at
 //! another broker, or it is idle until its producer id expires.
 //!
-//! `careful` is the run's acks=all producer. `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `careful` is the run's acks=all producer. `run.execute` runs one story line. Times are in µs, and `chance` takes a
+//! percentage.
+//!
+//! `picked` is a partition of the topic `t`. To `depose` its leader is to take it down or ask for an election. In a
+//! story line, `lose` drops a link's next message, `hold` queues its messages until `release`, `cut` breaks it, and
+//! `reset` closes its connections.
 
 use crate::actions::{depose, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
 use crate::run::FuzzRun;
@@ -61,7 +66,8 @@ pub(crate) fn lost_response(run: &mut FuzzRun) {
     }
 }
 
-/// The producer is idle until its state expires, then continues with its next sequence number.
+/// The producer is idle until the brokers' state about it expires, then continues with its next sequence number. In a
+/// run without a short expiration, it only waits a while.
 pub(crate) fn idle_producer(run: &mut FuzzRun) {
     let picked = run.pick_partition();
     produce(run, picked.partition);

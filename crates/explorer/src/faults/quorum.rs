@@ -1,8 +1,11 @@
-//! Fault plans for a controller quorum. They alternate with the plans for brokers, and may leave controllers broken for those.
+//! Fault plans for a controller quorum. They alternate with the plans for brokers, and may leave controllers broken for
+//! those.
 //!
 //! Static voters never lose a disk here, and dynamic ones only one at a time: KRaft promises nothing beyond that.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. In a story line, `a>b` is one
+//! direction of a link and `a-b` is both. `cut` breaks a link until `heal`, `hold` queues its messages until `release`,
+//! `reset` closes its connections, and `lose` drops its next message.
 
 use replication::base::id::{ControllerId, NodeId};
 
@@ -25,11 +28,12 @@ fn random_controller(run: &mut FuzzRun) -> ControllerId {
     run.random.pick(&controllers(run))
 }
 
+/// The latest leader of the quorum, whether or not it is up.
 fn leader(run: &FuzzRun) -> ControllerId {
     run.world().cluster.deciding_controller().expect("a cluster has a controller")
 }
 
-/// Crashes, stops, pauses or isolates a controller, if it is running.
+/// Crashes, powers off, stops, pauses or isolates a controller, if it is running.
 fn take_out(run: &mut FuzzRun, id: ControllerId) {
     // On a combined node a power loss would take records from the broker.
     let harshest_fault = if run.quorum == Some(QuorumKind::Combined) { "crash" } else { "power-loss" };
@@ -39,14 +43,14 @@ fn take_out(run: &mut FuzzRun, id: ControllerId) {
     }
 }
 
-/// Makes the controller write a record, by changing a setting of `t`.
+/// Makes the controller write a record, by changing a setting of the topic `t`.
 fn write_metadata(run: &mut FuzzRun) {
     let bytes = run.random.between(100_000, 999_999);
     run.execute(format!("config topic t max.message.bytes={bytes}"));
     wait_briefly(run);
 }
 
-/// Runs up to the step in which the next election is won.
+/// Runs up to the step in which the next election is won, but for at most six seconds.
 fn await_election(run: &mut FuzzRun) {
     let elections = |world: &simulation::world::World| world.cluster.quorum.as_ref().map(|quorum| quorum.leaders.len());
     run.wait_until(6_000_000, |run, ahead| elections(ahead) > elections(run.world()));
@@ -65,7 +69,7 @@ fn leaders_in_a_row(run: &mut FuzzRun) {
     produce_and_wait(run);
 }
 
-/// The leader still serves the brokers, but reaches no other voter.
+/// The leader still serves the brokers, but reaches no other voter, so that it cannot commit what it writes.
 fn uncommitted_tail(run: &mut FuzzRun) {
     let old = leader(run);
     for other in controllers(run).into_iter().filter(|other| *other != old) {
@@ -118,8 +122,12 @@ fn all_down(run: &mut FuzzRun) {
 /// Obstructs a link between two controllers, or slows the disk of one.
 fn bad_link(run: &mut FuzzRun) {
     let (from, to) = (random_controller(run), random_controller(run));
-    let (fault, way) = (run.random.pick(&["cut", "hold", "reset", "lose"]), run.random.pick(&["-", ">"]));
-    run.execute(if from == to { format!("slow-disk {from} by=300ms") } else { format!("{fault} {from}{way}{to}") });
+    let (fault, direction) = (run.random.pick(&["cut", "hold", "reset", "lose"]), run.random.pick(&["-", ">"]));
+    run.execute(if from == to {
+        format!("slow-disk {from} by=300ms")
+    } else {
+        format!("{fault} {from}{direction}{to}")
+    });
     produce_and_wait(run);
 }
 
@@ -128,6 +136,7 @@ fn change_voters(run: &mut FuzzRun) {
     let cluster = &run.world().cluster;
     let voters = cluster.voter_keys();
     let non_voter = cluster.controllers().find(|id| !cluster.voters().contains(id));
+    // A voter that has lost the disk with which it became one.
     let diskless = voters.iter().find(|voter| !cluster.has_its_disk(voter));
     // Whether every controller has the current voter set on its disk.
     let all_agree = cluster

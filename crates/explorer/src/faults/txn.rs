@@ -1,7 +1,9 @@
 //! Fault plans aimed at transactions. `pay` and `rival` are producers that share the `transactional.id` `pay`.
 //! `recover` handles a producer's errors, and `write` sends records in a transaction and returns whether it could.
 //!
-//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
+//! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage. In a story line,
+//! `hold a>b:fetch` queues the messages of one kind from `a` to `b` until `release`, and `lose a>b` drops the next
+//! message.
 
 use simulation::txn;
 
@@ -11,13 +13,14 @@ use crate::txn::{advance_transaction, commit_or_abort, recover, session, write};
 
 /// Runs one of the plans below, chosen at random.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
+    // `coordinator_fails` is listed twice, to double its chance.
     let plans: [fn(&mut FuzzRun); 5] = [coordinator_fails, coordinator_fails, zombie, late_verification, back_to_back];
     recover(run, "pay");
     wait_briefly(run);
     run.random.pick(&plans)(run);
 }
 
-/// The coordinator dies at some point of a commit, with its log or its markers held up.
+/// The coordinator dies at some point of a commit or an abort, with the copying of its log or its markers held up.
 fn coordinator_fails(run: &mut FuzzRun) {
     let Some(coordinator) = txn::coordinator(&run.world().cluster, "pay").filter(|_| write(run, "pay")) else {
         return;
@@ -34,6 +37,7 @@ fn coordinator_fails(run: &mut FuzzRun) {
     let micros = run.random.between(200, 4_000);
     run.wait(micros);
     take_down(run, coordinator);
+    // Long enough for the controller to fence the old coordinator.
     run.wait(run.session_timeout + run.session_timeout / 4);
     advance_transaction(run);
     run.wait_random();
@@ -58,7 +62,8 @@ fn zombie(run: &mut FuzzRun) {
     }
 }
 
-/// A leader's verification request, or its response, arrives when the transaction may be over.
+/// A leader asks the coordinator whether its partition belongs to the transaction. That request, or its response, is
+/// held until the transaction may be over.
 fn late_verification(run: &mut FuzzRun) {
     let coordinator_and_leader = txn::coordinator(&run.world().cluster, "pay").zip(run.pick_partition().leader());
     let Some((coordinator, leader)) = coordinator_and_leader.filter(|(coordinator, leader)| coordinator != leader)

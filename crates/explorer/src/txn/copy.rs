@@ -1,5 +1,7 @@
 //! An exactly-once copy from the topic `source` to `sink`, by two members of one group that each have a transactional
 //! producer.
+//!
+//! `run.execute` runs one story line, `chance` takes a percentage, and `careful` is the run's acks=all producer.
 
 use scenario::runner::txn::copy_calls;
 use simulation::cluster::Cluster;
@@ -24,9 +26,11 @@ pub(super) fn set_up(run: &mut FuzzRun) {
     }
 }
 
-/// Begins the producer's next transaction as a copy, if its consumer has records to copy. Now and then the consumer
-/// is restarted in the middle of the transaction. Returns whether a transaction was begun.
+/// Writes a record to `source`. Then begins the producer's next transaction as a copy, if its consumer has records to
+/// copy. Now and then the consumer is restarted in the middle of the transaction. Returns whether a transaction was
+/// begun.
 pub(super) fn begin(run: &mut FuzzRun, producer: &str) -> bool {
+    // The number of steps so far serves as a new key.
     run.execute(format!("produce source s{} from=careful", run.world().cluster.steps));
     let Some((_, consumer)) = APPLICATIONS.into_iter().find(|(name, _)| *name == producer) else { return false };
     let world = run.world();
@@ -44,6 +48,7 @@ pub(super) fn begin(run: &mut FuzzRun, producer: &str) -> bool {
 
 /// Reports an error unless `sink` holds exactly the records below the group's committed offset, in their order.
 pub(super) fn liveness_failure(cluster: &Cluster) -> Option<String> {
+    // The keys that a `read_committed` consumer gets from the topic's leader.
     let keys = |topic| {
         let partition = cluster.partition_named(topic, 0)?;
         let log = cluster.log(cluster.acting_leader(partition)?.0, partition)?;

@@ -1,7 +1,11 @@
 //! The transactional applications of a fuzz run: their setup, their calls, and the check that every transaction ends.
 //!
 //! Three applications write to the topics `t` and `u`; two of them share a `transactional.id`. They advance whenever a
-//! fault plan produces, so every plan meets transactions. In some runs they also copy a topic exactly once.
+//! fault plan (a short random sequence of faults) produces, so every plan meets transactions. In some runs they also
+//! copy a topic exactly once.
+//!
+//! `run.execute` runs one story line. Waits are in µs, and `chance` takes a percentage. A partition is "exempt" while
+//! the guarantee of acks=all is suspended, as after an unclean election.
 
 mod copy;
 
@@ -18,6 +22,7 @@ use crate::run::{FuzzRun, TxnKind};
 
 /// Each producer's name and `transactional.id`.
 const PRODUCERS: [(&str, &str); 3] = [("pay", "pay"), ("ship", "ship"), ("rival", "pay")];
+/// The largest `transaction.timeout.ms` that a producer gets.
 const LONGEST_TIMEOUT_MS: u64 = 20_000;
 /// How often the coordinator looks for transactions that have timed out.
 const CHECK_INTERVAL_MS: u64 = 3_000;
@@ -46,6 +51,7 @@ pub(crate) fn set_up(run: &mut FuzzRun) {
              delivery.timeout.ms={delivery_timeout} request.timeout.ms=2000 retry.backoff.ms=500 batch.size={batch}"
         ));
     }
+    // `rival` would fence `pay`, so it stays down until a fault plan starts it.
     run.execute("crash rival".into());
     run.execute("config consumer reader isolation.level=read_committed".into());
     if run.transactions == Some(TxnKind::Copying) {
@@ -53,6 +59,7 @@ pub(crate) fn set_up(run: &mut FuzzRun) {
     }
 }
 
+/// The transactional state of the producer with this name. `None` while it is down.
 pub(crate) fn session<'a>(world: &'a World, name: &str) -> Option<&'a TxnSession> {
     txn::session(&world.cluster, world.cluster.client_named(name)?)
 }
@@ -71,10 +78,11 @@ pub(crate) fn recover(run: &mut FuzzRun, name: &str) -> Option<SessionState> {
         run.execute(format!("start {name}"));
         return None;
     };
+    // `to_repeat` is a call that has timed out, and that the application has to make again.
     let line = match (session.to_repeat(), session.state) {
         _ if session.is_busy() => return None,
         (_, SessionState::FatalError(_)) => "crash",
-        // With version 1, a batch that expires during an abort leaves the producer like this for good.
+        // With `transaction.version` 1, a batch that expires during an abort leaves the producer like this for good.
         (None, SessionState::Initializing) => "crash",
         (Some(TxnCall::Init), _) => "transaction init",
         (Some(TxnCall::Commit), _) => "transaction commit",
@@ -114,7 +122,8 @@ pub(crate) fn abandon(run: &mut FuzzRun) {
     }
 }
 
-/// Waits until every partition has a leader. A broker that came back on a new disk is elected only by the next preferred-leader check.
+/// Waits until every partition has a leader. A broker that came back on a new disk is elected only by the next
+/// preferred-leader check.
 pub(crate) fn await_leaders(run: &mut FuzzRun) {
     run.wait_until(300_000_000, |_, world| {
         world.cluster.metadata().is_some_and(|image| image.partitions.values().all(|record| record.leader.is_some()))
@@ -159,8 +168,8 @@ pub(crate) fn abort_hanging_offsets(run: &mut FuzzRun) {
 pub(crate) fn liveness_failure(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     let is_intact = |id| !was_ever_exempt(world, id) && cluster.acting_leader(id).is_some();
-    let state = txn::state_partition(cluster, "pay")?;
-    if coordinator_has_forgotten(world, state) || !is_intact(state) {
+    let transaction_log = txn::state_partition(cluster, "pay")?;
+    if coordinator_has_forgotten(world, transaction_log) || !is_intact(transaction_log) {
         return None;
     }
     let unfinished = txn::list(cluster).into_iter().find(|known| {

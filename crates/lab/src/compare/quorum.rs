@@ -13,6 +13,7 @@ impl Comparer {
         self.field("quorum: active controller", &json!(kafka.active), &json!(ours.active));
         self.field("quorum: voters", &json!(kafka.voters), &json!(ours.voters));
         self.field("quorum: committed topics", &json!(kafka.topics), &json!(ours.topics));
+        // The epochs at the previous snapshot: Kafka's, then the engine's. Only whether they have risen is compared.
         let previous_epochs = std::mem::replace(&mut self.quorum_epochs, [kafka.epoch, ours.epoch]);
         self.field(
             "quorum: a new election",
@@ -23,14 +24,15 @@ impl Comparer {
             self.exclude(Exclusion::ElectionWinner);
             self.exclude(Exclusion::QuorumEpoch);
         }
+        // `on` has the state of each controller. Recorded ids start at `FIRST_CONTROLLER`, which is shown as `c1`.
         for (id, kafka) in &kafka.on {
             self.exclude(Exclusion::MetadataOffset);
             let (kafka, ours) = (json!(kafka), json!(ours.on.get(id)));
             for name in super::field_names(&[&kafka]) {
-                let counted = format!("controller: {}", name.replace('_', " "));
+                let category = format!("controller: {}", name.replace('_', " "));
                 self.counted_field(
-                    &counted,
-                    &format!("c{}, {counted}", id - FIRST_CONTROLLER + 1),
+                    &category,
+                    &format!("c{}, {category}", id - FIRST_CONTROLLER + 1),
                     &kafka[name],
                     &ours[name],
                 );

@@ -23,7 +23,8 @@ impl Replay {
         (0..batch.records.len()).map(entry).collect()
     }
 
-    /// The key and value of the batch's `n`-th record. Markers and coordinator records are written as readable text.
+    /// The key and value of the batch's `n`-th record. Transaction markers, offset commits and transaction states are
+    /// written as readable text. A group's other records have neither key nor value.
     fn key_and_value(&self, batch: &RecordBatch, n: usize) -> (Option<String>, Option<String>) {
         if let Some(marker) = batch.control {
             return (None, Some(if marker.result == TransactionResult::Commit { "commit" } else { "abort" }.into()));

@@ -1,4 +1,4 @@
-//! A consumer's Fetch in an incremental session, sent to the engine.
+//! A consumer's Fetch in an incremental session, sent to the engine in a replay of what real Kafka was sent.
 
 use replication::base::config::Isolation;
 use replication::base::offset::Offset;
@@ -11,8 +11,9 @@ use serde_json::{Value, json};
 use super::{Replay, ReplayResult, Unsupported};
 
 impl Replay {
-    /// `epoch` is the session epoch; 0 opens a new session. Without an `offset`, the request lists no partition.
-    /// `to` is the broker's id. Returns the result as the JSON that a recording of real Kafka has for this act.
+    /// `epoch` is the session epoch; 0 opens a new session, and any other continues the one granted last. Without an
+    /// `offset`, the request lists no partition. `to` is the broker's id. Returns the result as the JSON that a
+    /// recording of real Kafka has for this act.
     pub(super) fn session_fetch(
         &mut self,
         partition: &str,

@@ -9,7 +9,8 @@ use replication::base::id::{BrokerId, TopicPartition};
 use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionRegistration};
 use serde_json::{Value, json};
 
-/// The changes made by the records from index `from` on. Earlier records only build up the state.
+/// The changes made by the records from index `from` on. Earlier records only build up the state. `names` has each
+/// partition's name, such as `orders-0`.
 pub fn changes<'a>(
     records: impl Iterator<Item = &'a MetadataRecord>,
     names: &BTreeMap<TopicPartition, &str>,
@@ -26,6 +27,7 @@ pub fn changes<'a>(
     all_changes
 }
 
+/// The metadata of each partition, after the records so far.
 type State = BTreeMap<TopicPartition, PartitionRegistration>;
 
 /// Applies a record to `state`, and returns the changes that it makes.
@@ -85,10 +87,11 @@ fn apply_record(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>,
             state.retain(|partition, _| partition.topic != *topic);
             vec![json!({"rec": "RemoveTopicRecord"})]
         }
+        // Without a topic it applies to all. It gives one change for each partition that it affects.
         MetadataRecord::ClearElr { topic } => {
-            let name_of = |id: &TopicPartition| Some(names.get(id)?.rsplit_once('-')?.0);
+            let topic_of = |id: &TopicPartition| Some(names.get(id)?.rsplit_once('-')?.0);
             let is_in_cleared_topic =
-                |id: &TopicPartition| topic.as_deref().is_none_or(|topic| name_of(id) == Some(topic));
+                |id: &TopicPartition| topic.as_deref().is_none_or(|topic| topic_of(id) == Some(topic));
             let mut cleared = Vec::new();
             for (id, registration) in state.iter_mut().filter(|(id, _)| is_in_cleared_topic(id)) {
                 if registration.elr.is_empty() && registration.last_known_elr.is_empty() {

@@ -1,4 +1,5 @@
-//! Replays a recording on the engine: the same configuration, the same acts, and state read at the same points.
+//! Replays a recording of real Kafka on the engine: the same configuration, the same acts (operations on the cluster),
+//! and state read at the same points.
 //!
 //! The result is a second recording to compare with Kafka's. Sessions, lag checks, checkpoints and elections run on the
 //! engine's own timers, so their occurrence and order are compared too. Where the lab waited for a condition or for the
@@ -52,7 +53,7 @@ const SETTLE_TIME: Millis = Millis(600);
 const POLL: Millis = Millis(30);
 /// How long the lab waits for anything.
 const WAIT_TIMEOUT: Millis = Millis(40_000);
-/// Seeds tried for elections among combined nodes.
+/// How many seeds are tried until the engine elects the same combined controllers as Kafka did; see `quorum`.
 const MAX_SEEDS: u64 = 32;
 
 /// The reason why the engine cannot replay a recording.
@@ -69,7 +70,7 @@ pub struct Replay {
     declared: Declarations,
     /// For each consumer that does not poll: the facts that the lab read at its last `poll()`.
     at_last_poll: BTreeMap<String, Facts>,
-    /// The engine's controller for each recorded one.
+    /// The engine's controller for each controller id of the recording.
     controllers: BTreeMap<i32, ControllerId>,
     controller_config: ControllerConfig,
     /// The controllers at Kafka's last snapshot.
@@ -86,7 +87,8 @@ pub struct Replay {
     open: BTreeMap<u32, u32>,
     /// The number of metadata records that earlier snapshots have covered.
     metadata_records_read: usize,
-    /// The request that is being stepped through a held link, and its response once it is sent.
+    /// The one request that is being let through a held link (one that queues its messages), and its response once it
+    /// is sent.
     stepped: Option<(Envelope, Option<Envelope>)>,
     /// The session granted last to an `Act::SessionFetch`.
     fetch_session: SessionId,
@@ -96,7 +98,7 @@ pub struct Replay {
     proposed: BTreeMap<i32, u32>,
     /// The same counts at the time of the last `hold`.
     proposed_before: BTreeMap<i32, u32>,
-    /// How many of the lab's connections brokers have closed.
+    /// How many connections of clients have been closed so far.
     closed_connections: u32,
     /// The number of records produced so far.
     records: u32,
@@ -104,12 +106,14 @@ pub struct Replay {
     stamps_records: bool,
 }
 
-/// Replays a recording, optionally with one rule of Kafka switched off.
+/// Replays a recording, optionally with one safety rule of Kafka switched off, which lets tests prove that a comparison
+/// can fail.
 pub fn replay(recording: &Recording, without: Option<Rule>) -> ReplayResult<Recording> {
     replay_from_seed(recording, without, 1)
 }
 
-/// The seed decides the engine's latencies and random time-outs.
+/// Like `replay`, with the first seed from `first_seed` on that elects the right controllers. The seed decides the
+/// engine's latencies and random time-outs.
 pub(crate) fn replay_from_seed(
     recording: &Recording,
     without: Option<Rule>,
@@ -185,6 +189,7 @@ impl Replay {
         &self.runner.history.world().cluster
     }
 
+    /// The engine's node for a node id of the recording.
     fn node(&self, id: i32) -> NodeId {
         self.controllers.get(&id).map_or(NodeId::Broker(BrokerId(id)), |id| NodeId::Controller(*id))
     }
@@ -206,7 +211,7 @@ impl Replay {
         found
     }
 
-    /// Runs an act on the engine and returns its result in the recording's format.
+    /// Runs the act with the number `n` on the engine, and returns its result in the recording's format.
     fn act(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
         match act {
             // Kafka had several controllers where the engine has one, so a fault of one of them is ignored.
@@ -284,6 +289,7 @@ impl Replay {
         self.operate(Operation::Start(node))?;
         let cluster = self.cluster();
         let broker = node.broker().or_else(|| cluster.other_half(node)?.broker());
+        // There is nothing to wait for if the node has no broker, or if no majority can register it.
         let Some(broker) = broker.filter(|_| cluster.quorum.is_none() || cluster.has_majority()) else { return Ok(()) };
         let incarnation = cluster.slots[&NodeId::Broker(broker)].incarnation;
         self.until(|replay| {
@@ -386,7 +392,8 @@ impl Replay {
         self.settle_with(&Facts::new());
     }
 
-    /// Like `settle`, and also waits until the facts named in `watched` have stopped changing.
+    /// Like `settle`, and also waits until the facts (values of groups, transactions and clients) named in `watched`
+    /// have stopped changing.
     fn settle_with(&mut self, watched: &Facts) {
         let quiet_period = if watched.is_empty() { SETTLE_TIME } else { Millis(facts::SETTLE_TIME_MS.into()) };
         let state = |replay: &Self| (without_idle_changes(&replay.read_state()), replay.facts_like(watched));
@@ -395,7 +402,8 @@ impl Replay {
         while self.cluster().now < begin + WAIT_TIMEOUT {
             self.run_for(Millis(20));
             let (current, now) = (state(self), self.cluster().now);
-            let is_busy = facts::is_busy(&current.1) && now < begin + Millis(facts::BUSY_MS.into());
+            let (_, current_facts) = &current;
+            let is_busy = facts::is_busy(current_facts) && now < begin + Millis(facts::BUSY_MS.into());
             if current != last {
                 (last, since) = (current, now);
             } else if now >= since + quiet_period && !is_busy {
@@ -404,6 +412,7 @@ impl Replay {
         }
     }
 
+    /// The engine's counterpart of one of Kafka's snapshots. It lets the cluster settle first, if the lab did.
     fn snapshot(&mut self, kafka: &Snapshot) -> Snapshot {
         if !kafka.unsettled {
             self.settle_with(&kafka.facts);

@@ -1,11 +1,13 @@
 //! Replays on the engine what a real Kafka's controller quorum did.
 //! Controllers are matched with Kafka's by their role, not by their id.
 //!
-//! Which of two equal voters wins an election is chance. When Kafka elected one and the engine the other, the two swap names
-//! for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if Kafka's last snapshot
-//! found the same changes in their logs and they reach the same nodes. Any other winner is a difference.
+//! Which of two equal voters wins an election is chance. When Kafka elected one and the engine the other, the two swap
+//! names for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if
+//! Kafka's last snapshot found the same changes in their logs and they reach the same nodes. Any other winner is a
+//! difference.
 //!
-//! A combined controller cannot swap its name, because its broker has replicas. Then the replay starts again with another seed.
+//! A combined controller cannot swap its name, because its broker has replicas. Then the replay starts again with
+//! another seed.
 
 use std::collections::BTreeMap;
 
@@ -38,8 +40,8 @@ impl Replay {
         self.active() == on_kafka
     }
 
-    /// Stable means: there is one leader, and the log of every node that it reaches ends in the leader's epoch. Without a
-    /// majority it means that there is no leader.
+    /// Stable means: there is one leader, and the log of every node that it reaches ends in the leader's epoch. Without
+    /// a majority it means that there is no leader.
     fn is_quorum_stable(&self) -> bool {
         let cluster = self.cluster();
         let leaders = cluster.controllers().filter(|id| cluster.raft_role(*id) == Some("leader")).count();
@@ -57,7 +59,8 @@ impl Replay {
         cluster.slots.keys().copied().filter(move |other| cluster.can_talk(node, *other, Purpose::Metadata))
     }
 
-    /// Whether two controllers, given by their recorded ids, are equal in the sense of this file's header.
+    /// Whether two controllers, given by their recorded ids, had the same changes in their logs at Kafka's last
+    /// snapshot, are both voters or both not, and reach the same nodes.
     fn are_interchangeable(&self, one: i32, other: i32) -> bool {
         let log = |id| self.last_on_kafka.get(&id).map(|of| (of.behind, &of.uncommitted));
         let is_voter = |id| self.cluster().voters().contains(&self.controllers[&id]);
@@ -71,12 +74,13 @@ impl Replay {
         self.controllers.iter().find(|(_, ours)| **ours == id).map(|(recorded, _)| *recorded)
     }
 
+    /// The recorded id of the engine's active controller.
     fn active(&self) -> Option<i32> {
         self.recorded_id(self.cluster().active_controller()?)
     }
 
-    /// Replaces the engine's controller ids (100 to 109) in kafka-metadata-quorum's output by the recording's. An offset in
-    /// that range is replaced too, which is harmless because offsets are not compared.
+    /// Replaces the engine's controller ids (100 to 109) in kafka-metadata-quorum's output by the recording's. An
+    /// offset in that range is replaced too, which is harmless because offsets are not compared.
     pub(super) fn with_recorded_ids(&self, text: &str) -> String {
         let rename = |found: &Captures<'_>| {
             let recorded = found[0].parse().ok().and_then(|id| self.recorded_id(ControllerId(id)));
@@ -85,6 +89,8 @@ impl Replay {
         Regex::new(r"\b10\d\b").expect("a valid pattern").replace_all(text, rename).into_owned()
     }
 
+    /// The request that adds or removes a voter. A removal names the directory that the voter set lists, which may be
+    /// on a disk that has been lost since.
     pub(super) fn voter_request(&self, node: i32, add: bool) -> Option<Request> {
         let (cluster, id) = (self.cluster(), *self.controllers.get(&node)?);
         let on_disk = Voter { id, directory: Some(cluster.slot(self.node(node))?.disk.directory) };
@@ -106,6 +112,8 @@ impl Replay {
 
     fn read_controller(&self, node: NodeId) -> Option<Controller> {
         let (own_log, committed) = (&self.cluster().raft_disk(node)?.log, &self.cluster().quorum.as_ref()?.committed);
+        // Past this offset, the own log has what is not committed, and the committed log has what this controller
+        // lacks.
         let common_end = own_log.common_end(committed);
         let [uncommitted, missing_changes] = [own_log, committed].map(|log| {
             changes(log.records(0, i64::MAX).iter().map(AsRef::as_ref), &BTreeMap::new(), common_end as usize)

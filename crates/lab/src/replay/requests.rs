@@ -1,5 +1,7 @@
 //! Sends the requests of a recording to the engine's brokers and controller. Each request comes from a new client, as
 //! the lab, which made the recording on real Kafka, used a new connection for each.
+//!
+//! An act is one recorded operation. Its field `to` is the broker that gets the request.
 
 use replication::base::config::{Acks, Isolation};
 use replication::base::epoch::LeaderEpoch;
@@ -54,6 +56,7 @@ impl Replay {
                 if self.answers.contains_key(&tag) {
                     return Ok(produce_result(self.answers.remove(&tag)));
                 }
+                // The request stays pending, until an `Act::Answer` with this act's number collects its response.
                 self.open.insert(n, tag);
                 Ok(json!({"open": true}))
             }
@@ -155,6 +158,7 @@ impl Replay {
         for id in image.partitions.keys() {
             let topic = &image.topics[&id.topic];
             self.partitions.insert(format!("{topic}-{}", id.partition), *id);
+            // Partitions come in order, so the last one leaves the topic's partition count, for the story parser.
             self.declared.topics.insert(topic.to_string(), id.partition + 1);
         }
     }
@@ -197,6 +201,8 @@ impl Replay {
         }
     }
 
+    /// A batch of these keys and values. `numbered` has the producer id, epoch and sequence of an idempotent batch, and
+    /// `size` is the size to which each value is padded.
     fn batch(
         &mut self,
         producer: ClientId,
@@ -266,7 +272,8 @@ impl Replay {
             return Ok(disconnected());
         };
         let part = &fetch.partitions[0];
-        let records: Vec<Entry> = self.fetched_entries(part).into_iter().filter(|entry| entry.0 >= *offset).collect();
+        // The first batch may begin before the requested offset.
+        let records: Vec<Entry> = self.fetched_entries(part).into_iter().filter(|(at, ..)| *at >= *offset).collect();
         let mut json = json!({
             "error": part.error.name(),
             "hw": part.high_watermark.0,

@@ -27,7 +27,8 @@ pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     let (controller, broker) = parse_configs(header)?;
     replay.controller_config = controller;
     add_controllers(replay, recording)?;
-    // Story lines in the recording are parsed later, and the parser needs a declared cluster.
+    // Story lines in the recording are parsed later, and the parser needs a declared cluster. This call declares one
+    // without a valid `cluster` line.
     replay.declared.declare_despite_error("cluster");
     if let Some(declared) = &mut replay.declared.cluster {
         declared.broker = broker.clone();
@@ -43,6 +44,7 @@ pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
     Ok(())
 }
 
+/// Whether a recorded line runs `kafka-reassign-partitions` as the page's console implements it.
 fn runs_console_tool(line: &Line) -> bool {
     matches!(line, Line::Act(RecordedAct { act: Act::Tool(Tool::ReassignWith { .. }), .. }))
 }
@@ -70,6 +72,7 @@ fn add_controllers(replay: &mut Replay, recording: &Recording) -> ReplayResult<(
     header.controllers.iter().try_for_each(|id| replay.add_controller(*id, engine_id(id)))
 }
 
+/// Applies the recorded properties to the default configurations. An unknown property is an error.
 fn parse_configs(header: &Header) -> ReplayResult<(ControllerConfig, BrokerConfig)> {
     let mut controller = ControllerConfig::default();
     let mut broker = BrokerConfig::default();

@@ -1,4 +1,5 @@
-//! Reads the engine's state into the types in which snapshots of real Kafka are recorded, so that the two can be compared.
+//! Reads the engine's state into the types in which snapshots of real Kafka are recorded, so that the two can be
+//! compared.
 
 use std::collections::BTreeMap;
 
@@ -43,7 +44,7 @@ impl Replay {
         cluster.brokers().map(|(broker, slot)| (broker.to_string(), renamed_logs(cluster, &slot.disk))).collect()
     }
 
-    /// The controller's record of a partition.
+    /// The controller's metadata about a partition. `on`, the state of each replica, is left empty.
     pub(super) fn record(&self, partition: TopicPartition) -> Option<Partition> {
         let record = self.cluster().registration(partition)?;
         Some(Partition {
@@ -76,7 +77,8 @@ impl Replay {
         let slot = &cluster.slots[&NodeId::Broker(broker)];
         let state = self.process_state(NodeId::Broker(broker));
         let log = cluster.log(broker, partition);
-        // The files of a broker that is down hold what it will find when it starts, deleted records included.
+        // The files of a broker that is down hold what it will find when it starts, deleted records included. So its
+        // log is read from the checkpointed log start offset.
         let checkpoint = slot.disk.log_start_offset_checkpoint.get(&partition).filter(|_| state == "down");
         let checkpoint = checkpoint.copied().unwrap_or(Offset::ZERO);
         let on_disk = log.filter(|_| state == "down").cloned().map(|mut log| {
@@ -95,10 +97,11 @@ impl Replay {
                 .into_iter()
                 .flat_map(|log| log.batches())
                 .flat_map(|batch| self.entries(batch))
-                .filter(|entry| entry.0 >= start)
+                .filter(|(offset, ..)| *offset >= start)
                 .collect(),
             leo: log.map_or(0, |log| log.log_end_offset().0),
             hw: hosted.map_or(Value::Null, |partition| json!(partition.high_watermark.0)),
+            // It is not compared.
             hw_checkpoint: None,
             epochs: log
                 .into_iter()

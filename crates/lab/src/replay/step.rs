@@ -1,5 +1,8 @@
 //! Lets one message through a held link (one that queues its messages), and records the Fetch request and response.
 //! This mirrors what the lab does with its proxy between real Kafka brokers.
+//!
+//! "Step" has two meanings here: to step a link is to let one message through it, and a step of the engine is one
+//! delivered message or fired timer.
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::TopicPartition;
@@ -16,7 +19,7 @@ use crate::act::Link;
 
 impl Replay {
     /// Lets one held message through. For a request, waits as the lab does: until it is answered and the next request
-    /// is queued.
+    /// is queued. Returns the Fetch's request and response by partition, or null if the message was a response.
     pub(super) fn step(&mut self, link: Link) -> ReplayResult<Value> {
         let links = self.links(&[link]);
         let link = *links.first().ok_or_else(|| Unsupported("a step on no link".into()))?;
@@ -44,6 +47,7 @@ impl Replay {
                 && (path.from, path.to) == (reverse_link.from, reverse_link.to)
                 && (path.purpose.is_none() || path.purpose == link.purpose)
         });
+        // If the response is held too, no next request can come.
         if !is_reverse_held {
             self.until(|replay| replay.held(link).is_some());
         }
@@ -66,6 +70,7 @@ impl Replay {
         for candidate in self.cluster().network.links() {
             let connection = candidate.connection;
             let ends = (connection.from, connection.to);
+            // Which of this connection's two queues carries the messages from `link.from` to `link.to`.
             let direction = match () {
                 () if ends == (link.from, link.to) => Direction::Request,
                 () if ends == (link.to, link.from) => Direction::Response,
@@ -93,7 +98,8 @@ impl Replay {
         self.note_messages(sent_in_step(self.cluster(), step));
     }
 
-    /// Like `note_sent`, for all steps since a position. A console tool advances the engine without calling `note_sent`.
+    /// Like `note_sent`, for all steps since a position. A console tool advances the engine without calling
+    /// `note_sent`.
     pub(super) fn note_sent_since(&mut self, from: Position) {
         let (mut sent, to) = (Vec::new(), self.runner.history.position());
         self.runner

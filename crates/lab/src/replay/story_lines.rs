@@ -1,4 +1,6 @@
-//! Runs the story lines that Kafka's Java clients and tools were given, and reads the engine's facts by their names.
+//! Runs the story lines that Kafka's Java clients and tools were given, and reads the engine's facts by their names. A
+//! fact is a value that a story can `expect` of a subject, such as a consumer's `assigned`. The lab is the program that
+//! ran the story on real Kafka.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +17,8 @@ use serde_json::Value;
 use super::{Replay, ReplayResult, Unsupported};
 use crate::facts::{Facts, is_met};
 
-/// The model time given to a client's call. On real Kafka the lab waited for each to return; this suffices unless it is stuck.
+/// The model time given to a client's call. On real Kafka the lab waited for each to return; this suffices unless it is
+/// stuck.
 const CALL_DURATION: Millis = Millis(500);
 
 impl Replay {
@@ -25,7 +28,7 @@ impl Replay {
         let Some(line) = scenario::language::line(1, text, &mut self.declared).map_err(unsupported)? else {
             return Ok(Value::Null);
         };
-        self.runner.line(&line, false).map_err(unsupported)?;
+        self.runner.line(&line, /* is_user_action */ false).map_err(unsupported)?;
         // Freeze a consumer's assignment while it does not poll; see `read_assignment`.
         match &line.command {
             Command::Group(GroupCommand::Polling { by, on: true }) => drop(self.at_last_poll.remove(by)),
@@ -35,6 +38,7 @@ impl Replay {
             }
             _ => {}
         }
+        // The tool whose output has to be awaited. Other lines return from here.
         let tool = match line.command {
             Command::Print(tool) => tool,
             Command::Txn(TxnCommand::AbortHanging { name, .. } | TxnCommand::ForceTerminate { name, .. }) => {
@@ -75,9 +79,11 @@ impl Replay {
         if let Some(value) = self.at_last_poll.values().find_map(|facts| facts.get(subject)?.get(name)) {
             return Some(value.clone());
         }
+        // `(1, 1)` is the place in a story that an error would report, which does not matter here.
         let parsed = Subject::read(subject, (1, 1), &self.declared).ok()?;
         let spec = parsed.facts().iter().find(|spec| spec.name == name)?;
-        // To read the value, expect it in the empty range from 1 to 0: that always fails, and `unmet` reports `name=value`.
+        // To read the value, expect it in the empty range from 1 to 0: that always fails, and `unmet` reports
+        // `name=value`.
         let condition = Condition {
             subject: parsed,
             subject_text: subject.into(),

@@ -1,4 +1,5 @@
-//! The parts of a replay in which time matters: throttled moves and steady writes.
+//! The parts of a replay (of a recording of real Kafka, on the engine) in which time matters: throttled moves and
+//! steady writes.
 
 use replication::base::time::{Millis, SimTime};
 
@@ -8,8 +9,9 @@ use crate::recording::{Line, Recording, WaitCondition};
 /// Keeps the recorded pauses between acts, if a recording has a snapshot of growing logs. On Kafka, data kept flowing
 /// while a tool started, so the engine has to be given the same time.
 pub(super) struct Pacer {
+    /// Whether the recording has an `unsettled` snapshot, one of growing logs. If not, the pacer never waits.
     is_active: bool,
-    /// The recording's time in ms and the engine's time, at the last act or settled snapshot.
+    /// The recording's time in ms and the engine's time, at the last act or snapshot.
     reference: Option<(u64, SimTime)>,
 }
 
@@ -19,7 +21,8 @@ impl Pacer {
         Pacer { is_active: recording.lines.iter().any(is_unsettled), reference: None }
     }
 
-    /// Runs the engine until a line is due.
+    /// Runs the engine until as much time has passed since `reference` as had on Kafka before this line of the
+    /// recording.
     pub(super) fn wait_for(&mut self, line: &Line, replay: &mut Replay) {
         let ms = match line {
             Line::Act(act) if self.is_active => act.ms,

@@ -1,4 +1,5 @@
-//! Runs the engine's versions of Kafka's tools, and returns their output as the JSON that recordings of real Kafka have.
+//! Runs the engine's versions of Kafka's tools, and returns their output as the JSON that recordings of real Kafka
+//! have.
 
 use replication::client::admin::API_TIMEOUT;
 use replication::message::Request;
@@ -23,13 +24,15 @@ impl Replay {
         printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("{tool:?}")))
     }
 
-    /// Runs the console's own `kafka-reassign-partitions`, which sets and clears throttles with several requests.
+    /// Runs `kafka-reassign-partitions` as the page's console implements it, which sets and clears throttles with
+    /// several requests.
     fn reassignment_tool(&mut self, command: &str, plan: &str) -> ReplayResult<Value> {
         let from = self.runner.history.position();
         let output =
             self.runner.run_tool(&format!("{command} --bootstrap-server localhost:9092"), &[("plan.json", plan)]);
         let output = output.map_err(|error| Unsupported(format!("{command}: {error}")))?;
         self.note_sent_since(from);
+        // Notes are the console's own remarks, which Kafka's tool does not print.
         let chunks = output.chunks.iter().filter(|chunk| chunk.stream != Stream::Note);
         let printed: String = chunks.map(|chunk| chunk.text.as_str()).collect();
         Ok(json!({"command": command, "printed": Vec::from_iter(printed.lines()), "exit": output.status}))
@@ -37,7 +40,8 @@ impl Replay {
 
     /// Runs `kafka-metadata-quorum add-controller`, or `remove-controller` if `add` is false.
     pub(super) fn change_voter(&mut self, node: i32, add: bool) -> ReplayResult<Value> {
-        let printout = self.voter_request(node, add).and_then(|request| self.run_admin_tool(&request, true));
+        let printout =
+            self.voter_request(node, add).and_then(|request| self.run_admin_tool(&request, /* additional */ true));
         printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("voter {node}")))
     }
 
@@ -60,6 +64,7 @@ impl Replay {
     fn run_admin_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {
         let before = self.cluster().clone();
         if let Request::AlterPartitionReassignments(plan) = request {
+            // The tool checks a plan itself, and may refuse it without sending a request.
             let targets = plan.partitions.iter().flat_map(|partition| partition.replicas.iter().flatten());
             if let Some(output) = reassignment::refused(&before, targets.copied(), additional) {
                 let command = admin::command(request, &[], additional && reassignment::any_in_progress(&before))?;

@@ -1,4 +1,5 @@
-//! Compares the engine with every recording of a real Kafka. Each recording is replayed once, and the tests share the result.
+//! Compares the engine with every recording of a real Kafka. Each recording is replayed once, and the tests share the
+//! result.
 
 mod page;
 mod recordings;
@@ -11,6 +12,7 @@ use lab::recording::Recording;
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recordings");
 
+/// The results of all recordings, as every text contains the empty string.
 static RESULTS: LazyLock<Vec<StoryResult>> = LazyLock::new(|| results(""));
 
 /// Replays the recordings that contain this text.

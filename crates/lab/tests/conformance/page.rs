@@ -1,4 +1,5 @@
-//! The conformance page and the README's summary line match the recordings. `BLESS=1` regenerates them.
+//! Checks that the conformance page, which reports how the engine compares with the recordings of real Kafka, and the
+//! README's summary line are up to date. `BLESS=1` regenerates them.
 
 use std::fs;
 use std::path::Path;

@@ -8,7 +8,7 @@ use replication::base::rule::Rule;
 
 use crate::{RECORDINGS, RESULTS, recordings};
 
-/// For each of these recordings, a rule of Kafka without which the engine would differ from it.
+/// For each of these recordings, a safety rule of Kafka without which the engine would differ from it.
 const RULES_THAT_MATTER: &[(&str, Rule)] = &[
     ("a_divergent_tail_is_cut_fetch_by_fetch", Rule::TruncationByEpoch),
     ("two_divergent_tails_meet", Rule::DivergenceNamesEpoch),
@@ -98,7 +98,7 @@ fn every_story_of_the_lab_can_be_read() {
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
 
-/// Matching controllers by role must not excuse every winner.
+/// The replay lets two equal controllers swap ids if the other one wins an election. That must not excuse every winner.
 #[test]
 fn a_winner_with_the_shorter_log_is_a_difference() {
     let mut recording = recording_of("three_controllers_commit_a_topic_that_timed_out");
@@ -112,6 +112,7 @@ fn a_winner_with_the_shorter_log_is_a_difference() {
     assert_eq!(Vec::from_iter(differences.iter().map(|difference| &difference.field)), ["what was waited for"]);
 }
 
+/// A race is a difference that depends on timing, rather than on a bug in the engine.
 #[test]
 fn a_difference_is_a_race_only_if_another_run_lacks_it() {
     let agreeing = recording_of("the_life_of_a_batch");

@@ -7,12 +7,14 @@ use crate::facts::{Form, Quorum, Version};
 impl Reader {
     /// Reads every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
     pub(super) fn java_nodes(&mut self, text: &str) -> bool {
-        // A client also logs the nodes that it fails to reach, so an address in a log line does not prove that the broker runs.
+        // A client also logs the nodes that it fails to reach, so an address in a log line does not prove that the
+        // broker runs. Only a line with a list of replicas, or one that is not from a log, does.
         let is_listing = text.contains("replicas") || !super::log::is_entry(text);
         let mut found = false;
         for (at, opening) in text.match_indices("(id:") {
             let node = text[at + opening.len()..].split([')', '(']).next().unwrap_or_default();
-            // Bootstrap addresses have negative ids, and a group coordinator has i32::MAX minus its broker's.
+            // Bootstrap addresses have negative ids, and a group coordinator has i32::MAX minus its broker's id. Both
+            // are skipped, the latter by taking the top million ids for coordinators.
             let Some(id) = values::number::<i32>(node).filter(|id| *id < i32::MAX - 1_000_000) else { continue };
             let (node, fenced) = node.split_once("isFenced:").unwrap_or((node, ""));
             let rack = node.split_once("rack:").map(|(_, rack)| rack.trim()).filter(|rack| *rack != "null");
@@ -77,6 +79,7 @@ impl Reader {
         let Some((key, value)) = text.split_once(':') else { return false };
         let quorums = &mut self.facts.quorums;
         let signed_value = || value.split_whitespace().next()?.parse().ok();
+        // `LeaderId` begins a new status, and the lines after it fill that one in.
         match key.trim() {
             "LeaderEpoch" => quorums.last_mut().into_iter().for_each(|quorum| quorum.epoch = values::number(value)),
             "MaxFollowerLag" => quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag = signed_value()),

@@ -3,7 +3,8 @@
 
 use super::Line;
 
-/// Applied in this order, so that doubly escaped text such as `\\n` is unescaped too.
+/// Pairs of what is written and what it means. They are applied in this order, so that doubly escaped text such as
+/// `\\n` is unescaped too.
 const ESCAPES: [(&str, &str); 12] = [
     ("\\\\", "\\"),
     ("\\r\\n", "\n"),
@@ -53,11 +54,14 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
     lines
 }
 
+/// One line without colours, HTML tags, Markdown, escapes and typographic characters. The result may contain line
+/// breaks.
 fn strip_markup(pasted: &str) -> String {
     let is_ordinary = |byte| matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b' ' | b'\t' | b':' | b',' | b'.' | b'-' | b'_' | b'=');
     if pasted.bytes().all(is_ordinary) {
         return pasted.into();
     }
+    // The fence of a Markdown code block, perhaps with the name of a language.
     if pasted.trim().strip_prefix("```").is_some_and(|language| language.chars().all(char::is_alphanumeric)) {
         return String::new();
     }
@@ -88,7 +92,7 @@ fn normalize_character(c: char) -> Option<char> {
         '‘' | '’' => '\'',
         '‐' | '‑' | '–' | '−' => '-',
         '│' | '┃' | '║' => '|',
-        // Full-width forms of ASCII, from Chinese and Japanese keyboards.
+        // Full-width forms of ASCII, from Chinese and Japanese keyboards. Each is 0xfee0 above its ASCII form.
         '！'..='～' => char::from_u32(c as u32 - 0xfee0)?,
         _ if c.is_whitespace() => ' ',
         _ if c.is_control() => return None,
@@ -114,7 +118,8 @@ fn without_prefixes(line: &str) -> (&str, bool) {
     }
 }
 
-/// Docker Compose writes `name | `, kubectl `[pod/name] `, and both may write a timestamp.
+/// The text after a log collector's prefix, if it has one. Docker Compose writes `name | `, kubectl `[pod/name] `, and
+/// both may write a timestamp.
 fn after_collector_prefix(text: &str) -> Option<&str> {
     let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
     // ISO 8601, such as `2026-01-10T09:00:00Z`.

@@ -24,12 +24,12 @@ pub(super) enum Key {
     Observers,
     LiveObservers,
     MinIsr,
-    /// Only ends the value before it.
+    /// A key whose value is not read. It is known only so that it ends the value before it.
     Ignored,
 }
 
-/// The spellings of each key. A space here matches a space, a dash, an underscore or nothing. A longer spelling must come
-/// before any spelling that is its suffix.
+/// The spellings of each key. A space here matches a space, a dash, an underscore or nothing. A longer spelling must
+/// come before any spelling that is its suffix.
 const SPELLINGS: &[(&str, Key)] = &[
     ("topic name", Key::Topic),
     ("topic", Key::Topic),
@@ -77,7 +77,7 @@ const SPELLINGS: &[(&str, Key)] = &[
 
 pub(super) struct Field<'a> {
     pub key: Key,
-    /// Where the key begins in the line.
+    /// The byte offset at which the key begins in the line.
     pub start: usize,
     pub value: &'a str,
 }
@@ -91,6 +91,7 @@ pub(super) fn fields(text: &str) -> Vec<Field<'_>> {
     for (separator_at, _) in text.bytes().enumerate().filter(|(_, byte)| matches!(byte, b':' | b'=')) {
         let before = text[..separator_at].trim_end().trim_end_matches(['"', '\'']).as_bytes();
         let last = before.last().map(u8::to_ascii_lowercase);
+        // Comparing the last letter first rules out most spellings quickly.
         let mut candidates = SPELLINGS.iter().filter(|(spelling, _)| spelling.as_bytes().last() == last.as_ref());
         let found = candidates.find_map(|(spelling, key)| {
             let start = start_of(spelling, before)?;
@@ -114,7 +115,8 @@ pub(super) fn key_named(word: &str) -> Option<Key> {
     SPELLINGS.iter().find(|(spelling, _)| start_of(spelling, word.as_bytes()) == Some(0)).map(|(_, key)| *key)
 }
 
-/// Where the spelling begins, if the text ends with it.
+/// Where the spelling begins, if the text ends with it. Case is ignored, and a space in the spelling also matches a
+/// dash, an underscore or nothing.
 fn start_of(spelling: &str, text: &[u8]) -> Option<usize> {
     let mut start = text.len();
     for wanted in spelling.bytes().rev() {

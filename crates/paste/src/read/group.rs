@@ -2,7 +2,7 @@
 //!
 //! Their rows are wider than most terminals and have no keys, so the module `unwrap`, which joins wrapped lines, cannot
 //! repair them. They are taken out before it runs: of all ways to join the next few lines, the right one fills every
-//! column and has a lag that adds up.
+//! column and has a lag that adds up: it equals the log end offset minus the committed offset.
 //!
 //! Source: ConsumerGroupCommand.printOffsets, shouldPrintMemberState, printStates; TransactionsCommand.
 
@@ -26,7 +26,9 @@ enum Column {
     Member,
     Host,
     State,
+    /// The first offset of a hanging transaction.
     TransactionStart,
+    /// A known title whose cells are not read.
     Unused,
 }
 
@@ -75,8 +77,8 @@ fn column_titled(title: &str) -> Option<Column> {
 
 struct Table {
     columns: Vec<Column>,
-    /// The signs between the titles, besides blanks: commas in Kafka 0.9 and in CSV, bars in Markdown. Any other sign is
-    /// part of a cell, since a group's name may contain it.
+    /// The signs between the titles, besides blanks: commas in Kafka 0.9 and in CSV, bars in Markdown. Any other sign
+    /// is part of a cell, since a group's name may contain it.
     separators: Vec<char>,
 }
 
@@ -90,6 +92,8 @@ struct Row {
 }
 
 impl Table {
+    /// The table that these titles begin. `None` unless all are known, there are at least three, and one of them is
+    /// particular to these tools.
     fn from_header(text: &str) -> Option<Table> {
         let text = text.to_lowercase().replace('_', "-").replace("log end", "log-end").replace(" offset", "-offset");
         let mut table = Table { columns: Vec::new(), separators: vec![',', ';', '|', '"'] };
@@ -130,7 +134,7 @@ impl Table {
 
     fn parse_cells(&self, cells: &[&str]) -> Option<Row> {
         let cell = |column| self.cell(cells, column);
-        // The outer `None` means that the cell holds no number.
+        // `None`: the cell is missing or unreadable, so this is no row. `Some(None)`: the table gives no value here.
         let number = |column| match cell(column) {
             _ if !self.has(column) => Some(None),
             Some("-" | "unknown") => Some(None),
@@ -170,7 +174,9 @@ fn possible_joins<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(String, usi
 
 struct GroupReader<'a> {
     facts: &'a mut Facts,
+    /// The table whose titles were read last, until something else ends it.
     table: Option<Table>,
+    /// The table of `USUAL_TITLES`.
     default_table: Table,
     /// The group that a command or a notice named last, for tables without that column.
     last_named_group: String,
@@ -238,10 +244,12 @@ impl GroupReader<'_> {
             line.text.split(|c: char| !c.is_alphabetic()).find(|word| !word.is_empty()).map(str::to_lowercase)
         };
         first_word(&lines[0]).filter(|word| matches!(word.as_str(), "group" | "topic" | "partition" | "consumer"))?;
+        // Titles have no digits, unlike the rows below them.
         let pieces = lines.iter().take_while(|line| !line.text.contains(|c: char| c.is_ascii_digit()));
         let tables =
             possible_joins(pieces).into_iter().filter_map(|(text, taken)| Some((Table::from_header(&text)?, taken)));
-        // The titles of a table without rows must not swallow those of the next one.
+        // The titles of a table without rows must not swallow those of the next one. So take the longest join in which
+        // the first title does not come again.
         let (table, taken) = tables.rev().find(|(table, _)| !table.columns[1..].contains(&table.columns[0]))?;
         self.table = Some(table);
         Some(taken)
@@ -289,6 +297,7 @@ impl GroupReader<'_> {
             let group = self.group(&name);
             (group.is_rebalancing, group.is_empty) = (is_rebalancing, has(&["Empty"]));
         } else {
+            // A row of `--members`, whose host has a slash. It only shows that the group exists.
             table.cell(&cells, Column::Host).filter(|host| host.contains('/'))?;
             self.group(&name);
         }
@@ -296,7 +305,8 @@ impl GroupReader<'_> {
     }
 }
 
-/// The row that begins with the first line. One that somebody has shortened or edited is taken as it stands.
+/// The row that begins with the first line, and how many lines it takes. One that somebody has shortened or edited is
+/// taken as it stands.
 fn parse_wrapped_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
     let rest = lines[1..].iter().take_while(|line| table.parse_row(&line.text).is_none());
     let exact = |(text, taken): (String, usize)| {

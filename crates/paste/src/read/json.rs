@@ -1,4 +1,5 @@
-//! JSON anywhere in the text: reassignment plans, `kcat -J`, `kafka-log-dirs`, ZooKeeper's topic nodes, client metadata.
+//! JSON anywhere in the text: reassignment plans, `kcat -J`, `kafka-log-dirs`, ZooKeeper's topic nodes, client
+//! metadata.
 
 use serde_json::{Deserializer, Map, Value};
 
@@ -26,8 +27,8 @@ pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
         let mut stream = Deserializer::from_str(&text[start..]).into_iter::<Value>();
         let document = match stream.next() {
             Some(Ok(document)) => document,
-            // Of a broken plan the intact entries are still read. Broken metadata is left to the line readers, which
-            // keep track of the topic.
+            // The search goes on inside a broken document, so the intact entries of a plan are still read. Broken
+            // metadata is left to the line readers, which keep track of the topic.
             _ => {
                 from = start + 1;
                 continue;
@@ -53,6 +54,7 @@ pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
 fn names_partitions(value: &Value) -> bool {
     match value {
         Value::Object(object) => {
+            // `PartitionCount` is the key spelt "partitions", which in JSON holds the partitions themselves.
             member(object, Key::PartitionCount).is_some_and(|all| all.is_array() || all.is_object())
                 || member(object, Key::Topic).is_some() && member(object, Key::Replicas).is_some()
                 || object.values().any(names_partitions)
@@ -89,6 +91,8 @@ fn as_text(value: &Value) -> String {
 }
 
 impl Reader {
+    /// Reads one of the documents that `extract` returned. Its values go through `field`, as those of a text listing
+    /// do.
     pub(super) fn json(&mut self, document: &Value) {
         self.end_row();
         self.walk(document, None);
@@ -135,8 +139,8 @@ impl Reader {
         }
     }
 
-    /// Reads an object about one partition; `None` if it is something else. Without a leader or an ISR it is an entry of a
-    /// reassignment plan, unless it was announced as the current assignment.
+    /// Reads an object about one partition; `None` if it is something else. Without a leader or an ISR it is an entry
+    /// of a reassignment plan, unless it was announced as the current assignment.
     fn json_row(&mut self, object: &Map<String, Value>) -> Option<()> {
         let replicas = values::ids(&as_text(member(object, Key::Replicas)?));
         let partition = parse_id(member(object, Key::Partition).or(object.get("id")).or(object.get("ID"))?)?;
@@ -144,6 +148,7 @@ impl Reader {
         if !is_state && !self.current_assignment_follows {
             self.facts.forms.insert(Form::Reassignment);
             let topic = self.topic.as_deref().unwrap_or(UNNAMED_TOPIC);
+            // `replicas` has no repeats, so a longer `written` list names a broker twice.
             let distinct_count = replicas.as_ref().map_or(0, Vec::len);
             let written = member(object, Key::Replicas).and_then(Value::as_array);
             let name = format!("{topic}-{partition}");

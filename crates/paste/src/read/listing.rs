@@ -1,6 +1,9 @@
 //! Partitions listed as keys and values: kafka-topics, kcat, and what client libraries print of their metadata.
 //!
 //! Source: TopicCommand, TopicPartitionInfo.toString, PartitionInfo.toString.
+//!
+//! A header is the line about a topic, and a row is what is listed about one partition. A row may spread over several
+//! lines, so it is collected in `self.row` until `end_row`.
 
 use std::borrow::Cow;
 
@@ -9,8 +12,8 @@ use super::{DESCRIBE_START, Filter, Reader, UNNAMED_TOPIC, settings, values};
 use crate::facts::{Form, MIN_ISR, Row, Version};
 
 impl Reader {
-    /// A header or row exactly as kafka-topics prints it. Nearly all lines of a large paste look like this, so they skip
-    /// the other readers.
+    /// A header or row exactly as kafka-topics prints it. Nearly all lines of a large paste look like this, so they
+    /// skip the other readers. Returns whether the line was understood.
     pub(super) fn describe_line(&mut self, text: &str) -> bool {
         if !text.starts_with(DESCRIBE_START) || text.as_bytes().contains(&b'(') {
             return false;
@@ -111,6 +114,7 @@ impl Reader {
         }
     }
 
+    /// Takes one field of the current topic's header. Returns false if no topic has been named.
     fn header_field(&mut self, key: Key, value: &str) -> bool {
         let Some(name) = &self.topic else { return false };
         let topic = self.facts.topic(name);
@@ -134,6 +138,7 @@ impl Reader {
         match (self.partition.take(), has_state) {
             (Some(partition), true) => {
                 self.facts.forms.insert(Form::Partitions);
+                // `listed` marks a row that is complete enough to be a tool's listing, which wins over log lines.
                 let listed = row.leader.is_some() && row.replicas.is_some();
                 self.apply_filter(&row);
                 // The tool prints N/A for brokers that are too old to report an ELR.
@@ -146,7 +151,7 @@ impl Reader {
                 self.not_understood(
                     row.line,
                     &format!("partition {number} without a leader, replicas or an ISR"),
-                    true,
+                    /* is_row */ true,
                 );
             }
             (None, true) => self.not_understood(
@@ -171,6 +176,7 @@ impl Reader {
 }
 
 impl Row {
+    /// The field that holds this key's list of brokers. `None` if the key has no such list.
     fn list(&mut self, key: Key) -> Option<&mut Option<Vec<i32>>> {
         match key {
             Key::Replicas => Some(&mut self.replicas),
@@ -200,7 +206,8 @@ impl Row {
     }
 }
 
-/// Rewrites kcat's `topic "a" with 2 partitions:` and `partition 0, leader 1,`, and ZooKeeper's paths, as keys and values.
+/// Rewrites kcat's `topic "a" with 2 partitions:` and `partition 0, leader 1,`, and ZooKeeper's paths, as keys and
+/// values.
 fn with_colons(text: &str) -> Cow<'_, str> {
     if text.contains(" with ") && text.contains("partition") {
         let topic = regex!(r#"(?:topic\s+)?"([\w.-]+)"\s+with\s+(\d+)\s+partition\S*"#);

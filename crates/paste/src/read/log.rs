@@ -11,7 +11,7 @@ use super::fields::{Key, fields};
 use super::{Reader, settings, values};
 use crate::facts::{Form, MIN_ISR, Row};
 
-/// Whether a line begins an entry of a log.
+/// Whether a line begins an entry of a log: it has a log level or the name of an exception.
 pub(super) fn is_entry(text: &str) -> bool {
     ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "kafka.common.errors.", "Exception:"]
         .iter()
@@ -25,7 +25,8 @@ pub(super) fn may_continue(text: &str) -> bool {
 }
 
 impl Reader {
-    /// Offers a line to each reader below. Returns whether one understood it, or it is a frame of a stack trace.
+    /// Offers a line to each of the methods below, which return `Some` if they understand it. Returns whether one
+    /// understood it, or it is a frame of a stack trace.
     pub(super) fn log_line(&mut self, text: &str) -> bool {
         let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
         // A line with "Topic:" or "topic:" is left to `listing_line`.
@@ -101,6 +102,7 @@ impl Reader {
             return None;
         }
         self.end_row();
+        // `mentioned` keeps every broker that was seen to hold a replica, even if a later line replaces the ISR.
         row.mentioned.extend(row.isr.iter().flatten());
         self.facts.add_row(topic, partition, Row { line: self.line, ..row });
         if let Some(min_isr) = min_isr {
@@ -132,12 +134,14 @@ impl Reader {
     }
 }
 
+/// The first capture group of the first match.
 fn capture<'a>(pattern: &Regex, text: &'a str) -> Option<&'a str> {
     Some(pattern.captures(text)?.get(1)?.as_str())
 }
 
 /// The partition that a sentence is about.
 fn named_partition(text: &str) -> Option<(&str, i32)> {
+    // As in `partition orders-0` or `Partition [orders,0]`, then `orders/0 will`, then `orders-0: replicas`.
     let patterns = [
         regex!(r"(?:[Pp]artition|change\s*for|Leader)\s*\[?([\w.-]+)[-,](\d+)(?:[^\w.-]|broker|\.(?: |$)|$)"),
         regex!(r"([\w.-]+)/(\d+)\s*(?:will|is|has)"),
@@ -166,7 +170,9 @@ fn read_isr_change(text: &str, row: &mut Row) {
         return;
     }
     let leader = capture(regex!(r"(?:broker=|on broker |Broker id=)(\d+)"), text).and_then(values::number);
+    // The broker that logs such a line is the leader.
     row.leader = leader.map(Some);
+    // The leader's own offsets come after `highWatermark`, and a follower's after its `brokerId`.
     for found in regex!(r"\((highWatermark|brokerId):\s*(\d+),\s*endOffset:\s*(\d+)").captures_iter(text) {
         let broker = if &found[1] == "brokerId" {
             values::number(&found[2])
@@ -178,7 +184,8 @@ fn read_isr_change(text: &str, row: &mut Row) {
     }
 }
 
-/// NOT_ENOUGH_REPLICAS in the wordings of all versions. Returns min.insync.replicas.
+/// NOT_ENOUGH_REPLICAS in the wordings of all versions. Puts the ISR or its size into `row`, and returns
+/// `min.insync.replicas`.
 fn read_refusal(text: &str, row: &mut Row) -> Option<String> {
     let min_isr = capture(regex!(r"(?:requirement\s*of|required\s*minimum)\s*\[?(\d+)"), text)?;
     // `Set(2)` lists the members, while `ISR : 2` and `is [2]` count them.

@@ -10,7 +10,8 @@ impl Reader {
         partition_metric.or_else(|| self.write_rate(text)).is_some()
     }
 
-    /// The OneMinuteRate of BytesInPerSec, as kafka-jmx prints it with `--report-format properties` or as Prometheus has it.
+    /// The OneMinuteRate of BytesInPerSec, as kafka-jmx prints it with `--report-format properties` or as Prometheus
+    /// has it. It is added to the topic's sum, as each broker reports its own.
     /// Source: BrokerTopicMetrics.
     fn write_rate(&mut self, text: &str) -> Option<()> {
         let lower = text.to_ascii_lowercase();
@@ -19,6 +20,7 @@ impl Reader {
         if before.ends_with(char::is_alphabetic) || !lower.contains("oneminuterate") {
             return None;
         }
+        // In Prometheus' format the value follows the labels, and otherwise it ends the line.
         let value = match text.rsplit_once('}') {
             Some((_, rest)) => rest.split_whitespace().next(),
             None => text.rsplit(['=', ' ', '\t']).next(),
@@ -31,7 +33,8 @@ impl Reader {
         Some(())
     }
 
-    /// `text` follows `kafka_topic_partition` in the metric's name. Apart from the leader, the values are counts and not broker ids.
+    /// `text` follows `kafka_topic_partition` in the metric's name. Apart from the leader, the values are counts and
+    /// not broker ids.
     fn partition_metric(&mut self, text: &str) -> Option<()> {
         let (metric, rest) = text.split_once('{')?;
         let (labels, value) = rest.rsplit_once('}')?;

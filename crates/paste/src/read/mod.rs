@@ -1,8 +1,9 @@
 //! Parses a pasted text into `Facts`. A "reader" is a method that recognises one kind of line.
 //!
-//! A paste is rarely one clean output, so no reader owns the whole text. `clean` undoes what terminals, log collectors and
-//! web pages did to it, `json` takes out the JSON documents and `group` the tables of consumer groups, `unwrap` joins broken
-//! lines, and each remaining line is then offered to the readers in turn. A line that none of them takes is reported.
+//! A paste is rarely one clean output, so no reader owns the whole text. `clean` undoes what terminals, log collectors
+//! and web pages did to it, `json` takes out the JSON documents and `group` the tables of consumer groups, `unwrap`
+//! joins broken lines, and each remaining line is then offered to the readers in turn. A line that none of them takes
+//! is reported.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -44,7 +45,7 @@ const DESCRIBE_START: &str = "Topic: ";
 const TOPICS_ERROR: &str = "Error while executing topic command";
 
 struct Line {
-    /// In the pasted text, from 1.
+    /// Its number in the pasted text, from 1.
     number: usize,
     text: String,
     /// It began with a comment sign.
@@ -61,14 +62,17 @@ struct Reader {
     /// The row being collected, and its partition. Some formats spread a row over several lines.
     row: Row,
     partition: Option<i32>,
+    /// The table whose rows are being read.
     table: Option<table::Table>,
     /// The filter of the command whose output is being read.
     filter: Option<Filter>,
+    /// The Strimzi resource, in YAML, that is being read.
     resource: Option<resource::Resource>,
     /// Whose settings are being listed: a topic's or the brokers'.
     scope: settings::Scope,
     /// The settings of this scope are printed with `sensitive=`, so one without it belongs to another text.
     scope_has_details: bool,
+    /// What the `server.properties` that is being read has said about its broker.
     properties: settings::BrokerFile,
     /// The next JSON document is the current assignment, not a plan.
     current_assignment_follows: bool,
@@ -96,13 +100,14 @@ pub fn read(text: &str) -> Result<Facts, String> {
     for line in unwrap::join(lines) {
         reader.line = line.number;
         if !reader.read_line(&line) {
-            // A story's own commands name leaders and replicas too.
+            // The paste may be a story (a scenario of the playground), whose commands name leaders and replicas too.
             let is_story_line = reader.facts.listing.is_story && !line.text.contains(':');
             // A listing that ends with the tool's error lacks the remaining topics.
             let is_cut_off = line.text.starts_with(TOPICS_ERROR) && !reader.facts.topics.is_empty();
             let is_row = is_cut_off || (looks_like_row(&line.text) && !is_story_line);
             reader.not_understood(line.number, &line.text, is_row);
         }
+        // Each JSON document is read at its place in the text, as the lines before it may say what it is.
         while let Some((_, document)) = documents.next_if(|(number, _)| *number <= line.number) {
             reader.json(&document);
         }
@@ -122,12 +127,14 @@ impl Reader {
             return true;
         }
         if !text.contains(char::is_alphanumeric) {
+            // This separates two YAML documents.
             if text == "---" {
                 self.end_resource();
             }
             return true;
         }
         self.facts.listing.is_excerpt |= text.starts_with(EXCERPT);
+        // These two see every line. Of the readers after them, the first that understands the line has it.
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
         (!line.commented && (self.story_line(text) || self.resource_line(text)))
@@ -148,7 +155,9 @@ impl Reader {
     /// Records a line that could not be read. `is_row` says that it may have described a partition.
     fn not_understood(&mut self, line: usize, text: &str, is_row: bool) {
         self.facts.unreadable_rows += usize::from(is_row);
-        let mut excerpt: String = text.chars().take(120).map(|c| if c == '\t' { ' ' } else { c }).collect();
+        const MAX_QUOTED_CHARACTERS: usize = 120;
+        let mut excerpt: String =
+            text.chars().take(MAX_QUOTED_CHARACTERS).map(|c| if c == '\t' { ' ' } else { c }).collect();
         if excerpt.len() < text.len() {
             excerpt.push('…');
         }
@@ -192,6 +201,7 @@ impl Reader {
         if self.filter.is_some() || has(&["--under-replicated-partitions", "--unavailable-partitions"]) {
             listing.is_filtered = true;
         } else if has(&["kafka-topics"]) && has(&["--describe"]) || has(&["cat "]) && has(&[" -L"]) {
+            // "cat " matches both kcat and kafkacat. A pipe, as into grep, may have removed lines.
             let is_partial = has(&["--topic", " -t ", "--exclude-internal", "|"]);
             listing.has_named_topics |= is_partial;
             listing.has_all_topics |= !is_partial;
@@ -200,7 +210,7 @@ impl Reader {
         }
     }
 
-    /// Lines that say what the next lines are about.
+    /// Reads the tools' headings and status lines: what the next lines are about, or which throttle was set.
     fn heading(&mut self, text: &str) -> bool {
         if text.contains("Current partition replica assignment") {
             self.current_assignment_follows = true;

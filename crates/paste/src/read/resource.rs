@@ -6,9 +6,11 @@ use crate::facts::Form;
 /// What has been read so far of one resource.
 #[derive(Default)]
 pub(super) struct Resource {
+    /// It is a KafkaTopic. The settings of any other kind are taken as the brokers'.
     is_topic: bool,
     name: Option<String>,
     partitions: Option<usize>,
+    /// The replication factor.
     replicas: Option<usize>,
     settings: Vec<(String, String)>,
 }
@@ -31,6 +33,7 @@ impl Reader {
             self.end_row();
             self.resource = Some(Resource { is_topic: value == "KafkaTopic", ..Resource::default() });
         }
+        // `apiVersion` usually comes just before `kind`, and is taken although no resource has begun.
         let Some(resource) = &mut self.resource else { return key == "apiVersion" };
         match key {
             // The first `name` wins. Only `topicName` overrides it.
@@ -44,7 +47,8 @@ impl Reader {
         true
     }
 
-    /// Adds the collected KafkaTopic to the facts. It is only the desired state, so values that a tool has printed are kept.
+    /// Adds the collected KafkaTopic to the facts. It is only the desired state, so values that a tool has printed are
+    /// kept.
     pub(super) fn end_resource(&mut self) {
         let Some(Resource { is_topic: true, name: Some(name), partitions, replicas, settings }) = self.resource.take()
         else {

@@ -26,7 +26,8 @@ pub(super) struct BrokerFile {
 impl Reader {
     /// Reads a setting, or a heading such as "Dynamic configs for topic t are:" that says whose settings follow.
     pub(super) fn settings_line(&mut self, text: &str) -> bool {
-        // kafka-configs repeats overridden values after `sensitive=`, as synonyms.
+        // `details` is what kafka-configs prints after `sensitive=`: the synonyms, which are the values from every
+        // source, overridden ones included.
         let (text, details) = text.split_once(" sensitive=").unwrap_or((text, ""));
         // `config:` begins the settings of a Strimzi KafkaTopic that was pasted without its `kind:` line.
         if let ("config:", Some(topic)) = (text, &self.topic) {
@@ -41,6 +42,7 @@ impl Reader {
             self.scope_has_details = false;
             self.scope = match (&heading[1], values::number(&heading[2])) {
                 ("topic", _) => Scope::Topic(heading[2].into()),
+                // A heading for brokers without an id lists the cluster-wide defaults.
                 (_, None) => Scope::Brokers(Source::DynamicDefault),
                 (_, id) => {
                     self.end_broker_file();
@@ -50,6 +52,7 @@ impl Reader {
             };
             pairs(&heading[3])
         } else if let Some((name, value)) = setting(text) {
+            // A setting without details after some with them is no longer from kafka-configs.
             if self.scope_has_details && details.is_empty() {
                 self.scope = Scope::default();
             }
@@ -61,6 +64,7 @@ impl Reader {
                 } else if details.contains("{DYNAMIC_DEFAULT_BROKER_CONFIG") {
                     *source = Source::DynamicDefault.max(*source);
                 } else if details.contains("{DYNAMIC_TOPIC_CONFIG") {
+                    // Without its heading, a topic's setting has a known owner only if the text has at most one topic.
                     let Some(topic) = self.topic.clone().filter(|_| self.facts.topics.len() <= 1) else { return false };
                     self.scope = Scope::Topic(topic);
                 }

@@ -1,4 +1,6 @@
-//! Reads the story that Highwater generates from a pasted cluster, so that a saved or shared one can be pasted again.
+//! Reads the story (a scenario as text) that Highwater generates from a pasted cluster, so that a saved or shared one
+//! can be pasted again. Its lines look like `cluster ids=1,2,3 racks=a,b,c`,
+//! `given partition t-0 leader=1 replicas=1,2 isr=1` and `restore down=2`.
 
 use super::{Reader, settings, values};
 use crate::facts::{Quorum, Row, Source};
@@ -24,6 +26,7 @@ impl Reader {
             let voters = ids("controller-ids=");
             self.facts.quorums.push(Quorum { voters, leader, epoch, lists_fetches: true, ..Quorum::default() });
         } else if let Some((id, quorum)) = text.strip_prefix("crash c").zip(self.facts.quorums.last_mut()) {
+            // `crash c3` crashes controller 3. `silent` lists the voters that do not fetch.
             quorum.silent.extend(values::number::<i32>(id));
         } else if let Some(name) = text.strip_prefix("given topic ").and_then(values::name) {
             self.facts.topic(name).settings.extend(settings::pairs(text));

@@ -6,6 +6,7 @@ use super::{Reader, values};
 use crate::facts::{FETCH_TIMEOUT_MS, Form, Quorum, SILENT_LAG};
 
 pub(super) struct Table {
+    /// What the table lists: partitions, brokers or the quorum.
     form: Form,
     /// In lower case.
     titles: Vec<String>,
@@ -37,9 +38,9 @@ impl Reader {
         // A row that does not fit the titles is reported. Reading it anyway would put its cells into the wrong columns.
         let is_malformed_row = !is_row && table.form == Form::Partitions && is_mostly_numbers(&cells);
         if is_malformed_row {
-            self.not_understood(self.line, text, true);
+            self.not_understood(self.line, text, /* is_row */ true);
         }
-        // Titles may take a second line.
+        // The table goes on. Any line with a bar keeps it open too, because titles may take a second line.
         if is_row || is_section || is_malformed_row || text.contains('|') {
             self.table = Some(table);
         }
@@ -49,6 +50,7 @@ impl Reader {
     /// Reads a row about one broker, quorum member or partition; `None` if it does not fit the table.
     fn table_row(&mut self, table: &mut Table, cells: &[&str]) -> Option<()> {
         let cell = |titles: &[&str]| cells.get(table.column(titles)?).copied();
+        // The number of the partition, or the id of the node. A star that marks an id is ignored.
         let id: i32 = cell(ID_TITLES)?.trim_end_matches('*').parse().ok().filter(|id| *id >= 0)?;
         match table.form {
             Form::Brokers => {
@@ -73,6 +75,8 @@ impl Reader {
                         if status == "Leader" {
                             (quorum.leader, table.leader_time) = (quorum.leader.or(Some(id)), time);
                         }
+                        // A voter is silent if it has stopped fetching: judged by time if possible, and else by its
+                        // lag.
                         let is_silent = match table.leader_time.zip(time) {
                             Some((now, fetched)) => now.saturating_sub(fetched) > FETCH_TIMEOUT_MS,
                             None => lag >= Some(SILENT_LAG),
@@ -96,6 +100,7 @@ impl Reader {
                         self.field(key, value);
                     }
                 }
+                // A column of racks has one for each replica, in the same order.
                 let racks = cell(&["racks"]).unwrap_or_default().split(['[', ']', ' ', ',']);
                 for (id, rack) in self.row.replicas.iter().flatten().zip(racks.filter(|rack| !rack.is_empty())) {
                     self.facts.broker(*id).rack = Some(rack.into());
@@ -113,6 +118,7 @@ fn is_mostly_numbers(cells: &[&str]) -> bool {
     cells.len() > 2 && numeric.count() * 2 >= cells.len() && !cells.iter().any(|cell| cell.contains(':'))
 }
 
+/// The titles of the column that says which partition or node a row is about, in order of preference.
 const ID_TITLES: &[&str] = &["partition", "partition id", "id", "nodeid", "node-id", "broker", "broker id"];
 
 impl Table {

@@ -3,7 +3,8 @@
 use super::fields::{Key, fields};
 use super::{DESCRIBE_START, Line, is_command, log, values};
 
-/// Terminals are wider than this, even after a prefix is removed, so a shorter command or log line ended by itself.
+/// Terminals are wider than this many bytes, even after a prefix is removed, so a shorter command or log line ended by
+/// itself.
 const MIN_WRAPPED_WIDTH: usize = 48;
 /// Only the end of a line is examined, so that the time to join grows only linearly with the text.
 const TAIL_BYTES: usize = 1_500;
@@ -30,6 +31,7 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
 /// The text to put between two lines, or `None` if `next` does not continue `before`. `width` is the length of the last
 /// physical line of `before`.
 fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
+    // `next` begins something new: a line of kafka-topics ("opic:" matches "Topic:" and "topic:"), or a log entry.
     if next.starts_with(DESCRIBE_START)
         || next.contains("opic:")
         || log::is_entry(next) && !next.starts_with("Exception:")
@@ -42,7 +44,7 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
     if tail.starts_with("Current") && tail.matches('[').count() > tail.matches(']').count() {
         return is_wide.then_some("");
     }
-    // A line of kafka-topics. "opic:" matches "Topic:" and "topic:".
+    // A line of kafka-topics.
     if tail.contains("opic:") {
         return separator_in_describe(tail, next);
     }
@@ -57,7 +59,8 @@ fn separator(before: &str, width: usize, next: &str) -> Option<&'static str> {
     if tail.ends_with(']') && tail.contains("[Partition ") {
         return Some(" ");
     }
-    // Kafka ends an entry with the name of its logger, such as (kafka.cluster.Partition).
+    // Kafka ends an entry with the name of its logger, such as (kafka.cluster.Partition). One that ends with
+    // "restarted." counts as complete too.
     let logger = tail.strip_suffix(')').and_then(|rest| rest.rsplit('(').next());
     let is_complete =
         tail.ends_with("restarted.") || logger.is_some_and(|name| name.contains('.') && !name.contains(' '));
@@ -77,6 +80,7 @@ fn ends_partition_name(before: &str, next: &str) -> bool {
 /// `separator` for a line of kafka-topics. `next` continues it if it adds a new key or finishes the last value.
 fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
     let joined_text = format!("{before}{next}");
+    // The fields of the first line alone, and of both lines joined.
     let (known, all) = (fields(before), fields(&joined_text));
     let last = known.last()?;
     if let Some(added) = all.get(known.len()) {
@@ -90,6 +94,7 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
         return None;
     }
     if last.key == Key::Configs {
+        // `next` may finish the last `name=value`, or follow a comma. A new dotted name without one is another text.
         let last_setting = last.value.rsplit(',').next().unwrap_or_default();
         let is_unfinished =
             !last_setting.is_empty() && last_setting.split_once('=').is_none_or(|(_, value)| value.is_empty());
@@ -97,6 +102,7 @@ fn separator_in_describe(before: &str, next: &str) -> Option<&'static str> {
         let continues = is_unfinished || if last_setting.is_empty() { next.contains('=') } else { !is_own_setting };
         return continues.then_some("");
     }
+    // The break fell inside `N/A`, or inside the topic's name.
     if next.ends_with('A') && joined_text.ends_with("N/A") || last.key == Key::Topic {
         return Some("");
     }

@@ -1,5 +1,5 @@
-//! Names, numbers and lists of broker ids in their many notations. Each function reads the start of its text and ignores
-//! what follows, such as an error message or a closing tag.
+//! Names, numbers and lists of broker ids in their many notations. Each function reads the start of its text and
+//! ignores what follows, such as an error message or a closing tag.
 
 use std::str::FromStr;
 
@@ -10,6 +10,7 @@ pub fn is_name_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
 }
 
+/// The text without the blanks, quotes and angle brackets before a value.
 fn unquoted(text: &str) -> &str {
     // Python 2 prints u'orders', Ruby :topic=>"orders".
     text.strip_prefix("u'").unwrap_or(text).trim_start_matches([' ', '\t', '"', '\'', '>', '<'])
@@ -53,6 +54,7 @@ pub(super) fn leader(text: &str) -> Option<Option<i32>> {
 
 /// `1,2`, `[1 2]`, `{1, 2}`, `Set(1, 2)` or Java's nodes. `None` for `N/A` and anything else that is not a list.
 pub(super) fn ids(text: &str) -> Option<Vec<i32>> {
+    // The common case: `1,2,3`, or nothing.
     if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b',') && !text.starts_with(',') {
         let ids: Option<Vec<i32>> = text.split(',').take_while(|id| !id.is_empty()).map(|id| id.parse().ok()).collect();
         return ids.map(distinct);
@@ -61,6 +63,7 @@ pub(super) fn ids(text: &str) -> Option<Vec<i32>> {
         return Some(distinct(text.split("(id:").skip(1).filter_map(number)));
     }
     let text = without_label(unquoted(after_change(text)));
+    // Skips the name of a type, as in `Set(1, 2)`. Letters that no bracket follows mean that this is no list.
     let after_type = text.trim_start_matches(|c: char| c.is_ascii_alphabetic());
     let (mut rest, blanks_separate) = match after_type.strip_prefix(['[', '{', '(']) {
         Some(inside) => (without_label(unquoted(inside.trim_start_matches('['))), true),

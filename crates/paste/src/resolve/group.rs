@@ -1,4 +1,5 @@
-//! What consumer groups add to a layout: notes, internal topics, and the topics that they read.
+//! What the consumer groups of a pasted text add to the layout, the cluster that is built from it: notes, internal
+//! topics, and the topics that they read.
 
 use std::collections::BTreeMap;
 
@@ -8,10 +9,12 @@ use crate::layout::NoteKind::Read;
 use crate::limits;
 use crate::words::count;
 
-/// The most partitions to invent for topics that only a group's output names. It leaves room on the stage for added topics.
+/// The most partitions to invent for topics that only a group's output names. It leaves room, in the page's picture,
+/// for topics that the user adds.
 const MAX_MADE_UP_PARTITIONS: usize = 150;
 
 impl Resolver<'_> {
+    /// Adds a note about each of the first groups, with its name cut to the length of the longest topic name.
     pub(super) fn describe_groups(&mut self) {
         for (name, group) in self.facts.groups.iter().take(QUOTED_LINES) {
             let (partitions, members) = (count(group.partitions.len(), "partition"), group.members().len());
@@ -42,8 +45,10 @@ impl Resolver<'_> {
         }
     }
 
-    /// The topics that only the groups' output names, within `MAX_MADE_UP_PARTITIONS`. Lag can be explained without the rest.
+    /// The topics that only the groups' output names, within `MAX_MADE_UP_PARTITIONS`. Lag can be explained without the
+    /// rest.
     pub(super) fn topics_of_groups(&self) -> BTreeMap<String, TopicFacts> {
+        // Each topic's number of partitions, judged by the highest one that a group reads.
         let mut sizes = BTreeMap::new();
         for (topic, number) in self.facts.groups.values().flat_map(|group| group.partitions.keys()) {
             let size: &mut usize = sizes.entry(topic).or_default();

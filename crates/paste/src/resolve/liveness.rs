@@ -1,4 +1,4 @@
-//! Which brokers are down. Few texts say so, but it can mostly be inferred from leaders and ISRs.
+//! Which brokers are down. Few pasted texts say so, but it can mostly be inferred from leaders and ISRs.
 
 use std::collections::BTreeMap;
 
@@ -16,16 +16,18 @@ struct Evidence {
     in_sync: bool,
     /// A partition has no leader although this broker could be elected.
     not_elected: bool,
-    /// It is one of several ISR members of a partition without a leader. That is odd: brokers that fail in turn leave only one.
+    /// It is one of several ISR members of a partition without a leader. That is odd: brokers that fail in turn leave
+    /// only one.
     in_leaderless_isr_of_several: bool,
     out_of_sync: bool,
-    /// It is outside an ISR for a reason that needs no failure: it is being added, or its leader logged its lag.
+    /// It is outside an ISR for a reason that needs no failure: it is being added, or the text shows how far behind it
+    /// is.
     copying: bool,
     /// A row lists its offline replicas, and this broker's is among them.
     offline: bool,
     /// A row lists its offline replicas, and this broker's is not among them.
     online: bool,
-    /// A plan moves a replica to it.
+    /// A reassignment plan moves a replica to it.
     planned: bool,
 }
 
@@ -42,10 +44,12 @@ impl Resolver<'_> {
             let made_up = self.placeholder_brokers.contains(&id);
             let is_voter = self.layout.quorum.voters.contains(&id);
             let is_reported = self.reported_alive(id).is_some() || self.choices.added_brokers.contains(&id);
+            // Whether the text or the user settles the broker's state.
             let is_known = is_reported || signs.in_sync || signs.not_elected || signs.online || signs.offline;
             let is_observer = self.layout.quorum.observers.iter().flatten().any(|observer| *observer == id);
             if chosen_down.is_none() && !made_up {
                 reason.into_iter().for_each(|(kind, text)| self.remark(kind, format!("broker {id}"), text));
+                // Whether something other than a plan shows that the broker exists.
                 let is_named = signs.has_replica || is_voter || is_observer || self.facts.brokers.contains_key(&id);
                 if signs.planned && !is_named && !self.choices.added_brokers.contains(&id) {
                     self.layout.open.planned_brokers.push(id);
@@ -57,6 +61,7 @@ impl Resolver<'_> {
                 self.known_brokers.insert(id);
             }
             let rack = self.rack(id);
+            // If it has no rack, then that is known, rather than only left out of the text.
             let is_rackless = self.facts.brokers.get(&id).is_some_and(|broker| broker.shows_rack)
                 || self.choices.racks.contains_key(&id)
                 || self.choices.added_brokers.contains(&id);
@@ -120,6 +125,7 @@ impl Resolver<'_> {
     fn reported_alive(&self, id: i32) -> Option<bool> {
         let quorum = &self.layout.quorum;
         let is_invented = self.choices.added_brokers.contains(&id) || self.placeholder_brokers.contains(&id);
+        // Whether the quorum's status tells, for every voter, if it fetches. The `silent` ones do not.
         let all_are_known = quorum.lists_fetches || quorum.has_lagging_voter() == Some(false);
         let fetches = (all_are_known && quorum.voters.contains(&id)).then(|| !quorum.silent.contains(&id));
         let unlisted = (self.facts.lists_live_brokers && !is_invented).then_some(false);
@@ -128,6 +134,7 @@ impl Resolver<'_> {
 
     /// Whether the broker is taken as down, and the note that explains it.
     fn decide_whether_down(&self, id: i32, signs: Evidence) -> (bool, Option<(NoteKind, &'static str)>) {
+        // What the rows' lists of offline replicas say, if they say anything about this broker.
         let alive_by_rows = (signs.online || signs.offline).then_some(signs.online || signs.in_sync);
         let (down, kind, text) = match self.reported_alive(id).or(alive_by_rows) {
             Some(false) if signs.in_sync => {

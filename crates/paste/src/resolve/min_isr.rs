@@ -1,4 +1,5 @@
-//! The `min.insync.replicas` of a topic, or the values that it can have where the text does not give it.
+//! The `min.insync.replicas` of a topic, or the values that it can have where the pasted text does not give it. The
+//! planner, which answers questions about the cluster, tries each of them.
 
 use std::ops::RangeInclusive;
 
@@ -7,13 +8,13 @@ use crate::facts::{MIN_ISR, TopicFacts, Version};
 use crate::layout::NoteKind::{Conflict, Missing, Read};
 use crate::layout::Partition;
 
-/// An unknown value is tried up to at least this, even with fewer replicas: the planner may advise adding replicas up to
-/// three, and then a higher value matters.
+/// An unknown value is tried up to at least this, even with fewer replicas: the planner may advise adding replicas up
+/// to three, and then a higher value matters.
 const MIN_UPPER_BOUND: usize = 3;
 
 impl Resolver<'_> {
-    /// The possible values, from the first source that has one: the topic's own setting, the user's default, the brokers'
-    /// defaults, then Kafka's default. Without any, the range has every value that fits the partitions.
+    /// The possible values, from the first source that has one: the topic's own setting, the user's default, the
+    /// brokers' defaults, then Kafka's default. Without any, the range has every value that fits the partitions.
     pub(super) fn min_isr(&mut self, name: &str, partitions: &[Partition]) -> RangeInclusive<usize> {
         let no_facts = TopicFacts::default();
         let topic = self.facts.topics.get(name).unwrap_or(&no_facts);
@@ -23,6 +24,7 @@ impl Resolver<'_> {
             return exactly(topic_value);
         }
         if let Some(chosen) = self.choices.min_isr {
+            // The flag says that the text lacks the value, which stays true although the user has chosen one.
             self.layout.min_isr_unknown = true;
             return exactly(chosen);
         }
@@ -31,6 +33,7 @@ impl Resolver<'_> {
             partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
         let lower_bound =
             below_min_isr.map(|partition| partition.isr.len() + 1).fold(topic.min_isr_at_least.max(1), usize::max);
+        // The brokers' defaults from the source with the highest precedence.
         let defaults = self.facts.default_min_isr.last_key_value().map(|(_, values)| values);
         if let Some((&lowest, &highest)) = defaults.and_then(|values| values.first().zip(values.last())) {
             if lowest != highest {
@@ -39,8 +42,8 @@ impl Resolver<'_> {
             }
             return lowest..=highest;
         }
-        // kafka-topics prints every setting that is not Kafka's default, whether it is the topic's or the broker's. Through
-        // ZooKeeper it printed only the topic's. Source: TopicCommand.TopicDescription.printDescription.
+        // kafka-topics prints every setting that is not Kafka's default, whether it is the topic's or the broker's.
+        // Through ZooKeeper it printed only the topic's. Source: TopicCommand.TopicDescription.printDescription.
         let has_full_header =
             topic.has_configs_column && topic.partition_count.is_some() && self.facts.version != Version::Before3_7;
         if has_full_header && lower_bound == 1 {

@@ -1,4 +1,6 @@
-//! Completes the facts of a paste to a cluster layout. Every gap that is filled in gets a note.
+//! Completes the facts of a paste (the text that the user pasted) to a layout, a whole cluster. Every gap that is
+//! filled in gets a note for the user. A row is what the text says about one partition, a header is its topic's line,
+//! and the choices are the user's corrections.
 
 mod group;
 mod liveness;
@@ -19,7 +21,8 @@ use crate::limits;
 use crate::read::{UNNAMED_TOPIC, is_name_character};
 use crate::words::{self, agree, count, list};
 
-/// At most this many lines are quoted in notes. The rest are only counted.
+/// At most this many unread lines are quoted in notes, and the rest are only counted. The notes about groups and about
+/// quorums have the same limit.
 const QUOTED_LINES: usize = 20;
 
 struct Resolver<'a> {
@@ -30,6 +33,7 @@ struct Resolver<'a> {
     ids: BTreeSet<i32>,
     /// Brokers about whose state the text or a choice says something.
     known_brokers: BTreeSet<i32>,
+    /// The topics added so far, to refuse a second one of the same name.
     topic_names: BTreeSet<String>,
     /// Brokers that must exist although the text does not name them.
     placeholder_brokers: Vec<i32>,
@@ -37,10 +41,11 @@ struct Resolver<'a> {
     remarks: BTreeMap<(NoteKind, &'static str), Vec<String>>,
 }
 
-/// Fails if the cluster is beyond the limits or a choice is impossible. A text without facts gives a layout without brokers.
+/// Fails if the cluster is beyond the limits or a choice is impossible. A text without facts gives a layout without
+/// brokers.
 pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     let mut settings = facts.settings.clone();
-    // These only shape the example topic.
+    // These only shape the example topics, which are made up for a text that lists no partitions.
     settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
     let layout = Layout {
         settings,
@@ -103,8 +108,8 @@ impl Resolver<'_> {
         self.ids
             .extend(rows.flat_map(|row| row.replica_brokers().into_iter().chain(row.target.iter().flatten().copied())));
         self.ids.extend(self.facts.brokers.keys().chain(&self.choices.added_brokers).filter(|id| **id >= 0));
-        // The quorum's observers are brokers. The voters count as brokers too (combined nodes) if a quorum status is all that
-        // names any node, or if there are no observers and some voter is known to be a broker.
+        // The quorum's observers are brokers. The voters count as brokers too (combined nodes) if a quorum status is
+        // all that names any node, or if there are no observers and some voter is known to be a broker.
         let quorum = &self.layout.quorum;
         self.ids.extend(quorum.observers.iter().flatten());
         let is_unobserved = quorum.observers.as_ref().is_some_and(Vec::is_empty);
@@ -125,6 +130,8 @@ impl Resolver<'_> {
         self.placeholder_brokers[n]
     }
 
+    /// Adds the listed topics, then the brokers, whose state is inferred from those topics, and last the example topics
+    /// and those that the user added, which are placed on the running brokers.
     fn add_topics_and_brokers(&mut self) -> Result<(), String> {
         let (facts, choices) = (self.facts, self.choices);
         let kept = facts.topics.iter().filter(|(name, _)| !choices.removed_topics.contains(name));
@@ -144,6 +151,7 @@ impl Resolver<'_> {
                 self.add_topic(name, partitions)?;
             }
         }
+        // An example topic needs a running broker for each copy, besides the brokers that are down.
         let down = facts.brokers.values().filter(|broker| broker.alive == Some(false)).count();
         let needed = examples.iter().map(|topic| topic.copies.saturating_add(down)).fold(self.ids.len(), usize::max);
         check_limit(needed, limits::BROKERS, "brokers")?;
@@ -164,6 +172,7 @@ impl Resolver<'_> {
         let facts = self.facts;
         let default_copies = positive(&facts.settings, "default.replication.factor");
         let without_rows: Vec<_> = facts.topics.iter().filter(|(_, topic)| topic.rows.is_empty()).collect();
+        // Some topic has rows, so no examples are needed. The topics without rows are only reported.
         if without_rows.len() < facts.topics.len() {
             for (name, topic) in
                 without_rows.into_iter().filter(|(name, _)| !self.choices.removed_topics.contains(name))
@@ -181,9 +190,9 @@ impl Resolver<'_> {
             partitions: topic.partition_count.or(positive(&facts.settings, "num.partitions")).unwrap_or(1).max(1),
             copies: topic.replication_factor.or(default_copies).unwrap_or(3).max(1),
         };
-        let read = self.topics_of_groups();
+        let read_by_groups = self.topics_of_groups();
         let mut examples: Vec<_> =
-            without_rows.into_iter().chain(&read).map(|(name, topic)| example(name, topic)).collect();
+            without_rows.into_iter().chain(&read_by_groups).map(|(name, topic)| example(name, topic)).collect();
         let has_defaults = [MIN_ISR, "num.partitions"].iter().any(|name| facts.settings.contains_key(*name));
         if examples.is_empty() && (has_defaults || default_copies.is_some() || !facts.groups.is_empty()) {
             // Kafka's default.replication.factor is 1.
@@ -268,7 +277,8 @@ impl Resolver<'_> {
         }
     }
 
-    /// With ELR a partition without a leader has an empty ISR; without, the ISR keeps its last member (KIP-966).
+    /// Decides whether eligible leader replicas (ELR) are on. With them, a partition without a leader has an empty ISR;
+    /// without them, the ISR keeps its last member (KIP-966).
     fn decide_elr(&mut self) {
         let rows = || self.facts.topics.values().flat_map(|topic| topic.rows.values());
         let has_elr_members = rows().any(|row| row.elr.iter().chain(&row.last_known_elr).any(|ids| !ids.is_empty()));
@@ -333,6 +343,7 @@ impl Resolver<'_> {
         }
     }
 
+    /// Turns the remarks into notes, and adds the notes about the paste as a whole.
     fn finish(self) -> Layout {
         let Resolver { facts, mut layout, placeholder_brokers, remarks, .. } = self;
         for ((kind, text), subjects) in remarks {

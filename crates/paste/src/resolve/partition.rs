@@ -1,5 +1,5 @@
-//! Completes a `Row`, which is what the pasted text states about one partition. Log lines, plans and other tools'
-//! tables each give only part of a partition.
+//! Completes a `Row`, which is what the pasted text states about one partition. Log lines, reassignment plans and other
+//! tools' tables each give only part of a partition.
 
 use std::collections::BTreeMap;
 
@@ -16,15 +16,16 @@ impl Row {
         let assigned = self.replicas.as_ref().unwrap_or(&self.mentioned);
         let lists = [&self.isr, &self.elr, &self.last_known_elr, &self.adding, &self.removing];
         let others = lists.into_iter().flatten().flatten().copied().chain(self.leader.flatten());
-        // Searching a list of more replicas than there can be brokers would take long, and `distinct` removes repeats anyway.
+        // Searching a list of more replicas than there can be brokers would take long, and `distinct` removes repeats
+        // anyway.
         let is_new = |id: &i32| assigned.len() > limits::BROKERS || !assigned.contains(id);
         distinct(assigned.iter().copied().chain(others.filter(is_new)))
     }
 }
 
 impl Resolver<'_> {
-    /// Fills in the row's replicas, ISR and leader, in that order, with a remark for each guess or contradiction.
-    /// `None` if the row is unusable.
+    /// Fills in the row's replicas, ISR and leader, in that order, with a remark (a note for the user) for each guess
+    /// or contradiction. `None` if the row is unusable.
     pub(super) fn partition(&mut self, topic: &str, number: i32, row: &Row, min_isr: usize) -> Option<Partition> {
         // Most rows need no remark, so these are written only on demand.
         let name = std::fmt::from_fn(|f| write!(f, "{topic}-{number}"));
@@ -36,6 +37,7 @@ impl Resolver<'_> {
         }
         let target = row.target.clone().filter(|target| !target.is_empty());
         let mut replicas = row.replica_brokers();
+        // Only a reassignment plan names the partition. `target` is where that plan puts it.
         let only_planned = replicas.is_empty() && target.is_some();
         let leads_outside_isr = row.leader.flatten().zip(row.isr.as_ref()).is_some_and(|(id, isr)| !isr.contains(&id));
         if !row.listed || leads_outside_isr || row.replicas.as_ref() != Some(&replicas) {
@@ -45,8 +47,8 @@ impl Resolver<'_> {
             replicas = target.clone()?;
             self.remark(Missing, &name, "only in the plan, so shown where the plan ends. Add kafka-topics --describe.");
         } else if row.replicas.is_none() {
-            // Without a count, assume at least min ISR replicas: Kafka caps min ISR at their number, so a refusal
-            // implies that many.
+            // Without a count, assume at least min ISR replicas: Kafka caps min ISR at their number, so a
+            // NOT_ENOUGH_REPLICAS error implies that many. Invented brokers hold those that the text does not name.
             let copies = row.replica_count.unwrap_or(min_isr.max(row.isr_size.unwrap_or(0)));
             for n in 0..copies.min(limits::BROKERS).saturating_sub(replicas.len()) {
                 replicas.push(self.placeholder_broker(n));
@@ -102,6 +104,7 @@ impl Resolver<'_> {
                 _ => self.remark(Guessed, &name, "no replica is known to be complete. The first one is taken to be."),
             }
         }
+        // The replicas outside the ISR that the user says have caught up since the paste.
         let choice = self
             .choices
             .caught_up
@@ -137,7 +140,8 @@ impl Resolver<'_> {
     }
 }
 
-/// How far each follower and each planned replica is behind the leader: in bytes if sizes are known, or else in records.
+/// How far each follower and each planned replica is behind the leader: in bytes if sizes are known, or else in
+/// records.
 fn backlog(row: &Row, leader: i32, replicas: &[i32]) -> BTreeMap<i32, Backlog> {
     let behind = |id: &i32| {
         // A replica that a plan adds begins empty.

@@ -28,6 +28,7 @@ pub(super) fn place(
         // The first broker of each rack comes before the second of any.
         let earlier_in_rack =
             |n: usize| candidates[..n].iter().filter(|other| other.rack == candidates[n].rack).count();
+        // Indexes into `candidates`. The sort is stable, so brokers that tie stay in round-robin order.
         let mut order: Vec<usize> = (0..candidates.len()).collect();
         order.sort_by_cached_key(|n| earlier_in_rack(*n));
         let replicas: Vec<i32> = order[..*copies].iter().map(|n| candidates[*n].id).collect();

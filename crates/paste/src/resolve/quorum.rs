@@ -8,11 +8,11 @@ use crate::layout::NoteKind::{Assumed, Guessed, Missing};
 use crate::limits;
 use crate::words::list;
 
-/// Made-up controllers get ids from here on that no broker has.
+/// Controllers that the user asks for get ids from here on, skipping those of brokers.
 const FIRST_MADE_UP_ID: i32 = 101;
 
-/// The last quorum status in the pasted text. `kafka-metadata-quorum describe --status` has the epoch and `--replication`
-/// each voter's last fetch, so the last two outputs complete each other if they name the same leader.
+/// The last quorum status in the pasted text. `kafka-metadata-quorum describe --status` has the epoch and
+/// `--replication` each voter's last fetch, so the last two outputs complete each other if they name the same leader.
 pub(super) fn latest(facts: &Facts) -> Quorum {
     let mut quorum = facts.quorums.iter().rfind(|quorum| !quorum.voters.is_empty()).cloned().unwrap_or_default();
     for other in facts.quorums.iter().rev().take(2).filter(|other| other.leader == quorum.leader) {
@@ -25,11 +25,12 @@ pub(super) fn latest(facts: &Facts) -> Quorum {
 }
 
 impl Resolver<'_> {
-    /// Completes `layout.quorum`. Afterwards a quorum with voters has a leader among them, and `silent` (the voters that have
-    /// stopped fetching) has only those that are not brokers.
+    /// Completes `layout.quorum`. Afterwards a quorum with voters has a leader among them, and `silent` (the voters
+    /// that have stopped fetching) has only those that are not brokers.
     pub(super) fn decide_quorum(&mut self) {
         let down = self.layout.down();
         let mut quorum = std::mem::take(&mut self.layout.quorum);
+        // An epoch outside this range is treated as unknown.
         quorum.epoch = quorum.epoch.filter(|epoch| (1..=1_000_000).contains(epoch));
         if let Some(Controllers { count, combined }) = self.choices.controllers {
             let brokers = self.ids.iter().copied().filter(|_| combined);
@@ -67,10 +68,12 @@ impl Resolver<'_> {
             return;
         }
         let followers = quorum.voters.iter().copied().filter(|id| quorum.leader != Some(*id) && !down.contains(id));
+        // `known`: voters that are also brokers whose state the text or the user gives.
         let (known, unknown): (Vec<i32>, Vec<i32>) = followers.partition(|id| self.known_brokers.contains(id));
         // Some voter lags, and no broker that is down accounts for it.
         let is_unexplained = has_lagging_voter.is_some() && !quorum.voters.iter().any(|id| down.contains(id));
-        // A broker that has only just failed is still in its ISRs.
+        // If all followers seem to run, one of them must be the lagging voter all the same: a broker that has only just
+        // failed is still in its ISRs.
         let voters = if is_unexplained && unknown.is_empty() { known } else { unknown };
         let text = match is_unexplained {
             true => "one of these does not fetch from the active one. The status does not say which.",

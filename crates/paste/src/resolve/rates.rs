@@ -1,4 +1,5 @@
-//! The bandwidth, the replication throttle and each partition's rate of writes, from the user's choices or else from the text.
+//! The bandwidth, the replication throttle and each partition's rate of writes, from the user's choices or else from
+//! the pasted text. All are in bytes per second.
 
 use std::collections::BTreeMap;
 
@@ -21,6 +22,7 @@ fn parse(what: &str, text: &str, min: u64) -> Result<u64, String> {
     })
 }
 
+/// Like `parse`, for a positive rate that the user may leave empty.
 fn parse_optional(what: &str, text: &str) -> Result<Option<u64>, String> {
     (!text.trim().is_empty()).then(|| parse(what, text, 1)).transpose()
 }
@@ -75,7 +77,8 @@ impl Resolver<'_> {
         Ok(rates)
     }
 
-    /// A topic without a rate of its own shares what the named topics leave of the total. Internal topics get no share.
+    /// Sets each partition's `write_rate`. The topics without a rate of their own share what the named topics leave of
+    /// the total. Internal topics get no share.
     fn spread_writes(&mut self, rates: &WriteRates) {
         let (mut named_topics_rate, mut others) = (0u64, Vec::new());
         for topic in &mut self.layout.topics {

@@ -1,4 +1,4 @@
-//! How much of the cluster the text shows, and which topics are to be left out.
+//! How much of the cluster the pasted text shows, and which topics are to be left out.
 
 use super::Resolver;
 use crate::layout::NoteKind::{Missing, Read};
@@ -6,7 +6,8 @@ use crate::layout::{Gap, Scope};
 use crate::words::list;
 
 impl Resolver<'_> {
-    /// Decides whether the text shows all topics and partitions, from its commands and headers.
+    /// Decides whether the text shows all topics and partitions, from its commands and from its headers, the lines that
+    /// give a topic's number of partitions.
     pub(super) fn decide_scope(&mut self) {
         let (facts, layout) = (self.facts, &mut self.layout);
         let listing = &facts.listing;
@@ -19,6 +20,8 @@ impl Resolver<'_> {
             layout.gaps.insert(Gap::Filtered);
         }
         layout.scope = match () {
+            // The text may be a story (a scenario of the playground), which defines its whole cluster unless it calls
+            // itself an excerpt. Without any `forms` of input, the user has built the cluster by hand.
             () if listing.is_excerpt => Scope::SomePartitions,
             () if facts.forms.is_empty() || listing.is_story => Scope::AllTopics,
             () if !has_all_partition_counts => Scope::SomePartitions,
@@ -47,10 +50,11 @@ impl Resolver<'_> {
     }
 }
 
-/// `*` stands for any characters.
+/// Whether a name matches a pattern in which `*` stands for any characters.
 fn matches(pattern: &str, name: &str) -> bool {
     let Some((start, rest)) = pattern.split_once('*') else { return pattern == name };
     let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
     let inner = name.strip_prefix(start).and_then(|name| name.strip_suffix(end));
+    // The parts between stars must occur in this order.
     inner.and_then(|inner| middle.split('*').try_fold(inner, |left, part| Some(left.split_once(part)?.1))).is_some()
 }

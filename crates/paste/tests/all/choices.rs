@@ -1,4 +1,5 @@
-//! Clusters that are built from the user's choices, and the size limits. A partition is written `name leader replicas isr elr`.
+//! Clusters that are built from the user's choices rather than from a pasted text, and the size limits. A partition is
+//! written `name leader replicas isr elr`.
 
 use paste::choices::{Choices, NewTopic};
 use paste::{read, resolve};
@@ -21,6 +22,7 @@ fn a_cluster_built_by_hand_spreads_copies_over_racks() {
 
 #[test]
 fn a_cluster_at_each_limit_is_accepted_and_a_larger_one_is_refused() {
+    // `name` is the length to which the topics' names are padded.
     let resolve_paste_of_size = |partitions: usize, topics: usize, brokers: usize, name: usize| {
         let row = |n| format!("Topic: {:x>name$} Partition: {} Replicas: {}\n", n % topics, n / topics, n % brokers);
         resolve(&read(&String::from_iter((0..partitions).map(row))).unwrap(), &Choices::default())

@@ -10,7 +10,7 @@ fn form(file: &str) -> String {
 }
 
 /// By file name, what each text must be read as: its `partitions`, `brokers`, those that are `down`, and in `says`
-/// phrases that its notes must contain.
+/// phrases that its notes (what was read or guessed) must contain.
 fn readings() -> Map<String, Value> {
     serde_json::from_str(&form("readings.json")).unwrap()
 }
@@ -58,6 +58,7 @@ fn a_text_cut_off_anywhere_is_read_without_a_panic() {
         let text = form(file);
         for (cut, _) in text.char_indices().step_by(3) {
             layout(&text[..cut]);
+            // The two halves swapped, around a character of several bytes.
             layout(&format!("{}é{}", &text[cut..], &text[..cut]));
         }
     }

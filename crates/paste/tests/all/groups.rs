@@ -1,4 +1,5 @@
-//! Reading the output of `kafka-consumer-groups`. The layouts are those of ConsumerGroupCommand; the values are invented.
+//! Reading the output of `kafka-consumer-groups`. The tables are those of ConsumerGroupCommand; the values are
+//! invented.
 
 use paste::group::{Offsets, Owner};
 

@@ -1,4 +1,4 @@
-//! The reader's integration tests, and the helpers that they share.
+//! The integration tests of reading a pasted text, and the helpers that they share.
 
 mod choices;
 mod forms;
@@ -8,6 +8,7 @@ mod other_tools;
 use paste::layout::Layout;
 use paste::words::commas;
 
+/// The cluster that a text describes, without any corrections by the user.
 fn layout(text: &str) -> Layout {
     paste::resolve(&paste::read(text).unwrap(), &Default::default()).unwrap()
 }
@@ -31,7 +32,7 @@ fn prefixed(prefix: &str, text: &str) -> String {
     text.lines().map(|line| format!("{prefix}{line}\n")).collect()
 }
 
-/// What happens to a text on its way into the paste field.
+/// What can happen to a text on its way into the paste field, in terminals, chats, web pages and log collectors.
 const DISTORTIONS: [fn(&str) -> String; 15] = [
     |text| format!("\u{feff}{}", text.replace('\n', "\r\n")),
     |text| text.replace('\n', "\r"),

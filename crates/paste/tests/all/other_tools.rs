@@ -1,4 +1,4 @@
-//! The layouts of other tools, client libraries and log lines, with invented values.
+//! The output formats of other tools, client libraries and log lines, with invented values.
 //! An expected partition is written `name leader replicas isr elr`, with `-` for an empty list.
 
 use paste::layout::Backlog;
@@ -57,6 +57,7 @@ fn a_set_in_a_refusal_lists_members_and_a_bare_number_counts_them() {
     assert_eq!(partitions(&layout(size)), ["a-0 1 1,2,3 1,2 -"]);
 }
 
+/// The output of `kafka-reassign-partitions --generate`.
 #[test]
 fn generate_prints_the_state_and_then_the_plan() {
     let json = |replicas| format!(r#"{{"partitions":[{{"partition":0,"replicas":{replicas},"topic":"t"}}]}}"#);
@@ -68,6 +69,7 @@ fn generate_prints_the_state_and_then_the_plan() {
     assert_eq!(read.topics[0].partitions[0].target, Some(vec![2, 3]));
 }
 
+/// A late replica is out of the ISR although its broker runs.
 #[test]
 fn a_replica_that_is_being_added_is_late_and_not_down() {
     let read = layout("Current partition reassignments:\nt-0: replicas: 3,2,1. adding: 3. removing: 1.");

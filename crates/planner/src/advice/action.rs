@@ -1,4 +1,5 @@
-//! The actions that advice consists of, and their execution on the model of the cluster.
+//! The actions that advice consists of, and their execution on the model of the cluster. The layout is the cluster as
+//! read from the paste, the text that the user pasted.
 
 use paste::layout::Layout;
 use replication::message::admin::ElectionType;
@@ -70,7 +71,8 @@ pub enum Check {
     SpareReplicas(Vec<i32>),
     /// Which partitions are offline or below their min ISR.
     Outages,
-    /// Every partition of these brokers has a leader, except those of which no copy is left.
+    /// Every partition of these brokers has a leader, except the `wiped` ones, of which no copy is left. Those are in
+    /// ascending order.
     Leaders { brokers: Vec<i32>, wiped: Vec<usize> },
     /// All voters have caught up.
     Quorum,
@@ -99,7 +101,8 @@ impl Action {
         }
     }
 
-    /// Fails if a tool would refuse the command or time out, or if a wait would never end.
+    /// Carries the action out on `cluster`. Fails if a tool would refuse the command or time out, or if a wait would
+    /// never end.
     pub(super) fn execute(&self, cluster: &mut Cluster, layout: &Layout) -> Result<(), String> {
         for id in self.nodes() {
             // A made-up broker was invented to fill a gap in the paste, so no command may name it.
@@ -184,6 +187,7 @@ impl Action {
     /// loss, because the model does not know the real offsets.
     pub(super) fn unclean_leaders(&self, before: &Cluster) -> Vec<usize> {
         let Action::ElectUnclean(partitions) = self else { return Vec::new() };
+        // A `slot` stands for one replica, and `end` is the log end offset: an empty partition has nothing to lose.
         let is_unclean = |state: &State| {
             let complete_replica_runs = state.isr.iter().chain(&state.elr).any(|slot| state.runs(*slot));
             state.leader.is_none() && !complete_replica_runs && state.end > 0
@@ -192,7 +196,8 @@ impl Action {
     }
 }
 
-/// Lets the replicas that a reassignment adds catch up, except those on these brokers.
+/// Lets the replicas that a reassignment adds catch up in the partition `index`, except those on the brokers in
+/// `except`.
 pub(crate) fn copy_to_new_replicas(cluster: &mut Cluster, index: usize, except: &[i32]) -> Result<(), String> {
     let partition = cluster.partition(index);
     let adding = partition.ids(&partition.state.adding);

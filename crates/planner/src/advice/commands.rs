@@ -1,8 +1,8 @@
 //! Command lines of Kafka's tools. Pasted topic names, addresses and file names need no quoting: the paste's
 //! parser accepts no character in them that a shell interprets.
 //!
-//! Source: the options of TopicCommand, ConfigCommand, LeaderElectionCommand, ReassignPartitionsCommand, LogDirsCommand,
-//! ClusterTool and StorageTool in 4.3.
+//! Source: the options of TopicCommand, ConfigCommand, LeaderElectionCommand, ReassignPartitionsCommand,
+//! LogDirsCommand, ClusterTool and StorageTool in 4.3.
 
 use paste::facts::MIN_ISR;
 use paste::words::commas;
@@ -24,7 +24,8 @@ fn lines(lines: impl IntoIterator<Item = String>) -> String {
 }
 
 impl Planner {
-    /// The command line `kafka-TOOL.sh`, with the pasted address and `--command-config`.
+    /// The command line `kafka-TOOL.sh`, with the pasted address and `--command-config`. `tool` may have a subcommand
+    /// after a space, as in `cluster unregister`.
     pub(crate) fn tool(&self, tool: &str, options: &str) -> String {
         let server = self.layout.bootstrap_server.as_deref().unwrap_or("localhost:9092");
         // kafka-cluster wants its subcommand before all options.
@@ -34,7 +35,8 @@ impl Planner {
         format!("kafka-{tool} --bootstrap-server {server}{config} {options}")
     }
 
-    /// A `kafka-consumer-groups` command. The group's name is quoted if necessary, because it may contain any character.
+    /// A `kafka-consumer-groups` command. The group's name is quoted if necessary, because it may contain any
+    /// character.
     pub(crate) fn group_tool(&self, group: &str, options: &str) -> String {
         let is_plain = group.chars().all(paste::is_name_character);
         let word = if is_plain { group.into() } else { format!("'{}'", group.replace('\'', r"'\''")) };
@@ -54,7 +56,8 @@ impl Planner {
         self.tool("broker-api-versions", "| grep 'id:'")
     }
 
-    /// The shell commands for an action, or `None` if it is manual work on a machine. `copying` has the throttle of a reassignment.
+    /// The shell commands for an action, or `None` if it is manual work on a machine. `copying` has the throttle of a
+    /// reassignment.
     pub(super) fn command(&self, action: &Action, copying: &CopyAdvice) -> Option<String> {
         Some(match action {
             Action::Start(id) if self.layout.broker(*id).is_none() => START_CONTROLLER.into(),
@@ -62,6 +65,7 @@ impl Planner {
             Action::Stop(_) => STOP.into(),
             Action::Replace(_) if self.layout.uses_zookeeper => START.into(),
             Action::Replace(_) => {
+                // The tool prints `Cluster ID: …`, so the id is the third word.
                 let id = self.tool("cluster cluster-id", "| cut -d ' ' -f 3");
                 format!("kafka-storage.sh format --config config/server.properties --cluster-id=\"$({id})\"\n{START}")
             }
@@ -79,13 +83,15 @@ impl Planner {
                 self.tool("leader-election", "--election-type preferred --all-topic-partitions")
             }
             Action::Reassign { moves, additional } => self.reassign(moves, &|is_first| {
+                // A file after the first is executed while the moves of the earlier ones run.
                 let additional = if is_first && !additional { "" } else { " --additional" };
                 let throttle = copying.throttle_flag.map_or(String::new(), |rate| format!(" --throttle {rate}"));
                 let retry = copying.retries_without_flag.then(|| format!("--execute{additional}"));
                 [format!("--execute{throttle}{additional}")].into_iter().chain(retry).collect()
             }),
             Action::AwaitMoves(moves) => self.reassign(moves, &|_| vec!["--verify".into()]),
-            // Without `--preserve-throttles` the tool goes on to ask every broker of the move, and times out if one is down.
+            // Without `--preserve-throttles` the tool goes on to ask every broker of the move, and times out if one is
+            // down.
             Action::CancelMoves(moves) => self.reassign(moves, &|_| vec!["--cancel --preserve-throttles".into()]),
             Action::Unregister(id) => self.tool("cluster unregister", &format!("--id {id}")),
             Action::SetMinIsr { topics, value } => self.configure(topics, &format!("{MIN_ISR}={value}")),
@@ -107,12 +113,13 @@ impl Planner {
         )
     }
 
+    /// One kafka-configs command for each topic. Topics are indexes into `Layout::topics`.
     fn configure(&self, topics: &[usize], setting: &str) -> String {
         lines(topics.iter().map(|topic| self.alter_config("topics", &self.layout.topics[*topic].name, setting)))
     }
 
-    /// The log directories that the pasted plan gives to this move. `None` if it names none, or if they cannot be passed on: a path
-    /// has to be plain, because it is written into a shell command.
+    /// The log directories that the pasted plan gives to this move. `None` if it names none, or if they cannot be
+    /// passed on: a path has to be plain, because it is written into a shell command.
     pub(crate) fn log_dirs(&self, planned: &Move) -> Option<&[String]> {
         let pasted = self.pasted(planned.partition);
         let is_plain =
@@ -121,6 +128,7 @@ impl Planner {
         (fits && pasted.log_dirs.iter().all(is_plain)).then_some(&pasted.log_dirs)
     }
 
+    /// `"topic":"t","partition":0`, for a partition given by its index among all partitions of the cluster.
     fn json_fields(&self, partition: usize) -> String {
         format!(r#""topic":"{}","partition":{}"#, self.topic_of(partition).name, self.pasted(partition).number)
     }

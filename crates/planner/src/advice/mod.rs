@@ -1,5 +1,6 @@
-//! Advice is a list of typed [`Action`]s. Each is executed on a clone of the cluster before it becomes a step, and its
-//! sentence, its command and its story lines are generated from it.
+//! Advice is a list of typed [`Action`]s. Each is executed on a clone of the cluster before it becomes a step of an
+//! answer. The step's sentence, its shell command and the story lines that play it in the playground are generated from
+//! the action.
 
 mod action;
 pub(crate) mod commands;

@@ -8,6 +8,7 @@ use crate::model::cluster::Cluster;
 
 pub(crate) struct Placer<'a> {
     layout: &'a Layout,
+    /// The ids of the brokers that may get a replica.
     candidates: Vec<i32>,
     /// The racks of the candidates.
     racks: BTreeSet<&'a str>,
@@ -16,7 +17,8 @@ pub(crate) struct Placer<'a> {
 }
 
 impl<'a> Placer<'a> {
-    /// The candidates are the running brokers that certainly exist, except those in `avoided`.
+    /// The candidates are the running brokers that certainly exist, except those in `avoided`. A broker may not exist
+    /// if it was made up to fill a gap in the pasted text, or if only a reassignment plan names it.
     pub fn new(layout: &'a Layout, cluster: &Cluster, avoided: &[i32]) -> Placer<'a> {
         let is_excluded = |id: &i32| avoided.contains(id) || layout.open.planned_brokers.contains(id);
         let usable = layout

@@ -1,4 +1,7 @@
 //! A plan: actions that were executed in order on a clone of the cluster, and the resulting cluster.
+//!
+//! The layout is the cluster as read from the paste, the text that the user pasted. A partition is given by its index
+//! among all partitions of the layout.
 
 use std::rc::Rc;
 
@@ -12,6 +15,7 @@ use crate::model::sample::StopKind;
 #[derive(Debug)]
 pub(crate) struct ExecutedStep {
     pub action: Action,
+    /// The harm that the action does, such as lost records or refused writes.
     pub impact: Impact,
     /// The broker that the action starts, if it is unfenced afterwards. That needs an active controller.
     pub joined: Option<i32>,
@@ -25,7 +29,7 @@ pub(crate) struct ExecutedStep {
 #[derive(Clone, Debug)]
 pub(crate) struct Plan<'a> {
     pub layout: &'a Layout,
-    /// The failure that the plan responds to.
+    /// The failure that the plan responds to: how nodes stopped, and their ids.
     failure: Option<(StopKind, Vec<i32>)>,
     steps: Vec<Rc<ExecutedStep>>,
     cluster: Cluster,
@@ -36,6 +40,7 @@ impl<'a> Plan<'a> {
         Plan { layout, failure: None, steps: Vec::new(), cluster: cluster.clone() }
     }
 
+    /// An empty plan for the cluster as it is after these nodes have stopped.
     pub fn after_failure(
         layout: &'a Layout,
         cluster: &Cluster,
@@ -76,10 +81,11 @@ impl<'a> Plan<'a> {
         Ok(&self.steps[self.steps.len() - 1].impact)
     }
 
-    /// When a controller returns, the brokers that have waited for it register in any order. These are the partitions in which
-    /// an unclean election takes a stale replica if that replica registers first.
+    /// When a controller returns, the brokers that have waited for it register in any order. These are the partitions
+    /// in which an unclean election takes a stale replica if that replica registers first.
     fn raced_elections(&self, action: &Action, after: &Cluster) -> Vec<usize> {
         let actions = self.steps.iter().map(|step| &step.action).chain([action]);
+        // The nodes that this plan has started, which are taken to have waited for the controller.
         let waiting = Vec::from_iter(actions.filter_map(Action::started));
         let mut raced = self.cluster.select(&|state| state.settings.unclean_election);
         raced.retain(|index| {
@@ -110,8 +116,8 @@ impl<'a> Plan<'a> {
     }
 
     /// Whether the same steps work on `other`, another cluster that the pasted text could describe.
-    /// Each step must succeed there and do no
-    /// more harm than here, and whatever the plan repairs (partitions, the quorum) must end up healthy there too.
+    /// Each step must succeed there and do no more harm than here, and whatever the plan repairs (partitions, the
+    /// quorum) must end up healthy there too.
     pub fn works_for(&self, other: &Cluster) -> bool {
         let start = match &self.failure {
             Some((stop_kind, nodes)) => Plan::after_failure(self.layout, other, *stop_kind, nodes),
@@ -134,7 +140,7 @@ impl<'a> Plan<'a> {
         })
     }
 
-    /// The partitions that a step waits for or moves.
+    /// The partitions that a step waits for, moves, or forces an election in.
     fn awaited_partitions(&self) -> Vec<usize> {
         let of_step = |step: &Rc<ExecutedStep>| match &step.action {
             Action::AwaitIsr { partitions, .. } | Action::ElectUnclean(partitions) => partitions.clone(),

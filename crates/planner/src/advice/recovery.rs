@@ -1,4 +1,8 @@
 //! Sequences of steps that several answers share. Each works on the cluster that the earlier steps have left.
+//!
+//! A partition is given by its index among all partitions. The layout is the cluster as read from the paste, the text
+//! that the user pasted; its `open` lists what that text leaves uncertain. A broker that is `Gone` has lost its disk,
+//! and a made-up one was invented to fill a gap in the paste.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +14,8 @@ use super::{Action, Move, Plan};
 use crate::model::cluster::{Cluster, Status};
 use crate::model::sample::State;
 
-/// Maps each broker to the partitions in which it is out of sync.
+/// Maps each broker to the partitions in which it is out of sync. A voter that is down may be listed too, with no
+/// partitions.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct LaggingReplicas(pub BTreeMap<i32, Vec<usize>>);
 
@@ -78,8 +83,9 @@ impl LaggingReplicas {
 }
 
 impl Plan<'_> {
-    /// Starts those of the nodes that are down. The order matters: with unclean elections, or as the last known leader, the
-    /// first replica to return leads. So each start is tried first, and one that loses records waits for the others.
+    /// Starts those of the nodes that are down. The order matters: with unclean elections, or as the last known leader,
+    /// the first replica to return leads. So each start is tried first, and one that loses records waits for the
+    /// others.
     pub fn start(&mut self, nodes: &[i32]) -> Result<(), String> {
         let cluster = self.cluster();
         let mut down = Vec::from_iter(nodes.iter().copied().filter(|id| cluster.status(*id) == Some(Status::Down)));
@@ -113,7 +119,8 @@ impl Plan<'_> {
         self.await_isr_where(broker, partitions, &|_| false)
     }
 
-    /// Like `await_isr`, but also waits in the partitions for which `must_wait` is true, even if the broker is in their ISR.
+    /// Like `await_isr`, but also waits in the partitions for which `must_wait` is true, even if the broker is in their
+    /// ISR.
     fn await_isr_where(
         &mut self,
         broker: i32,
@@ -142,7 +149,8 @@ impl Plan<'_> {
         brokers.iter().try_for_each(|id| self.await_isr(*id, &self.cluster().hosted_by(&[*id])))
     }
 
-    /// Starts the lagging brokers and waits for them. It forces no election.
+    /// Starts the lagging brokers, waits for them, and repairs or replaces their replicas on failed log directories. It
+    /// forces no election.
     pub fn heal(&mut self, lagging: &LaggingReplicas) -> Result<(), String> {
         let before = self.cluster().clone();
         self.start(&lagging.nodes())?;
@@ -166,7 +174,8 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// A failed log directory only returns with a restart. If that would do harm, the replicas move to other brokers instead.
+    /// A failed log directory only returns with a restart. If that would do harm, the replicas move to other brokers
+    /// instead.
     fn replace_offline_replicas(&mut self, broker: i32, partitions: &[usize]) -> Result<(), String> {
         let repaired = self.then(|plan| plan.restart(&[broker], Some(Action::RepairLogDirectory(broker))))?;
         let is_harmless = repaired.is_harmless_from(self.steps().len());
@@ -187,7 +196,8 @@ impl Plan<'_> {
         Ok(())
     }
 
-    /// Brings back every replica of these partitions that is not gone. An election is forced only after all have started.
+    /// Brings back every replica of these partitions that is not gone. An election is forced only after all have
+    /// started.
     pub fn recover(&mut self, partitions: &[usize]) -> Result<(), String> {
         let lagging = LaggingReplicas::of(self.cluster(), partitions).with_voters(self.cluster());
         self.heal(&lagging)?;
@@ -195,13 +205,15 @@ impl Plan<'_> {
         self.heal(&LaggingReplicas::of(self.cluster(), partitions))
     }
 
+    /// Starts the moves, without waiting for their end.
     pub fn begin_moves(&mut self, moves: Vec<Move>) -> Result<(), String> {
         // A move that runs in the paste may still run when the command is typed, even if the plan has waited for it.
         let additional = self.layout.has_running_moves || self.cluster().refuses_another_reassignment().is_some();
         self.run(Action::Reassign { moves, additional }).map(drop)
     }
 
-    /// Starts the moves and waits for their end. The tool wants every broker of the plan to run.
+    /// Starts the moves and waits for their end. Kafka's tool wants every target broker to run, so those that are down
+    /// are started first.
     pub fn reassign(&mut self, moves: Vec<Move>) -> Result<(), String> {
         if moves.is_empty() {
             return Ok(());

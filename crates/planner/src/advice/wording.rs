@@ -10,8 +10,9 @@ use crate::answer::Step;
 use crate::copying::CopyAdvice;
 
 impl Planner {
-    /// The steps of a plan. If their duration cannot be estimated, further steps ask the user for the missing tool output.
-    /// The forecast of a move is not repeated if the answer's `reason` has it.
+    /// The steps of a plan. If their duration cannot be estimated, further steps ask the user for the missing tool
+    /// output. The forecast of a move (the sentences on how long it takes) is not repeated if the answer's `reason` has
+    /// it.
     pub(crate) fn steps_of(&self, plan: &Plan<'_>, reason: &str) -> Result<Vec<Step>, String> {
         let (mut steps, mut lacks_sizes, mut lacks_throttle) = (Vec::new(), false, false);
         // The partitions whose move has a duration already, and the brokers that were started with an empty disk.
@@ -28,6 +29,7 @@ impl Planner {
                 }
                 (Action::AwaitIsr { broker, partitions }, _) => {
                     let mut partitions = partitions.clone();
+                    // A replica that a move adds is already covered by that move's forecast.
                     partitions.retain(|index| !(moved.contains(index) && self.pasted(*index).adding.contains(broker)));
                     advice = self.advise_catch_up(*broker, &partitions, replaced.contains(broker))?;
                 }
@@ -50,6 +52,7 @@ impl Planner {
         Ok(steps)
     }
 
+    /// The step for one executed action. `advice` adds what copying needs: its duration, and commands for its throttle.
     pub(crate) fn step(&self, executed: &ExecutedStep, advice: CopyAdvice) -> Step {
         let ExecutedStep { action, impact, joined, cannot_register, .. } = executed;
         let mut text = self.instruction(action) + &advice.forecast + &advice.instructions;
@@ -89,6 +92,7 @@ impl Planner {
         match action {
             Action::Start(id) => {
                 let role = if self.layout.broker(*id).is_some() { "broker" } else { "controller" };
+                // `open` lists the nodes of which the pasted text does not tell whether they run.
                 let open = &self.layout.open;
                 let unless = if open.brokers.contains(id) || open.voters.contains(id) { " unless it runs" } else { "" };
                 format!("Start {role} {id}{unless}, on its machine and with its disk.")

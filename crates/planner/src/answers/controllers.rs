@@ -13,12 +13,13 @@ use crate::verdict::Draft;
 pub(super) const WITHOUT_MAJORITY: &str = "Brokers that lead go on serving, but no leader, ISR or topic can change.";
 
 impl Planner {
+    /// A draft is the answer for one of the clusters that the pasted text could describe.
     pub(crate) fn controllers(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         if cluster.voters().is_empty() {
             return Err("The text names no controllers. Add kafka-metadata-quorum describe --replication.".into());
         }
         let mut answer = Answer::new("How many controllers can fail?");
-        // The scenes make up the story that plays this answer on the stage.
+        // The scenes make up the story (an animated scenario) that shows this answer in the playground.
         let mut scenes = vec![Scene::Question];
         let crashes = cluster.crashes_until_no_majority()?;
         for crash in 1..=crashes {
@@ -46,6 +47,7 @@ impl Planner {
             1 => answer.conclude(Tone::Warning, "None.", reason),
             n => answer.conclude(Tone::Good, format!("{} at a time.", n - 1), reason),
         }
+        // The advised steps: start the voters that are down, and check that all have caught up.
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
             plan.start(&down)?;
             plan.run(Action::Check(Check::Quorum)).map(drop)

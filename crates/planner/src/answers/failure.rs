@@ -1,4 +1,8 @@
 //! What happens if a broker or a rack crashes or is lost permanently, and how to recover.
+//!
+//! An `Impact` is the harm that the failure does, a `Plan` holds the advised steps, and a `Draft` is the answer for one
+//! of the clusters that the pasted text could describe. Partitions are indexes, and `hosted` are those with a replica
+//! on the failed brokers.
 
 use paste::words::{self, agree, list};
 
@@ -19,6 +23,7 @@ impl Planner {
         self.add_findings(&mut answer, impact);
         let mut led = cluster.hosted_by(brokers);
         led.retain(|index| cluster.partition(*index).leader().is_some_and(|id| brokers.contains(&id)));
+        // With acks=0 or acks=1, the failure of any leader can lose records.
         if let Some(acks) = self.weak_acks().filter(|_| !led.is_empty()) {
             if impact.is_harmless() {
                 answer.conclude(
@@ -78,6 +83,7 @@ impl Planner {
         let failed = Plan::after_failure(&self.layout, cluster, StopKind::DiskLoss, brokers)?;
         let voters =
             Vec::from_iter(after.voters().iter().copied().filter(|id| after.status(*id) == Some(Status::Gone)));
+        // Half of the voters or more are gone, so the others are no majority.
         if 2 * voters.len() >= after.voters().len() && !voters.is_empty() {
             answer.add_sentence(format!(
                 "No safe way was found: reassigning, electing and unregistering need an active controller, and the voters \

@@ -1,4 +1,7 @@
 //! The health question: which partitions are offline, refuse writes or are under-replicated, and how to repair them.
+//!
+//! Partitions are indexes. The paste is the text that the user pasted, a `Draft` is the answer for one of the clusters
+//! that it could describe, and the scenes show that answer in the playground.
 
 use paste::facts::Version;
 use paste::words::{agree, count, list};
@@ -39,7 +42,7 @@ impl Planner {
                 "can be written and read, with fewer copies in sync than planned",
             ),
         ];
-        match problems.iter().find(|problem| !problem.1.is_empty()) {
+        match problems.iter().find(|(_, partitions, ..)| !partitions.is_empty()) {
             Some((tone, partitions, _, [one, many], meaning)) => {
                 let opening = if *tone == Tone::Bad { "No" } else { "Not quite" };
                 let (counted, verb) = (count(partitions.len(), "partition"), agree(partitions.len(), one, many));
@@ -115,7 +118,7 @@ impl Planner {
     fn add_catch_up_time(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) -> Result<(), String> {
         let lagging = LaggingReplicas::of(cluster, partitions).0;
         for (broker, partitions) in lagging.into_iter().filter(|(broker, _)| cluster.runs(*broker)) {
-            let advice = self.advise_catch_up(broker, &partitions, false)?;
+            let advice = self.advise_catch_up(broker, &partitions, /* is_empty */ false)?;
             if !advice.forecast.is_empty() {
                 answer.reason += &advice.forecast;
                 break;
@@ -132,6 +135,7 @@ impl Planner {
             answer.add_sentence("Or, before Kafka 3.7, the topic has fewer copies than its min.insync.replicas.");
         }
         if state.leader.is_none() {
+            // A pasted ISR of several brokers that all seem to be down is kept as the ELR.
             if pasted.elr.len() > 1 && pasted.elr.iter().all(|id| self.layout.open.brokers.contains(id)) {
                 answer.add_sentence("Or the controller is stuck: brokers that fail in turn leave only one in the ISR.");
             }
@@ -139,12 +143,13 @@ impl Planner {
         }
     }
 
-    /// Corrects the answer if `min.insync.replicas` exceeds a partition's replicas and the cluster may be older than 3.7.
-    /// The engine follows Kafka 4.3, which caps the setting at the number of replicas (Partition.effectiveMinIsr). Before
-    /// 3.7, such a partition refused every acks=all write.
+    /// Corrects the answer if `min.insync.replicas` exceeds a partition's replicas and the cluster may be older than
+    /// 3.7. The engine follows Kafka 4.3, which caps the setting at the number of replicas (Partition.effectiveMinIsr).
+    /// Before 3.7, such a partition refused every acks=all write.
     fn judge_min_isr_above_copies(&self, answer: &mut Answer, cluster: &Cluster) {
         let mut above_replica_count =
             self.select_undeleted(cluster, &|state| state.settings.min_isr > state.replicas.len());
+        // Keep those for which it holds even with the lowest value that the paste allows.
         above_replica_count.retain(|index| self.topic_of(*index).min_isr > self.pasted(*index).replicas.len());
         if above_replica_count.is_empty() || self.layout.version == Version::Since3_7 {
             return;

@@ -11,7 +11,7 @@ use crate::model::impact::Impact;
 const MAX_NAMED_LEADERS: usize = 4;
 
 impl Planner {
-    /// The most severe harm in a few words: "2 partitions would refuse writes".
+    /// The most severe harm in a few words: "2 partitions would refuse writes". `None` if there is no harm.
     pub(crate) fn headline(&self, impact: &Impact) -> Option<String> {
         let kinds = [
             (&impact.lost, "may lose records"),
@@ -23,6 +23,7 @@ impl Planner {
         impact.loses_quorum.then(|| "No controller would be active".into()).or(of_partitions)
     }
 
+    /// One sentence for each kind of harm or, if there is none, what changes all the same.
     pub(crate) fn describe_impact(&self, impact: &Impact) -> String {
         if impact.is_harmless() {
             let moved = match impact.moved.len() {
@@ -51,6 +52,7 @@ impl Planner {
         answer.add_finding(Tone::Bad, "No leader", self.names(&impact.leaderless));
         answer.add_finding(Tone::Warning, "Refuse acks=all", self.names(&impact.refusing));
         answer.add_finding(Tone::Warning, "One copy in sync", self.names(&impact.single_copy));
+        // `moved` has each partition whose leader changes, with its new leader.
         let leaders = std::collections::BTreeSet::from_iter(impact.moved.iter().map(|(_, leader)| *leader));
         for (index, leader) in &impact.moved {
             let label = match leaders.len() {

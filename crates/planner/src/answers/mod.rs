@@ -1,5 +1,5 @@
-//! One file for each kind of question. A paste can leave facts open, so several clusters may fit it. Each
-//! file drafts its answer for one such cluster.
+//! One file for each kind of question. A paste (the text that the user pasted) can leave facts open, so several
+//! clusters may fit it. Each file drafts its answer for one such cluster.
 
 mod controllers;
 mod failure;
@@ -26,6 +26,7 @@ impl Planner {
         let running = Vec::from_iter(members.iter().copied().filter(|id| cluster.runs(*id)));
         let (mut draft, scene) = match fault {
             Fault::Gone => (self.gone(cluster, &members)?, Scene::Stop(StopKind::DiskLoss, members)),
+            // It is down in this `cluster`, although the paste is read as saying that it runs.
             Fault::Crash if running.is_empty() && !self.is_down(target) => {
                 let mut answer = Answer::default();
                 answer.conclude(Tone::Good, "It is down already.", "Nothing would change.");
@@ -41,6 +42,7 @@ impl Planner {
             Fault::Stop => format!("May I restart {target} now?"),
             Fault::Crash => format!("What if {target} crashes?"),
         };
+        // The scenes show the answer in the playground.
         draft.scenes = vec![Scene::Question, scene, Scene::Verdict];
         Ok(draft)
     }

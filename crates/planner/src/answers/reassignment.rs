@@ -1,4 +1,7 @@
 //! Whether the running and the planned reassignments finish, what they wait for, and what they leave.
+//!
+//! Partitions are indexes. A `Draft` is the answer for one of the clusters that the pasted text could describe, and its
+//! scenes show that answer in the playground.
 
 use paste::layout::Partition;
 use paste::words::{self, agree, commas, list};
@@ -31,6 +34,7 @@ impl Planner {
             answer.conclude(Tone::Bad, "No.", reason);
             return Ok(Draft::new(answer));
         }
+        // `positions` has one entry for each partition.
         let all = 0..self.positions.len();
         let moves = Vec::from_iter(
             all.filter_map(|partition| Some(Move { partition, target: target(self.pasted(partition))? })),
@@ -64,6 +68,7 @@ impl Planner {
         // `plan` holds the steps advised to the user. It is not the pasted reassignment plan.
         let mut plan = Plan::new(&self.layout, cluster);
         // The tool needs a controller, and refuses a plan that names a broker that is down.
+        // `blockers` maps each node that the moves wait for to the partitions that wait for it.
         let mut blockers = LaggingReplicas::default();
         for planned in &not_started {
             for id in planned.target.iter().filter(|id| !cluster.runs(**id)) {
@@ -74,7 +79,7 @@ impl Planner {
             blockers = blockers.with_voters(cluster);
         }
         let is_refused = !blockers.0.is_empty();
-        // The plan at the point where all moves have begun, from which they could be cancelled.
+        // The advised steps up to the point where all moves have begun, from which they could be cancelled.
         let mut started = None;
         let finished = (|| {
             plan.start(&blockers.nodes())?;
@@ -119,6 +124,7 @@ impl Planner {
         if finished.is_err() {
             return Ok(Draft::new(answer));
         }
+        // Copying does not end as things stand: the throttle is too low, or too much is written.
         let stalls = copying.replaces_throttle || copying.never_ends;
         if stalls && answer.tone != Tone::Bad {
             let verdict = if copying.never_ends { "Not at this rate of writes." } else { "Not with this throttle." };
@@ -154,10 +160,12 @@ impl Planner {
             // The story has neither sizes nor writes, so its move would finish.
             scenes.clear();
         }
+        // A warning that the moves may put all copies into one rack, if the text does not give every rack.
         let rack_doubt = self.rack_doubt_after_moves(cluster, plan.cluster(), &moved);
         Ok(Draft { answer, plan: Some(plan), scenes, rack_doubt })
     }
 
+    /// If the pasted plan names log directories, says whether the advised commands keep them.
     fn explain_log_dirs(&self, answer: &mut Answer, moves: &[Move]) {
         let with_log_dirs =
             Vec::from_iter(moves.iter().filter(|planned| !self.pasted(planned.partition).log_dirs.is_empty()));
@@ -171,8 +179,8 @@ impl Planner {
         }
     }
 
-    /// Heals only the replicas that the moves wait for, and adds them to `blockers`: first the replicas that are being added, and
-    /// then, for moves that still do not end, those that stay.
+    /// Heals only the replicas that the moves wait for, and adds them to `blockers`: first the replicas that are being
+    /// added, and then, for moves that still do not end, those that stay.
     fn finish_moves(&self, plan: &mut Plan<'_>, moves: &[Move], blockers: &mut LaggingReplicas) -> Result<(), String> {
         for only_added in [true, false] {
             // Let the replicas that the pasted plan adds catch up on a clone, to see which moves still wait after that.

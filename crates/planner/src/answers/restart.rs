@@ -1,4 +1,7 @@
 //! Whether brokers may be restarted, and what starting one that is down brings back.
+//!
+//! An `Impact` is the harm that a stop does, a `Plan` holds the advised steps, and a `Draft` is the answer for one of
+//! the clusters that the pasted text could describe. Partitions are indexes.
 
 use paste::words::{self, count};
 
@@ -131,6 +134,7 @@ impl Planner {
             still_unhealthy.extend((tone != Tone::Good).then_some(index));
             newly_led_count += usize::from(old.leader.is_none() && new.leader.is_some());
         }
+        // Findings are sorted with the most severe first.
         let tone = answer.findings.first().map_or(Tone::Good, |finding| finding.tone);
         let findings =
             answer.findings.iter().map(|finding| format!("{}: {}. ", finding.label, words::list(&finding.partitions)));

@@ -1,4 +1,7 @@
 //! An order in which to restart all running brokers. Each step is executed on the result of the steps before it.
+//!
+//! A `Draft` is the answer for one interpretation, that is, one of the clusters that the pasted text could describe.
+//! Its scenes show the answer in the playground.
 
 use paste::words::{self, list};
 
@@ -27,6 +30,7 @@ impl Planner {
         let plan = Plan::new(&self.layout, cluster).then(|plan| {
             plan.heal(&down)?;
             for &id in &order {
+                // If other replicas have to catch up to make this stop less harmful, the plan waits for them first.
                 if let Some(mitigation) = mitigate(plan, &[id], &plan.cluster().impact_of_stop(&[id])?) {
                     awaited.extend(mitigation.lagging.nodes());
                     *plan = mitigation.plan;
@@ -60,8 +64,10 @@ impl Planner {
             "Preferred replicas lead wherever they are in sync.",
         ));
 
-        // Up to 12 brokers are all named. `list` shortens a longer order to "a, b, c and N more".
-        let named = if order.len() <= 12 { words::commas(&order).replace(',', ", ") } else { list(&order) };
+        // `list` shortens a longer order to "a, b, c and N more".
+        const MAX_NAMED_BROKERS: usize = 12;
+        let named =
+            if order.len() <= MAX_NAMED_BROKERS { words::commas(&order).replace(',', ", ") } else { list(&order) };
         let in_order = format!("Restart {named}, one at a time.");
         awaited.sort_unstable();
         awaited.dedup();
@@ -84,9 +90,11 @@ impl Planner {
         Ok(Draft { plan: Some(plan), scenes, ..Draft::new(answer) })
     }
 
-    /// Brokers that need no waiting go first, rack by rack. The active controller goes last, so that it changes only once.
+    /// Brokers that need no waiting go first, rack by rack. The active controller goes last, so that it changes only
+    /// once.
     fn restart_order(&self, cluster: &Cluster) -> Result<Vec<i32>, String> {
         let mut order = Vec::new();
+        // A broker that only a reassignment plan names may not exist.
         let is_planned = |id: &i32| self.layout.open.planned_brokers.contains(id);
         for broker in self
             .layout

@@ -1,4 +1,7 @@
 //! Risks in the replica placement and the settings, which exist before anything fails.
+//!
+//! Partitions and topics are indexes. A `Plan` holds the advised steps, and a partition's `target` is its replicas once
+//! any running reassignment has ended.
 
 use std::collections::BTreeSet;
 
@@ -92,6 +95,7 @@ impl Planner {
         self.layout.producer.get("acks").map(String::as_str).filter(|acks| matches!(*acks, "0" | "1"))
     }
 
+    /// Adds the weak spots that the `moved` partitions have `after` a reassignment, and did not have `before`.
     pub(super) fn warn_of_new_weak_spots(
         &self,
         answer: &mut Answer,
@@ -118,7 +122,8 @@ impl Planner {
         }
     }
 
-    /// `rack_doubt` for the moves that drop a replica. A move that only adds replicas cannot put them all into one rack.
+    /// `rack_doubt` for the moves that drop a replica. A move that only adds replicas cannot put them all into one
+    /// rack.
     pub(super) fn rack_doubt_after_moves(&self, before: &Cluster, after: &Cluster, moved: &[usize]) -> Option<String> {
         let drops_a_replica = |index: &&usize| {
             let (old, kept) = (before.partition(**index), after.partition(**index).target());
@@ -129,11 +134,13 @@ impl Planner {
         self.rack_doubt(moved.iter().filter(drops_a_replica).map(|index| after.partition(*index)), "end with")
     }
 
-    /// A sentence about the partitions whose copies may share a rack, because the text does not give some racks.
+    /// A sentence about the partitions whose copies may share a rack, because the pasted text does not give some racks.
+    /// `verb` completes "may … all copies in one".
     fn rack_doubt<'a>(&self, partitions: impl Iterator<Item = Partition<'a>>, verb: &str) -> Option<String> {
         let has_unknown_rack = |id: &i32| self.layout.open.racks.binary_search(id).is_ok();
         let (mut doubtful, mut brokers) = (Vec::new(), BTreeSet::new());
         for partition in partitions {
+            // The brokers whose rack is unknown, and the others.
             let (open, known): (Vec<i32>, Vec<i32>) = partition.target().into_iter().partition(has_unknown_rack);
             if !open.is_empty() && open.len() + known.len() > 1 && (known.is_empty() || self.share_a_rack(&known)) {
                 doubtful.push(partition.index);
@@ -172,7 +179,7 @@ impl Planner {
         }
     }
 
-    /// `partitions` is in ascending order, and so is the result.
+    /// The topics of these partitions, each once. `partitions` is in ascending order, and so is the result.
     fn topics_of(&self, partitions: &[usize]) -> Vec<usize> {
         let mut topics = Vec::from_iter(partitions.iter().map(|index| self.positions[*index].0 as usize));
         topics.dedup();
@@ -199,7 +206,7 @@ impl Planner {
             match spot {
                 NoneToSpareNow => Ok(()),
                 // Keep the first replica and place the others anew; the placer prefers unused racks.
-                OneRack => self.add_replicas(plan, &found, 1, 0),
+                OneRack => self.add_replicas(plan, &found, /* kept */ 1, /* copies */ 0),
                 _ => {
                     // Keep all replicas, and add others up to `SAFE_COPIES`.
                     self.add_replicas(plan, &found, usize::MAX, SAFE_COPIES)?;

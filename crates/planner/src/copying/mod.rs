@@ -42,11 +42,14 @@ pub(crate) struct CopyCache {
     traffic: OnceCell<BTreeMap<Link, u64>>,
 }
 
-/// What a transfer puts on one link. The fields are those of [`CopyLoad`].
+/// What a transfer puts on one link.
 #[derive(Clone, Copy, Debug, Default)]
 struct LinkLoad {
+    /// The bytes to copy.
     backlog: u64,
+    /// The bytes per second by which new records add to the backlog.
     writes: u64,
+    /// The bytes per second that the same partitions send to their in-sync followers.
     in_sync_traffic: u64,
 }
 
@@ -61,6 +64,7 @@ impl LinkLoad {
 #[derive(Debug, Default)]
 pub(crate) struct Transfer {
     loads: BTreeMap<Link, LinkLoad>,
+    /// Indexes among all partitions of the cluster.
     partitions: Vec<usize>,
     /// The part of the backlog whose size is known.
     bytes: u64,
@@ -86,7 +90,8 @@ enum Progress {
 }
 
 impl Transfer {
-    /// Adds one partition, which `leader` sends to `in_sync_followers` and to the receivers, each with its backlog if known.
+    /// Adds one partition, which `leader` sends to `in_sync_followers` and to the receivers, each with its backlog if
+    /// known.
     fn add(
         &mut self,
         (partition, write_rate): (usize, u64),
@@ -135,7 +140,8 @@ impl Planner {
         transfer
     }
 
-    /// What a broker has to copy of these partitions. It needs whole logs if its disk `is_empty`, else only its backlog.
+    /// What a broker has to copy of these partitions. It needs whole logs if its disk `is_empty`, else only its
+    /// backlog.
     fn transfer_to(&self, broker: i32, partitions: &[usize], is_empty: bool) -> Transfer {
         let mut transfer = Transfer::default();
         for &index in partitions.iter().filter(|index| is_empty || !self.pasted(**index).isr.contains(&broker)) {
@@ -151,6 +157,7 @@ impl Planner {
         transfer
     }
 
+    /// The backlog of a replica that starts empty. `None` if the partition's size is unknown.
     fn whole_log(&self, partition: usize) -> Option<Backlog> {
         self.pasted(partition).size.map(|size| Backlog::Bytes(size as i64))
     }
@@ -169,8 +176,8 @@ impl Planner {
         })
     }
 
-    /// The bytes per second that each broker has in each direction: as given, or else at least four times the traffic
-    /// of the busiest link.
+    /// The bytes per second that each broker has in each direction: as given, or else `ASSUMED_BANDWIDTH` or about four
+    /// times the traffic of the busiest link, whichever is more.
     fn bandwidth(&self) -> u64 {
         let busiest = self.traffic().values().copied().max().unwrap_or(0);
         self.layout.rates.bandwidth.unwrap_or(ASSUMED_BANDWIDTH.max(round_to_two_digits(4 * busiest)))
@@ -192,21 +199,25 @@ impl Planner {
     /// Halfway between the rate that the copies need to keep up and the bandwidth that is left for them.
     fn suggested_throttle(&self, transfer: &Transfer) -> u64 {
         let needed = transfer.loads.values().map(LinkLoad::steady_rate).max().unwrap_or(0);
-        // One throttle serves all links, so it cannot spare a link that has less bandwidth left than the busiest one needs.
+        // One throttle serves all links, so it cannot spare a link that has less bandwidth left than the busiest one
+        // needs.
         let bandwidths = self.copy_loads(transfer, None).into_iter().map(|(_, load)| load.bandwidth);
         let available = bandwidths.filter(|bandwidth| *bandwidth > needed).min().unwrap_or(needed);
         // Kafka's tool asks for at least 1 KB/s.
         round_to_two_digits(available.midpoint(needed).min(self.bandwidth())).max(1_000)
     }
 
-    /// `None` if there is nothing to copy.
+    /// Runs the transfer's busiest link under a throttle in bytes per second, or without one. `None` if there is
+    /// nothing to copy.
     fn estimate(&self, transfer: &Transfer, throttle: Option<u64>) -> Result<Option<Estimate>, String> {
-        // This arithmetic only chooses the link to run: the one that is overloaded most, or else the one that is busy longest.
+        // This arithmetic only chooses the link to run: the one that is overloaded most, or else the one that is busy
+        // longest.
         let loads = self.copy_loads(transfer, throttle).into_iter();
         let busiest = loads.max_by_key(|(_, load)| {
             let (needed, backlog) =
                 (load.writes + load.in_sync_traffic, if transfer.has_unknown_size { u64::MAX } else { load.backlog });
-            // The overload, which is positive once `needed` reaches the limit, and then the seconds of copying.
+            // The overload, which is positive once `needed` reaches the limit, and then the seconds of copying. The
+            // limit is the lower of throttle and bandwidth.
             (needed.saturating_sub(load.limit() - 1), backlog / load.limit().saturating_sub(needed).max(1))
         });
         let Some((link, load)) = busiest else { return Ok(None) };

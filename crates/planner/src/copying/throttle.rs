@@ -1,7 +1,10 @@
 //! The advice for steps that copy data: which throttle to use, the commands that set it, and how long the step takes.
 //!
-//! The throttle that the user or the pasted text gives is kept if the replicas catch up with it. Otherwise the advice warns, and uses the
-//! suggested one.
+//! The throttle that the user or the pasted text gives is kept if the replicas catch up with it. Otherwise the advice
+//! warns, and uses the suggested one.
+//!
+//! A transfer is a set of replicas that catch up at the same time. Rates are in bytes per second, and partitions are
+//! indexes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -60,7 +63,8 @@ impl Planner {
                 " It is not throttled, because --throttle would also replace the throttle of the running moves, which the text \
                  does not show. To set one for all moves, add --throttle {suggested}."
             );
-            return Ok(CopyAdvice { instructions, lacks_throttle: true, ..self.forecast(&transfer, None, None)?.0 });
+            let (unthrottled, _) = self.forecast(&transfer, /* throttle */ None, /* receiver */ None)?;
+            return Ok(CopyAdvice { instructions, lacks_throttle: true, ..unthrottled });
         }
         let (mut advice, rate) = self.forecast(&transfer, given.or(Some(suggested)), None)?;
         let rate = rate.unwrap_or(suggested);
@@ -106,6 +110,7 @@ impl Planner {
         let is_move = partitions.iter().any(|index| !self.pasted(*index).adding.is_empty());
         let is_listed = self.has_throttled_replicas(partitions);
         let pasted = rates.pasted_throttle.filter(|_| may_be_listed);
+        // The user's throttle counts only where one can apply, and then wins over the pasted one.
         let given = rates.chosen_throttle.filter(|_| is_move || is_listed || pasted.is_some()).or(pasted);
         let (mut advice, rate) = self.forecast(transfer, given, receiver)?;
         if is_listed && given.is_none() {
@@ -159,15 +164,15 @@ impl Planner {
         partitions.iter().any(|index| self.topic_of(*index).has_throttled_replicas == Some(true))
     }
 
-    /// Whether the broker runs under every interpretation of the paste.
+    /// Whether the broker runs in `cluster`, and the pasted text leaves no doubt that it exists and about its state.
     fn is_reachable(&self, cluster: &Cluster, id: i32) -> bool {
         let is_named = self.layout.broker(id).is_some_and(|broker| !broker.made_up);
         cluster.runs(id) && is_named && !self.layout.open.brokers.contains(&id)
     }
 
-    /// `--throttle` sets the rate on every source and destination, and times out before the move starts if one of them is down
-    /// (KAFKA-13392). In that case kafka-configs makes the same changes on the others. For many topics the tool is left
-    /// to time out instead, because it has made those changes by then.
+    /// `--throttle` sets the rate on every source and destination, and times out before the move starts if one of them
+    /// is down (KAFKA-13392). In that case kafka-configs makes the same changes on the others. For many topics the tool
+    /// is left to time out instead, because it has made those changes by then.
     fn set_move_throttle(&self, advice: &mut CopyAdvice, cluster: &Cluster, moves: &[Move], rate: u64) {
         let mut brokers = BTreeSet::new();
         // For each topic, the `partition:broker` entries of the sources and of the destinations.

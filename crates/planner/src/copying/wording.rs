@@ -7,7 +7,7 @@ use super::{ASSUMED_RECORD_BYTES, Direction, Estimate, Progress, Transfer};
 use crate::Planner;
 
 impl Transfer {
-    /// The size of the backlog in words.
+    /// The size of the backlog in words. `records` counts the part that was given in offsets, whose size is assumed.
     fn amount(&self) -> String {
         match self.records {
             0 => size(self.bytes),
@@ -44,8 +44,8 @@ impl Planner {
         format!("{source} bandwidth of {}", per_second(self.bandwidth()))
     }
 
-    /// How long the copy takes, with a leading space. `receiver` is the broker that catches up, if there is only one. Empty if the size
-    /// is unknown.
+    /// How long the copy takes, with a leading space. `receiver` is the broker that catches up, if there is only one.
+    /// Empty if the size is unknown.
     pub(super) fn describe_estimate(&self, transfer: &Transfer, estimate: &Estimate, receiver: Option<i32>) -> String {
         let seconds = match estimate.progress {
             Progress::TakesSeconds(seconds) => seconds,
@@ -62,7 +62,7 @@ impl Planner {
         match receiver {
             Some(broker) => format!(" Broker {broker} lacks {amount}: {time} of fetching at {limit}, {writes}."),
             None => {
-                let busiest = estimate.link.0;
+                let (busiest, _) = estimate.link;
                 format!(" Copying {amount} takes {time} at {limit}, {writes}. Broker {busiest} is the busiest.")
             }
         }
@@ -75,6 +75,8 @@ impl Planner {
             Some(rate) => format!("The throttle of {}", per_second(rate)),
             None => format!("What other partitions leave of {}", self.describe_bandwidth()),
         };
+        // `limit` is the lower of throttle and bandwidth. The link has to carry new records both for the replicas that
+        // catch up (`writes`) and for those in sync.
         let relation = if load.limit() < load.writes + load.in_sync_traffic { "is below" } else { "is barely above" };
         let verb = if direction == Direction::Sending { "send" } else { "receive" };
         let in_sync = match load.in_sync_traffic {

@@ -1,4 +1,5 @@
-//! The settings of one kind of partition, taken from a running cluster or a paste, and a small healthy cluster that has them.
+//! The settings of one kind of partition, taken from a running cluster or a paste (text from the user's own cluster),
+//! and a small healthy cluster that has them. The search for a lost record begins on that cluster.
 
 use paste::choices::Choices;
 use paste::facts::{MIN_ISR, Settings};
@@ -25,13 +26,16 @@ pub(super) struct Configuration {
     combined_controllers: Vec<i32>,
     /// The names of Kafka's safety rules that the story has switched off.
     rules_off: Vec<&'static str>,
+    /// Each producer's name and settings.
     producers: Vec<(String, Settings)>,
-    /// The names come from a paste. The story then uses `given` lines, so that the page keeps it out of the address bar.
+    /// The names come from a paste. The story then declares the topic with `given` lines. They mark it as imported, so
+    /// that the page keeps it out of the address bar.
     is_pasted: bool,
 }
 
 impl Configuration {
-    /// The configurations in a running cluster, one for each kind of partition.
+    /// The configurations in a running cluster, one for each kind of partition (see `distinct`). With `acks`, only
+    /// producers that have this value are kept. If none is left, a default producer is added.
     pub fn of_cluster(world: &World, acks: Option<&str>, is_pasted: bool) -> Vec<Configuration> {
         let cluster = &world.cluster;
         let Some(image) = cluster.metadata() else { return Vec::new() };
@@ -84,9 +88,9 @@ impl Configuration {
             Some(_) => {}
         }
         let topics = || layout.topics.iter().filter(|topic| !topic.name.starts_with("__"));
-        let open = Vec::from_iter(topics().filter(|topic| topic.possible_min_isr.clone().count() > 1));
-        if !open.is_empty() {
-            let names = list(open.iter().map(|topic| &topic.name));
+        let unsettled = Vec::from_iter(topics().filter(|topic| topic.possible_min_isr.clone().count() > 1));
+        if !unsettled.is_empty() {
+            let names = list(unsettled.iter().map(|topic| &topic.name));
             notes.push(format!("{names}: the text does not settle {MIN_ISR}, so the lowest possible value is taken."));
         }
         // Keep only the notes on settings and on unreadable lines. The search does not use the cluster's state.
@@ -132,7 +136,7 @@ impl Configuration {
     }
 }
 
-/// Reads a paste that may have settings only.
+/// Reads the cluster that a paste describes. If it has settings only, a topic is made up for them.
 fn read_layout(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
     let mut facts = paste::read(text)?;
     // Topic properties, Kafka Streams and Connect call this setting `replication.factor`.

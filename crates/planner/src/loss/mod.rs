@@ -1,8 +1,9 @@
 //! "Can my settings lose a record?": a search for the fewest faults after which an acknowledged record is gone.
 //!
-//! `start` turns a story or a paste into the clusters to begin with. A `trial` is a clone of one, with the moves made so far.
-//! A *move* is a fault, the repair of a broker, the sending of the record, or a wait.
-//! This file visits the trials in the order of their number of faults, and `story` writes down the first that loses the record.
+//! `start` turns a story or a paste (text from the user's own cluster) into the clusters to begin with. A `trial` is a
+//! clone of one, with the moves made so far. A *move* is a fault, the repair of a broker, the sending of the record, or
+//! a wait. This file visits the trials in the order of their number of faults, and `story` writes down the first that
+//! loses the record.
 
 mod configuration;
 mod start;
@@ -126,8 +127,10 @@ type Pending = (Rc<Trial>, Move);
 #[derive(Debug)]
 pub struct LossSearch {
     request: LossRequest,
+    /// The trial without any move for each `LossCase`, in the order of the report's cases.
     starts: Vec<Trial>,
     notes: Vec<String>,
+    /// Summaries of the states reached so far.
     visited: BTreeSet<Signature>,
     /// Moves that add no fault. They go first, so a state is always reached with the fewest faults.
     free_moves: VecDeque<Pending>,

@@ -1,4 +1,5 @@
-//! From a story or a paste to the trials with which a search begins: one for each kind of partition and producer.
+//! From a story or a paste (text from the user's own cluster) to the trials with which the search for a lost record
+//! begins. A *trial* is one run of the search; there is a first one for each kind of partition and producer.
 
 use std::rc::Rc;
 
@@ -24,7 +25,7 @@ use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 pub const MAX_COPIES: usize = 6;
 /// The limit on combinations of a kind of partition and a kind of producer.
 const MAX_CASES: usize = 24;
-/// Each fault waits for a session to end, and a story lasts an hour at most.
+/// After a fault the search waits for the broker's session to time out, and a story lasts an hour at most.
 const MAX_SESSION_TIMEOUT_MS: i64 = 60_000;
 /// The most steps that an idle cluster may take per second. Three brokers with default settings take about 40.
 const MAX_IDLE_STEPS: u64 = 1_000;
@@ -118,7 +119,7 @@ pub(super) fn user_partitions(cluster: &Cluster) -> impl Iterator<Item = (TopicP
     named.filter(|(_, topic)| !topic.starts_with("__"))
 }
 
-/// Of the running producers, one for each value of acks, and one without transactions where there is a choice.
+/// One running producer for each value of acks, preferring one without transactions.
 pub(super) fn producers(cluster: &Cluster) -> Vec<(ClientId, &ProducerConfig)> {
     let running = cluster.slots.iter().filter(|(_, slot)| slot.process.is_some() && !slot.paused);
     let mut producers = Vec::from_iter(running.filter_map(|(id, slot)| match &slot.config.process {

@@ -1,6 +1,6 @@
 //! Writes a story from a trial (one run of the search for a loss) that lost its record.
 //! Each line is run as it is written: captions and `expect` lines say what
-//! that run shows, and the ledger has to confirm the loss in it.
+//! that run shows, and the ledger (the account of what became of every record) has to confirm the loss in it.
 
 use paste::words::{agree, brokers, commas, count};
 use replication::base::config::Acks;
@@ -24,13 +24,14 @@ use super::trial::{Case, Event, KEY, Trial};
 struct Writer<'a> {
     case: &'a Case,
     runner: Runner,
+    /// What the lines so far have declared, which the parser needs for the next line.
     declared: Declarations,
     text: String,
     producer: String,
     partition: String,
     /// The leader when the last caption was written.
     leader: Option<BrokerId>,
-    /// The faults of the whole story, and those written so far.
+    /// The number of faults in the whole story, and the number written so far.
     all_faults: usize,
     faults: usize,
     has_narrated_loss: bool,
@@ -130,7 +131,8 @@ impl<'a> Writer<'a> {
         let (topic, number, producer) =
             (&self.case.summary.topic, self.case.partition.partition, self.producer.clone());
         self.run_and_write(&format!("produce {topic} key={KEY} partition={number} from={producer}"))?;
-        // Records of the set-up may still be under way, so a trial run finds the `acknowledged=` count to wait for.
+        // Records of the set-up may still be under way, so a run on a clone finds the `acknowledged=` count to wait
+        // for.
         let mut probe = self.runner.history.clone();
         let deadline = probe.world().cluster.now + self.case.linger + self.case.reaction_timeout;
         probe.run_until(|world| {
@@ -190,12 +192,13 @@ impl<'a> Writer<'a> {
         let (producer, partition) = (self.producer.clone(), self.partition.clone());
         self.write_expect(&producer, "sent=0", &["acknowledged", "lost"])?;
         self.write_expect(&partition, "leader=none", &["leader", "leo"])?;
-        // A switched-off rule breaks invariants, and a story has to list those.
+        // A safety rule of Kafka that the story has switched off breaks invariants, and a story has to list those.
         let findings = self.runner.history.track().violations().iter().map(|(_, finding)| finding.invariant);
         let findings = Vec::from_iter(std::collections::BTreeSet::from_iter(findings));
         if findings.is_empty() { Ok(()) } else { self.run_and_write(&format!("expect finding {}", findings.join(" "))) }
     }
 
+    /// The batch of the record that is to be lost, once the producer has made one.
     fn batch(&self) -> Option<BatchTruth> {
         Some(self.runner.history.world().truth.record(self.case.record)?.1?.into_owned())
     }
@@ -204,6 +207,7 @@ impl<'a> Writer<'a> {
         Ledger::new(self.runner.history.world(), self.runner.history.track())
     }
 
+    /// `None` unless the record is acknowledged and lost by now.
     fn loss(&self) -> Option<LossExplanation> {
         let (batch, ledger) = (self.batch()?, self.ledger());
         (ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost).then(|| ledger.explain_loss(&batch))

@@ -1,4 +1,5 @@
-//! One run of the search: a clone of the cluster, the moves that can be made on it, and a summary of its state.
+//! One run of the search for a lost record: a clone of the cluster, the moves that can be made on it, and a summary of
+//! its state.
 //!
 //! Each event has exactly the effect of the line that `story.rs` writes for it, so the story replays the same run.
 
@@ -35,6 +36,7 @@ const SEND_TIMEOUT: Micros = Micros(5_000_000);
 /// What all trials of one partition and producer share.
 #[derive(Debug)]
 pub(super) struct Case {
+    /// Its position among the report's cases.
     pub index: usize,
     pub summary: LossCase,
     /// The story's lines before `begin`.
@@ -54,7 +56,8 @@ pub(super) struct Case {
 pub(super) enum Move {
     Fault(FaultKind, BrokerId, AfterFault),
     Send,
-    /// Times the send so that the record reaches the leader while the next leader has no fetch waiting there.
+    /// Times the send so that the record reaches the leader while the follower that would lead next has no fetch
+    /// waiting there.
     SendBetweenFetches,
     Repair(BrokerId),
     Wait,
@@ -148,8 +151,9 @@ impl Trial {
     }
 
     pub fn fault_moves(&self, kind: FaultKind) -> Vec<Move> {
-        // With all of Kafka's rules on, a quick restart waits for the old session to end, and acks=all waits for the ISR to
-        // change. So `AfterFault::Restart` and `AfterFault::Send` would only repeat `AfterFault::Wait`.
+        // A story can switch off Kafka's safety rules. With all of them on, a quick restart waits for the old session
+        // to end, and acks=all waits for the ISR to change. So `AfterFault::Restart` and `AfterFault::Send` would only
+        // repeat `AfterFault::Wait`.
         let has_rule_off = self.world.cluster.rules.off().next().is_some();
         let may_send = !self.is_acknowledged() && (has_rule_off || self.case.acks != Acks::All);
         let may_restart = has_rule_off && kind != FaultKind::Isolate;
@@ -191,7 +195,8 @@ impl Trial {
         self.batch().is_some_and(|batch| Ledger::new(&self.world, &Track::default()).is_acknowledged(&batch))
     }
 
-    /// Whether the ledger calls the record lost, and still does when every broker is back.
+    /// Whether the ledger (the account of what became of every record) calls the record lost, and still does when every
+    /// broker is back.
     pub fn is_lost_for_good(&self) -> bool {
         self.is_lost() && self.repaired().is_lost()
     }
@@ -292,7 +297,7 @@ impl Trial {
         self.world.cluster.metadata().is_some_and(|image| image.is_active(broker))
     }
 
-    /// The first follower of the assignment that is in the ISR.
+    /// The follower that would be elected next: the first of the assignment that is in the ISR.
     fn next_leader(&self) -> Option<BrokerId> {
         let registration = self.world.cluster.registration(self.case.partition)?;
         let mut followers = registration.replicas.iter().copied().filter(|id| Some(*id) != registration.leader);
@@ -389,7 +394,8 @@ impl Trial {
         self.events.push(Event::Heal(broker, (!isolated.is_empty()).then_some(healed)));
     }
 
-    /// Stops at the very step at which the producer reports its result, and returns whether that is a success.
+    /// Sends the record, runs up to the very step at which the producer reports its result, and returns whether that is
+    /// a success.
     fn send(&mut self, timeout: Micros) -> bool {
         let id = self.case.record;
         let payload = Arc::new(Payload::new(Some(KEY), Some(KEY)));
@@ -417,8 +423,8 @@ impl Trial {
         };
         // By then a new producer has its connections, so a send takes equally long at any later time.
         let warm_up = Micros(1_000_000);
-        let lead_time = time_to_append(warm_up)?;
-        let earliest = start + warm_up + lead_time;
+        let send_to_append = time_to_append(warm_up)?;
+        let earliest = start + warm_up + send_to_append;
         let answered_at = |world: &World| {
             let answer = world.cluster.head(Connection { from, to, purpose: Purpose::Fetch }, Direction::Response);
             answer.map(|answer| answer.sent_at).filter(|at| *at >= earliest)
@@ -426,7 +432,7 @@ impl Trial {
         let mut probe = self.clone();
         probe.run_until(earliest + SEND_TIMEOUT, |world| answered_at(world).is_some());
         // The added microsecond makes the record arrive just after the answer has left.
-        Some(Micros(answered_at(&probe.world)?.since(start).0 - lead_time.0 + 1))
+        Some(Micros(answered_at(&probe.world)?.since(start).0 - send_to_append.0 + 1))
     }
 
     fn wait(&mut self) {

@@ -1,5 +1,6 @@
-//! The state of the whole pasted cluster. Each partition refers to a shared sample (see `sample.rs`), whose brokers are
-//! numbered by *slot*: their position in the partition's assignment. A clone costs four bytes for each partition.
+//! The state of the whole pasted cluster. Each partition refers to a *sample*, a small engine run that similar
+//! partitions share (see `sample.rs`), whose brokers are numbered by *slot*: their position in the partition's
+//! assignment. A clone costs four bytes for each partition.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -38,7 +39,7 @@ pub(crate) struct Cluster {
     placement: Rc<Placement>,
     /// The current sample of each partition.
     current: Vec<SampleId>,
-    /// Brokers and controllers.
+    /// The status of every broker and controller, by id.
     nodes: BTreeMap<i32, Status>,
     /// The nodes that are only controllers.
     controllers: Vec<i32>,
@@ -46,6 +47,7 @@ pub(crate) struct Cluster {
     offline: Rc<BTreeSet<(i32, usize)>>,
     /// `None` stands for a controller that never fails.
     quorum: Option<Quorum>,
+    /// Whether some controller is active.
     has_controller: bool,
 }
 
@@ -68,7 +70,7 @@ fn topic_settings(topic: &Topic, interpretation: &Interpretation) -> TopicSettin
     TopicSettings {
         min_isr: interpretation.min_isr_of(topic),
         unclean_election: topic.settings.get(UNCLEAN_ELECTION).is_some_and(|value| value == "true"),
-        // A restored partition has three records, so a higher value never causes a flush.
+        // A sample's partition is given three records, so a value above 3 never causes a flush.
         flush_messages: topic.settings.get(FLUSH_MESSAGES).and_then(|value| value.parse().ok()).filter(|n| *n <= 3),
     }
 }
@@ -91,7 +93,7 @@ fn given_replica(partition: &layout::Partition, id: &i32, interpretation: &Inter
 }
 
 impl Cluster {
-    /// The pasted state under one interpretation.
+    /// The pasted state under one interpretation, which is one way to fill in what the text leaves open.
     pub fn restore(
         layout: &Layout,
         interpretation: &Interpretation,
@@ -168,7 +170,7 @@ impl Cluster {
         (0..self.current.len()).filter(|index| passes[self.current[*index] as usize]).collect()
     }
 
-    /// The partitions that may differ between the two.
+    /// The partitions that have another sample than in `before`, and so may have another state.
     pub fn changed_since(&self, before: &Cluster) -> Vec<usize> {
         let pairs = self.current.iter().zip(&before.current).enumerate();
         pairs.filter(|(_, (now, before))| now != before).map(|(index, _)| index).collect()
@@ -323,7 +325,8 @@ impl Cluster {
     pub fn reassign(&mut self, partition: usize, target: &[i32]) -> Result<(), String> {
         let mut slots = Vec::new();
         for &id in target {
-            // The sample's tool sees only the brokers that the partition already has.
+            // A sample knows only the partition's own brokers, so kafka-reassign-partitions' check of a new one is made
+            // here.
             if self.placement.slot(partition, id).is_none() {
                 if !self.runs(id) {
                     return Err(format!("Unknown broker id {id}"));

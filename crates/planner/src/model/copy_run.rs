@@ -61,7 +61,7 @@ pub(crate) struct CopyLoad {
 }
 
 impl CopyLoad {
-    /// The tighter of the two limits.
+    /// The bottleneck's rate: the lower of bandwidth and throttle.
     pub fn limit(&self) -> u64 {
         self.bandwidth.min(self.throttle.unwrap_or(u64::MAX)).max(1)
     }
@@ -79,7 +79,8 @@ enum Measurement {
     },
 }
 
-/// The results of the runs so far, by their scaled load: the backlog in records, and the rates in units of `RESOLUTION`.
+/// The results of the runs so far, by their scaled load: the backlog in records, and the rates in `RESOLUTION`ths of
+/// the bottleneck's rate.
 #[derive(Debug, Default)]
 pub(crate) struct CopyRuns(RefCell<BTreeMap<CopyLoad, Measurement>>);
 
@@ -152,7 +153,7 @@ struct CopyRun {
 }
 
 impl CopyRun {
-    /// A cluster in which the lagging replica is held back.
+    /// A cluster in which the lagging replica is held back: it does not fetch until it is released.
     fn start() -> Result<CopyRun, String> {
         let mut engine = EngineRun::new();
         engine.operate(Operation::AddController { id: ControllerId(0), config: ControllerConfig::default() });
@@ -180,7 +181,7 @@ impl CopyRun {
             engine.settle()?;
         }
         let producer = engine.cluster().client_named(WRITER).expect("a restored cluster has its writer");
-        // The restore has written three records to each partition.
+        // Setting up the topic has written three records to each of the two partitions, so the next is number 6.
         Ok(CopyRun { engine, next_record: RecordId { producer, n: 6 }, sent: 0 })
     }
 

@@ -49,7 +49,8 @@ impl EngineRun {
         self.act(&Act::Wait(end));
     }
 
-    /// Runs until the cluster has settled. Fails after `SETTLE_TIMEOUT` of model time.
+    /// Runs until the cluster has settled, that is, finished reacting to what was done to it. Fails after
+    /// `SETTLE_TIMEOUT` of model time.
     pub fn settle(&mut self) -> Result<(), String> {
         let deadline = self.0.cluster.now + SETTLE_TIMEOUT;
         while !is_settled(&self.0) {
@@ -61,7 +62,8 @@ impl EngineRun {
         Ok(())
     }
 
-    /// Sends a tool's request to the controller. Fails if the tool would: on an error or a time-out.
+    /// Sends a tool's request to the controller, through the client that wrote the restored partitions' records. Fails
+    /// if the tool would: on an error or a time-out.
     pub fn request(&mut self, request: Request) -> Result<(), String> {
         let client = self.0.cluster.client_named(WRITER).expect("a restored cluster has its writer");
         let controller = self.0.cluster.controllers().next().expect("a cluster has a controller");

@@ -16,6 +16,7 @@ pub(crate) struct Impact {
     pub single_copy: Vec<usize>,
     /// Partitions whose leader has changed, each with its new leader.
     pub moved: Vec<(usize, i32)>,
+    /// No controller is active afterwards.
     pub loses_quorum: bool,
 }
 
@@ -42,6 +43,7 @@ impl Impact {
             if new.state.end < old.state.end {
                 impact.lost.push(index);
             }
+            // Also true if the leader is gone and has no successor.
             let has_other_leader = old.leader().is_some() && old.leader() != new.leader();
             if new.state.refuses
                 && (old.state.is_writable() || has_shrunk || has_other_leader)

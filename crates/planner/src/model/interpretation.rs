@@ -1,4 +1,5 @@
-//! The plausible interpretations of a paste. Where the text leaves a fact open, each question is answered for its possible values.
+//! The plausible interpretations of a paste (text from the user's own cluster). Where the text leaves a fact open, each
+//! question is answered for its possible values.
 
 use std::collections::BTreeSet;
 
@@ -21,7 +22,8 @@ pub(crate) enum MissingFact {
     Roles,
 }
 
-/// How an interpretation differs from the layout. The default is the layout itself.
+/// How an interpretation differs from the layout (the cluster as it was read from the text). The default is the layout
+/// itself.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Interpretation {
     /// The assumed `min.insync.replicas`. Each topic clamps it to its possible range, so 0 means the lowest possible.
@@ -32,6 +34,7 @@ pub(crate) struct Interpretation {
     pub flipped_brokers: Vec<i32>,
     /// The brokers that only a reassignment plan names are taken not to exist.
     pub planned_brokers_absent: bool,
+    /// Those of the voters of unknown state that are taken to be down.
     pub voters_down: Vec<i32>,
     /// The text names no controller, and these brokers are taken to be the voters.
     pub combined: Vec<i32>,
@@ -78,6 +81,8 @@ impl Interpretation {
         self.min_isr.clamp(*topic.possible_min_isr.start(), *topic.possible_min_isr.end())
     }
 
+    /// The brokers and voters that are down under this interpretation. `quorum.silent` are the voters that do not
+    /// fetch.
     pub fn nodes_down(&self, layout: &Layout) -> BTreeSet<i32> {
         let brokers = layout.brokers.iter().filter(|broker| broker.down != self.flipped_brokers.contains(&broker.id));
         brokers.map(|broker| broker.id).chain(layout.quorum.silent.iter().chain(&self.voters_down).copied()).collect()
@@ -149,8 +154,9 @@ impl MissingFact {
     }
 }
 
-/// Which of the voters of unknown state may be down: every possible set, the smallest first. A majority must be
-/// running, or the tools would not have printed the paste.
+/// Which of the voters of unknown state may be down: every possible set, the smallest first. If the text shows that one
+/// is down but not which (`has_dead_voter`), the empty set is left out. A majority must be running, or the tools would
+/// not have printed the paste.
 fn voter_sets(layout: &Layout) -> Vec<Vec<i32>> {
     let (quorum, open) = (&layout.quorum, &layout.open);
     let known_down =

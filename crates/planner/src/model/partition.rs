@@ -43,6 +43,7 @@ impl Partition<'_> {
 }
 
 impl State {
+    /// Whether it has a leader that accepts acks=all.
     pub fn is_writable(&self) -> bool {
         self.leader.is_some() && !self.refuses
     }
@@ -69,8 +70,8 @@ impl State {
         })
     }
 
-    /// Whether a replica is down or outside the ISR. Observers do not count.
-    /// As in kafka-topics, a replica that is being added does not count.
+    /// Whether a replica is down or outside the ISR. Observers do not count, nor, as in kafka-topics, does a replica
+    /// that is being added.
     pub fn is_under_replicated(&self) -> bool {
         let is_exempt = |slot: &Slot| self.adding.contains(slot) || self.observers.contains(slot);
         self.replicas.iter().any(|slot| !(is_exempt(slot) || self.isr.contains(slot) && self.runs(*slot)))

@@ -2,7 +2,8 @@
 //! position in the assignment. Partitions that differ only in their broker ids therefore share a sample, and each event
 //! is run once for all of them.
 //!
-//! A replica that is out of sync does not fetch until [`Event::CatchUp`]. So advice that omits a wait for the ISR fails in the model.
+//! A replica that is out of sync is *held back*: it does not fetch until [`Event::CatchUp`]. So advice that omits a
+//! wait for the ISR fails in the model.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -33,7 +34,7 @@ const FIRST_BYSTANDER: i32 = 10_000;
 /// A broker with a new disk reports it to the controller just after its start. Settling does not wait for that.
 const DIRECTORY_REPORT_WAIT: Micros = Micros(1_000_000);
 
-/// A broker's id within a sample.
+/// A broker's id within a sample: its position in the partition's assignment.
 pub(crate) type Slot = i32;
 pub(crate) type SampleId = u32;
 
@@ -41,11 +42,11 @@ pub(crate) type SampleId = u32;
 pub(crate) struct TopicSettings {
     pub min_isr: usize,
     pub unclean_election: bool,
-    /// `flush.messages`, if it is low enough to flush any of the assumed records.
+    /// `flush.messages`, if it is low enough to flush any of the three records that a sample begins with.
     pub flush_messages: Option<u8>,
 }
 
-/// A replica as the paste shows it.
+/// A replica as the paste (text from the user's own cluster) shows it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct GivenReplica {
     pub leads: bool,
@@ -57,6 +58,7 @@ pub(super) struct GivenReplica {
     /// A replica that never joins the ISR.
     pub observer: bool,
     pub down: bool,
+    /// The user says that it has caught up since the text was printed, so it is not held back.
     pub caught_up: bool,
 }
 
@@ -124,7 +126,8 @@ pub(crate) struct State {
 struct Sample {
     engine: EngineRun,
     state: Rc<State>,
-    /// No broker has flushed since the restore. `State` does not show that, so such a sample is never merged.
+    /// No broker has flushed since the pasted state was set up. `State` does not show that, so such a sample is never
+    /// merged.
     is_fresh: bool,
 }
 
@@ -163,7 +166,7 @@ impl Samples {
         self.cache.borrow().samples[id as usize].state.clone()
     }
 
-    /// By sample id, whether the state passes the test.
+    /// For each sample, indexed by its id, whether its state passes the test.
     pub fn select(&self, test: &dyn Fn(&State) -> bool) -> Vec<bool> {
         self.cache.borrow().samples.iter().map(|sample| test(&sample.state)).collect()
     }
@@ -320,7 +323,8 @@ fn set_held_back(engine: &mut EngineRun, slot: Slot, held: bool) {
     engine.operate(Operation::HoldReplicas { broker: BrokerId(slot), partitions: vec![partition()], held });
 }
 
-/// Lets the engine settle, reads its state, and holds back every replica that is not in sync.
+/// Lets the engine settle, reads its state, and holds back every replica that is not in sync. `known` has the fields
+/// that are not read from the engine: `settings`, `observers` and `stopped_by`.
 fn settle_and_read_state(engine: &mut EngineRun, known: State) -> Result<Rc<State>, String> {
     engine.settle()?;
     let cluster = engine.cluster();

@@ -1,4 +1,5 @@
-//! Compares the drafts of all interpretations: whether their verdicts agree, and whose steps work for all of them.
+//! Compares the answers under all interpretations of a paste: whether their verdicts agree, and whose steps work for
+//! all of them.
 
 use paste::layout::Layout;
 use paste::words::list;
@@ -28,7 +29,7 @@ impl Comparison<'_> {
         };
         let is_undecided = drafts.iter().any(|draft| disagrees(&draft.answer));
         // The drafts that contradict the likely one or, if none does, those that differ in their verdict's wording or
-        // in their harmful findings.
+        // in their harmful findings. Findings are not compared where the brokers are only assumed to be the voters.
         let differing = Vec::from_iter((0..drafts.len()).filter(|at| match is_undecided {
             true => disagrees(&drafts[*at].answer),
             false => {
@@ -120,7 +121,7 @@ impl Comparison<'_> {
         [isr.then_some(MissingFact::Isr), roles.then_some(MissingFact::Roles)].into_iter().flatten().collect()
     }
 
-    /// What the interpretation `at` assumes, where it differs from `other`.
+    /// In words, what the interpretation at index `at` assumes, where it differs from the one at index `other`.
     fn assumption(&self, at: usize, other: usize) -> String {
         let interpretation = &self.interpretations[at].0;
         list(
@@ -141,8 +142,8 @@ fn harmful_labels(answer: &Answer) -> Vec<&str> {
     answer.findings.iter().filter(|finding| finding.tone != Tone::Good).map(|finding| finding.label.as_str()).collect()
 }
 
-/// The facts by which these interpretations differ from the first. One that differs in several facts adds them only if none of
-/// them makes a difference by itself.
+/// The facts by which the interpretations at the indexes `differing` differ from the first. One that differs in several
+/// facts adds them only if none of them makes a difference by itself.
 fn deciding_facts(interpretations: &Interpretations<'_>, differing: &[usize]) -> Vec<MissingFact> {
     let mut facts = Vec::new();
     for at in differing {

@@ -22,7 +22,8 @@ impl Planner {
         first.or(self.layout.topics.is_empty().then_some("The text lists no partition."))
     }
 
-    /// Withdraws or limits a verdict that the paste does not support. Returns the command that would support it.
+    /// Withdraws or limits a verdict that the paste does not support. Returns the command whose output would support
+    /// it. `brokers` are those that the question is about.
     pub(super) fn qualify(&self, question: &Question, answer: &mut Answer, brokers: &[i32]) -> Option<String> {
         let (layout, describe) = (&self.layout, self.tool("topics", "--describe"));
         if *question == Question::Controllers {
@@ -76,9 +77,8 @@ impl Planner {
         Some(describe)
     }
 
-    /// `doubt` is a sentence on how unknown racks could change the answer.
-    /// Adds it to the answer, which turns a good verdict into "Unknown". If the verdict is unknown
-    /// then, returns the command that lists the racks.
+    /// Adds `doubt`, a sentence on how unknown racks could change the answer. That turns a good verdict into "Unknown".
+    /// If the verdict ends up unknown, returns the command that lists the racks.
     pub(super) fn apply_rack_doubt(&self, answer: &mut Answer, doubt: Option<&str>) -> Option<String> {
         let doubt = doubt?;
         match answer.outcome {

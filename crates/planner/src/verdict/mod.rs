@@ -1,4 +1,5 @@
-//! Combines the answers for all interpretations of a paste into one.
+//! Combines the answers for all interpretations of a paste into one. A *paste* is text from the user's own cluster, and
+//! an *interpretation* is one way to fill in what it leaves open.
 //!
 //! A verdict stands only if every interpretation has the same outcome. Steps are shown only if they work on every
 //! interpretation. A good verdict also needs a paste without gaps, and says which topics it covers.
@@ -25,6 +26,7 @@ pub(crate) struct Draft<'a> {
     pub answer: Answer,
     /// `None` if there is nothing to do, or no way to do it.
     pub plan: Option<Plan<'a>>,
+    /// What the page plays to show the answer.
     pub scenes: Vec<Scene>,
     /// Why racks that the text does not give could turn a good verdict into a bad one.
     pub rack_doubt: Option<String>,
@@ -96,10 +98,10 @@ impl Planner {
         }
         let ids = self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| broker.id);
         // The first interpretation in which a broker is down, and that broker.
-        let with_one_down = self
-            .interpretations
-            .iter()
-            .find_map(|case| Some((case, ids.clone().find(|id| !case.1.runs(*id) && case.1.status(*id).is_some())?)));
+        let with_one_down = self.interpretations.iter().find_map(|case| {
+            let (_, cluster) = case;
+            Some((case, ids.clone().find(|id| !cluster.runs(*id) && cluster.status(*id).is_some())?))
+        });
         let (interpretation, cluster) = with_one_down.map_or(&self.interpretations[0], |(case, _)| case);
         let mut leaving = brokers.iter().copied().filter(|id| cluster.runs(*id));
         let Some(first) = leaving.next() else { return Ok(interpretations) };
@@ -108,6 +110,7 @@ impl Planner {
         };
         if let Some(other) = ids.clone().find(|id| cluster.runs(*id) && ![first, second].contains(id)) {
             let voters = vec![other, first, second];
+            // The cluster with a quorum is built once and cached. Later questions only change its voters' ids.
             let with_quorum = || {
                 let mut cluster = cluster.clone();
                 cluster.set_voters(voters.clone()).map(|()| cluster)
@@ -142,8 +145,9 @@ impl Planner {
         Ok(Draft { scenes: self.scenes(likely, answer.outcome), ..Draft::new(answer) })
     }
 
-    /// The stage plays the likely interpretation, so the caption is taken from that draft. Its text names topics only as
-    /// part of a partition name, which matters because sharing anonymises only those.
+    /// The draft's scenes, with the verdict's caption filled in. The page plays the likely interpretation, so the
+    /// caption is taken from that draft. Its text names topics only as part of a partition name, which matters because
+    /// sharing anonymises only those.
     fn scenes(&self, likely: &Draft<'_>, outcome: Outcome) -> Vec<Scene> {
         // Some voter is down, but the text does not say which. The story would show it running, so play nothing.
         if self.layout.open.has_dead_voter {

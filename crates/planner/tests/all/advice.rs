@@ -1,4 +1,4 @@
-//! The pastes in `tests/advice`, each with its right answer.
+//! The pastes (output of Kafka's tools) in `tests/advice`, each with its right answer. Tests name them by file.
 
 use planner::Planner;
 use planner::advice::Action;

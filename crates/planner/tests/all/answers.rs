@@ -18,7 +18,8 @@ fn ask(text: &str, question: Question) -> Answer {
     planner(text).answer(&question).unwrap()
 }
 
-/// `CLUSTER` with a plan that moves one partition of orders to these replicas.
+/// `CLUSTER` with a reassignment plan that moves one partition of orders to `replicas`, which is put into the JSON as
+/// it is.
 fn plan(partition: i32, replicas: &str) -> String {
     format!(r#"{CLUSTER}{{"partitions":[{{"topic":"orders","partition":{partition},"replicas":[{replicas}]}}]}}"#)
 }
@@ -244,7 +245,7 @@ fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
 /// ReassignPartitionsCommand.parseExecuteAssignmentArgs refuses the whole plan.
 #[test]
 fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
-    // The third value closes its JSON entry and opens a second one for the same partition.
+    // The third of these texts closes its JSON entry and opens a second one for the same partition.
     for replicas in ["4,4,1", "", r#"1,2,3]},{"topic":"orders","partition":0,"replicas":[1,2,4"#] {
         let answer = ask(&plan(0, replicas), Question::Reassignment);
         assert_eq!(answer.verdict, "No.");

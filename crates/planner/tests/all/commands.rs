@@ -1,4 +1,4 @@
-//! The commands in answers, and the script that collects a paste.
+//! The commands in answers, and the script that collects a paste (the output of Kafka's tools on a cluster).
 
 use std::collections::BTreeMap;
 
@@ -22,8 +22,10 @@ fn texts_in(folder: &str) -> Vec<String> {
 /// ask for output or are about a group.
 #[test]
 fn the_tools_accept_the_arguments_of_every_command() {
+    // Rows of kafka-consumer-groups. The numbers are committed offset, log end offset and lag.
     let lags = ["8 9 1", "8 - -", "144 200 56"].map(|numbers| format!("g t 0 {numbers} m /10.0.0.1 c\n"));
     let hanging = format!("{}Topic Partition ProducerId StartOffset\nt 0 7 144", lags[2]);
+    // Each command line, with the story of a cluster for which it was advised.
     let mut lines = BTreeMap::new();
     for text in [texts_in("advice"), lags.into(), vec![hanging, "g t 0 5 9 4 - - -".into()]].concat() {
         let pasted = planner(&text);

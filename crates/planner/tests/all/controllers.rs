@@ -14,7 +14,7 @@ fn live(brokers: i32) -> String {
     (1..=brokers).map(|id| format!("k:9092 (id: {id} rack: null) -> (\n")).collect()
 }
 
-/// A paste with partition t-0 with this ISR, and the status of a quorum that the first voter leads.
+/// Tool output that has partition t-0 with this ISR, and the status of a quorum that the first voter leads.
 fn status(voters: &str, isr: &str) -> String {
     format!(
         "{ROW_UP_TO_ISR}{isr}\nLeaderId: {}\nLeaderEpoch: 7\nCurrentVoters: [{voters}]\n",
@@ -48,6 +48,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
         let story = crate::setup(&pasted);
         for question in pasted.questions() {
             let answer = pasted.answer(&question).unwrap_or_else(|error| panic!("{error} {question:?} {text}"));
+            // Of the questions about one broker, only those about broker 1 are played.
             if !matches!(question, Question::WhatIf { target: Target::Broker(2..), .. }) {
                 run(&(story.clone() + &answer.play));
             }

@@ -1,5 +1,6 @@
 //! Durations and throttles. Each test pastes what the tools print about a running story, follows the advice in that story, and
-//! compares. The story is not scaled: it has all its brokers, partitions and records, and a producer that keeps writing.
+//! compares. Unlike the planner's own estimate, the story is not scaled down: it has all its brokers, partitions and
+//! records, and a producer that keeps writing.
 
 use paste::choices::Choices;
 use planner::Planner;
@@ -48,7 +49,7 @@ fn find_step(answer: &Answer, is_wanted: fn(&Action) -> bool) -> &Step {
     answer.steps.iter().find(|step| step.action.as_ref().is_some_and(is_wanted)).unwrap_or_else(|| panic!("{answer:#}"))
 }
 
-/// The "about 90 s" or "about 3 min" of a step, or else of the answer's reason.
+/// The seconds in the first phrase such as "about 90 s" or "about 3 min" in a step, or else in the answer's reason.
 fn predicted_seconds(answer: &Answer, step: &Step) -> u64 {
     let words = Vec::from_iter(step.text.split(' ').chain(answer.reason.split(' ')));
     let seconds = words.windows(3).find_map(|words| match words {

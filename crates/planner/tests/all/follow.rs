@@ -1,5 +1,5 @@
-//! Follows advice as an operator would, on the whole cluster in one run of the engine, with its real quorum and with every
-//! invariant checked. The planner itself only runs one partition at a time.
+//! Follows the planner's advice as an operator would, on the whole cluster in one run of the engine, with its real
+//! quorum and with every invariant checked. The planner itself only runs one partition at a time.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +52,7 @@ impl Operator {
         output.stdout()
     }
 
-    /// The model time.
+    /// The simulated time since the story's start.
     pub fn seconds(&self) -> u64 {
         self.cluster().now.0 / 1_000_000
     }
@@ -169,7 +169,7 @@ impl Operator {
         self.play(SETTLE)
     }
 
-    /// Releases a replica that the story holds back, and lets it catch up.
+    /// Releases a replica that the story keeps from fetching, and lets it catch up.
     fn catch_up(&mut self, broker: i32, name: &str) -> Result<(), String> {
         let (topic, number) = name.rsplit_once('-').unwrap();
         let id = self.cluster().partition_named(topic, number.parse().unwrap()).unwrap();
@@ -181,6 +181,7 @@ impl Operator {
 
     /// Runs the step's commands as they are printed, through the checks of Kafka's tools.
     pub fn run_commands(&mut self, step: &Step) -> Result<(), String> {
+        // The name and content of the file that the last `echo` has written.
         let mut files = Vec::new();
         for line in step.command.iter().flat_map(|command| command.lines()) {
             if let Some((json, name)) = line.strip_prefix("echo '").and_then(|rest| rest.split_once("' > ")) {

@@ -1,4 +1,4 @@
-//! The story commands that an import writes, as a person may write them.
+//! The story commands that `highwater import` writes for a pasted cluster, as a person may write them.
 
 use scenario::story::Story;
 

@@ -19,7 +19,7 @@ fn search(text: &str, request: LossRequest) -> LossReport {
 }
 
 /// The number of faults in the story that the search finds, if any.
-/// That story has to pass `check`, keep to the request, and lose its record.
+/// That story has to pass `highwater check`, keep to the request, and lose its record.
 #[track_caller]
 fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
     let LossOutcome::Lost { story: text, faults, .. } = search(text, request.clone()).outcome else { return None };
@@ -118,6 +118,7 @@ fn a_rule_that_is_switched_off_gives_a_story_that_lists_its_findings() {
 fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
     let level = LossRequest { disk_faults: Some(1), ..request(LossSource::SetUp, 3, &[Isolate, LoseDisk]) };
     assert_eq!(fewest_for(&format!("{THREE_COPIES} min.insync.replicas=1"), level.clone()), Some(3));
+    // The report's lists hold indexes of cases (a partition with a producer). There is only case 0.
     for (min_isr, refusing) in [(2, vec![]), (3, vec![0])] {
         let outcome = search(&format!("{THREE_COPIES} min.insync.replicas={min_isr}"), level.clone()).outcome;
         assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![], refusing_with_one_down: refusing });
@@ -127,7 +128,7 @@ fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
 }
 
 #[test]
-fn slices_give_the_same_report_as_one_call() {
+fn many_short_calls_give_the_same_report_as_one_call() {
     let (set_up, request) =
         ("cluster brokers=2\ntopic orders assignment=1,2", request(LossSource::SetUp, 2, &[PowerLoss]));
     let mut sliced = LossSearch::new(set_up, request.clone()).unwrap();

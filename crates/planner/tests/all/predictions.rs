@@ -20,7 +20,7 @@ fn random_cluster(seed: u64) -> String {
         draws += 1;
         (Digest::of(&(seed, draws)) >> 24) as usize % n
     };
-    // An index past the five ids means that no broker is down.
+    // An index past the five ids, which is drawn 7 times in 12, means that no broker is down.
     let (down, has_elr) = (IDS.get(random_below(12)), random_below(2) == 0);
     let node = |id: &i32| format!("k:9092 (id: {id} rack: r{} isFenced: {})\n", id % 3, Some(id) == down);
     let mut text: String = IDS.iter().map(node).collect();
@@ -97,7 +97,8 @@ fn outages_turn_out_as_predicted() {
     }
 }
 
-/// The lab recorded what kafka-topics printed, then stopped broker 2 and wrote to every partition.
+/// The lab, which runs stories on a real Kafka, recorded what kafka-topics printed, then stopped broker 2 and wrote to
+/// every partition.
 #[test]
 fn on_a_real_cluster_the_same_partitions_refuse_writes() {
     let recording =

@@ -54,9 +54,9 @@ struct Topic {
 
 pub struct RandomCluster {
     pub brokers: Vec<i32>,
-    /// Brokers and controllers.
+    /// The brokers and controllers that are down.
     down: Vec<i32>,
-    /// The first one is active.
+    /// The first voter is the active controller.
     voters: Vec<i32>,
     has_elr: bool,
     topics: Vec<Topic>,
@@ -64,12 +64,12 @@ pub struct RandomCluster {
     plan: Option<Vec<i32>>,
 }
 
-/// The parts that are left out of a paste.
+/// The parts that are left out of a paste (the printed text). `true` leaves a part out.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Omissions {
     headers: bool,
     broker_list: bool,
-    /// `--status` in place of `--replication`.
+    /// The state of each voter: kafka-metadata-quorum is run with `--status` in place of `--replication`.
     voter_states: bool,
     pub quorum: bool,
     isr_column: bool,
@@ -173,6 +173,7 @@ impl RandomCluster {
         for id in self.brokers.iter().filter(|_| !without.broker_list) {
             lines.push(format!("k:9092 (id: {id} rack: r{} isFenced: {})", id % 3, self.down.contains(id)));
         }
+        // A voter that is down is 120 metadata records behind. Below, each record stands for 500 ms.
         let lag = |id: &i32| if self.down.contains(id) { 120 } else { 0 };
         if without.quorum {
         } else if without.voter_states {

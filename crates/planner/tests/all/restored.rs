@@ -1,4 +1,4 @@
-//! An imported story runs, and `describe` then prints what was pasted.
+//! A story that is imported from pasted tool output runs, and its command `describe` then prints what was pasted.
 
 use paste::choices::{CaughtUp, Choices};
 use planner::Planner;

@@ -7,7 +7,8 @@ use planner::answer::{Fault, Outcome, Question};
 use crate::random::Random;
 use crate::{partitions_labelled, planner, run, what_if};
 
-/// A paste of a healthy cluster: ten partitions to a topic, each with three copies on random brokers.
+/// The output of kafka-topics for a healthy cluster: ten partitions to a topic, each with three copies on random
+/// brokers.
 pub fn randomly_placed(partitions: usize, brokers: i32) -> String {
     let (mut random, ids) = (Random::new(1), Vec::from_iter(0..brokers));
     let mut text = String::new();

@@ -1,5 +1,6 @@
-//! Soundness on random clusters whose paste has random omissions: the planner never answers "Yes" where the complete paste
-//! gets a no, and its advice works when it is followed on the complete cluster. `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
+//! Soundness on random clusters whose paste (tool output) has random omissions: the planner never answers "Yes" where
+//! the complete paste gets a no, and its advice works when it is followed on the complete cluster.
+//! `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
 
 use std::collections::BTreeMap;
 
@@ -31,7 +32,8 @@ fn questions(cluster: &RandomCluster, complete: &Planner, random: &mut Random) -
     questions
 }
 
-/// The verdict is limited to the pasted rows, which are those of partition 1, and the complete paste objects only to others.
+/// Whether `answer` is limited to the pasted rows, which are those of partition 1, and `truth`, the answer for the
+/// complete paste, objects only to other partitions.
 fn holds_for_the_pasted_rows(answer: &Answer, truth: &Answer) -> bool {
     let objections = truth.findings.iter().filter(|finding| finding.tone != Tone::Good);
     answer.verdict.ends_with("only.")
@@ -45,7 +47,7 @@ fn is_targeted(target: &Target, broker: &Broker) -> bool {
     }
 }
 
-/// The cluster as it is just before the first step.
+/// A run of the cluster as it is just before the first step of the advice: after the failure, if the question has one.
 fn operator_for(complete: &Planner, question: &Question) -> Operator {
     let mut operator = Operator::new(&setup(complete));
     if let Question::WhatIf { target, fault: fault @ (Fault::Crash | Fault::Gone) } = question {

@@ -45,6 +45,7 @@ impl Cluster {
                     facts.entry(name.clone()).or_default().extend(transaction);
                 }
             }
+            // A Fetch at the leader's log end returns no records, only offsets. `on` has each broker's replica.
             for (name, state) in partitions.iter().filter(|(_, state)| state.leader == broker) {
                 let answer = fetch(port, name, FetchParams::at(state.on[&broker].leo)).await.unwrap_or_default();
                 if answer["error"] == "NONE" {
@@ -74,8 +75,9 @@ struct Group {
     state: String,
     /// The group epoch. Only the consumer protocol reports one.
     epoch: Option<i32>,
-    /// Client id and assigned partitions.
+    /// Each member's client id and assigned partitions.
     members: Vec<(String, Vec<String>)>,
+    /// The committed offset, by partition name.
     offsets: BTreeMap<String, i64>,
 }
 

@@ -16,7 +16,7 @@ use crate::java_host::{JavaClient, JavaHost};
 /// The story goes on if a call blocks for longer than this.
 const CALL_TIMEOUT: Duration = Duration::from_secs(8);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// Facts that accumulate across restarts of a client.
+/// Facts that accumulate across restarts of a client. `earlier_counts` keeps their values from before the restart.
 const COUNTERS: [&str; 4] = ["sent", "acknowledged", "failed", "received"];
 
 impl Cluster {
@@ -51,7 +51,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// Queues a call on the application's thread, and waits a while for it to return.
+    /// Queues a call on the thread that uses this client, and waits at most `CALL_TIMEOUT` for it to return.
     pub(crate) async fn call_client(&mut self, name: &str, call: Value) -> LabResult<()> {
         self.ask_client(name, call).await?;
         let begin = Instant::now();

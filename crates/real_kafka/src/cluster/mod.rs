@@ -1,8 +1,9 @@
-//! A running Kafka cluster: its processes and proxy. It performs acts and waits for conditions; the submodules read its
-//! state and run Kafka's tools and clients.
+//! A running Kafka cluster: its processes and proxy. It performs acts (single actions, such as a request or a crash)
+//! and waits for conditions; the submodules read its state and run Kafka's tools and clients.
 //!
-//! The lab's own requests go to a broker's client listener, which bypasses the proxy. Before it kills a broker, the lab
-//! waits for the next high watermark checkpoint, so that the value the broker restarts with does not depend on timing.
+//! The lab is the program that runs stories on this cluster. Its own requests go to a broker's client listener, which
+//! bypasses the proxy. Before it kills a broker, the lab waits for the next high watermark checkpoint, so that the
+//! value the broker restarts with does not depend on timing.
 
 mod coordinators;
 mod java_clients;
@@ -78,6 +79,7 @@ pub struct KnownQuorum {
     pub leader: i32,
     pub epoch: i32,
     pub voters: Vec<i32>,
+    /// The committed records of the metadata log.
     pub committed: Vec<Record>,
 }
 
@@ -89,9 +91,11 @@ pub struct Cluster {
     pub partitions: Vec<String>,
     /// Produce requests not answered yet, by the act's number.
     open: BTreeMap<u32, JoinHandle<LabResult<Value>>>,
-    /// How many metadata changes, Fetches and proposals earlier snapshots have covered.
+    /// How many metadata changes, Fetches and AlterPartition requests earlier snapshots of the cluster have reported,
+    /// in that order.
     pub(crate) reported: [usize; 3],
-    /// The number of proposals (ISR changes asked for by AlterPartition) at the time of the last `hold`.
+    /// The number of proposals (ISR changes asked for by AlterPartition) at the time of the last `Act::Hold`, which
+    /// makes the proxy keep back messages.
     proposals_before: usize,
     /// The links that are cut. Administrative requests avoid brokers that cannot reach the controllers.
     isolated: Vec<Link>,
@@ -192,7 +196,7 @@ impl Cluster {
         log
     }
 
-    /// The leader in the controller's record, if it is running.
+    /// The partition's leader according to the metadata log, if it is running.
     pub(crate) fn live_leader(&mut self, partition: &str) -> LabResult<Option<i32>> {
         let (topic, number) = partition_of(partition)?;
         let log = self.metadata();
@@ -201,7 +205,7 @@ impl Cluster {
         Ok(leader.filter(|leader| self.processes.state(*leader) == "up"))
     }
 
-    /// A live broker that can reach the controllers.
+    /// A live broker, preferring one that can reach the controllers.
     fn any_broker(&mut self) -> LabResult<i32> {
         let brokers = self.processes.spec.brokers.clone();
         let live = self.processes.live(&brokers);
@@ -218,7 +222,8 @@ impl Cluster {
         found.copied().ok_or_else(|| LabError("no broker is running".into()))
     }
 
-    /// Performs an act, and returns its result as a recording keeps it.
+    /// Performs the act with serial number `n`, and returns its result as a recording (the file of the run) keeps it. A
+    /// Produce request that has no response within `patience_ms` stays open, for a later `Act::Answer`.
     pub async fn act(&mut self, n: u32, act: &Act) -> LabResult<Value> {
         let port = |cluster: &Self, broker: &i32| cluster.processes.client_port(*broker);
         match act {
@@ -308,7 +313,8 @@ impl Cluster {
         Ok(Value::Null)
     }
 
-    /// Reading a quorum or Java clients takes much more processor time than reading partitions.
+    /// The pause between two looks at the cluster. It is longer with a Java host, because reading a quorum or Java
+    /// clients takes much more processor time than reading partitions.
     pub(crate) fn poll_interval(&self) -> Duration {
         Duration::from_millis(if self.java_host.is_some() { 300 } else { 30 })
     }

@@ -1,4 +1,5 @@
-//! Takes a snapshot: reads each partition's record and each replica's state once the cluster has settled.
+//! Takes a snapshot of a real cluster: reads each partition's metadata and each replica's state once the cluster has
+//! settled. *Facts* are the named values of clients, groups and transactions that a story can `expect`.
 //!
 //! Logs and epochs are read from disk, so dead brokers are included. A live replica's high watermark comes from a
 //! consumer Fetch, which followers serve too (KIP-392).
@@ -19,9 +20,11 @@ use crate::requests::{FetchParams, fetch, list_offsets};
 use crate::wire::partition_of;
 use crate::{disk, internal_records};
 
-/// The settling time after a `heal`. It exceeds a node's longest reconnect backoff, 500 ms plus 20 % jitter.
+/// The settling time after a story's `heal`, which reconnects nodes. It exceeds a node's longest reconnect backoff, 500
+/// ms plus 20 % jitter.
 pub const SETTLE_TIME_AFTER_HEAL: Duration = Duration::from_millis(1_000);
-/// The settling time after a `step`, when the held link keeps anything else from changing.
+/// The settling time after a story's `step`, which lets one message through a held link. That link keeps anything else
+/// from changing.
 pub const SETTLE_TIME_AFTER_STEP: Duration = Duration::from_millis(150);
 const MIN_POLL_INTERVAL: Duration = Duration::from_millis(50);
 const WAIT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -33,7 +36,8 @@ const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
 
 impl Cluster {
-    /// Waits until nothing has changed for `quiet`, and returns the state.
+    /// Waits until nothing has changed for `quiet`, and returns the partitions by name, and the facts. While the facts
+    /// show a busy client it waits longer, up to `facts::BUSY_MS`.
     pub async fn settle(&mut self, mut quiet: Duration) -> LabResult<(BTreeMap<String, Partition>, Facts)> {
         if !self.java_clients.is_empty() {
             quiet = quiet.max(Duration::from_millis(facts::SETTLE_TIME_MS.into()));
@@ -58,7 +62,7 @@ impl Cluster {
         Ok(last)
     }
 
-    /// Waits until a subject has these facts; false on time-out.
+    /// Waits until a subject, such as a client or a group, has these facts; false on time-out.
     pub(crate) async fn await_facts(&mut self, subject: &str, wanted: &BTreeMap<String, String>) -> LabResult<bool> {
         let begin = Instant::now();
         while begin.elapsed().as_millis() < facts::WAIT_TIMEOUT_MS.into() {
@@ -126,7 +130,7 @@ impl Cluster {
         replica.log = records
             .iter()
             .map(|record| internal_records::entry(topic, record))
-            .filter(|entry| entry.0 >= start)
+            .filter(|(offset, ..)| *offset >= start)
             .collect();
         Ok(replica)
     }
@@ -156,6 +160,7 @@ impl Cluster {
         let [changes_before, fetches_before, proposals_before] = self.reported;
         self.reported = [log.changes.len(), exchanges.len(), proposals.len()];
         let notable_fetches = notable_fetches(&exchanges);
+        // Kafka renames a log's directory before it deletes it. Those are listed only once a topic has been deleted.
         let any_deleted = log.changes.iter().any(|change| change["rec"] == "RemoveTopicRecord");
         let brokers = self.processes.spec.brokers.iter().filter(|_| any_deleted);
         let renamed_logs =
@@ -194,6 +199,7 @@ async fn high_watermark(port: u16, partition: &str, start: i64) -> Value {
 
 /// The Fetches that brought records, a divergence, an error or a new high watermark, each with its index.
 fn notable_fetches(exchanges: &[Exchange]) -> Vec<(usize, Value)> {
+    // Keyed by follower, leader and partition.
     let mut last_high_watermarks: BTreeMap<(i32, i32, &str), i64> = BTreeMap::new();
     let mut found = Vec::new();
     for (at, exchange) in exchanges.iter().enumerate() {

@@ -39,7 +39,8 @@ impl Cluster {
         MetadataLog::of(&self.quorum.committed)
     }
 
-    /// The running nodes among these that can exchange KRaft messages with a controller, itself included.
+    /// Those of `nodes` that are running and can exchange KRaft messages with `controller`, which counts as reaching
+    /// itself.
     fn reaching(&mut self, controller: i32, nodes: &[i32]) -> Vec<i32> {
         self.processes.live(nodes).into_iter().filter(|node| self.proxy.passes_metadata(*node, controller)).collect()
     }
@@ -130,9 +131,9 @@ impl Cluster {
         let records = self.metadata_records(id);
         // Records with the same offset and epoch are the same record.
         let pairs = records.iter().zip(&self.quorum.committed);
-        let shared =
+        let shared_count =
             pairs.take_while(|(own, other)| own.partition_leader_epoch == other.partition_leader_epoch).count();
-        let (shared, full_log) = (MetadataLog::of(&records[..shared]), MetadataLog::of(&records));
+        let (shared, full_log) = (MetadataLog::of(&records[..shared_count]), MetadataLog::of(&records));
         let kind = |change: &Value| change["rec"].as_str().map(String::from);
         Controller {
             state: self.processes.state(id).into(),
@@ -143,6 +144,7 @@ impl Cluster {
     }
 }
 
+/// A controller's answer to DescribeQuorum, which may hold an error code. `None` if it does not answer in time.
 async fn describe(port: u16) -> Option<Description> {
     let topic = TopicData::default().with_topic_name(topic_name("__cluster_metadata"));
     let topics = vec![topic.with_partitions(vec![PartitionData::default()])];

@@ -1,6 +1,7 @@
-//! Runs Kafka's own tools with the command line that the console shows, and captures their output and exit status.
+//! Runs Kafka's own tools with the command line that the playground's console shows, and captures their output and exit
+//! status.
 //!
-//! Stack frames are dropped from the output, and the lab's folder is written as `/lab`.
+//! Stack frames are dropped from the output, and the cluster's temporary folder is written as `/lab`.
 
 use std::process::Stdio;
 
@@ -47,7 +48,8 @@ impl Cluster {
         Ok(result)
     }
 
-    /// Runs a command line as the console shows it, and returns what a recording keeps of it.
+    /// Runs a command line as the console shows it, and returns what a recording (the file of a run on real Kafka)
+    /// keeps of it.
     pub(crate) async fn run_command(&mut self, command: &str) -> LabResult<Value> {
         let (output, exit) = self.output_of(command).await?;
         let folder = self.processes.folder.display().to_string();
@@ -73,7 +75,7 @@ impl Cluster {
         admin::command(request, &assigned, is_any_reassigning && additional)
     }
 
-    /// Waits for the partitions that a request has created.
+    /// Adds the partitions that a request has created to `self.partitions`, and waits until their replicas exist.
     pub(crate) async fn learn_partitions(&mut self, request: &Request) -> LabResult<()> {
         let Some(topic) = topic_gaining_partitions(request) else {
             return Ok(());
@@ -97,7 +99,7 @@ fn is_stack_frame(line: &str) -> bool {
 }
 
 impl Cluster {
-    /// Runs a command line with the lab's real paths and addresses filled in. Returns standard output and standard error
+    /// Runs a command line with the real paths and addresses filled in. Returns standard output and standard error
     /// together, and the exit status.
     pub(crate) async fn output_of(&mut self, command: &str) -> LabResult<(String, i32)> {
         let mut words = command.split(' ');

@@ -13,7 +13,7 @@ use crate::spec::FEATURES;
 
 impl Cluster {
     /// Formats the controllers with kafka-storage, for stories whose feature levels differ from those
-    /// in the `bootstrap.checkpoint` files that the lab has cached.
+    /// in the `bootstrap.checkpoint` files that `kafka.rs` has cached.
     pub(crate) async fn format_controllers(&mut self) -> LabResult<()> {
         let spec = self.processes.spec.clone();
         let mut command = format!("kafka-storage.sh format -t {CLUSTER_ID}");

@@ -15,8 +15,8 @@ use crate::error::LabResult;
 use crate::wire::partition_of;
 
 impl Driver<'_> {
-    /// Sends a request over the protocol if the lab has an act for it. Otherwise, and whenever the story prints the result,
-    /// Kafka's own tool sends it.
+    /// Sends a request over the protocol if there is an `Act` (an action on the real cluster) for it. Otherwise, and
+    /// whenever the story prints the result, Kafka's own tool sends it.
     pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> LabResult<()> {
         self.tool_timeout_ms = if self.cluster.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
         let is_printed = admin.name.as_ref().is_some_and(|name| self.printed_requests.contains(name));
@@ -29,7 +29,7 @@ impl Driver<'_> {
         if is_printed || !admin.additional || !self.cluster.has_majority() {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {
-            // A named request's answer will be the result of the next act.
+            // For a request with a name (`as=NAME`), note the number of the next act, whose result is its answer.
             self.answers.extend(admin.name.clone().map(|name| (name, self.recorder.number() + 1)));
             for request in self.single_requests(&act) {
                 self.act(request).await?;
@@ -62,6 +62,7 @@ impl Driver<'_> {
         match tool {
             // Its output was recorded when the tool sent the request.
             Tool::Answer(_) => Ok(()),
+            // A `describe` with no option other than the topic.
             Tool::Describe(wanted)
                 if has_controller
                     && *wanted == (DescribeOptions { topic: wanted.topic.clone(), ..DescribeOptions::default() }) =>

@@ -7,7 +7,7 @@ use replication::base::id::BrokerId;
 use super::{Driver, producing};
 use crate::error::LabResult;
 
-/// The lab waits for the retention check only if the story's check interval is at most this.
+/// `await_retention` waits only if the story's check interval is at most this.
 const LONGEST_CHECK_INTERVAL_MS: u32 = 5_000;
 
 impl Driver<'_> {
@@ -18,14 +18,16 @@ impl Driver<'_> {
         Ok(())
     }
 
-    /// A batch that halts its leader is retried on the next leader, and may halt that too. Waits until this has ended.
+    /// Waits until no more brokers halt on a full disk. A batch that halts its leader is retried on the next leader,
+    /// and may halt that too.
     pub(super) async fn await_halts(&mut self) -> LabResult<()> {
         // Only brokers `on_tmpfs` have a limited disk. `is_stale` means that something happened since the last snapshot.
         while self.is_stale && !self.cluster.processes.spec.on_tmpfs.is_empty() {
             if self.clients.have_work(self.cluster) {
                 self.wait(WaitCondition::Rest).await?;
                 producing::collect(self).await?;
-                producing::send(self, true).await?;
+                let retry_failed = true;
+                producing::send(self, retry_failed).await?;
             }
             self.wait(WaitCondition::Rest).await?;
             let down = self.brokers_awaiting_fencing();

@@ -1,4 +1,5 @@
-//! Collects what an `expect` line needs from the cluster, and records the verdict.
+//! Collects what an `expect` line needs from the real cluster, and records the verdict. A *snapshot* is the cluster's
+//! state as read when it was last at rest.
 
 use lab::act::Act;
 use lab::recording::Line;
@@ -11,12 +12,13 @@ use crate::expectation::{Observed, judge, requests_for};
 
 impl Driver<'_> {
     /// Checks an `expect` line against the last snapshot. Takes a new one first if something has changed and the
-    /// cluster can settle.
+    /// cluster can settle. `line` is the parsed line, and its text including any comment.
     pub(super) async fn expect(&mut self, line: (&StoryLine, &str), condition: &Condition) -> LabResult<()> {
         if condition.subject != Subject::Time {
             self.send_batches().await?;
             let unfenced = self.brokers_awaiting_fencing();
-            // If the engine has already fenced these brokers, wait until Kafka has too.
+            // If the engine, which runs the story alongside, has already fenced these brokers, wait until Kafka has
+            // too.
             match unfenced.iter().all(|broker| self.engine.has_fenced(*broker)) && !unfenced.is_empty() {
                 true => self.settle().await?,
                 false => self.snapshot_if_stable().await?,
@@ -31,7 +33,7 @@ impl Driver<'_> {
         }
         // Still stale if no snapshot could be taken, because a dead broker has not been fenced yet.
         let is_stale = self.is_stale;
-        // Some facts need a read-only request of their own.
+        // Some facts (the named values that the line checks) need a read-only request of their own.
         if !is_stale {
             for act in requests_for(condition, self.recorder.lines()) {
                 self.act(act).await?;

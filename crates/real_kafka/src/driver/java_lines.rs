@@ -1,5 +1,6 @@
-//! Runs story lines on Kafka's Java clients and their tools. In a story with groups, transactions or a steady writer,
-//! all clients are Java clients. Each line is recorded as it is written, and the engine is later given the same text.
+//! Runs story lines on Kafka's Java clients and their tools. In a story with groups, transactions or a steady writer
+//! (`produce` with `rate=`), all clients are Java clients. Each line is recorded as it is written, and the engine is
+//! later given the same text.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -31,6 +32,7 @@ impl Driver<'_> {
             Command::Producer { name, config } => self.add_producer(name, config).await?,
             Command::Consumer { name, config } => self.add_consumer(name, config).await?,
             Command::Produce(produce) => {
+                // `new` means that this line is the first to name the client.
                 if produce.from.new {
                     self.add_producer(&produce.from.name, &produce.config).await?;
                 }
@@ -38,6 +40,7 @@ impl Driver<'_> {
                     produce.records.texts().map(|(key, value)| json!([produce.topic, produce.partition, key, value]));
                 let call = json!({"do": "send", "records": Vec::from_iter(records), "size": produce.records.size, "every": produce.every});
                 self.cluster.call_client(&produce.from.name, call).await?;
+                // `every` is a steady writer's interval between records, in µs.
                 let duration = Duration::from_micros(produce.every.unwrap_or(0) * produce.records.count as u64);
                 self.writing_until = self.writing_until.max(Instant::now() + duration);
             }
@@ -102,7 +105,7 @@ impl Driver<'_> {
         }
     }
 
-    /// Starts, stops or crashes a Java client, as `act` would a node.
+    /// Starts, stops or crashes a Java client. Only the kind of `act` matters, not the node that it names.
     pub(super) async fn on_client(&mut self, name: &str, act: &Act) -> LabResult<()> {
         match act {
             Act::Start { .. } => self.cluster.start_client(name).await?,
@@ -164,7 +167,8 @@ impl Driver<'_> {
         self.cluster.call_client(producer, call).await
     }
 
-    /// Begins a transaction with what the consumer has read beyond its group's committed offsets, and adds its positions.
+    /// Begins a transaction, sends to topic `to` what the consumer has read beyond its group's committed offsets, and
+    /// adds the consumer's positions to the transaction.
     async fn copy(&mut self, producer: &str, consumer: &str, to: &str) -> LabResult<()> {
         let (group, status) = (self.group_of(consumer)?, self.cluster.client_status(consumer).await?);
         let (group, (_, facts)) = (self.cluster.group_subject(&group), self.cluster.read_state().await?);

@@ -1,4 +1,4 @@
-//! Waits for Java clients. Unlike the lab's own clients they act by themselves, on their own timers.
+//! Waits for Java clients. Unlike the simple clients in `clients.rs`, they act by themselves, on their own timers.
 
 use std::collections::BTreeMap;
 
@@ -12,12 +12,12 @@ use scenario::language::condition::{Condition, Subject};
 use super::Driver;
 use crate::error::LabResult;
 
-/// Kafka's default `auto.commit.interval.ms`. The lab does not wait for a consumer with a longer interval.
+/// Kafka's default `auto.commit.interval.ms`. A consumer with a longer interval is not waited for.
 const AUTO_COMMIT_MS: u32 = 5_000;
 
 impl Driver<'_> {
-    /// Waits for those facts of a condition that a snapshot records by name. Transient values are not
-    /// waited for, because polling could miss them.
+    /// Waits for those facts (named values) of a condition that clients, coordinators and leaders are asked for.
+    /// Transient values are not waited for, because polling could miss them.
     pub(super) async fn await_facts(&mut self, condition: &Condition) -> LabResult<()> {
         let is_recorded = |name: &str| match condition.subject {
             Subject::Partition(_) => name == "last-stable-offset",

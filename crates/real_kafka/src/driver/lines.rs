@@ -1,4 +1,5 @@
-//! What the lab does for each line of a story. The match is exhaustive, so a new command does not compile without its arm.
+//! What the lab (the runner of stories on a real Kafka) does for each line of a story. The match is exhaustive, so a
+//! new command does not compile without its arm.
 
 use lab::act::Act;
 use lab::recording::{Line, WaitCondition};
@@ -32,6 +33,7 @@ impl Driver<'_> {
             let Some(line) = story.lines.iter().find(|line| line.at.0 == at) else {
                 continue;
             };
+            // The engine runs the same story alongside.
             self.engine.follow(line);
             if is_left_out(line) {
                 continue;
@@ -77,6 +79,8 @@ impl Driver<'_> {
             return Ok(());
         }
         let (command, is_rack) = (&line.command, !line.racks.is_empty());
+        // Consecutive `produce` lines may share a batch, so batches are sent only before a line that does more than
+        // produce or narrate.
         let is_caption = matches!(
             command,
             Command::Say { .. } | Command::Focus(_) | Command::ShowUntil(_) | Command::ShowFor(_) | Command::Lesson(_)

@@ -1,4 +1,5 @@
-//! Resolves the links (connections between two nodes) that a story names, and cuts and heals them.
+//! Resolves the links (connections between two nodes) that a story names, and cuts and heals them. A cut link closes
+//! its connections; a held link makes its messages wait.
 
 use lab::act::{Act, FIRST_CONTROLLER, Link, Purpose};
 use replication::message::Purpose as ModelPurpose;
@@ -40,7 +41,7 @@ impl Driver<'_> {
                 return Err(LabError("clients' connections do not pass through the proxy".into()));
             }
         };
-        // In a story without a quorum, c1 stands for every controller.
+        // In a story that declares no quorum, the only controller, c1, stands for every controller.
         let expand = |id: i32| match id >= FIRST_CONTROLLER && !self.cluster.processes.spec.has_quorum() {
             true => self.cluster.processes.spec.controllers.clone(),
             false => vec![id],
@@ -75,6 +76,8 @@ impl Driver<'_> {
     }
 
     pub(super) async fn heal(&mut self, links: Vec<Link>) -> LabResult<()> {
+        // Whether healing `b` heals `a`. The direction does not matter, and a `b` without a purpose covers every
+        // purpose.
         let is_covered_by = |a: &Link, b: &Link| {
             let ends = [(b.from, b.to), (b.to, b.from)];
             ends.contains(&(a.from, a.to)) && (b.purpose.is_none() || a.purpose == b.purpose)

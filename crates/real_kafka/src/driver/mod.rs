@@ -1,9 +1,10 @@
-//! Drives a real cluster through a story. This file holds the state of the run and records each act and wait; `lines` maps the
-//! story's lines to the other modules.
+//! Drives a real cluster through a story. This file holds the state of the run and records each act (a single action,
+//! such as a request or a crash) and wait; `lines` maps the story's lines to the other modules.
 //!
-//! Model time and real time are unrelated, so the lab keeps a story's order and not its times. `settle`, `run` and `run until`
-//! let the cluster come to rest and take a snapshot. A `run` shorter than a broker session does not wait for a dead broker to be
-//! fenced, and no snapshot is taken while such a session is still running.
+//! Model time and real time are unrelated, so the lab, which runs stories on a real Kafka, keeps a story's order and
+//! not its times. `settle`, `run` and `run until` let the cluster come to rest and take a snapshot of its state. A
+//! `run` shorter than a broker session does not wait for a dead broker to be fenced, and no snapshot is taken while
+//! such a session is still running.
 
 mod admin;
 mod capacity;
@@ -49,7 +50,7 @@ pub struct Driver<'a> {
     clients: Clients,
     has_java_clients: bool,
     has_throttles: bool,
-    /// When the story's steady writers will have sent their last record.
+    /// When the story's steady writers (`produce` with `rate=`) will have sent their last record.
     writing_until: Instant,
     /// The last snapshot was taken while logs were growing, so it becomes outdated even without an act.
     were_logs_growing: bool,
@@ -59,12 +60,12 @@ pub struct Driver<'a> {
     engine: Engine,
     /// The act number of each named request (`as=NAME`).
     answers: BTreeMap<String, u32>,
-    /// The links that are currently held or cut.
+    /// The links between nodes that are currently held (their messages wait) or cut.
     held: Vec<Link>,
     cut: Vec<Link>,
     /// The cluster may have changed since the last snapshot.
     is_stale: bool,
-    /// The last act was a step on a held link.
+    /// The last act was a `step`, which lets one message through a held link.
     just_stepped: bool,
     /// Links were healed since the last snapshot.
     has_healed: bool,
@@ -74,7 +75,7 @@ pub struct Driver<'a> {
     may_elect: bool,
     /// How long the last tool waited for a controller before it timed out.
     tool_timeout_ms: u32,
-    /// Controllers by role and alias.
+    /// The node id of a controller by its role, such as `active`, or by an alias that the story has given it.
     roles: BTreeMap<String, i32>,
     /// The number of the story line that is running, from 1.
     line: u32,

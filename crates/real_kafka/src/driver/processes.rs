@@ -14,7 +14,8 @@ use crate::wire::partition_of;
 const CRASH_INTERVAL_MS: u32 = 1_000;
 
 impl Driver<'_> {
-    /// The node id for a name in a story. In a story without a quorum, c1 is whichever controller is active.
+    /// The node id for a name in a story. In a story that declares no quorum, `on_nodes` may replace c1 with another
+    /// controller.
     pub(super) fn node(&self, name: &NodeName) -> LabResult<i32> {
         match name {
             NodeName::Broker(id) => Ok(*id),
@@ -26,7 +27,8 @@ impl Driver<'_> {
         }
     }
 
-    /// Applies an act to each process. If the names come from a rack, those already in the wanted state are skipped.
+    /// Applies the action that `act_for` gives to each named process. If the names come from a rack, those already in
+    /// the wanted state are skipped.
     pub(super) async fn on_nodes(
         &mut self,
         names: &[NodeName],
@@ -42,8 +44,8 @@ impl Driver<'_> {
             let mut node = self.node(name)?;
             let spec = &self.cluster.processes.spec;
             let has_broker = spec.process(node) < FIRST_CONTROLLER;
-            // The story knows only c1, but the lab runs several controllers. Crash or stop the active one; apply any other
-            // act to one that is not up.
+            // The story knows only c1, but the real cluster has several controllers. Crash or stop the active one;
+            // apply any other act to one that is not up.
             if !has_broker && spec.controllers.len() > 1 && !spec.has_quorum() {
                 node = match act_for(node) {
                     Act::Crash { .. } | Act::Stop { .. } => self.cluster.await_quorum().await?.unwrap_or(node),

@@ -72,7 +72,8 @@ fn leader_for(driver: &mut Driver<'_>, name: &str, partition: &str) -> LabResult
     Ok(leader)
 }
 
-/// Sends one batch. Returns true if it was acknowledged or has failed for good.
+/// Sends the batch at index `at` in the queue of producer `name`. Returns true if it was acknowledged or has failed for
+/// good.
 async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -> LabResult<bool> {
     let needs_id = {
         let producer = &driver.clients.producers[name];
@@ -101,7 +102,8 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
     Ok(handle_answer(driver, name, at, n, &result))
 }
 
-/// Applies the result of act `n` to the batch at index `at`. Returns true if the batch has left the queue.
+/// Applies the result of the Produce request with serial number `n` to the batch at index `at`. Returns true if the
+/// batch has left the queue.
 fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
     // `open` means that the response has not arrived yet.
@@ -144,7 +146,7 @@ pub async fn collect(driver: &mut Driver<'_>) -> LabResult<()> {
             let at = producer.batches.iter().position(|batch| batch.pending_act == Some(of))?;
             Some((name.clone(), at))
         });
-        // A raw request's answer is taken when the story asks for it.
+        // A Produce from a story's `request` line has no owner. Its answer is taken when the story asks for it.
         if let Some((name, at)) = owner {
             let result = driver.act(Act::Answer { of }).await?;
             handle_answer(driver, &name, at, of, &result);

@@ -42,7 +42,8 @@ impl Driver<'_> {
         Ok(())
     }
 
-    /// The controllers that a broker's requests may have to reach.
+    /// The active controller if one is known, or else all controllers: those that a broker's requests may have to
+    /// reach.
     pub(super) fn deciding_controllers(&self) -> Vec<i32> {
         self.roles.get("active").map_or_else(|| self.cluster.processes.spec.controllers.clone(), |active| vec![*active])
     }

@@ -1,4 +1,5 @@
-//! Turns a story's raw requests (single Kafka requests, sent to a named broker without a client's logic) into acts.
+//! Turns a story's raw requests (single Kafka requests, sent to a named broker without a client's logic) into acts, the
+//! actions that are performed on the real cluster and recorded.
 
 use lab::act::{Act, Numbered};
 use replication::message::list_offsets::OffsetSpec;
@@ -9,7 +10,7 @@ use super::{Driver, WAIT_TIMEOUT_MS};
 use crate::clients::acks_number;
 use crate::error::{LabError, LabResult};
 
-/// The lab caps a raw request's time-out at this value, to keep stories short.
+/// A raw request's time-out is capped at this value, to keep stories short.
 const LONGEST_TIMEOUT_MS: i64 = 3_000;
 /// Kafka's default request time-out. A longer time-out is deliberate, so it is not capped.
 const DEFAULT_TIMEOUT_MS: i64 = 30_000;
@@ -58,7 +59,7 @@ impl Driver<'_> {
             }
             RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send WriteTxnMarkers".into())),
         };
-        // The answer will be the result of the next act.
+        // Note under the request's name the number of the next act, whose result is the answer.
         self.answers.insert(name.into(), self.recorder.number() + 1);
         self.act(act).await.map(drop)
     }

@@ -113,6 +113,7 @@ impl Driver<'_> {
     /// Waits until steady writers have sent everything and throttled moves have ended.
     pub(super) async fn await_writers_and_moves(&mut self) -> LabResult<()> {
         if let Some(left) = self.writing_until.checked_duration_since(Instant::now()) {
+            // The added millisecond rounds up.
             self.wait(WaitCondition::Time { for_ms: left.as_millis() as u32 + 1 }).await?;
         }
         for partition in self.moves_in_progress() {

@@ -1,5 +1,5 @@
 //! Runs `run`, `run until` and `settle`: waits for a condition, or for sessions and lag times to end, and then takes a
-//! snapshot.
+//! snapshot of the real cluster's state. A link between nodes is *held* if the proxy makes its messages wait.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -26,7 +26,7 @@ impl Driver<'_> {
         if self.has_java_clients || self.retention_check_ms().is_some() || self.are_logs_growing() {
             self.wait(WaitCondition::Time { for_ms }).await?;
         } else if self.cluster.processes.spec.has_quorum() && !self.cluster.has_majority() {
-            // A story's request returns at once, but the lab has already waited for its tool to time out.
+            // In the engine a request line takes no time. Here its tool has run until it timed out, so deduct that.
             let for_ms = for_ms.saturating_sub(std::mem::take(&mut self.tool_timeout_ms));
             self.wait(WaitCondition::Time { for_ms }).await?;
         } else if for_ms >= SESSION_MS {
@@ -55,7 +55,8 @@ impl Driver<'_> {
                     self.act(Act::Answer { of }).await?;
                 }
             }
-            // A replica's view follows the controller's record, so wait for that.
+            // A replica's view follows the controller's record, so wait for that. "Record" here means the partition's
+            // metadata.
             Subject::Replica { broker, partition } => {
                 let mut facts: BTreeMap<String, Value> = condition
                     .facts
@@ -214,7 +215,8 @@ impl Driver<'_> {
         if self.clients.have_work(self.cluster) {
             self.wait(WaitCondition::Rest).await?;
             producing::collect(self).await?;
-            producing::send(self, true).await?;
+            let retry_failed = true;
+            producing::send(self, retry_failed).await?;
         }
         if self.clients.any_assigned() {
             self.wait(WaitCondition::Rest).await?;
@@ -233,7 +235,8 @@ impl Driver<'_> {
     }
 }
 
-/// Converts a story's fact to a field of the recorded `Partition`; `None` if the controller does not record it.
+/// Converts a story's fact (a named value, such as `isr=1,2`) to a field of the recorded `Partition`; `None` if the
+/// controller does not record it.
 fn recorded_field(name: &str, wanted: &ExpectedValue) -> Option<(String, Value)> {
     let value = match wanted {
         ExpectedValue::Numbers(from, to) if from == to => json!(from),

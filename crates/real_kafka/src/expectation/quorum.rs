@@ -1,4 +1,5 @@
-//! The values that an `expect` line can check of the real quorum and its controllers, from the last snapshot.
+//! The values that an `expect` line can check of the real quorum and its controllers, from the cluster's state as it
+//! was last read.
 
 use lab::quorum::Quorum;
 use scenario::language::condition::FactValue;

@@ -1,7 +1,7 @@
 //! One proxied connection: a reader and a forwarding task for each direction.
 //!
-//! The reader is separate so that it notices a closed socket while a message from it is still held. That message is
-//! then dropped, as it would be in a socket buffer.
+//! The reader is separate so that it notices a closed socket while a message from it is still held (kept back, because
+//! the story says so). That message is then dropped, as it would be in a socket buffer.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -29,7 +29,7 @@ struct Pending {
     session: Session,
 }
 
-/// Proxies an accepted connection to `to` until either side closes.
+/// Proxies an accepted connection to node `to`, which listens on `port`, until either side closes.
 pub async fn forward(state: Arc<State>, client: TcpStream, to: i32, port: u16) {
     let Ok(server) = TcpStream::connect(("127.0.0.1", port)).await else {
         return;
@@ -57,6 +57,7 @@ pub async fn forward(state: Arc<State>, client: TcpStream, to: i32, port: u16) {
 
 struct Connection {
     state: Arc<State>,
+    /// Its serial number among all connections, by which a reset tells old connections from new ones.
     number: u64,
     pending: Arc<Mutex<Pending>>,
     /// The route of the last request, which says what this connection is for.
@@ -78,7 +79,8 @@ impl Connection {
                 {
                     return;
                 }
-                let route = Inner::route(from, to, purpose, true);
+                let is_request = true;
+                let route = Inner::route(from, to, purpose, is_request);
                 self.last_route.send_replace(Some(route));
                 self.track_request(&header, route);
                 if !self.await_permission(route, &frames).await {
@@ -194,7 +196,7 @@ impl Connection {
     }
 }
 
-/// Unregisters a held message when its connection ends.
+/// Takes a held message off the count of waiting ones if its task is dropped during the wait. `disarm` prevents that.
 struct HeldMessageGuard<'a> {
     state: &'a State,
     route: Route,

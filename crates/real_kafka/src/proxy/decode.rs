@@ -1,8 +1,8 @@
 //! Decodes the Fetch and AlterPartition traffic that passes through the proxy.
 //!
 //! Followers use incremental fetch sessions: a request lists only the partitions that changed, and a response only
-//! those with new data. So `Session` remembers the last request for each partition. Session epoch 0 or -1 starts a new
-//! session.
+//! those with new data. So `Session` remembers the last request for each partition. A request with session epoch 0 or
+//! -1 lists all its partitions anew.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,7 @@ pub type TopicNames = BTreeMap<u128, String>;
 pub struct Exchange {
     pub from: i32,
     pub to: i32,
-    /// The request and the response. The response is null if it omitted the partition.
+    /// The request and the response, by partition name. The response is null if it omitted the partition.
     pub partitions: BTreeMap<String, (Value, Value)>,
 }
 
@@ -107,7 +107,8 @@ impl Session {
             }
         }
         let partitions = self.requested.iter().filter_map(|(id, requested)| {
-            let name = format!("{}-{}", names.get(&id.0)?, id.1);
+            let (topic_id, number) = id;
+            let name = format!("{}-{number}", names.get(topic_id)?);
             Some((name, (requested.clone(), answers.get(id).cloned().unwrap_or(Value::Null))))
         });
         Some(Exchange { from, to, partitions: partitions.collect() })

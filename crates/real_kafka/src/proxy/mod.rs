@@ -2,9 +2,9 @@
 //! it.
 //!
 //! It can hold the messages on a link and release them one at a time, cut a link, or drop one message. Nodes advertise
-//! the proxy's port, and the client id of a request identifies its sender. Clients and the lab itself connect to
-//! brokers directly. `rules` decides what passes, `connection` forwards bytes, and `decode` reads Fetch and
-//! AlterPartition.
+//! the proxy's port, and the client id of a request identifies its sender. Clients and the lab itself (the program that
+//! runs the story) connect to brokers directly. `rules` decides what passes, `connection` forwards bytes, and `decode`
+//! reads Fetch and AlterPartition.
 
 mod connection;
 pub mod decode;
@@ -54,6 +54,7 @@ pub struct Inner {
     names: TopicNames,
     /// Fetches with their answers, in order of the answers.
     exchanges: Vec<Exchange>,
+    /// The ISR changes that leaders have asked for with AlterPartition, in order.
     proposals: Vec<Proposal>,
     /// How many connections were opened so far. Each gets the next number.
     connections: u64,
@@ -120,7 +121,8 @@ impl Proxy {
 
     /// Whether KRaft requests and their responses pass between two nodes.
     pub fn passes_metadata(&self, from: i32, to: i32) -> bool {
-        let route = Inner::route(self.state.spec.raft_node(from), to, Purpose::Metadata, true);
+        let is_request = true;
+        let route = Inner::route(self.state.spec.raft_node(from), to, Purpose::Metadata, is_request);
         let rules = &self.state.lock().rules;
         // `u64::MAX` stands for a connection that is newer than every reset.
         !(rules.is_broken(route, u64::MAX) || rules.is_held(route) || rules.is_held(route.back()))
@@ -170,7 +172,8 @@ impl Proxy {
     }
 
     /// Lets one held message through. For a request, waits until it is answered and the next request is queued, which
-    /// shows that the sender has processed the response.
+    /// shows that the sender has processed the response. Returns the Fetch and its response as JSON, or null if the
+    /// message was a response.
     pub async fn step(&self, link: Link) -> LabResult<Value> {
         if !self.held(link, STEP_TIMEOUT).await {
             return Err(LabError(format!("step {link}: no message arrived on this link")));

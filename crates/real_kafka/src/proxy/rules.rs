@@ -42,7 +42,7 @@ pub struct LinkRules {
     lose: Vec<Link>,
     /// Each reset link, with the number of connections opened before the reset. Only those are closed.
     resets: Vec<(Link, u64)>,
-    /// How many held messages may pass, for `step`.
+    /// How many held messages may pass on each route. A story's `step` grants one.
     permits: BTreeMap<Route, u32>,
     /// How many messages are being held.
     waiting: BTreeMap<Route, u32>,
@@ -53,7 +53,8 @@ impl LinkRules {
         self.held.extend(links);
     }
 
-    /// Releases links, even if a broader rule held them.
+    /// Releases links. One direction of a two-way hold can be released alone, but not one purpose of a hold on all
+    /// purposes.
     pub fn release(&mut self, links: &[Link]) {
         let released = links.to_vec();
         self.held = subtract(&self.held, &released);
@@ -122,7 +123,7 @@ impl LinkRules {
         }
     }
 
-    /// A direction of this link with a held message; requests first.
+    /// A route on this link that has a held message, preferring a request's.
     pub fn waiting_on(&self, link: Link) -> Option<Route> {
         let mut routes = self.waiting.iter().filter(|(route, count)| **count > 0 && route.is_on(&link));
         let first = routes.clone().find(|(route, _)| route.is_request);

@@ -29,7 +29,7 @@ case "$*" in
 esac
 "#;
 
-/// A fake Maven: writes all jars, or only one if told to fail.
+/// A fake Maven: writes all jars, or only one if `FAKE_DOWNLOAD` tells it to fail.
 const MAVEN: &str = r#"#!/bin/sh
 echo run >> "$FAKE_NODES/../maven"
 for word in "$@"; do case "$word" in -DoutputDirectory=*) libs=${word#-DoutputDirectory=} ;; esac; done
@@ -102,7 +102,7 @@ impl Sandbox {
         fs::remove_dir_all(self.cache()).expect("the cache to empty");
     }
 
-    /// Runs the ignored test `child_process` in a new process.
+    /// Runs the ignored test `child_process` in a new process. `action` selects what it does (see `main.rs`).
     pub fn spawn(&self, action: &str, environment: &[(&str, &str)]) -> LabProcess {
         let child = Command::new(std::env::current_exe().expect("this test"))
             .args(["--exact", "child_process", "--ignored", "--nocapture", "--test-threads=1"])
@@ -126,7 +126,7 @@ impl Sandbox {
         self.spawn(action, environment).end()
     }
 
-    /// Every node that was ever started.
+    /// The pid of every fake node that was ever started.
     pub fn nodes(&self) -> Vec<Pid> {
         let entries = fs::read_dir(self.folder.join("nodes")).expect("the folder of nodes");
         let names = entries.filter_map(|entry| entry.ok()?.file_name().to_str()?.parse().ok());

@@ -66,7 +66,8 @@ fn a_download_that_broke_is_not_used() {
     let output = sandbox.run("find", &[("FAKE_DOWNLOAD", "empty")]);
     assert!(output.contains("Maven could not get Kafka"), "{output}");
     assert!(!sandbox.cache().join("libs").exists());
-    // Building the class archives needs real Kafka; getting that far shows that the jars were found.
+    // After the download, the lab starts nodes to archive their classes. The fake node dies with this text, and getting
+    // that far shows that the jars were found.
     let output = sandbox.run("find", &[("FAKE_DEATH", "no Kafka here")]);
     assert!(output.contains("no Kafka here"), "{output}");
     assert!(sandbox.cache().join("libs.complete").exists());

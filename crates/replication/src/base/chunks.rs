@@ -1,9 +1,8 @@
 //! A growing list whose copies share everything but the chunk that was written last.
 //!
-//! The simulation clones the cluster whenever it saves a state or jumps to one, including lists that grow with the run.
-//! Cloning this list copies
-//! two pointers. The first write after a clone copies one chunk, and also the list of chunks unless that chunk is the
-//! last.
+//! Whenever the simulation saves a state or jumps to one, it clones the cluster, including its lists that grow with the
+//! run. Cloning this list copies two pointers. The first write after a clone copies one chunk, and also the list of
+//! chunks unless that chunk is the last.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

@@ -43,6 +43,7 @@ impl CoordinatorType {
         }
     }
 
+    /// The number of the partition that `key`, a group id or a transactional id, hashes to.
     pub fn partition_for(self, key: &str, config: &BrokerConfig) -> i32 {
         // Like Kafka's Utils.abs, this maps `i32::MIN` to 0.
         java_hash(key).checked_abs().unwrap_or(0) % self.partition_count(config)

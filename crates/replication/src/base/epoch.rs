@@ -15,7 +15,7 @@ impl LeaderEpoch {
     }
 }
 
-/// Rises by 1 with every change of the partition's record, ISR changes included.
+/// Rises by 1 with every change of the partition's metadata, ISR changes included.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct PartitionEpoch(pub i32);
 

@@ -136,7 +136,8 @@ impl ErrorCode {
         format!("org.apache.kafka.common.errors.{short}Exception")
     }
 
-    /// The exception's default message; empty for codes that no tool here prints. Source: Errors.
+    /// The exception's default message; empty for codes that none of the modelled command-line tools prints.
+    /// Source: Errors.
     pub fn message(self) -> &'static str {
         match self {
             ErrorCode::UnknownServerError => "The server experienced an unexpected error when processing the request.",

@@ -1,4 +1,4 @@
-//! Types shared by the members, the coordinator and the observers of a consumer group.
+//! Types shared by the members and the coordinator of a consumer group, and by the code that displays or checks it.
 
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ pub struct MemberId {
 pub struct CommittedOffset {
     /// Next offset to read.
     pub offset: Offset,
-    /// Leader epoch of the record before, if it was known.
+    /// Leader epoch of the record before `offset`, if it was known.
     pub leader_epoch: Option<LeaderEpoch>,
     /// Sent only by members with `group.protocol=consumer`. The coordinator fills it in for every commit outside a
     /// transaction.

@@ -18,6 +18,7 @@ pub enum GroupEvent {
         cause: RebalanceCause,
         member: Option<ClientId>,
     },
+    /// `epoch` is the group epoch or, in a classic group, the generation.
     StateChanged {
         state: GroupState,
         epoch: i32,
@@ -47,7 +48,7 @@ pub enum GroupEvent {
     PollFailed(Arc<str>),
 }
 
-/// The position of a commit in `__consumer_offsets`.
+/// Where an offset commit was written in `__consumer_offsets`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct WrittenCommit {
     /// The partition of `__consumer_offsets` that holds the commit.

@@ -1,12 +1,13 @@
 //! Remembers where a key was last found in a `Map`, so that the next lookup can skip the binary search.
 //!
-//! One step looks the same partition up in a dozen maps. A hash index in each would be copied into every saved state,
-//! so all maps of a thread share this one table. A map checks a hint before it uses it: a wrong one costs time and
-//! changes no result.
+//! One step of the simulation looks the same partition up in a dozen maps. A hash index in each would be copied into
+//! every saved state, so all maps of a thread share this one table. A map checks a hint before it uses it: a wrong one
+//! costs time and changes no result.
 
 use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 
+/// The table has 2 to the power of this many slots. Each holds one index into a map.
 const SLOT_BITS: u32 = 13;
 
 thread_local! {
@@ -41,7 +42,8 @@ pub(super) fn set(slot: usize, index: usize) {
     HINTS.with(|hints| hints[slot].set(index as u16));
 }
 
-/// Fibonacci hashing, which spreads consecutive numbers evenly.
+/// Fibonacci hashing, which spreads consecutive numbers evenly. The multiplier is 2^32 divided by the golden ratio, and
+/// the top bits of the product select the slot.
 struct SlotHasher(u32);
 
 impl Hasher for SlotHasher {

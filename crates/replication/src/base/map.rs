@@ -1,9 +1,9 @@
 //! The `BTreeMap` API over a sorted `Vec`.
 //!
-//! The state has many map types, and nearly all maps are small: brokers, partitions, timers, open requests. A `Vec` is
-//! cloned with one allocation, and compiles to a tenth of a tree's code for each type. Lookup is a binary search,
-//! unless `lookup_hints` remembers the index. Inserting or removing shifts the tail, so use a `BTreeMap` for thousands
-//! of entries that change in the middle.
+//! The simulated cluster's state has many map types, and nearly all maps are small: brokers, partitions, timers, open
+//! requests. A `Vec` is cloned with one allocation, and compiles to a tenth of a tree's code for each type. Lookup is a
+//! binary search, unless `lookup_hints` remembers the index. Inserting or removing shifts the tail, so use a `BTreeMap`
+//! for thousands of entries that change in the middle.
 //!
 //! Differs: Kafka uses hash maps in most of these places; the order by key is what makes a run repeatable.
 
@@ -214,7 +214,7 @@ impl<K: Borrow<Q> + Ord + Hash, V, Q: Ord + Hash + ?Sized> Index<&Q> for Map<K, 
 impl<K: Ord + Hash, V> Extend<(K, V)> for Map<K, V> {
     fn extend<I: IntoIterator<Item = (K, V)>>(&mut self, entries: I) {
         for (key, value) in entries {
-            // Most maps are collected from sorted input.
+            // Most maps are collected from sorted input, which can be appended without a search.
             match self.entries.last() {
                 Some((last, _)) if *last >= key => drop(self.insert(key, value)),
                 _ => self.entries.push((key, value)),
@@ -326,6 +326,7 @@ mod tests {
     /// Compares with a `BTreeMap` over a fixed pseudo-random sequence of operations.
     #[test]
     fn matches_the_standard_collection() {
+        // A linear congruential generator with Knuth's MMIX constants.
         let mut state = 1_u64;
         let mut random_below = |below: u64| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

@@ -1,6 +1,7 @@
-//! Types that all other modules share: ids, offsets, epochs, time, configuration, error codes, rules and reasons.
+//! Types that all other modules share: ids, offsets, epochs, time, configuration, error codes, the safety rules that a
+//! story can switch off (`rule`), and the reasons for decisions (`why`).
 //!
-//! There are no handlers here.
+//! Nothing here handles a message or a timer.
 
 pub mod chunks;
 pub mod config;

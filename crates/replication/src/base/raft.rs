@@ -1,5 +1,5 @@
-//! Types that the metadata quorum shares with its messages, its log and its observers. The protocol is in
-//! `quorum::raft`.
+//! Types that the metadata quorum shares with its messages, its log and the code that displays or checks it. The
+//! protocol is in `quorum::raft`.
 
 use super::epoch::LeaderEpoch;
 use super::id::{BrokerId, ControllerId, DirectoryId, NodeId, TopicId, TopicPartition};
@@ -49,7 +49,7 @@ pub enum RaftTimer {
     Peer(ControllerId),
     /// The pause after a Fetch that found no leader ends.
     FindLeader,
-    /// The leader has held this node's Fetch for its maximum wait.
+    /// The leader has held the named node's Fetch for its maximum wait.
     ParkedFetch(NodeId),
     /// A request to add or remove a voter times out.
     VoterChange,

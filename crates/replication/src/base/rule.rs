@@ -1,4 +1,5 @@
-//! Kafka's safety rules that a story can switch off. With all of them on, the engine is Kafka 4.3.
+//! Kafka's safety rules that a story can switch off, to show what they prevent. With all of them on, the engine is
+//! Kafka 4.3.
 //!
 //! Each rule is checked in one place, by `Rules::on`, and has a test that shows what breaks without it. The page shows
 //! the descriptions given here.

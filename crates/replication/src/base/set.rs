@@ -138,6 +138,7 @@ mod tests {
     /// Compares with a `BTreeSet` over a fixed pseudo-random sequence of operations.
     #[test]
     fn matches_the_standard_collection() {
+        // A linear congruential generator with Knuth's MMIX constants.
         let mut state = 1_u64;
         let mut random_below = |below: u64| {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

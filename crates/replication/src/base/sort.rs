@@ -30,6 +30,7 @@ fn sorted_indexes(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> 
 #[inline(never)]
 fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     for start in 0..order.len() {
+        // An index that has its item is marked by `order[index] == index`, so a finished cycle is not walked again.
         let mut index = start;
         while order[index] != start {
             let source = std::mem::replace(&mut order[index], index);
@@ -50,8 +51,8 @@ mod tests {
         for number in 0..5_u32.pow(5) {
             let mut ours = Vec::from_iter((0..5).map(|index| (number / 5_u32.pow(index) % 5, index)));
             let mut standard = ours.clone();
-            standard.sort_by_key(|item| item.0);
-            sort_by_key(&mut ours, |item| item.0);
+            standard.sort_by_key(|(key, _)| *key);
+            sort_by_key(&mut ours, |(key, _)| *key);
             assert_eq!(ours, standard);
             ours.reverse();
             sort(&mut ours);

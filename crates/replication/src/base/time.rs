@@ -1,4 +1,4 @@
-//! Model time, in whole microseconds since the run began. Only the simulation advances it.
+//! Model time (the simulated clock), in whole microseconds since the run began. Only the simulation advances it.
 
 use std::ops::{Add, Sub};
 
@@ -10,7 +10,8 @@ pub struct SimTime(pub u64);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Micros(pub u64);
 
-/// A length of time as Kafka's configuration gives it, in ms. 0 or more; "for ever" is `Millis::FOREVER`.
+/// A length of time as Kafka's configuration gives it, in ms. "For ever" is `Millis::FOREVER`. Only `retention.ms` may
+/// be set to -1; `micros` treats a negative length as 0.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Millis(pub i64);
 

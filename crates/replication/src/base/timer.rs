@@ -1,4 +1,5 @@
-//! Names of the timers a process can have running. A process has at most one of each name.
+//! Names of the timers a process can have running. A process has at most one of each name. A setting in a comment gives
+//! the timer's length, and a *parked* request is one that waits in a broker for its answer.
 
 use crate::base::id::{BrokerId, CorrelationId, TopicPartition};
 use crate::base::raft::RaftTimer;
@@ -78,7 +79,7 @@ pub enum Timer {
     DirectoryAssignment,
     /// A client has had no metadata for `metadata.recovery.rebootstrap.trigger.ms`.
     Rebootstrap,
-    /// An admin client sends the call with this tag again, or gives it up.
+    /// An admin client sends the call with this tag (its identifying number) again, or gives it up.
     AdminRetry(u32),
     /// Removes logs that were renamed for deletion. Source: LogManager.deleteLogs.
     LogDeletion,
@@ -100,6 +101,6 @@ pub enum Timer {
     LogRecovery,
 }
 
-/// The key of a parked request in the broker's purgatory.
+/// The key of a parked request in the broker's purgatory, or the id of a coordinator's pending write.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CorrelationKey(pub u64);

@@ -1,4 +1,4 @@
-//! Transaction types that brokers, producers and observers share.
+//! Transaction types that brokers and producers share with observers: the code that displays or checks a run.
 //!
 //! Source: TransactionState, TransactionManager; KIP-98, KIP-890.
 

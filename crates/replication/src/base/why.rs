@@ -1,7 +1,8 @@
 //! Named reasons: why something happened, was refused, or has to wait.
 //!
 //! A decision that a user may ask about is a pure function that returns a `Why`. The handler calls it to act, and the
-//! *Why* panel calls it later on the same state. A `Why` holds only facts; `crates/explain` turns them into sentences.
+//! page's *Why* panel calls it later on the same state. A `Why` holds only facts; `crates/explain` turns them into
+//! sentences.
 
 use std::sync::Arc;
 
@@ -15,7 +16,7 @@ use super::raft::RaftEvent;
 use super::time::SimTime;
 use crate::base::txn::TxnEvent;
 
-/// Each variant names the Kafka method that makes the decision.
+/// A variant's source is the Kafka method that makes the decision. `until` is when a wait times out.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Why {
     /// The high watermark waits for a replica that it counts. Source: Partition.maybeIncrementLeaderHW.

@@ -1,4 +1,4 @@
-//! Which replicas an input can change.
+//! Which of a broker's replicas an input (a message, a timer and so on) can change.
 //!
 //! Kafka has no counterpart. The simulation compares only these replicas before and after a step, so that the cost of a
 //! step does not grow with the number of partitions. Frequent messages are listed individually; any other input is
@@ -46,6 +46,7 @@ impl Broker {
         };
         if !is_list_complete {
             affected.extend(disk.logs.keys());
+            // Until the broker has first applied its metadata, its assigned replicas may have no log yet.
             if !self.metadata.published {
                 let assigned =
                     self.metadata.image.partitions.iter().filter(|(_, entry)| entry.replicas.contains(&self.id));
@@ -66,7 +67,7 @@ impl Broker {
     fn affected_by_message(&self, disk: &Disk, body: &Body, affected: &mut Vec<TopicPartition>) -> bool {
         match body {
             Body::Request(Request::Produce(produce)) => affected.extend(produce.batches.iter().map(|(id, _)| *id)),
-            // Only a follower's Fetch has an effect.
+            // Only a follower's Fetch can change a replica.
             Body::Request(Request::Fetch(fetch)) if !matches!(fetch.reader, Reader::Replica { .. }) => {}
             Body::Request(Request::Fetch(fetch)) => {
                 affected.extend(fetch.partitions.iter().map(|p| p.partition));
@@ -83,7 +84,7 @@ impl Broker {
             Body::Response(Response::RaftFetch(fetched)) => {
                 return self.affected_by_records(&self.unapplied_records(disk, fetched), affected);
             }
-            // In other states the answer may open or close the logs.
+            // Unless the broker is running, the answer may open or close the logs.
             Body::Response(Response::BrokerHeartbeat(_)) => return self.lifecycle.state == BrokerState::Running,
             Body::Request(
                 Request::JoinGroup(_)
@@ -107,7 +108,7 @@ impl Broker {
 
     /// Like `affected_by_message`, for metadata records.
     fn affected_by_records(&self, records: &[Arc<MetadataRecord>], affected: &mut Vec<TopicPartition>) -> bool {
-        // With a quorum, the first records open the logs.
+        // With a quorum of controllers, the first records make the broker open all its logs.
         let opens_logs = self.quorum.is_some() && !self.metadata.published;
         // `&` does not short-circuit: every record must add its partitions.
         records
@@ -122,7 +123,8 @@ impl Broker {
                 true
             }
             MetadataRecord::Topic { .. } | MetadataRecord::NoOp => true,
-            // The settings of a new topic come with the records of its partitions.
+            // The settings of a new topic come with the records of its partitions, which add them. Those of an existing
+            // topic may change replicas that are not listed.
             MetadataRecord::Config { resource: ConfigResource::Topic(name), .. } => {
                 !self.metadata.image.topic_ids.contains_key(name)
             }

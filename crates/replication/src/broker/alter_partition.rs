@@ -1,4 +1,4 @@
-//! Sends ISR proposals to the controller.
+//! Sends ISR proposals (the changes that a leader asks for with AlterPartition) to the controller.
 //!
 //! Each broker has one queue, with at most one proposal per partition and at most one request in flight, which carries
 //! the whole queue. Only its response removes a proposal. Without a controller the ISRs stay as they are.
@@ -50,7 +50,8 @@ impl AlterPartitionQueue {
 }
 
 impl Broker {
-    /// Looks for ISR members that have fallen behind, in all partitions led here. Source: ReplicaManager.maybeShrinkIsr.
+    /// Looks for ISR members that have fallen behind, in all partitions led here, and schedules the next check.
+    /// Source: ReplicaManager.maybeShrinkIsr.
     pub(super) fn shrink_isrs(&mut self, context: &mut Context<'_>) {
         for id in Vec::from_iter(self.may_have_lagging_followers()) {
             let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
@@ -67,8 +68,8 @@ impl Broker {
         context.repeat(Timer::IsrExpiration, period);
     }
 
-    /// Queues a proposal and sends it if no request is in flight. It is not attempted while an earlier one for the
-    /// partition is queued.
+    /// Queues a proposal and sends it if no request is in flight. If an earlier one for the partition is still queued,
+    /// the new one is dropped and counts as a failed update.
     /// Source: AlterPartitionManager.submit.
     pub(super) fn submit_alter_partition(&mut self, context: &mut Context<'_>, proposal: ProposedIsr) {
         let id = proposal.partition;
@@ -115,6 +116,7 @@ impl Broker {
         }
     }
 
+    /// Sends the request that was lost with its connection again or, if none is in flight, the queued proposals.
     pub(super) fn retry_alter_partition(&mut self, context: &mut Context<'_>) {
         match &self.alter_partition.in_flight {
             Some(lost) if lost.correlation.is_none() => {

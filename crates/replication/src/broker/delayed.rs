@@ -1,7 +1,7 @@
 //! The purgatory: acks=all Produces that wait for the high watermark, and Fetches that wait for records.
 //!
-//! Nothing is pushed to a parked request. When a partition changes, the requests that watch it are checked in arrival
-//! order and answered from the current state. Otherwise they time out.
+//! Such a waiting request is called *parked*. Nothing is pushed to it. When a partition changes, the requests that
+//! watch it are checked in arrival order and answered from the current state. Otherwise they time out.
 //!
 //! Source: DelayedOperationPurgatory, DelayedProduce, DelayedFetch.
 
@@ -32,7 +32,7 @@ pub struct Requester {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reply {
     Produce,
-    /// The producer id of each partition's marker.
+    /// Holds the producer id of each transaction marker, in the order of the parked request's partitions.
     WriteTxnMarkers(Vec<i64>),
 }
 
@@ -119,13 +119,14 @@ impl<T: Parked> Purgatory<T> {
         self.parked.get_mut(&key)
     }
 
-    /// The n-th oldest request that watches this partition.
+    /// The key of the n-th oldest request that watches this partition, counted from 0.
     pub(super) fn watcher(&self, partition: TopicPartition, n: usize) -> Option<u64> {
         let first = self.watchers.partition_point(|(watched, _)| *watched < partition);
         self.watchers.get(first + n).filter(|(watched, _)| *watched == partition).map(|(_, key)| *key)
     }
 
-    /// Each request counts once per partition. Source: DelayedOperationPurgatory.watched.
+    /// The purgatory's size as Kafka's metric reports it: each request counts once per partition.
+    /// Source: DelayedOperationPurgatory.watched.
     pub(super) fn size(&self) -> i64 {
         self.watchers.len() as i64
     }
@@ -170,7 +171,7 @@ impl<T: Parked> Purgatory<T> {
 }
 
 impl Reply {
-    /// Markers of the same producer are answered together.
+    /// Builds the response from the partitions' results. Markers of the same producer are answered together.
     pub(super) fn response(self, partitions: Vec<ProducedPartition>) -> Response {
         let producer_ids = match self {
             Reply::Produce => return Response::Produce(ProduceResponse { partitions }),
@@ -201,6 +202,7 @@ impl Broker {
     /// out.
     /// Source: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader.
     pub(super) fn complete_produces_and_fetches(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
+        // Fetch sessions skip a partition in which nothing has changed, so mark it active first.
         self.wake(partition);
         self.note_high_watermark(context, partition);
         self.complete_delayed_produces(context, partition);
@@ -322,6 +324,7 @@ impl Broker {
         }
     }
 
+    /// Sets the one timer that all parked fetches share.
     fn set_fetch_expiry(&mut self, context: &mut Context<'_>, until: SimTime) {
         self.fetch_expiry = Some(until);
         context.out.set_timer(Timer::DelayedFetch, Delay::Exactly(until.since(context.at)));

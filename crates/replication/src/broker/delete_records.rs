@@ -1,8 +1,8 @@
 //! Handles DeleteRecords, which raises the log start offset.
 //!
 //! The leader raises its log start offset at once, at most to its high watermark. Followers learn it from their next
-//! fetch response and report theirs in the following fetch. The request is parked until the *low watermark*, the
-//! smallest log start offset of all live replicas, reaches the requested offset.
+//! fetch response and report theirs in the following fetch. The request is parked (it waits in the broker) until the
+//! *low watermark*, the smallest log start offset of all live replicas, reaches the requested offset.
 //!
 //! Simplified: nothing is refused with POLICY_VIOLATION. A story's `retention` command deletes up to any offset, as if
 //! a segment ended there; retention by the topic's settings is in `retention.rs`.
@@ -148,7 +148,8 @@ impl Broker {
         }
     }
 
-    /// A partition that still waits keeps the low watermark it was parked with. Source: DelayedDeleteRecords.tryComplete.
+    /// One partition of a parked request, with its final answer if that is known now. One that still waits keeps the
+    /// low watermark it was parked with. Source: DelayedDeleteRecords.tryComplete.
     fn try_complete_delete(&self, context: &Context<'_>, waiting: ParkedDeletePartition) -> ParkedDeletePartition {
         let partition = waiting.answer.partition;
         let (error, low_watermark) = match self.low_watermark(context, partition) {
@@ -161,7 +162,7 @@ impl Broker {
         ParkedDeletePartition { pending: false, answer: DeletedRecords { partition, error, low_watermark }, ..waiting }
     }
 
-    /// On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
+    /// Answers a parked request. On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
     /// Source: DelayedDeleteRecords.onComplete.
     pub(super) fn complete_delete(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(delete) = self.deletes.take(key) else { return };

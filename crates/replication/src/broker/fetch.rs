@@ -1,4 +1,5 @@
-//! Handles Fetch: reads each partition, updates the follower's state, and responds or parks the request.
+//! Handles Fetch: reads each partition, updates the follower's state, and responds, or parks the request to wait for
+//! records.
 //!
 //! A partition is read before the follower's state is updated, so an immediate response carries the previous high
 //! watermark. A parked fetch is read again when it completes, without a second update.
@@ -36,6 +37,7 @@ impl Broker {
         };
         let unknown = self.split_off_unknown(&mut request);
         self.wake_for_replica_selector(&request);
+        // A session's idle partitions, in which nothing has changed, are left out of `request` but still count.
         let has_partitions = !request.partitions.is_empty() || self.has_idle_partitions(request.session.id);
         let mut limit = ReadLimit::of(&request);
         let mut respond_now = request.max_wait <= Millis(0) || !has_partitions;
@@ -152,7 +154,8 @@ impl Broker {
         requested: &FetchPartition,
         leader_log_end_offset: Offset,
     ) -> Result<(), ErrorCode> {
-        // Remembered to see whether this fetch raises it. `None` unless a DeleteRecords waits for it.
+        // The low watermark before this fetch, to see whether the fetch raises it. `None` unless a DeleteRecords waits
+        // for it.
         let low_watermark = self.awaited_low_watermark(context, requested.partition);
         let partition_ctx = partition_context(&self.metadata, &self.lifecycle, context.at, context.config);
         let hosted = self.partitions.get_mut(&requested.partition).ok_or(ErrorCode::NotLeaderOrFollower)?;

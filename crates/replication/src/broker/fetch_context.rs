@@ -1,4 +1,6 @@
 //! Incremental fetch sessions on the broker: which partitions a request reads, and which of them the response includes.
+//! A partition in which nothing has changed is *idle* and is not read; to *wake* it makes it active again (see
+//! `idle_partitions.rs`).
 //!
 //! Source: FetchManager.newContext, FetchContext; KIP-227.
 
@@ -23,8 +25,8 @@ impl Broker {
             self.close_session(id);
             return Ok(request.clone());
         }
-        // Partitions without changes are idle and not read. If a consumer got a rack in the middle of its session,
-        // they must be read again, because the replica selector may now redirect it.
+        // If a consumer got a rack in the middle of its session, its idle partitions must be read again, because the
+        // replica selector may now redirect it.
         if matches!(request.reader, Reader::Consumer { rack: Some(_), .. }) && self.has_idle_partitions(id) {
             self.wake_session(id);
         }
@@ -58,6 +60,7 @@ impl Broker {
             (0, _) => session_id = self.maybe_create_session(context, request, &partitions).unwrap_or(SessionId::NONE),
             // Evicted while the request was parked. The fetching follower or consumer finds out with its next request.
             (_, None) => {}
+            // This request raised the epoch by one when it arrived. Any other value means that a later one has come.
             (_, Some(session)) if session.epoch != epoch + 1 => {
                 return FetchResponse {
                     error: ErrorCode::InvalidFetchSessionEpoch,

@@ -27,7 +27,8 @@ pub struct FetchSessionCache {
     sessions: Map<SessionId, Arc<FetchSession>>,
     /// The sessions of consumers.
     unprivileged: Set<SessionId>,
-    /// Advances with every request for a session, granted or not. An id modulo `SHARDS` is its shard.
+    /// The id given out last. It advances with every request for a new session, granted or not. An id modulo `SHARDS`
+    /// is its shard.
     last_id: SessionId,
 }
 
@@ -154,7 +155,7 @@ impl FetchSessionCache {
         self.sessions.remove(&id);
     }
 
-    /// When the first of the followers' sessions was created, and when the last was used.
+    /// Among the followers' sessions, the earliest time of creation and the latest time of use.
     pub(super) fn follower_activity(&self) -> Option<(SimTime, SimTime)> {
         let spans = self
             .sessions
@@ -164,14 +165,14 @@ impl FetchSessionCache {
         spans.reduce(|(first, last), (created, used)| (first.min(created), last.max(used)))
     }
 
-    /// The sessions of consumers in which a partition is idle.
+    /// The sessions of consumers in which a partition is idle, that is, cached but not in `active`.
     pub(super) fn idle_consumers(&self, partition: TopicPartition) -> Vec<SessionId> {
         self.unprivileged.iter().copied().filter(|id| self.sessions[id].is_idle(partition)).collect()
     }
 
-    /// Finds a slot in the next shard. A full shard evicts a session that was unused for two minutes, or else its
-    /// lowest-ranked one if the new session outranks it. Sessions younger than two minutes are not evicted, except that
-    /// a follower may evict a consumer.
+    /// Finds a slot in the next shard, or `None` if the session is refused. `slots` is the size of the whole cache. A
+    /// full shard evicts a session that was unused for two minutes, or else its lowest-ranked one if the new session
+    /// outranks it. Sessions younger than two minutes are not evicted, except that a follower may evict a consumer.
     /// Source: FetchSessionCacheShard.maybeCreateSession, tryEvict, touch.
     pub(super) fn find_slot(&mut self, new: &FetchSession, slots: i32) -> Option<Slot> {
         self.last_id.0 += 1;

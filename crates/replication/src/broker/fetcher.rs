@@ -29,7 +29,8 @@ pub struct Fetcher {
     pub session: FetchSessionHandler,
     /// Partitions whose offset the leader does not have; it will be asked where its log begins and ends.
     pub out_of_range: Vec<TopicPartition>,
-    /// Partitions that are delayed or throttled, or were changed or removed since the last Fetch. An incremental Fetch looks at no others.
+    /// Partitions that are delayed or throttled, or were changed or removed since the last Fetch. Building an
+    /// incremental Fetch looks at no others.
     changed: Set<TopicPartition>,
     /// The settings of the last Fetch. If they change, all partitions are sent again.
     settings: FetchSettings,
@@ -212,6 +213,7 @@ impl Fetcher {
         let Some(requested) = self.session.partitions().get(&partition) else {
             return false;
         };
+        // A story can switch either check off, to show what it prevents.
         let same_offset = requested.fetch_offset == state.fetch_offset || !rules.on(Rule::AnswerIsForPresentOffset);
         let same_epoch = requested.current_leader_epoch == Some(state.current_leader_epoch)
             || !rules.on(Rule::AnswerIsForPresentEpoch);

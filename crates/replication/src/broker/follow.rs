@@ -1,4 +1,5 @@
-//! The replica fetcher: sends fetches to leaders, appends the responses, and truncates where logs diverge.
+//! The replica fetcher: sends fetches to leaders, appends the responses, and truncates where logs diverge. There is one
+//! fetcher for each `source`, the broker from which it copies.
 //!
 //! Roles can change while a request is in flight, so a response is used only if the partition's offset and epoch are
 //! unchanged.
@@ -182,8 +183,8 @@ impl Broker {
         }
     }
 
-    /// One timer serves all requests: when it fires early for the current one, it is set again. The limit is
-    /// `request.timeout.ms`; `replica.socket.timeout.ms` only bounds connecting.
+    /// Fails the request in flight if it is overdue. One timer serves all requests: when it fires early for the current
+    /// one, it is set again. The limit is `request.timeout.ms`; `replica.socket.timeout.ms` only bounds connecting.
     /// Source: BrokerBlockingSender.sendRequest.
     pub(super) fn check_fetch_timeout(&mut self, context: &mut Context<'_>, source: BrokerId) {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
@@ -280,7 +281,8 @@ impl Broker {
         self.run_fetcher(context, source);
     }
 
-    /// Truncates after a response with a diverging epoch. The rest of that response is ignored.
+    /// Truncates after a response with a diverging epoch, which is `leader`. The rest of that partition's answer is
+    /// ignored.
     /// Source: AbstractFetcherThread.truncateOnFetchResponse.
     fn truncate_on_fetch_response(
         &mut self,
@@ -387,36 +389,41 @@ impl Broker {
         };
         let is_current = fetcher.state(id).is_some_and(|state| state.current_leader_epoch == leader_epoch);
         let answer = response.partitions.first();
-        let end = context.disk.log(id).map(Log::log_end_offset);
+        let local_end = context.disk.log(id).map(Log::log_end_offset);
         // The answer is ignored if the leader epoch has changed since the request.
-        if let (true, Some(answer), Some(end)) = (is_current, answer, end) {
+        if let (true, Some(answer), Some(local_end)) = (is_current, answer, local_end) {
             match (answer.error, in_flight.kind) {
-                (ErrorCode::None, RequestKind::LeaderEnd { .. }) if answer.offset < end => {
+                (ErrorCode::None, RequestKind::LeaderEnd { .. }) if answer.offset < local_end => {
                     let rules = &context.config.rules;
                     let expired_until = context.producers_expired_until();
                     self.truncate(context, id, |partition, log| {
                         partition.truncate_to(log, answer.offset, expired_until, rules)
                     });
-                    self.resume_in_range(context, source, id, 0);
+                    let lag = 0;
+                    self.resume_in_range(context, source, id, lag);
                 }
                 (ErrorCode::None, RequestKind::LeaderEnd { .. }) => {
                     let kind = RequestKind::LeaderStart { partition: id, leader_epoch, leader_end: answer.offset };
                     return self.request_leader_offset(context, source, kind, OffsetSpec::Earliest);
                 }
                 (ErrorCode::None, RequestKind::LeaderStart { leader_end, .. }) => {
-                    if answer.offset > end {
+                    if answer.offset > local_end {
                         if self
                             .partitions
                             .get(&id)
                             .is_some_and(|partition| partition.topic_config.has_retention_limit())
                         {
-                            context.out.explain(Why::FollowerRestarted { partition: id, from: end, to: answer.offset });
+                            context.out.explain(Why::FollowerRestarted {
+                                partition: id,
+                                from: local_end,
+                                to: answer.offset,
+                            });
                         }
                         self.truncate(context, id, |partition, log| {
                             partition.truncate_fully_and_start_at(log, answer.offset);
                         });
                     }
-                    let lag = leader_end.0 - answer.offset.max(end).0;
+                    let lag = leader_end.0 - answer.offset.max(local_end).0;
                     self.resume_in_range(context, source, id, lag);
                 }
                 (ErrorCode::FencedLeaderEpoch, _) => {
@@ -433,7 +440,7 @@ impl Broker {
     }
 }
 
-/// Whether the follower truncates by leader epoch. Before KIP-101 it sent no epoch.
+/// Whether the follower truncates by leader epoch. A story can switch this off, to show Kafka before KIP-101.
 fn truncates_by_epoch(rules: &Rules) -> bool {
     rules.on(Rule::TruncationByEpoch)
 }
@@ -512,6 +519,7 @@ fn process_partition(
         }
         Arc::make_mut(log).maybe_increment_log_start_offset(fetched.log_start_offset);
     }
+    // The first successful response counts as progress even without records.
     let made_progress = log.log_end_offset() != state.fetch_offset || state.lag.is_none();
     state.reported_lag = (fetched.high_watermark.0 - log.log_end_offset().0).max(0);
     if made_progress {

@@ -1,4 +1,5 @@
-//! Forwards a change of this broker's own settings to the default single controller.
+//! Forwards a change of this broker's own settings to the controller, in a story that declares no quorum and so has a
+//! single one.
 //!
 //! Such a request must pass through the broker that it concerns, so it times out while that broker is down. With a
 //! quorum, `raft/channel.rs` forwards it like every other admin request.

@@ -1,7 +1,8 @@
 //! A test harness for one broker. Tests play the controller, other brokers, clients and the clock.
 //!
 //! The broker under test is 1. Brokers 2, 3 and 4 are registered too, each with epoch 100 plus its id. There is one
-//! topic, `t`, with id 0; partitions are addressed by number.
+//! topic, `t`, with id 0; partitions are addressed by number, and a method that takes none means partition 0. A request
+//! that waits in the broker is called parked.
 
 use std::sync::Arc;
 
@@ -71,11 +72,11 @@ pub fn transactional(producer_id: i64, epoch: i16, base_sequence: i32, records: 
     RecordBatch { is_transactional: true, ..numbered(producer_id, epoch, base_sequence, records) }
 }
 
-/// A log of one-record batches, from pairs of epoch and start offset.
+/// A log of one-record batches. `epochs` are pairs of leader epoch and start offset.
 pub fn log(epochs: &[(i32, i64)], log_end_offset: i64) -> Log {
-    let mut log = Log::starting_at(Offset(epochs.first().map_or(0, |first| first.1)));
+    let mut log = Log::starting_at(Offset(epochs.first().map_or(0, |&(_, start)| start)));
     for (n, &(epoch, start)) in epochs.iter().enumerate() {
-        let end = epochs.get(n + 1).map_or(log_end_offset, |next| next.1);
+        let end = epochs.get(n + 1).map_or(log_end_offset, |&(_, next_start)| next_start);
         log.epochs.assign(LeaderEpoch(epoch), Offset(start));
         for offset in start..end {
             log.append(batch(offset, 1, epoch));
@@ -88,7 +89,9 @@ pub fn log(epochs: &[(i32, i64)], log_end_offset: i64) -> Log {
 #[derive(Clone)]
 pub struct Fetch {
     pub reader: Reader,
+    /// The current leader epoch.
     pub epoch: Option<i32>,
+    /// The last fetched epoch.
     pub last_epoch: Option<i32>,
     pub min_bytes: i32,
     pub max_wait: i64,
@@ -96,7 +99,7 @@ pub struct Fetch {
     pub log_start: i64,
     pub session: FetchMetadata,
     pub forgotten: Vec<i32>,
-    /// Partition and offset.
+    /// Each partition's number and fetch offset.
     pub at: Vec<(i32, i64)>,
 }
 
@@ -152,10 +155,11 @@ pub struct BrokerHarness {
     pub config: NodeConfig,
     /// The effects of the last input.
     pub effects: Vec<Effect>,
-    /// Running timers.
+    /// When each running timer is due.
     pub timers: Map<Timer, SimTime>,
     /// The last request over each of the broker's own connections.
     pub last_requests: Map<(NodeId, Purpose), (CorrelationId, Request)>,
+    /// The responses that the broker has sent and no test has taken yet.
     responses: Vec<(CorrelationId, Response)>,
     next_correlation: u64,
 }
@@ -182,7 +186,8 @@ impl BrokerHarness {
         harness
     }
 
-    /// The logs are added once the broker runs, because it sets aside logs that its first metadata image lacks.
+    /// A running broker with this disk. The logs are added once the broker runs, because it sets aside logs that its
+    /// first metadata image lacks.
     pub fn on_disk(disk: Disk, settings: &[(&str, &str)]) -> Self {
         let mut harness = BrokerHarness::starting(Disk::default(), settings);
         harness.register(101);
@@ -427,14 +432,15 @@ impl BrokerHarness {
         self.answer_to(number).map(produced)
     }
 
-    /// Sends a batch of a producer with acks=1: the error, and the offset it has.
+    /// Sends a batch with acks=1, and returns the error code and the base offset of the answer.
     pub fn append_batch(&mut self, batch: RecordBatch) -> (ErrorCode, i64) {
         let (_, answer) = self.produce_batch(0, batch, Acks::Leader);
         let answer = answer.expect("an answer at once");
         (answer.error, answer.base_offset.0)
     }
 
-    /// Writes a marker as a transaction coordinator does. `ended` gives the result.
+    /// Writes a marker as a transaction coordinator does. Returns the request number, for which `ended` gives the
+    /// result.
     pub fn end_transaction(&mut self, producer_id: i64, epoch: i16, result: TransactionResult) -> u64 {
         let marker = WritableTxnMarker {
             producer: ProducerIdAndEpoch { id: producer_id, epoch },
@@ -591,8 +597,8 @@ impl BrokerHarness {
         numbers(&self.led().isr_state.maximal_isr())
     }
 
-    /// A follower's log end offset and time of the last catch-up in ms since the harness began, as the leader remembers
-    /// them.
+    /// What the leader remembers of a follower: its log end offset, and when it last caught up, in ms since the harness
+    /// began.
     pub fn remote(&self, broker: i32) -> (i64, Option<i64>) {
         let replica = self.broker.remote_replica(id(0), BrokerId(broker)).expect("a replica");
         // The harness's clock starts at 1,000,000 ms.

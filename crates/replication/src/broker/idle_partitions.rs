@@ -3,8 +3,8 @@
 //! Kafka reads every partition of a session on every Fetch. If a follower is in sync, is at the log end and knows the
 //! high watermark, that read only advances two timestamps. Such a partition is marked idle and skipped. It is woken
 //! (made active) before anything changes it: it takes its timestamps from the session's last request, and joins that
-//! request if it is still parked. A consumer's partition is idle when it has read the leader's whole log. The results
-//! are Kafka's, but the cost of a Fetch depends only on the partitions that changed.
+//! request if it is still parked (waiting for records). A consumer's partition is idle when it has read the leader's
+//! whole log. The results are Kafka's, but the cost of a Fetch depends only on the partitions that changed.
 
 use std::sync::Arc;
 
@@ -86,8 +86,8 @@ impl Broker {
         }
     }
 
-    /// Whether repeating this fetch would do nothing but advance the follower's timestamps, whichever safety
-    /// rules are switched on. `None` means no as well.
+    /// Whether repeating this fetch would do nothing but advance the follower's timestamps, whichever of Kafka's safety
+    /// rules a story has switched off. `None` means no as well.
     fn is_idle(
         &self,
         context: &Context<'_>,
@@ -106,6 +106,7 @@ impl Broker {
         let next_fetch_counts = requested.current_leader_epoch == Some(partition.leader_epoch)
             && replica.broker_epoch == Some(self.metadata.image.brokers.get(&follower)?.broker_epoch)
             && !partition.has_diverged(log, requested, &Rules::default());
+        // `sent` is an ISR change that the leader has proposed and that is still pending.
         let is_in_sync = leader.isr_state.isr().contains(&follower) && leader.isr_state.sent().is_none();
         // Check what was sent: an immediate answer carries the high watermark from before the fetch moved it.
         let knows_offsets = session.partitions.get(&requested.partition)?.last_sent
@@ -113,7 +114,7 @@ impl Broker {
         Some(last_fetch_counted && next_fetch_counts && is_in_sync && knows_offsets)
     }
 
-    /// Wakes the partitions that an input may change.
+    /// Wakes the partitions that an input may change, before the broker handles it.
     pub(super) fn wake_before(&mut self, context: &Context<'_>, input: &Input<'_>) {
         match input {
             // A Fetch wakes a partition for other followers only if it moves the high watermark; otherwise two

@@ -46,7 +46,7 @@ pub struct Lifecycle {
     pub incarnation: IncarnationId,
     /// `None` until registered.
     pub broker_epoch: Option<BrokerEpoch>,
-    /// Found in the clean-shutdown marker; unknown (-1) without one.
+    /// The epoch of the last run, from its clean-shutdown marker; unknown (-1) without one.
     pub previous_broker_epoch: BrokerEpoch,
     /// The port is open.
     pub accepts_requests: bool,
@@ -157,6 +157,7 @@ impl Broker {
             BrokerState::Starting => {
                 if response.is_caught_up {
                     self.lifecycle.state = BrokerState::Recovery;
+                    // `published` means that the logs are loaded. With a quorum that can happen before this answer.
                     if self.metadata.published {
                         self.schedule_directory_assignment(context);
                     } else {
@@ -196,7 +197,7 @@ impl Broker {
         is_in_flight
     }
 
-    /// Waits a whole interval, even if a shutdown has begun meanwhile.
+    /// Schedules the next request a whole heartbeat interval from now, even if a shutdown has begun meanwhile.
     /// Source: BrokerLifecycleManager.scheduleNextCommunicationAfterFailure.
     fn schedule_after_failure(&mut self, context: &mut Context<'_>) {
         self.lifecycle.send_next_immediately = false;
@@ -211,8 +212,8 @@ impl Broker {
         context.out.set_timer(Timer::BrokerHeartbeat, Delay::from(delay));
     }
 
-    /// Resends the request over a new connection. After one heartbeat interval it is abandoned, and the next follows at
-    /// the usual interval.
+    /// After a lost connection, schedules the request to be sent again. A request that is one heartbeat interval old is
+    /// abandoned instead, and the next follows at the usual interval.
     /// Source: NodeToControllerRequestThread.handleResponse.
     pub(super) fn lifecycle_disconnected(&mut self, context: &mut Context<'_>) {
         let Some(in_flight) = &mut self.lifecycle.in_flight else {

@@ -21,8 +21,8 @@ impl Broker {
         schedule_removal(context);
     }
 
-    /// Runs at start-up. Logs are matched by topic id, so the log of a deleted topic is stray even if a new topic has
-    /// its name.
+    /// At start-up, renames the logs of replicas that are not assigned here to `…-stray`. Logs are matched by topic id,
+    /// so the log of a deleted topic is stray even if a new topic has its name.
     pub(super) fn set_stray_logs_aside(&self, context: &mut Context<'_>) {
         let partitions = &self.metadata.image.partitions;
         let is_assigned =
@@ -39,7 +39,8 @@ impl Broker {
         schedule_removal(context);
     }
 
-    /// Like every log task, the removal first runs `log.initial.task.delay.ms` after start-up.
+    /// When a log that is renamed now will be removed. Like every log task, the removal first runs
+    /// `log.initial.task.delay.ms` after the logs were loaded (`published_at`).
     fn removal_time(&self, context: &Context<'_>) -> SimTime {
         let config = context.config.broker();
         (context.at + config.log_delete_delay).max(self.metadata.published_at + config.initial_task_delay)

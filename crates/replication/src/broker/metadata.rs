@@ -1,7 +1,8 @@
 //! Fetches the metadata log, and applies it to the broker's replicas.
 //!
-//! A broker applies the records to its image, and then to its replicas in a fixed order: removed partitions, leaders,
-//! followers, and last the topic settings. Replicas are not touched until the broker has caught up with the log.
+//! A broker applies the records to its image (its view of the cluster), and then *publishes* them to its replicas in a
+//! fixed order: removed partitions, leaders, followers, and last the topic settings. Replicas are not touched until the
+//! broker has caught up with the log.
 //!
 //! Differs: with the default single controller, a starting broker also waits until it is registered. Kafka does not.
 //!
@@ -38,9 +39,10 @@ pub struct MetadataLoader {
     pub image: Arc<MetadataImage>,
     /// The broker has caught up since it started, and applies the image to its replicas.
     pub published: bool,
+    /// When `published` became true, which is when the logs were loaded.
     pub(super) published_at: SimTime,
     in_flight: Option<CorrelationId>,
-    /// Wait before the next attempt to connect.
+    /// The wait after the next lost connection. `None` stands for `RECONNECT`, the shortest.
     reconnect: Option<Millis>,
 }
 
@@ -256,6 +258,7 @@ impl Broker {
                 continue;
             };
             let same_leader = former_leader == registration.leader;
+            // A story can switch the rule off, so that a new epoch of the same leader does not restart fetching.
             let restarts_fetching =
                 is_new_epoch && (!same_leader || context.config.rules.on(Rule::NewEpochRestartsFetching));
             let left_isr = registration.leader.is_none() || !registration.isr.contains(&self.id);
@@ -274,6 +277,7 @@ impl Broker {
             // matters if this replica is elected next.
             let Some(source) = source else { continue };
             self.truncate_to_high_watermark(context, *id);
+            // `held_back` are the replicas that a story keeps from fetching.
             if let Some(log) = context.disk.log(*id)
                 && !context.disk.held_back.contains(id)
             {

@@ -21,7 +21,7 @@ pub struct Meters {
     pub isr_expands: u32,
     /// AlterPartition errors and proposals not attempted. Responses that arrive after newer metadata do not count.
     pub failed_isr_updates: u32,
-    /// Partitions of parked produces that timed out.
+    /// Partitions of parked (waiting) produces that timed out.
     pub produce_expires: u32,
     /// Parked follower fetches that timed out.
     pub follower_fetch_expires: u32,

@@ -1,7 +1,7 @@
 //! A broker process: it hosts replicas, serves clients and followers, follows the metadata log.
 //!
 //! A broker knows the cluster only from its metadata image, which may be stale. Roles, high watermarks and parked
-//! requests are in memory and are lost in a crash. Logs and checkpoints are on its `Disk`.
+//! (waiting) requests are in memory and are lost in a crash. Logs and checkpoints are on its `Disk`.
 //!
 //! | file | Kafka |
 //! | --- | --- |
@@ -89,10 +89,11 @@ use producer_ids::ProducerIdManager;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Broker {
     pub id: BrokerId,
+    /// The single controller or, with a quorum, the last leader that this broker has heard of.
     pub controller: ControllerId,
     pub lifecycle: Lifecycle,
     pub metadata: MetadataLoader,
-    /// Hosted replicas. Shared with earlier copies of this broker until written.
+    /// Hosted replicas. Each is shared with the simulation's saved copies of this broker until it is written.
     pub partitions: Map<TopicPartition, Arc<Partition>>,
     /// One fetcher per source broker.
     pub fetchers: Map<BrokerId, Fetcher>,
@@ -122,7 +123,8 @@ pub struct Broker {
     /// Whether the timer of the retention task has been started.
     runs_retention: bool,
     log_recovery: Option<storage::LogRecovery>,
-    /// Requests forwarded to the single controller: the broker's correlation id, the client's connection and its id.
+    /// Requests forwarded to the single controller: the broker's correlation id, the client's connection, and the
+    /// client's correlation id.
     forwarded: Vec<(CorrelationId, Connection, CorrelationId)>,
     pub(crate) meters: metrics::Meters,
     next_correlation: u64,
@@ -212,6 +214,7 @@ impl Broker {
         }
         let mut context = Context { disk, at, config, out, is_disk_full: false };
         let context = &mut context;
+        // Fetch sessions skip idle partitions, so those that the input may change are made active first.
         self.wake_before(context, &input);
         match input {
             _ if self.quorum.is_some() && self.handle_as_observer(context, input) => {}
@@ -222,6 +225,7 @@ impl Broker {
             Input::Timer(timer) => self.handle_timer(context, timer),
             Input::Disconnected(connection) => self.handle_disconnect(context, connection),
             Input::Stop => self.begin_controlled_shutdown(context),
+            // A story's `retention` command. Retention by a topic's settings runs on `Timer::LogRetention`.
             Input::Retention(partition, below) => {
                 self.delete_old_records(context, partition, below);
                 self.fetchers.values_mut().for_each(|fetcher| fetcher.mark_changed(partition));
@@ -246,6 +250,7 @@ impl Broker {
         }
         let response = match request {
             Request::Produce(request) if request.transactional_id.is_none() => {
+                // Outside a transaction no partition needs verifying, so none is passed as unverified.
                 return self.handle_produce(context, Requester { connection, correlation, lost: false }, request, &[]);
             }
             Request::Fetch(request) => return self.handle_fetch(context, connection, correlation, request),

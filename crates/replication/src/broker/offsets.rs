@@ -1,4 +1,4 @@
-//! Handles ListOffsets and OffsetForLeaderEpoch. Neither is ever parked.
+//! Handles ListOffsets and OffsetForLeaderEpoch. Both are always answered at once.
 //!
 //! Source: KafkaApis.handleListOffsetRequest, handleOffsetForLeaderEpochRequest.
 

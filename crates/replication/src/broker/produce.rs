@@ -1,5 +1,5 @@
-//! Handles Produce. Each partition is validated and appended separately; then the request is answered or parked. With
-//! acks=0 there is no response, and an error closes the connection.
+//! Handles Produce. Each partition is validated and appended separately; then the request is answered, or parked to
+//! wait for the high watermark. With acks=0 there is no response, and an error closes the connection.
 //!
 //! Source: KafkaApis.handleProduceRequest, ReplicaManager.handleProduceAppend, appendRecords.
 
@@ -20,7 +20,8 @@ use crate::message::produce::{ProduceRequest, ProduceResponse, ProducedPartition
 use crate::partition::append::AppendInfo;
 
 impl Broker {
-    /// `unverified` are the partitions that a transaction may not write to, with their errors.
+    /// `unverified` are the partitions that the coordinator has not confirmed as part of the producer's transaction.
+    /// They are refused with the given errors.
     pub(super) fn handle_produce(
         &mut self,
         context: &mut Context<'_>,
@@ -58,7 +59,8 @@ impl Broker {
         }
     }
 
-    /// Appends one batch as leader. Reports a duplicate or the partition's refusal as a `Why`.
+    /// Appends one batch as leader. Reports a duplicate or the partition's refusal as a `Why`, a reason that the page
+    /// can explain.
     pub(super) fn append(
         &mut self,
         context: &mut Context<'_>,

@@ -126,7 +126,8 @@ impl Broker {
         }
     }
 
-    /// The request is repeated when a producer next needs an id and the back-off has ended.
+    /// Starts the back-off after a failed request for a block. The request is repeated when a producer next needs an id
+    /// and the back-off has ended.
     /// Source: RPCProducerIdManager.handleUnsuccessfulResponse.
     pub(super) fn producer_ids_failed(&mut self, context: &mut Context<'_>) {
         if let Some(correlation) = self.producer_ids.in_flight.take() {

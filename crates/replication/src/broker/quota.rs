@@ -16,7 +16,8 @@ use crate::base::time::SimTime;
 use crate::message::fetch::FetchedPartition;
 use crate::partition::Partition;
 
-/// The size of an empty Fetch response, and of one topic with one partition in it. Source: FetchResponse.sizeOf.
+/// The size in bytes of an empty Fetch response, and of one topic with one partition in it.
+/// Source: FetchResponse.sizeOf.
 const RESPONSE_OVERHEAD: u64 = 16;
 const PARTITION_OVERHEAD: u64 = 55;
 
@@ -37,6 +38,7 @@ pub struct Throttle {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Quota {
+    /// In bytes per second. `None` while no rate is set.
     limit: Option<u64>,
     rate: SampledRate,
 }
@@ -127,9 +129,10 @@ impl Broker {
         }
     }
 
-    /// Kafka's leader quota counts every response to a follower, also while nothing is throttled. Its window is therefore
-    /// already full of nearly empty samples when a throttle is set, which allows an initial burst. The model starts to
-    /// measure only when a throttled rate or replica list is first set, so it adds those samples here, one per second.
+    /// Creates the two quotas, indexed by `Side`, unless they exist. Kafka's leader quota counts every response to a
+    /// follower, also while nothing is throttled. Its window is therefore already full of nearly empty samples when a
+    /// throttle is set, which allows an initial burst. The model starts to measure only when a throttled rate or
+    /// replica list is first set, so it adds those samples here, one per second.
     pub(super) fn start_quotas(&mut self, context: &Context<'_>) {
         if self.quotas.is_some() {
             return;

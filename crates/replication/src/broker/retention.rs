@@ -49,6 +49,8 @@ impl Broker {
         context.repeat(Timer::LogRetention, context.config.broker().retention_check_interval);
     }
 
+    /// Deletes the oldest segments of one replica that may go for this reason, and schedules the removal of their
+    /// files.
     fn delete_segments(&mut self, context: &mut Context<'_>, id: TopicPartition, because: DeletionCause) {
         let (partition, Some(log)) = (&self.partitions[&id], context.disk.log(id)) else { return };
         let segments =

@@ -13,6 +13,7 @@ pub(super) struct SampledRate {
     samples: Vec<Sample>,
     /// The index of the sample that is being filled.
     current: u32,
+    /// The length of the window, in samples.
     sample_count: u32,
     sample_length: i64,
 }
@@ -51,7 +52,8 @@ impl SampledRate {
         sample.last_event = now;
     }
 
-    /// Restarts the expired samples. Kafka does this whenever it checks the quota, and it also starts the first window.
+    /// Empties the expired samples and restarts them at `now`, and starts the first sample if there is none. Kafka does
+    /// this whenever it checks the quota.
     /// Source: SampledStat.purgeObsoleteSamples, oldest.
     pub fn purge(&mut self, now: i64) {
         if self.samples.is_empty() {

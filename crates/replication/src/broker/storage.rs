@@ -26,6 +26,7 @@ use crate::outbox::Delay;
 /// A scan of the logs after an unclean stop.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct LogRecovery {
+    /// How much has to be scanned.
     pub bytes: u64,
     pub since: SimTime,
 }
@@ -36,8 +37,8 @@ pub(super) fn previous_broker_epoch(disk: &Disk) -> BrokerEpoch {
     disk.clean_shutdown.unwrap_or(BrokerEpoch::UNKNOWN)
 }
 
-/// Opens every log when the first metadata image is published. It deletes the clean-shutdown marker, so that a later
-/// crash counts as unclean.
+/// Opens every log, once the broker has caught up with the metadata. It deletes the clean-shutdown marker, so that a
+/// later crash counts as unclean.
 /// Source: LogManager.startup, loadLogs.
 pub(super) fn load(context: &mut Context<'_>) {
     let expired_until = context.producers_expired_until();
@@ -105,7 +106,7 @@ impl Broker {
         }
     }
 
-    /// The background tasks begin with the first image. Source: ReplicaManager.startup, LogManager.startup.
+    /// Starts the periodic tasks, once the logs are loaded. Source: ReplicaManager.startup, LogManager.startup.
     pub(super) fn start_background_tasks(&mut self, context: &mut Context<'_>) {
         self.shrink_isrs(context);
         self.checkpoint_high_watermarks(context);
@@ -179,7 +180,8 @@ impl Broker {
     }
 }
 
-/// At a clean stop, and whenever a log is deleted. Source: LogManager.shutdown, asyncDelete.
+/// Writes recovery points and log start offsets: at a clean stop, and whenever a log is deleted.
+/// Source: LogManager.shutdown, asyncDelete.
 pub(super) fn write_log_checkpoints(disk: &mut Disk) {
     write_recovery_points(disk);
     write_log_starts(disk);
@@ -189,6 +191,7 @@ pub(super) fn write_recovery_points(disk: &mut Disk) {
     disk.recovery_point_checkpoint = disk.logs.iter().map(|(id, log)| (*id, log.recovery_point())).collect();
 }
 
+/// Lists only the logs that start later than their first segment does.
 fn write_log_starts(disk: &mut Disk) {
     let raised = disk.logs.iter().filter(|(_, log)| log.log_start_offset() > log.segment_base_offset());
     disk.log_start_offset_checkpoint = raised.map(|(id, log)| (*id, log.log_start_offset())).collect();

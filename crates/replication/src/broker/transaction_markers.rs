@@ -38,6 +38,7 @@ impl Broker {
                 };
                 if let Ok(appended) = &result {
                     appends.push((*partition, appended.high_watermark_rose));
+                    // Only a coordinator's marker is reported to the user, not one from the tool.
                     if connection.purpose == Purpose::TxnMarkers {
                         let committed = marker.marker.result == TransactionResult::Commit;
                         super::txn::report(
@@ -46,6 +47,7 @@ impl Broker {
                         );
                     }
                 }
+                // The partition's answer, which is `pending` while it waits for replication.
                 let mut waiting = self.produced(context, *partition, result);
                 // This error stands unless the marker is replicated in time.
                 if waiting.pending {

@@ -1,5 +1,5 @@
-//! Read-only queries for the page's *Why* panel, which explains the current state. They
-//! call the same functions that make the decisions.
+//! Read-only queries for the page's *Why* panel, which explains the current state. They call the same functions that
+//! make the decisions.
 //!
 //! A parked request is one that the broker holds until it can be answered; `key` is its key among the parked requests.
 

@@ -1,9 +1,11 @@
 //! The admin client, which sends admin calls and the raw requests of stories. It connects on demand and keeps no
 //! metadata.
 //!
-//! A raw request is a protocol request that a story addresses to one process.
-//! It shows exactly what that process answers, so it is never repeated: a lost connection, or no answer within
-//! `request.timeout.ms`, is reported as such. An admin call is sent again in both cases, until `default.api.timeout.ms` is over.
+//! An admin call is InitProducerId, or a request that brokers forward to the controller, such as CreateTopics. After a
+//! lost connection, or no answer within `request.timeout.ms`, it is sent again until `default.api.timeout.ms` is over.
+//!
+//! Any other request that a story addresses to one process is raw. It shows exactly what that process answers, so it
+//! is never repeated: in both cases it ends with `Answer::Disconnected`.
 //!
 //! Source: NetworkClient.handleTimedOutRequests, KafkaAdminClient.Call.fail.
 
@@ -32,6 +34,7 @@ struct Call {
     to: NodeId,
     request: Request,
     deadline: SimTime,
+    /// The wait before the next retry, which doubles each time.
     backoff: Millis,
 }
 
@@ -133,7 +136,8 @@ impl Admin {
             return;
         }
         let timeout = match (self.calls.get(&tag), request) {
-            // A tool whose broker stays silent sends nothing again: it times out after one attempt. Source: observed on 4.3.1.
+            // A forwarded call whose broker stays silent is not sent again: its one attempt lasts until the deadline.
+            // Source: observed on 4.3.1.
             (Some(call), _) if request.is_forwarded() && to.broker().is_some() => {
                 call.capped_at_deadline(API_TIMEOUT, at)
             }
@@ -146,7 +150,7 @@ impl Admin {
         self.open.insert(correlation, OpenRequest { to, tag, sent_at: at });
     }
 
-    /// Fails every unanswered request on this connection, oldest first.
+    /// Retries or fails every unanswered request on this connection, oldest first.
     fn fail_requests_on(&mut self, connection: Connection, at: SimTime, out: &mut Outbox) {
         let lost = self.open.iter().filter(|(_, open)| open.to == connection.to);
         for (correlation, tag) in lost.map(|(correlation, open)| (*correlation, open.tag)).collect::<Vec<_>>() {

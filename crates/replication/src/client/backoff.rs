@@ -1,8 +1,8 @@
 //! The exponential back-off that all Java clients use: it doubles from a base to a cap, with 20 % jitter either way.
 //!
-//! The code of clients and brokers has no randomness, so a back-off is a range here, and the simulation picks a value in it when the timer is
-//! set. Kafka draws a new value every time it checks a batch; one value per wait is the closest deterministic
-//! equivalent.
+//! The code of clients and brokers has no randomness, so a back-off is a range here, and the simulation picks a value
+//! in it when the timer is set. Kafka draws a new value every time it checks a batch; one value per wait is the closest
+//! deterministic equivalent.
 //!
 //! Differs: drawn in µs, not truncated to ms, like all other times here; near the cap a draw is spread over 0.8 × max
 //! to max, where Kafka's has half its weight on the cap itself.
@@ -26,6 +26,7 @@ pub fn exponential_backoff(base: Millis, max: Millis, n: u32) -> BackoffRange {
         let constant = max.micros();
         return BackoffRange { least: constant, most: constant };
     }
+    // 1,000 µs less and plus the jitter of 20 %.
     let (least_micros_per_ms, most_micros_per_ms) = (800, 1_200);
     let doubled = (base.0 as u64).saturating_mul(1u64.checked_shl(n).unwrap_or(u64::MAX));
     let nominal_ms = doubled.min(max.0 as u64);

@@ -51,9 +51,13 @@ pub struct ClientHarness<C> {
     /// Requests that wait for the test's answer, oldest first.
     pub requests: Vec<Envelope>,
     pub metadata_requests: u32,
+    /// The `transaction.version` that brokers report in ApiVersions.
     pub transaction_version: i16,
+    /// When each running timer fires.
     pub timers: Map<Timer, SimTime>,
+    /// The results that the client has handed to its application.
     pub completed: Vec<Completion>,
+    /// The reasons that the client has given for its decisions.
     pub explained: Vec<Why>,
     /// Connections that the client has closed.
     pub closed: Vec<Connection>,
@@ -76,7 +80,7 @@ impl ClientHarness<Producer> {
         harness
     }
 
-    /// Sends one record per value, each to the partition given.
+    /// Sends one record per value to this partition of topic `t`.
     pub fn send(&mut self, partition: i32, values: &[&str]) {
         let record = |(n, value): (usize, &&str)| RecordToSend {
             id: RecordId { producer: ME, n: n as u32 },
@@ -130,7 +134,7 @@ impl<C: Client> ClientHarness<C> {
         self.apply_effects(out);
     }
 
-    /// Applies a handler's effects before any request is answered.
+    /// Carries out what the client asked for. Requests are delivered last, since an answer calls the client again.
     fn apply_effects(&mut self, out: Outbox) {
         let mut sent = Vec::new();
         for effect in out.into_effects() {

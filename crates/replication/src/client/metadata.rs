@@ -64,7 +64,7 @@ struct TrackedTopic {
 /// The back-off before the next metadata request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum Wait {
-    /// No update has been requested since the last one.
+    /// `start_wait` has yet to work out the back-off, which it does once an update is requested.
     NotStarted,
     /// `Timer::MetadataRefresh` is running.
     Running,
@@ -76,6 +76,7 @@ enum Wait {
 pub struct UpdateInFlight {
     /// All topics of interest, rather than new ones only.
     full: bool,
+    /// `Metadata::request_version` when it was sent, which shows whether a topic was added meanwhile.
     request_version: u32,
 }
 
@@ -98,10 +99,11 @@ pub struct Metadata {
     /// Consecutive responses without new information.
     equivalent_count: u32,
     need_full_update: bool,
+    /// Metadata is wanted for the new topics.
     need_partial_update: bool,
-    /// Rises with every accepted answer.
+    /// Rises with every accepted answer and every rebootstrap.
     update_version: u32,
-    /// Rises when a topic of interest is added.
+    /// Rises whenever an update is requested for a new topic.
     request_version: u32,
     in_flight: Option<UpdateInFlight>,
     wait: Wait,
@@ -268,6 +270,7 @@ impl Metadata {
         self.wait = Wait::NotStarted;
     }
 
+    /// Applies the response to the request in flight.
     /// Source: Metadata.update; NetworkClient.DefaultMetadataUpdater.handleSuccessfulResponse.
     pub fn accept(&mut self, response: &MetadataResponse, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
         let Some(update) = self.in_flight.take() else { return };
@@ -279,6 +282,7 @@ impl Metadata {
         self.last_refresh = Some(at);
         self.attempts = 0;
         self.update_version += 1;
+        // Counted as nothing new, until `accept_partition` finds otherwise.
         self.equivalent_count += 1;
         if update.full {
             self.need_full_update = false;
@@ -378,7 +382,7 @@ impl Metadata {
     }
 
     /// Records an epoch learned from another API. A consumer sees no leader until the metadata has caught up with it.
-    /// Source: Metadata.updateLastSeenEpochIfNewer.
+    /// Returns whether it replaced an older epoch. Source: Metadata.updateLastSeenEpochIfNewer.
     pub fn update_last_seen_epoch_if_newer(&mut self, partition: TopicPartition, epoch: LeaderEpoch) -> bool {
         match self.last_seen_leader_epoch.get(&partition) {
             Some(known) if epoch > *known => {
@@ -390,8 +394,8 @@ impl Metadata {
         }
     }
 
-    /// Applies the leader named in an error response, if its epoch is newer. A full update is requested as well.
-    /// Source: Metadata.updatePartitionLeadership; KIP-951.
+    /// Applies the leader named in an error response, if its epoch is newer. It requests no update itself.
+    /// Returns whether it was applied. Source: Metadata.updatePartitionLeadership; KIP-951.
     pub fn apply_leader_hint(&mut self, partition: TopicPartition, hint: CurrentLeader) -> bool {
         let (Some(leader), true) = (hint.leader, hint.leader_epoch >= LeaderEpoch::ZERO) else {
             return false;
@@ -527,6 +531,7 @@ mod tests {
         })
     }
 
+    /// A back-off of `ms`, give or take 20 %.
     fn jittered(ms: u64) -> Option<Delay> {
         Some(Delay::Between(Micros(ms * 800), Micros(ms * 1_200)))
     }
@@ -668,7 +673,6 @@ mod tests {
         assert_eq!(snapshot.partition_count(TOPIC), 2);
     }
 
-    /// An answer without brokers is a failure.
     #[test]
     fn an_answer_without_brokers_counts_as_a_failure() {
         let mut metadata = metadata_for_t();

@@ -7,8 +7,8 @@
 //! the least loaded broker.
 //!
 //! Differs: where Kafka scans brokers from a random start, the lowest id wins among equals, because a run must be
-//! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions is answered, or lies in
-//! the socket of a paused broker. Idle connections are not closed.
+//! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions is answered, or lies
+//! in the socket of a paused broker. Idle connections are not closed.
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 
@@ -59,7 +59,7 @@ pub struct BrokerConnection<A> {
     pub state: ConnectionState,
     /// Consecutive disconnects since the connection was last ready.
     failed_attempts: u32,
-    /// How many of those happened while connecting.
+    /// How many of those happened while connecting, since a connection was last accepted.
     failed_connects: u32,
     /// When it was last opened or lost.
     last_attempt: SimTime,
@@ -93,6 +93,8 @@ pub struct LostRequests<A> {
     pub timed_out: bool,
 }
 
+/// The best choice for a request that any broker can answer: a ready broker, else waiting for a connection that is
+/// being opened, else a broker to connect to.
 enum LeastLoaded {
     Ready(BrokerId),
     Connecting,
@@ -122,7 +124,7 @@ impl<A> NetworkClient<A> {
         NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false }
     }
 
-    /// Gives each start of the process its own range of correlation ids.
+    /// Gives each start of the process (its incarnation, counted from 1) its own range of 2^32 correlation ids.
     pub(crate) fn set_incarnation(&mut self, incarnation: IncarnationId) {
         self.next_correlation += u64::from(incarnation.0 - 1) << 32;
     }
@@ -135,7 +137,7 @@ impl<A> NetworkClient<A> {
         &self.connections
     }
 
-    /// The application's unanswered requests, by broker and then in the order sent.
+    /// The application's unanswered requests with the time each was sent, by broker and then in that order.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &A)> {
         let busy = self.connections.iter().filter(|(_, connection)| !connection.in_flight.is_empty());
         busy.flat_map(|(broker, connection)| {
@@ -621,8 +623,8 @@ mod tests {
         assert!(client.metadata.update_requested());
     }
 
-    /// The wait doubles with every loss, the time to connect with every failed attempt; both
-    /// begin anew once the connection was ready.
+    /// The back-off doubles with every lost connection, and the set-up time-out with every failed attempt to connect.
+    /// Both begin anew once the connection was ready. The pairs are the shortest and longest value in ms.
     #[test]
     fn reconnecting_waits_longer_each_time() {
         let mut client = connected();

@@ -53,7 +53,7 @@ pub struct Candidates {
     pub count: i32,
     /// The partitions with a leader, and how many batches are queued for each.
     pub available: Vec<(i32, u32)>,
-    /// Every partition has been appended to before; only then are queue lengths compared.
+    /// The producer has appended to every partition before; only then are queue lengths compared.
     pub all_known: bool,
 }
 
@@ -77,8 +77,9 @@ impl StickyPartition {
     }
 }
 
-/// The `choice`-th partition: weighted by short queues if there are load statistics, else evenly among those with a
-/// leader, else among all. Source: BuiltInPartitioner.nextPartition, updatePartitionLoadStats.
+/// The partition for the topic's choice number `choice`. Partitions with a leader take turns, each as many times in a
+/// row as its weight if there are load statistics. If none has a leader, all take turns.
+/// Source: BuiltInPartitioner.nextPartition, updatePartitionLoadStats.
 fn next_partition(choice: u32, candidates: &Candidates) -> i32 {
     let available = &candidates.available;
     if let Some(weights) = load_statistics(candidates) {
@@ -97,7 +98,7 @@ fn next_partition(choice: u32, candidates: &Candidates) -> i32 {
     }
 }
 
-/// Each available partition's weight: the longest queue + 1 - its own queue. `None` if there is nothing to compare.
+/// Each available partition's weight: `longest queue + 1 - own queue`. `None` if there is nothing to compare.
 fn load_statistics(candidates: &Candidates) -> Option<Vec<u32>> {
     let available = &candidates.available;
     let longest = available.iter().map(|(_, queued)| *queued).max()?;
@@ -212,7 +213,7 @@ mod tests {
         Candidates { count, available: available.iter().map(|p| (*p, 0)).collect(), all_known: false }
     }
 
-    /// Sticky size 3, three partitions.
+    /// `batch.size` is 3 bytes, and each record has one byte.
     #[test]
     fn records_without_a_key_stay_until_enough_bytes_went_there() {
         let candidates = without_load_statistics(3, &[0, 1, 2]);

@@ -41,7 +41,8 @@ impl Controller {
     }
 }
 
-/// Handles one proposal: adds its records to the batch and returns its response.
+/// Handles one proposal and returns its response. The metadata records to write, and the reasons to show to the user,
+/// are added to `batch`.
 fn apply_proposal(
     image: &MetadataImage,
     rules: &Rules,
@@ -158,6 +159,7 @@ fn validate_isr(
 }
 
 /// The first proposed member that may not be in any ISR. The leader may not know yet; the controller does.
+/// A story can switch either `Rule` off, to show what it prevents.
 /// Source: ReplicationControlManager.ineligibleReplicasForIsr; KIP-841, KIP-903.
 fn find_ineligible_member(
     image: &MetadataImage,
@@ -235,6 +237,7 @@ mod tests {
         let unknown_partition = TopicPartition::new(harness.partition_id("foo-0").topic, 9);
         let proposal_for =
             |partition, harness: &ControllerHarness| ProposedIsr { partition, ..valid_proposal(harness, &[0, 1]) };
+        // Each case: a label, the sender, its proposal and the expected error.
         let cases = [
             ("not from the leader", 1, valid_proposal(&harness, &[0, 1]), ErrorCode::InvalidRequest),
             (
@@ -317,6 +320,7 @@ mod tests {
         let unknown =
             ProposedIsr { new_isr: stale.new_isr.iter().map(|(id, _)| (*id, BrokerEpoch::UNKNOWN)).collect(), ..stale };
         assert_eq!(harness.propose(1, unknown).error, ErrorCode::None);
+        // Broker 4 asks to shut down while it leads `bar`, which puts it into controlled shutdown.
         harness.create("bar", &[&[4, 1]], &[]);
         harness.heartbeat(4, false, true);
         let with_4 = harness.proposal("foo-0", &[1, 2, 3, 4]);
@@ -358,7 +362,7 @@ mod tests {
 
     #[test]
     fn a_proposal_that_completes_a_reassignment_can_cost_the_sender_its_leadership() {
-        // Record by record as in recording a_partition_is_reassigned_away_from_its_leader.
+        // Record by record as on a real cluster, in the story a_partition_is_reassigned_away_from_its_leader.
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2, 3, 4]);
         harness.create("t", &[&[1, 2, 3]], &[]);

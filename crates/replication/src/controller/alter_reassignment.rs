@@ -41,7 +41,7 @@ impl Controller {
                     batch.change(id, built);
                     (ErrorCode::None, None)
                 }
-                // The default message of an error is not sent.
+                // An empty text stands for the error's default message, which is not sent.
                 // Source: ApiError.fromThrowable; observed on 4.3.1.
                 Err((error, text)) => (error, Some(text).filter(|text| !text.is_empty())),
             };
@@ -75,6 +75,7 @@ fn is_in_progress(partition: &PartitionRegistration) -> bool {
     !partition.removing_replicas.is_empty() || !partition.adding_replicas.is_empty()
 }
 
+/// Starts a reassignment to `target`, or cancels the current one if that is `None`.
 /// Source: ReplicationControlManager.alterPartitionReassignment.
 fn alter(
     image: &MetadataImage,
@@ -118,8 +119,9 @@ fn start(
     let mut builder = builder(image, rules, id, current, Election::Online);
     builder.target = builder.target.started(target);
     let built = builder.build();
-    // A broker stays in the ELR when a move takes its replica away. If this move adds it again while nobody leads, the election
-    // picks it, and Kafka throws when it looks up the directory of a replica that does not exist yet.
+    // A broker stays in the ELR when a reassignment takes its replica away. If this one adds it again while nobody
+    // leads, the election picks it, and Kafka throws when it looks up the directory of a replica that does not exist
+    // yet.
     // Source: LeaderAcceptor.test, PartitionRegistration.directory; observed on 4.3.1.
     if built.elected.leader.is_some_and(|leader| !current.replicas.contains(&leader)) {
         return Err((ErrorCode::UnknownServerError, String::new()));
@@ -140,6 +142,7 @@ fn cancel(
     }
     let election = election_allowed(image, rules, id.topic);
     let mut builder = builder(image, rules, id, current, election);
+    // `unclean`: only replicas that were being added are in sync.
     let (reverted, unclean): (Replicas, bool) = builder.target.reverted();
     if unclean && election != Election::Unclean {
         let NamedPartition { topic, partition } = named;
@@ -242,6 +245,7 @@ mod tests {
             (&[0, 1], "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 2"),
             (&[0, 1, 2, 3], "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 4"),
         ];
+        // The last argument of `reassign_as` is `allow_replication_factor_change`.
         for (target, expected) in targets {
             let mut harness = cluster(&[0, 1, 2, 3], &[&[0, 1, 2]]);
             assert_eq!(harness.reassign_as("foo-0", Some(target), false), expected);

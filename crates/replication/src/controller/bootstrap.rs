@@ -1,9 +1,10 @@
 //! What a controller does when it becomes active: the first records of a fresh cluster, sessions, periodic work.
 //!
-//! A fresh cluster's log begins with the feature levels it was formatted with and, when ELR is on, with the cluster-wide
-//! `min.insync.replicas`, which may not be removed from then on. Simplified: of a real cluster's features only those that
-//! change a modelled rule are written (transaction.version only below its default), so offsets are lower than
-//! in a real cluster.
+//! A fresh cluster's log begins with the feature levels it was formatted with and, when ELR is on, with the
+//! cluster-wide `min.insync.replicas`, which may not be removed from then on.
+//!
+//! Simplified: of a real cluster's features only those that change a modelled rule are written (transaction.version
+//! only below its default), so offsets are lower than in a real cluster.
 //!
 //! Source: ActivationRecordsGenerator, ClusterControlManager.activate, QuorumController.registerPeriodicTasks.
 
@@ -21,7 +22,8 @@ const FIRST_METADATA_VERSION_WITH_ELR: i32 = 23;
 pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
 
 impl Controller {
-    /// Every unfenced broker gets a fresh session; fenced ones have none. Periodic work starts with a full period.
+    /// Writes the first records if the cluster is fresh, gives every unfenced broker a new session, and starts the
+    /// periodic tasks, each with a full period.
     pub(super) fn activate(&mut self, context: &mut ControllerContext<'_>) {
         // No metadata version yet: the log is empty, so this is a fresh cluster.
         if self.image.metadata_version() == 0 {
@@ -31,8 +33,8 @@ impl Controller {
             }
             self.write(Batch::of(records), context);
         }
-        // Sessions start just before the periodic tasks do, which check them every eighth of a session.
-        // So the eighth check finds a silent broker's session expired.
+        // Sessions start 1 µs before the task that checks them every eighth of a session. So its eighth check, not the
+        // ninth, finds a silent broker's session expired.
         // Source: QuorumController.claim; observed on 4.3.1.
         let claimed_at = SimTime(context.at.0.saturating_sub(1));
         for (broker, registration) in &self.image.brokers {
@@ -67,8 +69,8 @@ impl ControllerContext<'_> {
 
 /// The records of a cluster formatted with these levels. ELR below its metadata version is left off.
 ///
-/// Differs: formatting such a cluster is an error in Kafka; and the value written for min ISR is Kafka's default, because
-/// topic settings have no static level here.
+/// Differs: formatting such a cluster is an error in Kafka; and the value written for min ISR is Kafka's default,
+/// because topic settings have no static level here.
 pub fn bootstrap_records(metadata_version: i32, elr_version: i32) -> Vec<MetadataRecord> {
     let level = |name: &str, level: i32| MetadataRecord::FeatureLevel { name: name.into(), level: level as i16 };
     let mut records = vec![level(METADATA_VERSION_FEATURE, metadata_version)];
@@ -116,6 +118,7 @@ mod tests {
         let harness = ControllerHarness::new(&[]);
         let set = [Timer::FenceStaleBroker, Timer::PreferredLeaderCheck, Timer::UncleanElectionCheck]
             .map(|timer| harness.timer_set(timer));
+        // In ms; 1,125 is an eighth of the default session of 9 s.
         assert_eq!(set, [Some(1_125), Some(300_000), Some(300_000)]);
         let harness = ControllerHarness::new(&[("auto.leader.rebalance.enable", "false")]);
         assert_eq!(harness.timer_set(Timer::PreferredLeaderCheck), None);

@@ -21,7 +21,7 @@ pub struct BrokerHeartbeatState {
     pub registration_offset: i64,
     /// Highest metadata offset the broker said it had applied; -1 before its first heartbeat.
     pub metadata_offset: i64,
-    /// Last offset of the batch that put it into controlled shutdown. Set once; forgotten when it is fenced.
+    /// Offset of the last record written to put it into controlled shutdown. Set once; forgotten when it is fenced.
     pub controlled_shutdown_offset: Option<i64>,
 }
 
@@ -176,6 +176,7 @@ impl Controller {
         }
     }
 
+    /// Updates the broker's `BrokerHeartbeatState`, once the records for `next` are written.
     /// Source: BrokerHeartbeatManager.touch, maybeUpdateControlledShutdownOffset.
     fn note_heartbeat(&mut self, request: &BrokerHeartbeatRequest, next: BrokerControlState) {
         let last_offset = self.image.end_offset - 1;
@@ -227,7 +228,8 @@ mod tests {
     use crate::controller::harness::{ControllerHarness, ids};
     use BrokerControlState::{ControlledShutdown, Fenced, ShutdownNow, Unfenced};
 
-    /// A broker registered at offset 100. `lowest` is the metadata offset of the slowest active broker.
+    /// A broker registered at offset 100. `shutting_down` is its controlled shutdown offset, and `lowest` the metadata
+    /// offset of the slowest active broker.
     fn inputs(fenced: bool, shutting_down: Option<i64>, leads: bool, lowest: i64) -> HeartbeatInputs {
         HeartbeatInputs {
             state: BrokerHeartbeatState {
@@ -288,6 +290,7 @@ mod tests {
         assert_eq!((answer.is_fenced, answer.should_shut_down), (false, false));
         let records = ["b0 in_controlled_shutdown:true", "foo-0 {isr [1,2] leader [1]}"];
         assert_eq!(harness.records_from(end), records);
+        // The offset of the second of those records.
         let shutdown_offset = last + 2;
         let offset = |harness: &ControllerHarness| {
             harness.controller.heartbeat_state(BrokerId(0)).and_then(|s| s.controlled_shutdown_offset)

@@ -7,7 +7,8 @@
 //! Differs: cluster-wide defaults are stored under the names of the topic settings (`max.message.bytes` for Kafka's
 //! `message.max.bytes`, and so on). The only dynamic settings of a single broker are its throttle rates.
 //!
-//! Source: ConfigurationControlManager.incrementalAlterConfigs, createClearElrRecordsAsNeeded, ControllerConfigurationValidator.
+//! Source: ConfigurationControlManager.incrementalAlterConfigs, createClearElrRecordsAsNeeded,
+//! ControllerConfigurationValidator.
 
 use std::sync::Arc;
 
@@ -36,6 +37,7 @@ impl Controller {
     }
 }
 
+/// Validates the settings and returns the records to write. A value of `None` removes its setting.
 fn config_records(
     image: &MetadataImage,
     resource: &ConfigResource,
@@ -88,7 +90,7 @@ fn config_records(
     Ok(records)
 }
 
-/// One `ClearElr` per `min.insync.replicas` among these records, while ELR is on.
+/// One `ClearElr` per `min.insync.replicas` among these records, while ELR is on. One without a topic clears all.
 /// Source: ConfigurationControlManager.createClearElrRecordsAsNeeded; KIP-966.
 pub(super) fn clear_elr_records(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<MetadataRecord> {
     if !image.elr_enabled() {
@@ -123,6 +125,7 @@ fn validate_broker_config(resource: &ConfigResource, name: &str, value: &str) ->
     }
 }
 
+/// Turns the result of setting `name` to `value` into Kafka's error text.
 fn describe_error(result: Result<(), ConfigError>, name: &str, value: &str) -> Result<(), String> {
     let text = match result {
         Ok(()) => return Ok(()),
@@ -178,7 +181,7 @@ mod tests {
 
     #[test]
     fn a_changed_min_isr_empties_the_elr_it_concerns() {
-        // As on a real cluster, in the story min_isr_above_the_replication_factor_is_capped
+        // As on a real cluster, in the story min_isr_above_the_replication_factor_is_capped.
         let mut harness = with_1_in_every_elr();
         let end = harness.end();
         assert_eq!(harness.set("foo", MIN_INSYNC_REPLICAS, Some("1")), (ErrorCode::None, None));

@@ -39,6 +39,7 @@ impl Controller {
         let existing = self.image.partitions.iter().filter(|(known, _)| known.topic == id);
         let current = existing.clone().count() as i32;
         let replication_factor = existing.clone().next().map_or(0, |(_, first)| first.replicas.len());
+        // `count` is the total that the topic is to have.
         let more = count - current;
         let error_text = match more {
             0 => Some(format!("Topic already has {current} partition(s).")),
@@ -81,6 +82,7 @@ impl Controller {
     }
 }
 
+/// The metadata records that create these partitions, numbered from `first`.
 fn records(topic: TopicId, first: i32, partitions: Vec<PartitionRegistration>) -> Vec<MetadataRecord> {
     let record = |(number, registration)| MetadataRecord::Partition {
         partition: TopicPartition::new(topic, number),

@@ -1,9 +1,9 @@
 //! AssignReplicasToDirs: a broker says that its replicas are in the directory it has registered.
 //!
-//! It matters for replicas still recorded in a directory that the broker has lost; those cannot be elected.
-//! The election that comes with the change still sees the old directory.
-//! So a partition that only this broker could lead stays
-//! without a leader until the next election: the periodic preferred-leader check, a command, or any broker being unfenced.
+//! It matters for replicas still recorded in a directory that the broker has lost; those cannot be elected. The record
+//! that moves such a replica also runs an election, but that election still sees the lost directory. So a partition
+//! that only this broker could lead stays without a leader until the next election: the periodic preferred-leader
+//! check, a command, or any broker being unfenced.
 //!
 //! Source: ReplicationControlManager.handleAssignReplicasToDirs; KIP-858.
 

@@ -110,7 +110,8 @@ impl Controller {
     }
 }
 
-/// Runs an election in each selected partition, up to the limit of one pass.
+/// Runs an election in each partition for which `election` names a kind, up to the limit of one pass. Returns the
+/// metadata records to write.
 fn run_election_pass(
     image: &MetadataImage,
     rules: &Rules,
@@ -140,7 +141,7 @@ impl Batch {
     }
 }
 
-/// The partition with this name, or the election's error for an unknown one.
+/// The partition with this name, or the error text that ElectLeaders has for an unknown one.
 pub(super) fn find_partition<'a>(
     image: &'a MetadataImage,
     named: &NamedPartition,
@@ -164,7 +165,7 @@ fn elect_leader(
 ) -> Result<(TopicPartition, BuildResult), (ErrorCode, String)> {
     let found = find_partition(image, named);
     let (id, registration) = found.map_err(|text| (ErrorCode::UnknownTopicOrPartition, text))?;
-    let (needed, mode, no_leader_error) = match election {
+    let (needed, mode, (no_leader_error, no_leader_text)) = match election {
         ElectionType::Preferred => (
             registration.leader != registration.preferred_leader(),
             Election::Preferred,
@@ -182,7 +183,7 @@ fn elect_leader(
     }
     let built = builder(image, rules, id, registration, mode).build();
     if built.change.is_none() {
-        return Err((no_leader_error.0, no_leader_error.1.into()));
+        return Err((no_leader_error, no_leader_text.into()));
     }
     Ok((id, built))
 }
@@ -244,7 +245,7 @@ mod tests {
     fn a_preferred_election_answers_for_each_partition() {
         let mut harness = ControllerHarness::without_elr();
         harness.join(&[0, 1, 2, 3, 4]);
-        // Broker 0 is fenced and broker 1 stops before the topic is there.
+        // Before `foo` exists, broker 0 is fenced, and broker 1 enters controlled shutdown because it leads `other`.
         harness.create("other", &[&[1]], &[]);
         harness.fence(0);
         harness.heartbeat(1, false, true);
@@ -301,7 +302,8 @@ mod tests {
         assert_eq!(harness.state("foo-2"), "I[2] L2");
     }
 
-    /// R[1,2,4], [1,3,4], [0,2,4]; all fenced in order, so that 4 is the last member everywhere.
+    /// Topic `foo` with all brokers fenced in order, so that 4 is the last member of every ISR. `unclean` allows
+    /// unclean elections for the whole cluster.
     fn all_led_by_4_last(unclean: bool) -> ControllerHarness {
         let mut harness = ControllerHarness::without_elr();
         harness.join(&[0, 1, 2, 3, 4]);
@@ -331,6 +333,7 @@ mod tests {
         let mut harness = all_led_by_4_last(true);
         harness.unfence(2);
         assert_eq!(partition_states(&harness), ["I[2] L2", "I[4] L-", "I[2] L2"]);
+        // `harness.set` takes "" for the cluster.
         for topic_or_cluster in ["", "foo"] {
             let mut harness = all_led_by_4_last(false);
             harness.unfence(2);

@@ -4,7 +4,11 @@
 //! as a candidate. The broker's own record comes after the partitions' when it leaves, and before them when it returns.
 //! Unfencing adds no replica to an ISR and moves no leader; it only elects one for leaderless partitions.
 //!
-//! Differs: partitions come in the order of topic id and number; in Kafka in that of a hash map, because any order will do.
+//! A `Batch` holds metadata records to write together. A `Rule` is a safety rule that is on unless a story switches it
+//! off to show what it prevents.
+//!
+//! Differs: partitions come in the order of topic id and number; in Kafka in that of a hash map, because any order will
+//! do.
 //!
 //! Source: ReplicationControlManager.handleBrokerFenced, handleBrokerUnfenced, handleBrokerInControlledShutdown,
 //! handleBrokerShutdown, generateLeaderAndIsrUpdates, maybeFenceStaleBroker.
@@ -21,7 +25,7 @@ use crate::base::why::{NotElected, Why};
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
 use crate::quorum::image::MetadataImage;
 
-/// Delay before the next pass when work may be left.
+/// How soon a periodic task runs again when it may have work left.
 /// Source: QuorumController, PeriodicTask.
 pub const NEXT_PASS_DELAY: Millis = Millis(10);
 
@@ -83,7 +87,7 @@ pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, br
     batch
 }
 
-/// Removes a broker from all ISRs because a new incarnation registers.
+/// Removes a broker from all ISRs because a new incarnation registers, and from all ELRs unless it stopped cleanly.
 /// Source: ReplicationControlManager.handleBrokerShutdown; KIP-966.
 pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, clean: bool) -> Batch {
     if !rules.on(Rule::NewIncarnationLeavesIsr) {
@@ -153,7 +157,8 @@ pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: Topi
     if allows_unclean || !rules.on(Rule::UncleanElectionNeedsConsent) { Election::Unclean } else { Election::Online }
 }
 
-/// Source: ReplicationControlManager.getTopicEffectiveMinIsr: the replica count is that of partition 0.
+/// The settings that govern changes to this topic's partitions. Min ISR is capped at the replica count of partition 0.
+/// Source: ReplicationControlManager.getTopicEffectiveMinIsr.
 pub(super) fn change_rules<'a>(image: &MetadataImage, rules: &'a Rules, topic: TopicId) -> ChangeRules<'a> {
     // A topic from pasted tool output may lack partition 0. Its lowest partition stands in.
     let zero = TopicPartition::new(topic, 0);
@@ -185,6 +190,9 @@ mod tests {
     use super::*;
     use crate::base::error_code::ErrorCode;
     use crate::controller::harness::ControllerHarness;
+
+    // `harness.fence` lets a broker's session of 9 s expire, and `harness.alter` has the leader set the ISR.
+    // `timer_set` gives ms: 1,125 is the usual interval between session checks, and 10 is `NEXT_PASS_DELAY`.
 
     const MIN_2: &[(&str, &str)] = &[("min.insync.replicas", "2")];
     const MIN_3: &[(&str, &str)] = &[("min.insync.replicas", "3")];
@@ -358,7 +366,8 @@ mod tests {
 
     #[test]
     fn the_elr_allows_a_clean_election_that_is_impossible_without_it() {
-        // Lost in the order 2, 3, 1, back in the order 2, 3, 1.
+        // The state after each step, with and without ELR: 2, 3 and 1 are fenced, then unfenced in the same order, and
+        // last the leader adds 2 to the ISR.
         let with = [
             "I[1,3] L1 le0 pe1",
             "I[1] L1 E[3] le0 pe2",

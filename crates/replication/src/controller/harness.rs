@@ -1,8 +1,8 @@
 //! A test harness for one controller. Tests play the brokers, the admin clients and the clock.
 //!
 //! Partitions are written and printed in a short notation: `R` assigned replicas, `I` ISR, `L` leader
-//! (`L-` none), `E` ELR, `K` last known leader, `rm` and `ad` replicas being removed and added, `rec` while RECOVERING, `le`
-//! and `pe` leader and partition epoch. Empty lists other than the ISR are left out.
+//! (`L-` none), `E` ELR, `K` last known leader, `rm` and `ad` replicas being removed and added, `rec` while RECOVERING,
+//! `le` and `pe` leader and partition epoch. Empty lists other than the ISR are left out.
 
 use super::Controller;
 use super::fencing::shut_down;
@@ -37,6 +37,7 @@ pub struct ControllerHarness {
     pub effects: Vec<Effect>,
     /// The last incarnation id that `register` handed out.
     incarnations: u32,
+    /// Each broker's epoch from its last successful registration.
     epochs: Map<BrokerId, BrokerEpoch>,
 }
 
@@ -72,6 +73,7 @@ impl ControllerHarness {
         self.effects = out.into_effects();
     }
 
+    /// Moves the clock. No timer fires by itself; see `fire`.
     pub fn wait(&mut self, ms: i64) {
         self.at = self.at + Millis(ms);
     }
@@ -109,6 +111,7 @@ impl ControllerHarness {
         self.responses().into_iter().next().expect("an answer")
     }
 
+    /// The reasons that the controller gave for its decisions during the last input.
     pub fn reasons(&self) -> Vec<Why> {
         let why = |effect: &Effect| match effect {
             Effect::Explain(why) => Some(why.clone()),
@@ -240,7 +243,7 @@ impl ControllerHarness {
         }
     }
 
-    /// The broker starts again once its old session is over; unless it stopped cleanly, it has no marker.
+    /// The broker starts again once its old session is over; only if `clean` does it have a clean-shutdown marker.
     pub fn start(&mut self, broker: i32, clean: bool) {
         self.fence(broker);
         let previous = clean.then(|| self.epoch(broker));
@@ -332,6 +335,7 @@ impl ControllerHarness {
         }
     }
 
+    /// Elects in partitions named like `t-0`, or in all. Returns a line with the error name for each one answered.
     pub fn elect(&mut self, election: ElectionType, names: Option<&[&str]>) -> Vec<String> {
         let partitions = names.map(|names| names.iter().map(|name| named(name)).collect());
         let request = ElectLeadersRequest { election, partitions };
@@ -424,7 +428,7 @@ impl ControllerHarness {
         print(&self.controller.image().partitions[&self.partition_id(name)])
     }
 
-    /// ISR, leader, ELR and last known leader only.
+    /// Like `partition`, without the assigned replicas, the recovery state and the epochs.
     pub fn state(&self, name: &str) -> String {
         let registration = &self.controller.image().partitions[&self.partition_id(name)];
         let short = PartitionRegistration {

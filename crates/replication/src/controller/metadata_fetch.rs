@@ -1,7 +1,8 @@
 //! Brokers pull the metadata log: a fetch is answered at once when there are records, else parked until there are.
 //!
-//! In Kafka this is the raft Fetch of an observer. With one controller everything written is committed, so a fetch sees the
-//! whole log and its end as the high watermark. Not modelled: snapshots, byte limits, divergence, uncommitted records.
+//! In Kafka this is the raft Fetch of an observer. With one controller everything written is committed, so a fetch sees
+//! the whole log and its end as the high watermark.
+//! Not modelled: snapshots, byte limits, divergence, uncommitted records.
 //!
 //! Source: KafkaRaftClient.handleFetchRequest; KIP-595.
 
@@ -38,7 +39,7 @@ impl Controller {
         context.out.set_timer(Timer::DelayedMetadataFetch(request.broker), request.max_wait);
     }
 
-    /// Answers every parked fetch there is a record for now.
+    /// Answers every parked fetch for which there is now a record.
     pub(super) fn complete_metadata_fetches(&mut self, context: &mut ControllerContext<'_>) {
         let end_offset = self.image.end_offset;
         self.parked_fetches.retain(|broker, fetch| {
@@ -104,7 +105,7 @@ mod tests {
         harness.send(ControllerHarness::connection(broker, Purpose::Metadata), Request::MetadataFetch(request));
     }
 
-    /// Base offset and number of records of each answer, and the end of the log they tell.
+    /// Base offset, number of records and high watermark of each answer. A fresh cluster's log has three records.
     fn answers(harness: &ControllerHarness) -> Vec<(i64, usize, i64)> {
         let answer = |response| match response {
             Response::MetadataFetch(r) => Some((r.base_offset, r.records.len(), r.high_watermark)),

@@ -1,6 +1,6 @@
 //! What the active controller would report to JMX, by Kafka's own names.
 //!
-//! `OfflinePartitionsCount` is the only figure that tells of a partition without a leader: its replicas report nothing.
+//! `OfflinePartitionsCount` is the only metric that shows a partition without a leader; brokers report nothing on it.
 //!
 //! Source: ControllerMetadataMetrics, QuorumControllerMetrics.
 
@@ -21,6 +21,7 @@ const CONTROLLER_MBEAN: &str = "kafka.controller:type=KafkaController";
 const STATS_MBEAN: &str = "kafka.controller:type=ControllerStats";
 
 impl Controller {
+    /// Counts the election in this record, if it has one. Call it before the record is applied to the image.
     /// Source: TopicDelta.updateElectionStats.
     pub(super) fn count_election(&mut self, record: &MetadataRecord) {
         let MetadataRecord::PartitionChange { partition, change } = record else {

@@ -1,11 +1,11 @@
 //! The active controller. It manages broker registrations and sessions, leaders and ISRs, topics and settings.
 //!
-//! It turns requests and timers into records of the metadata log, applies them to its own image at once, and answers.
-//! Decisions are pure functions of the image; this file writes their records and routes requests. Brokers fetch the log
-//! asynchronously (`metadata_fetch.rs`), so their images lag behind this one.
+//! It turns requests and timers into records of the metadata log, applies them at once to its image (the cluster state
+//! that the log describes), and answers. Decisions are pure functions of the image; this file writes their records and
+//! routes requests. Brokers fetch the log asynchronously (`metadata_fetch.rs`), so their images lag behind this one.
 //!
-//! Simplified: the single controller that a story has by default commits what it writes at once, and is active as soon as it
-//! starts. As a member of a quorum (`raft/`) it does neither.
+//! Simplified: the single controller that a story has by default commits what it writes at once, and is active as soon
+//! as it starts. As a member of a quorum (`raft/`) it does neither.
 //!
 //! Source: QuorumController, ReplicationControlManager, ClusterControlManager, ControllerApis.
 
@@ -68,7 +68,7 @@ pub struct Controller {
     heartbeats: Map<BrokerId, BrokerHeartbeatState>,
     /// Fetches of the metadata log that wait for a record; one per broker.
     parked_fetches: Map<BrokerId, ParkedMetadataFetch>,
-    /// Topics created so far, deleted ones included; the next topic gets this id.
+    /// The id for the next new topic. The id of a deleted topic is not used again.
     next_topic: TopicId,
     /// The random numbers for automatic replica placement.
     placement_draws: Random,
@@ -86,7 +86,7 @@ struct ControllerContext<'a> {
     out: &'a mut Outbox,
 }
 
-/// The records of one operation, and the reasons for them.
+/// The metadata records of one operation, and the reasons for them to show to the user.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Batch {
     records: Vec<MetadataRecord>,
@@ -249,7 +249,7 @@ impl Controller {
         }
     }
 
-    /// Appends records to the metadata log and applies them.
+    /// Appends records to the metadata log and applies them. In a quorum they still have to be committed.
     /// Source: QuorumController.ControllerWriteEvent.
     fn write(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
         if self.quorum.is_some() && !batch.records.is_empty() {

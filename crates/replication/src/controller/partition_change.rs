@@ -1,4 +1,4 @@
-//! The one function by which a partition's leader, ISR, ELR or assignment changes.
+//! `PartitionChangeBuilder::build`, the one function by which a partition's leader, ISR, ELR or assignment changes.
 //!
 //! It is a pure function. From the current partition, the acceptable leaders and the requested change, it builds at
 //! most one record, and reports why the leader was chosen and the others were not. The controller does not know the
@@ -68,6 +68,7 @@ pub struct ChangeRules<'a> {
     pub elr_enabled: bool,
     /// The topic's effective min ISR.
     pub min_insync_replicas: i32,
+    /// Kafka's safety rules, each of which is on unless a story switches it off to show what it prevents.
     pub rules: &'a Rules,
 }
 
@@ -90,6 +91,7 @@ pub struct PartitionChangeBuilder<'a> {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ElectionResult {
     pub leader: Option<BrokerId>,
+    /// Why `leader` was chosen, or nobody.
     pub ground: ElectionGround,
     pub others: Vec<(BrokerId, NotElected)>,
 }
@@ -156,7 +158,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         BuildResult { change: (!is_no_op).then_some(change), elected }
     }
 
-    /// The result of an election without any change.
+    /// Whom an election would choose now, without building a change.
     pub fn current_election(mut self) -> ElectionResult {
         self.populate_target_elr();
         self.elect()
@@ -245,7 +247,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         };
         let has_no_other_candidate = self.rules.elr_enabled && self.target_elr.is_empty() && self.target.isr.is_empty();
         let active = !self.rules.rules.on(Rule::LastKnownLeaderIsActive) || self.accepts(last);
-        // Differs: over a last leader that is no replica any more Kafka fails the whole operation; here it is passed over.
+        // Differs: if the last leader is no longer a replica, Kafka fails the whole operation; here it is passed over.
         (has_no_other_candidate && active && self.partition.replicas.contains(&last)).then_some(last)
     }
 
@@ -285,7 +287,8 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    /// Bumps the leader epoch when a replica is dropped, so that its fetches are fenced.
+    /// Bumps the leader epoch when a replica is dropped, so that its fetches are fenced. Writing the leader into the
+    /// record bumps the epoch, even if it is the same leader.
     /// Source: PartitionChangeBuilder.triggerLeaderEpochBumpForReplicaReassignmentIfNeeded.
     fn bump_epoch_for_dropped_replicas(&self, change: &mut PartitionChange) {
         if change.leader.is_none() && !contains_all(&self.target.assigned, &self.partition.replicas) {
@@ -326,8 +329,8 @@ impl<'a> PartitionChangeBuilder<'a> {
     /// Sets the last known leader when the partition becomes leaderless, and clears it when it has a leader. Source:
     /// PartitionChangeBuilder.maybeUpdateLastKnownLeader; KIP-966.
     ///
-    /// Differs: a leaderless partition that drops a replica while nobody is remembered goes on remembering nobody, because
-    /// "nobody" is not a broker id here; Kafka stores the id -1, which no election accepts.
+    /// Differs: a leaderless partition that drops a replica while nobody is remembered goes on remembering nobody,
+    /// because "nobody" is not a broker id here; Kafka stores the id -1, which no election accepts.
     fn set_last_known_leader(&self, change: &mut PartitionChange) {
         if !self.rules.elr_enabled {
             return;
@@ -358,7 +361,9 @@ mod tests {
     use crate::controller::harness::{ids, partition, print, print_change};
     use Election::{Online, Preferred, Unclean};
 
-    /// One run of the builder; `None` leaves the partition's own list.
+    /// The inputs of one run of the builder. `partition` is in the notation of `harness.rs`: R replicas, I ISR, L
+    /// leader, E ELR, K last known leader, rm/ad being removed/added, rec recovering, le/pe leader/partition epoch.
+    /// `isr` to `adding` are the requested lists; `None` leaves the partition's own.
     #[derive(Clone, Copy)]
     struct Given {
         partition: &'static str,
@@ -425,7 +430,7 @@ mod tests {
         (registration, built)
     }
 
-    /// The record's fields, or "none", and the partition after it.
+    /// Asserts the fields of the record that is built ("none" without one), and the partition after it.
     #[track_caller]
     fn check(kafka_test: &str, given: Given, record: &str, after: &str) {
         let (before, built) = build(&given);

@@ -4,8 +4,8 @@
 //! fenced brokers last. After as many partitions as there are unfenced brokers all lists are shuffled, so that the same
 //! brokers do not always share partitions. A fenced broker can be a follower, but never the leader.
 //!
-//! Differs: the draws come from a fixed sequence that a controller process begins anew, so that a run can be repeated; in
-//! Kafka nobody chooses the seed. The sequence is the one Kafka's own tests use.
+//! Differs: the draws come from a fixed sequence that a controller process begins anew, so that a run can be repeated;
+//! in Kafka nobody chooses the seed. The sequence is the one Kafka's own tests use.
 //!
 //! Source: StripedReplicaPlacer; KIP-500.
 
@@ -23,7 +23,8 @@ pub struct UsableBroker {
     pub fenced: bool,
 }
 
-/// A 64-bit linear congruential generator with Java's way of drawing below a bound.
+/// A 64-bit linear congruential generator with Java's way of drawing below a bound. Its seed and constants give the
+/// sequence that Kafka's tests use.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Random {
     state: u64,
@@ -63,6 +64,7 @@ struct BrokerList {
     epoch: u32,
     /// How many brokers were returned in this epoch.
     index: usize,
+    /// The place in `brokers` at which this epoch starts.
     offset: usize,
 }
 
@@ -74,7 +76,7 @@ impl BrokerList {
         }
     }
 
-    /// The next broker, or `None` once all were returned in this epoch. An epoch is the placement of one partition.
+    /// The next broker, or `None` once all were returned in this epoch.
     fn next(&mut self, epoch: u32) -> Option<BrokerId> {
         if self.brokers.is_empty() {
             return None;
@@ -104,7 +106,9 @@ struct Rack {
 struct RackList {
     /// In order of name, brokers without a rack first; shuffled now and then.
     racks: Vec<Rack>,
+    /// The rack in which the search for the next leader starts.
     offset: usize,
+    /// How many partitions were placed since the last shuffle.
     epoch: u32,
     /// The number of unfenced brokers in all racks.
     unfenced: u32,
@@ -216,7 +220,8 @@ mod tests {
         live.chain(fenced.iter().map(|id| broker(id, true))).collect()
     }
 
-    /// Places with these draws, each written as bound and value; all of them have to be used.
+    /// Asserts the placement under scripted random numbers. Each draw is the bound that the placer must ask for, and
+    /// the value that it gets; all of them have to be used.
     #[track_caller]
     fn check(kafka_test: &str, usable: &[UsableBroker], draws: &[(u32, u32)], expected: &[&[i32]]) {
         let mut left = draws.iter();

@@ -1,5 +1,5 @@
-//! AllocateProducerIds: each block of 1,000 producer ids is given to one broker, and the metadata log records the next
-//! block.
+//! AllocateProducerIds: each block of 1,000 producer ids is given to one broker, and the metadata log records where the
+//! next block starts.
 //!
 //! A broker that restarts asks for another block; what was left of its old one is never handed out.
 //!
@@ -44,15 +44,15 @@ mod tests {
     fn every_block_is_handed_out_once_also_by_a_controller_that_starts_again() {
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[1, 2]);
-        let first_of = |harness: &mut ControllerHarness, broker: i32| {
+        let next_block = |harness: &mut ControllerHarness, broker: i32| {
             let epoch = harness.epoch(broker);
             let answer = harness.allocate_producer_ids(broker, epoch);
             answer.block.map(|block| (block.first_producer_id, block.size))
         };
-        assert_eq!(first_of(&mut harness, 2), Some((0, 1_000)));
-        assert_eq!(first_of(&mut harness, 1), Some((1_000, 1_000)));
+        assert_eq!(next_block(&mut harness, 2), Some((0, 1_000)));
+        assert_eq!(next_block(&mut harness, 1), Some((1_000, 1_000)));
         harness.restart_controller();
-        assert_eq!(first_of(&mut harness, 1), Some((2_000, 1_000)));
+        assert_eq!(next_block(&mut harness, 1), Some((2_000, 1_000)));
     }
 
     #[test]

@@ -21,7 +21,8 @@ pub struct Replicas {
 impl Replicas {
     /// The lists after completion, if this ISR completes the reassignment.
     ///
-    /// Every added replica has to be in the ISR; one that stays may lag, unless the replication factor shrinks (KAFKA-19975).
+    /// Every added replica has to be in the ISR; one that stays may lag, unless the replication factor shrinks
+    /// (KAFKA-19975).
     /// Source: PartitionReassignmentReplicas.maybeCompleteReassignment; 4.3.
     pub fn completed(&self) -> Option<Replicas> {
         if self.removing.is_empty() && self.adding.is_empty() {
@@ -35,8 +36,8 @@ impl Replicas {
         complete.then_some(Replicas { assigned, removing: Vec::new(), adding: Vec::new(), isr })
     }
 
-    /// The lists after a cancel, and whether it takes an unclean election: when only added replicas are in sync, the ISR is
-    /// set to the first of the remaining. The order is what it was during the reassignment, not before it.
+    /// The lists after a cancel, and whether it takes an unclean election: when only added replicas are in sync, the
+    /// ISR is set to the first remaining replica. The order is what it was during the reassignment, not before it.
     /// Source: PartitionReassignmentRevert.
     pub fn reverted(&self) -> (Replicas, bool) {
         let assigned = without(&self.assigned, &self.adding);
@@ -89,7 +90,7 @@ mod tests {
 
     #[test]
     fn a_reassignment_completes_once_every_added_replica_is_in_sync() {
-        // Current, target, the ISR then, and the assignment and ISR after completion.
+        // A label, the old assignment, the target, the ISR, and the assignment and ISR after completion, if any.
         type Case =
             (&'static str, &'static [i32], &'static [i32], &'static [i32], Option<(&'static [i32], &'static [i32])>);
         let cases: &[Case] = &[
@@ -141,7 +142,7 @@ mod tests {
         let started = not_reassigning(&[3, 2, 1], &[3, 2, 1]).started(&ids(&[0, 2, 1]));
         assert_eq!(started.assigned, ids(&[0, 2, 1, 3]));
         assert_eq!((started.removing, started.adding), (ids(&[3]), ids(&[0])));
-        // What is under way counts as current.
+        // A second reassignment treats the replicas that the first is adding as current ones.
         let second = Replicas {
             assigned: ids(&[2, 3, 0, 1]),
             removing: ids(&[0, 1]),

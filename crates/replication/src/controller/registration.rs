@@ -63,6 +63,7 @@ impl Controller {
         let known = self.image.brokers.get(&request.broker)?;
         let session = context.config.session_timeout;
         let is_alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, context.at, session);
+        // A story can switch this safety rule off, to show what it prevents.
         let is_refused =
             is_alive && known.incarnation != request.incarnation && context.rules.on(Rule::OldSessionEndsFirst);
         let last_contact = self.sessions.last_contact(request.broker, known.broker_epoch)?;
@@ -78,7 +79,7 @@ mod tests {
 
     #[test]
     fn a_registration_sent_again_changes_nothing_and_a_new_incarnation_gets_a_new_epoch() {
-        // As Kafka's ClusterControlManagerTest.testReRegistrationAndBrokerEpoch.
+        // As Kafka's ClusterControlManagerTest.testReRegistrationAndBrokerEpoch. 7 and 8 are incarnation ids.
         let mut harness = ControllerHarness::new(&[]);
         harness.register_as(1, 7, None);
         let first = harness.epoch(1);
@@ -95,7 +96,8 @@ mod tests {
 
     #[test]
     fn a_matching_previous_epoch_means_a_clean_shutdown() {
-        // The ELR keeps a broker that stopped cleanly; the flag of controlled shutdown is gone with either.
+        // The ELR (`E`, beside the ISR `I` and leader `L`) keeps a broker only if it stopped cleanly. Either way, the
+        // new registration is not in controlled shutdown.
         for (clean, elr) in [(true, "I[1] L1 E[2]"), (false, "I[1] L1")] {
             let mut harness = ControllerHarness::new(&[]);
             harness.join(&[1, 2]);
@@ -143,6 +145,7 @@ mod tests {
         assert!(harness.heartbeat(1, false, true).should_shut_down);
         let previous = Some(harness.epoch(1));
         assert_eq!(harness.register(1, previous), ErrorCode::DuplicateBrokerRegistration);
+        // Just over the default session of 9 s.
         harness.wait(9_001);
         assert_eq!(harness.register(1, previous), ErrorCode::None);
     }

@@ -34,7 +34,8 @@ impl BrokerHeartbeatTracker {
         self.last_contact(broker, epoch).is_some_and(|last| !is_expired(last, at, session))
     }
 
-    /// Removes one entry whose session is over. Source: BrokerHeartbeatTracker.maybeRemoveExpired.
+    /// Removes one entry whose session is over, and returns it with its last contact.
+    /// Source: BrokerHeartbeatTracker.maybeRemoveExpired.
     pub fn maybe_remove_expired(&mut self, at: SimTime, session: Millis) -> Option<(BrokerId, BrokerEpoch, SimTime)> {
         let ((broker, epoch), last) = self
             .last_contacts
@@ -57,6 +58,7 @@ mod tests {
 
     const SESSION: Millis = Millis(10);
 
+    /// A tracker that heard from each of these (broker, broker epoch) at 50,000 µs.
     fn tracker_with(brokers: &[(i32, i64)]) -> BrokerHeartbeatTracker {
         let mut tracker = BrokerHeartbeatTracker::default();
         for (broker, epoch) in brokers {

@@ -96,6 +96,7 @@ impl Controller {
         Ok(records)
     }
 
+    /// Like `placed`, for a new topic: validates the two numbers, where -1 stands for the configured default.
     fn placed_partitions(
         &mut self,
         partitions: i32,
@@ -231,7 +232,8 @@ fn assigned_partitions(
     Ok(partitions)
 }
 
-/// Brokers are checked in ascending order of id. Source: ReplicationControlManager.validateManualPartitionAssignment.
+/// Checks one partition's replica list, which must have `expected` brokers. They are checked in ascending order of id.
+/// Source: ReplicationControlManager.validateManualPartitionAssignment.
 pub(super) fn validate_assignment(image: &MetadataImage, replicas: &[BrokerId], expected: usize) -> Result<(), String> {
     if replicas.is_empty() {
         return Err("The manual partition assignment includes an empty replica list.".into());
@@ -314,7 +316,8 @@ mod tests {
 
     #[test]
     fn a_placement_without_an_active_broker_is_refused() {
-        // The registration says "controlled shutdown", the heartbeats do not, as after a restart of the controller.
+        // After a restart of the controller, the registration says "controlled shutdown", but the heartbeat state,
+        // by which brokers are hidden from the placer, does not.
         let mut harness = ControllerHarness::new(&[]);
         harness.join(&[0]);
         harness.register(1, None);

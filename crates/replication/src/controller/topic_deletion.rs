@@ -1,6 +1,7 @@
 //! DeleteTopics: one record removes a topic with its partitions, its settings and any reassignment in progress.
 //!
-//! The controller waits for no broker, so the deletion succeeds even while replicas are offline, and the name is free at once.
+//! The controller waits for no broker, so the deletion succeeds even while replicas are offline, and the name is free
+//! at once.
 //!
 //! Source: ControllerApis.deleteTopics; ReplicationControlManager.findTopicIds, deleteTopic.
 

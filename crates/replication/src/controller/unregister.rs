@@ -4,7 +4,8 @@
 //! reassigned. The controller does not check whether the process is still running: its heartbeats are then rejected as
 //! stale, and it registers again only after a restart.
 //!
-//! Source: ReplicationControlManager.unregisterBroker, handleBrokerUnregistered; the running process was observed on 4.3.1.
+//! Source: ReplicationControlManager.unregisterBroker, handleBrokerUnregistered; the running process was observed on
+//! 4.3.1.
 
 use super::fencing::unregister;
 use super::{Controller, ControllerContext};

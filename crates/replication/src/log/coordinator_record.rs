@@ -36,6 +36,7 @@ impl RecordBatch {
         }
     }
 
+    /// A batch that carries `content`, with one displayable record for each of its entries.
     pub fn of_coordinator(content: CoordinatorRecords, timestamp: i64) -> Self {
         let records = content
             .texts()

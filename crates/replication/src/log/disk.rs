@@ -31,7 +31,7 @@ pub struct Disk {
     pub logs_to_delete: Vec<(TopicPartition, SimTime, u64)>,
     /// Segment files renamed to `….deleted`: the time of their removal, and their size.
     pub segments_to_delete: Vec<(SimTime, u64)>,
-    /// Directories renamed to `…-stray`.
+    /// Directories renamed to `…-stray`, which are kept but no longer used.
     pub stray_logs: Vec<TopicPartition>,
     /// The total size of `stray_logs`.
     pub stray_bytes: u64,
@@ -44,8 +44,8 @@ pub struct Disk {
     /// File `.kafka_cleanshutdown`: the broker epoch at the last clean shutdown. It is deleted when the logs are
     /// loaded.
     pub clean_shutdown: Option<BrokerEpoch>,
-    /// Replicas that the story command `hold-replica` keeps from fetching. Kafka has no such file; it is here so that it survives a
-    /// restart.
+    /// Replicas that the story command `hold-replica` keeps from fetching. Kafka has no such file; it is here so that
+    /// it survives a restart.
     pub held_back: Set<TopicPartition>,
     /// The controller's `__cluster_metadata-0`. Entry n has offset n.
     pub metadata_log: Arc<Vec<Arc<MetadataRecord>>>,
@@ -77,11 +77,11 @@ impl Disk {
         logs.chain(self.segments_to_delete.iter().map(|(_, bytes)| bytes)).sum()
     }
 
-    /// The bytes that a start would have to scan. After an unclean stop, these are all segments from the one that contains
-    /// the checkpointed recovery point, so the active segment is scanned even if it was flushed.
+    /// The bytes that a start would have to scan. After an unclean stop, these are all segments from the one that
+    /// contains the checkpointed recovery point, so the active segment is scanned even if it was flushed.
     /// Source: LogLoader.recoverLog.
     pub fn recovery_bytes(&self) -> u64 {
-        let unflushed = |(id, log): (&TopicPartition, &Arc<Log>)| {
+        let bytes_to_scan = |(id, log): (&TopicPartition, &Arc<Log>)| {
             let checkpoint = self.recovery_point_checkpoint.get(id).copied().unwrap_or(Offset::ZERO);
             let recovery_segment_end = log.segment_end(checkpoint).min(log.log_end_offset());
             log.segments()
@@ -89,14 +89,14 @@ impl Disk {
                 .map(|segment| segment.bytes)
                 .sum::<u64>()
         };
-        if self.clean_shutdown.is_some() { 0 } else { self.logs.iter().map(unflushed).sum() }
+        if self.clean_shutdown.is_some() { 0 } else { self.logs.iter().map(bytes_to_scan).sum() }
     }
 
     pub fn log(&self, partition: TopicPartition) -> Option<&Log> {
         self.logs.get(&partition).map(Arc::as_ref)
     }
 
-    /// Copies the log first if an earlier copy of this disk shares it.
+    /// Copies the log first if a clone of this disk shares it.
     pub fn log_mut(&mut self, partition: TopicPartition) -> Option<&mut Log> {
         self.logs.get_mut(&partition).map(Arc::make_mut)
     }

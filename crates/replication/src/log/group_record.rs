@@ -19,14 +19,14 @@ pub struct GroupRecord {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum GroupEntry {
     Offset(NamedPartition, Option<CommittedOffset>),
-    /// A whole classic group. The other variants describe a group of the consumer protocol, part by part.
+    /// A whole classic group. The variants below describe a group of the consumer protocol, part by part.
     Classic(Option<ClassicMetadata>),
     Member(MemberId, Option<MemberMetadata>),
     /// The group epoch, and the subscribed topics as they were then.
     Epoch(Option<(i32, SubscribedTopics)>),
     /// The partitions that the coordinator wants a member to own.
     Target(MemberId, Option<Assignment>),
-    /// The group epoch for which the targets were computed, and when; at time zero if they come from a classic group.
+    /// The group epoch for which the targets were computed, and when: time zero if they come from a classic group.
     TargetEpoch(Option<(i32, SimTime)>),
     Current(MemberId, Option<CurrentAssignment>),
 }
@@ -75,7 +75,7 @@ pub struct ClassicMember {
 pub struct CurrentAssignment {
     pub epoch: i32,
     pub previous_epoch: i32,
-    /// Each with the epoch in which the member got it (KIP-1251).
+    /// The partitions that the member owns, each with the epoch in which it got it (KIP-1251).
     pub assigned: Map<NamedPartition, i32>,
     /// Partitions that the member must revoke and has not yet confirmed.
     pub revoking: Map<NamedPartition, i32>,

@@ -1,7 +1,7 @@
 //! Which leader epoch began at which offset: the file `leader-epoch-checkpoint` of one replica.
 //!
-//! A leader assigns its epoch at its log end the moment it is elected, before any record; a follower learns an epoch with the
-//! first batch of it. Divergence between two logs is found by comparing these entries.
+//! A leader assigns its epoch at its log end the moment it is elected, before any record; a follower learns an
+//! epoch with the first batch of it. Divergence between two logs is found by comparing these entries.
 //!
 //! Source: LeaderEpochFileCache.
 
@@ -84,7 +84,7 @@ impl LeaderEpochCache {
         self.entries.retain(|entry| entry.start_offset < end_offset);
     }
 
-    /// The log now starts at `start_offset`: the epoch in force there begins there.
+    /// Drops the epochs that ended before the new log start, and moves the start of the one in force up to it.
     /// Source: LeaderEpochFileCache.truncateFromStartAsyncFlush.
     pub fn truncate_from_start(&mut self, start_offset: Offset) {
         let above = self.entries.partition_point(|entry| entry.start_offset <= start_offset);
@@ -111,6 +111,7 @@ mod tests {
         cache
     }
 
+    /// `entries` are (epoch, start offset), and `expected` is the answer's (epoch, end offset).
     fn check_end(entries: &[(i32, i64)], log_end: i64, requested: i32, expected: Option<(i32, i64)>) {
         let found = cache(entries).end_offset_for(LeaderEpoch(requested), Offset(log_end));
         assert_eq!(found.map(|e| (e.epoch.0, e.end_offset.0)), expected, "epoch {requested} in {entries:?}");

@@ -35,6 +35,7 @@ pub struct Log {
     pub(super) active_size: u64,
     /// Bytes in all segments.
     pub(super) size: u64,
+    /// See the method of this name.
     highest_start_offset: Offset,
     log_start_offset: Offset,
     log_end_offset: Offset,
@@ -77,7 +78,7 @@ impl Log {
         self.log_start_offset
     }
 
-    /// Where the log started before a crash brought deleted records back; else the log start. Kafka's logic never reads it.
+    /// Where the log started before a crash brought deleted records back; else the log start. Kafka has no such value.
     pub fn highest_start_offset(&self) -> Offset {
         self.highest_start_offset
     }
@@ -142,8 +143,8 @@ impl Log {
     }
 
     /// Reads whole batches of one segment, from the one that contains `from` up to `bound`, within `max_bytes`. With
-    /// `at_least_one` the first batch is returned even if it is larger. Kafka cuts the file at `max_bytes`, so the second
-    /// result is the size of the incomplete batch that follows the whole ones.
+    /// `at_least_one` the first batch is returned even if it is larger. Kafka cuts the file at `max_bytes`, so the
+    /// second result is the size of the incomplete batch that follows the whole ones.
     /// Source: LocalLog.read, LogSegment.read.
     pub fn read(
         &self,
@@ -174,6 +175,7 @@ impl Log {
     pub fn readable_bytes(&self, from: Offset, bound: Offset, enough: i64) -> i64 {
         let mut bytes = 0;
         for batch in self.batches_from(from).take_while(|batch| batch.base_offset < bound) {
+            // Every batch has at least a header, so this one reaches the cap.
             if bytes + BATCH_OVERHEAD >= enough {
                 return enough;
             }
@@ -233,9 +235,10 @@ impl Log {
         self.epochs.truncate_from_end(target.min(self.log_end_offset));
     }
 
-    /// Opens the log after a restart. After an unclean stop the unflushed batches are scanned: the log is truncated at
-    /// the first corrupt one, and missing epochs are added to the cache. Epochs that start at or above the log end are
-    /// always dropped. The log start offset comes from the checkpoint; a log that ends below it restarts there, empty.
+    /// Opens the log after a restart; `clean` tells how the broker had stopped, and `expired_until` is as in
+    /// `truncate_to`. After an unclean stop the unflushed batches are scanned: the log is truncated at the first
+    /// corrupt one, and missing epochs are added to the cache. Epochs that start at or above the log end are always
+    /// dropped. The log start offset comes from the checkpoint; a log that ends below it restarts there, empty.
     /// Source: LogLoader.load, recoverLog; UnifiedLog.initializeLeaderEpochCache.
     pub fn load(&mut self, clean: bool, checkpointed_start: Offset, expired_until: i64) {
         if !clean {
@@ -269,8 +272,8 @@ impl Log {
         self.load_producers(clean, expired_until);
     }
 
-    /// The log start offset lives in memory. After a crash it is the checkpointed one, so records deleted since are readable
-    /// again. Their leader epochs do not come back: that file was rewritten at once. Source: LogLoader.load.
+    /// The log start offset lives in memory. After a crash it is the checkpointed one, so records deleted since are
+    /// readable again. Their leader epochs do not come back: that file was rewritten at once. Source: LogLoader.load.
     pub fn restore_log_start(&mut self, checkpointed: Offset) {
         let start = checkpointed.max(self.segment_base_offset);
         if start >= self.log_start_offset {
@@ -325,7 +328,8 @@ impl Log {
         *self = Log::starting_at(offset);
     }
 
-    /// Raises the first readable offset; whole batches below it are hidden. Source: UnifiedLog.maybeIncrementLogStartOffset.
+    /// Raises the first readable offset; whole batches below it move to `hidden`.
+    /// Source: UnifiedLog.maybeIncrementLogStartOffset.
     pub fn maybe_increment_log_start_offset(&mut self, offset: Offset) {
         if offset <= self.log_start_offset {
             return;
@@ -427,7 +431,7 @@ mod tests {
         assert_eq!(log.log_end_offset(), Offset(2));
     }
 
-    /// Epochs 19@27, LEO 29; leader epoch 20 begins at 29 without a record.
+    /// Epoch 19 has offsets 27 and 28; epoch 20 begins at the log end, 29, without a record.
     #[test]
     fn truncating_to_or_past_the_end_forgets_an_epoch_without_records() {
         for target in [29, 30] {
@@ -440,7 +444,7 @@ mod tests {
         }
     }
 
-    /// Batches of epochs 1, 2, 2, 3; the cache has lost what is above 2@1.
+    /// The batches have epochs 1, 2, 2 and 3, but the cache has lost its entry for epoch 3.
     #[test]
     fn loading_after_an_unclean_stop_learns_epochs_from_the_batches() {
         let mut log = Log::default();

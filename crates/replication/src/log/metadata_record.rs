@@ -27,10 +27,11 @@ pub struct PartitionRegistration {
     pub isr: Vec<BrokerId>,
     /// Eligible leader replicas: left the ISR below min ISR, so they hold everything committed (KIP-966).
     pub elr: Vec<BrokerId>,
-    /// The last leader when ISR and ELR ran empty.
+    /// Despite Kafka's name, only the last leader, kept while the partition has none. It may be elected again when ISR
+    /// and ELR are empty.
     pub last_known_elr: Vec<BrokerId>,
-    /// Replicas assigned to a directory that their broker no longer has. Kafka keeps a directory id per replica and compares
-    /// it with the broker's registration; with one directory per broker this is all that the comparison can tell (KIP-858).
+    /// Replicas assigned to a directory that their broker no longer has. Kafka keeps a directory id per replica and
+    /// compares it with the broker's registration (KIP-858). With one directory per broker, this list is enough.
     pub in_lost_directory: Vec<BrokerId>,
     pub leader: Option<BrokerId>,
     pub leader_epoch: LeaderEpoch,
@@ -125,8 +126,8 @@ pub enum MetadataRecord {
 }
 
 impl PartitionChange {
-    /// Whether Kafka counts this as an unclean election. One that follows another before the partition has recovered does not
-    /// count again. Source: PartitionRegistration.electionWasUnclean.
+    /// Whether Kafka counts this as an unclean election. One that follows another before the partition has recovered
+    /// does not count again. Source: PartitionRegistration.electionWasUnclean.
     pub fn begins_recovery(&self) -> bool {
         self.leader_recovery_state == Some(LeaderRecoveryState::Recovering)
     }
@@ -159,14 +160,15 @@ impl PartitionRegistration {
         merged
     }
 
-    /// Whether the leader of `new` may lack committed records. It has them all if it was in the ISR or ELR, or if the old leader
-    /// proposed it for the ISR with the very change that completes a reassignment.
+    /// Whether the leader of `new` may lack committed records. It has them all if it was in the ISR or ELR, or if the
+    /// old leader proposed it for the ISR with the very change that completes a reassignment.
     pub fn elects_uncleanly(&self, new: &PartitionRegistration) -> bool {
-        let completes_move = self.leader.is_some()
+        let completes_reassignment = self.leader.is_some()
             && self.replicas != new.replicas
             && self.adding_replicas.iter().all(|added| new.isr.contains(added))
             && new.leader_recovery_state == LeaderRecoveryState::Recovered;
-        !completes_move && new.leader.is_some_and(|leader| !self.isr.contains(&leader) && !self.elr.contains(&leader))
+        !completes_reassignment
+            && new.leader.is_some_and(|leader| !self.isr.contains(&leader) && !self.elr.contains(&leader))
     }
 
     pub fn isr_set(&self) -> Set<BrokerId> {

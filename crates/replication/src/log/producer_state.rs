@@ -24,6 +24,7 @@ pub const RETAINED_BATCHES: usize = 5;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BatchMetadata {
     pub base_sequence: i32,
+    /// How many records it has.
     pub records: i32,
     pub base_offset: Offset,
 }
@@ -112,17 +113,17 @@ impl ProducerStateEntry {
         }
     }
 
-    /// Updates the entry from an appended batch. For a marker, returns the first offset of the transaction it ended.
+    /// The entry after an appended batch, and, for a marker, the first offset of the transaction that it ended.
     /// Source: ProducerAppendInfo.appendDataBatch, appendEndTxnMarker.
     pub(super) fn appended(known: Option<Self>, producer_epoch: i16, batch: &RecordBatch) -> (Self, Option<Offset>) {
         let mut entry = known.unwrap_or(ProducerStateEntry::new(producer_epoch));
         entry.maybe_update_producer_epoch(producer_epoch);
         entry.last_timestamp = batch.max_timestamp();
-        let mut ended = None;
+        let mut ended_txn_first_offset = None;
         match batch.control {
             Some(marker) => {
                 entry.coordinator_epoch = marker.coordinator_epoch;
-                ended = entry.current_txn_first_offset.take();
+                ended_txn_first_offset = entry.current_txn_first_offset.take();
             }
             None => {
                 entry.add_batch(BatchMetadata::of(batch));
@@ -131,7 +132,7 @@ impl ProducerStateEntry {
                 }
             }
         }
-        (entry, ended)
+        (entry, ended_txn_first_offset)
     }
 }
 
@@ -163,6 +164,7 @@ pub fn may_append(
     if producer.epoch < known {
         return Err(ProducerFault::OldEpoch { known });
     }
+    // A story can switch this safety rule off, to show what it prevents.
     if rules.on(Rule::SequencesHaveNoGaps) {
         check_sequence(entry, producer.epoch, batch.base_sequence)?;
     }

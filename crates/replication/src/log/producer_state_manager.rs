@@ -4,6 +4,9 @@
 //! log at start-up, a snapshot is written at a clean stop, after recovery and after a truncation. A snapshot holds only
 //! the last batch of each producer, so after a restart older duplicates are no longer recognised.
 //!
+//! A producer expires when its newest record is too old: `expired_until` is the latest timestamp, in ms, that counts as
+//! such, and `NOTHING_EXPIRES` keeps all producers.
+//!
 //! Simplified: no snapshot is taken when a segment rolls.
 //!
 //! Source: ProducerStateManager, UnifiedLog.rebuildProducerState.
@@ -20,6 +23,7 @@ use crate::base::why::ProducerFault;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ProducerStateManager {
+    /// By producer id.
     producers: Map<i64, ProducerStateEntry>,
     /// The first offset and producer id of each open transaction.
     ongoing: Map<Offset, i64>,
@@ -27,7 +31,7 @@ pub struct ProducerStateManager {
     unreplicated: Vec<CompletedTransaction>,
     /// Files on disk, by ascending offset.
     snapshots: Vec<Snapshot>,
-    /// By producer id; in memory only.
+    /// The checks under way that a producer's transaction includes this partition, by producer id. In memory only.
     pub(super) verifications: Map<i64, Verification>,
 }
 
@@ -57,7 +61,7 @@ pub enum Validation {
     Refused(ProducerFault),
 }
 
-/// An expiry timestamp at which no producer expires.
+/// A value for `expired_until` that is below every timestamp, so that no producer expires.
 pub const NOTHING_EXPIRES: i64 = i64::MIN;
 
 /// The source of an append. Source: AppendOrigin.
@@ -93,6 +97,7 @@ impl ProducerStateManager {
             _ => {
                 let duplicate = entry.and_then(|entry| find_duplicate(entry, producer, batch));
                 match duplicate {
+                    // A story can switch this safety rule off, to show what it prevents.
                     Some(original) if rules.on(Rule::DuplicatesAreRecognised) => {
                         return Validation::Duplicate(original);
                     }
@@ -112,13 +117,13 @@ impl ProducerStateManager {
             self.end_verification(producer, batch);
         }
         let known = self.producers.get(&producer.id).copied();
-        let (entry, ended) = ProducerStateEntry::appended(known, producer.epoch, batch);
-        let began = entry.current_txn_first_offset;
-        if began.is_some() && known.and_then(|known| known.current_txn_first_offset) != began {
+        let (entry, ended_txn_first_offset) = ProducerStateEntry::appended(known, producer.epoch, batch);
+        let open_since = entry.current_txn_first_offset;
+        if open_since.is_some() && known.and_then(|known| known.current_txn_first_offset) != open_since {
             self.ongoing.insert(batch.base_offset, producer.id);
         }
         self.producers.insert(producer.id, entry);
-        let first_offset = ended?;
+        let first_offset = ended_txn_first_offset?;
         self.ongoing.remove(&first_offset);
         let completed = CompletedTransaction {
             producer_id: producer.id,
@@ -141,8 +146,8 @@ impl ProducerStateManager {
     /// The producer of the transaction that begins at `first_unstable_offset`.
     pub fn first_unstable_producer(&self, high_watermark: Offset) -> Option<i64> {
         let offset = self.first_unstable_offset(high_watermark)?;
-        let ended = self.unreplicated.iter().find(|txn| txn.first_offset == offset).map(|txn| txn.producer_id);
-        self.ongoing.get(&offset).copied().or(ended)
+        let completed = self.unreplicated.iter().find(|txn| txn.first_offset == offset).map(|txn| txn.producer_id);
+        self.ongoing.get(&offset).copied().or(completed)
     }
 
     /// The last stable offset once this transaction is complete, for its entry in the transaction index.
@@ -166,7 +171,7 @@ impl ProducerStateManager {
         !(self.ongoing.is_empty() && self.unreplicated.is_empty())
     }
 
-    /// Forgets producers whose newest record has this timestamp or an older one, unless a transaction of theirs is open.
+    /// Forgets producers whose newest record is from `expired_until` or before, unless they have a transaction open.
     /// Source: ProducerStateManager.removeExpiredProducers.
     pub fn remove_expired(&mut self, expired_until: i64) {
         self.producers.retain(|_, entry| !is_expired(entry, expired_until));
@@ -209,7 +214,8 @@ impl ProducerStateManager {
         self.producers.is_empty() && self.unreplicated.is_empty()
     }
 
-    /// At start-up, keeps only the newest snapshot, and none after an unclean stop.
+    /// At start-up, keeps only the newest snapshot, and none after an unclean stop. Also forgets the verifications,
+    /// which do not survive a restart.
     /// Source: ProducerStateManager.removeStraySnapshots; LogLoader.recoverSegment.
     pub(super) fn remove_stray_snapshots(&mut self, clean: bool) {
         self.verifications.clear();

@@ -57,10 +57,12 @@ pub struct RaftBatch {
     pub origin: Origin,
 }
 
-/// Why a batch was written. Kafka does not store this and the protocol never reads it; it explains the batch once it is committed.
+/// Why a batch was written. Kafka does not store this and the protocol never reads it; it explains the batch to the
+/// user once it is committed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Origin {
     pub reasons: Vec<Why>,
+    /// An administrator asked for an unclean election.
     pub is_requested_unclean_election: bool,
 }
 
@@ -93,7 +95,8 @@ impl RaftLog {
         self.end().offset
     }
 
-    /// The greatest epoch up to `epoch` that has records here, and where they end. Source: KafkaRaftLog.endOffsetForEpoch.
+    /// The greatest epoch up to `epoch` that has records here, and where they end.
+    /// Source: KafkaRaftLog.endOffsetForEpoch.
     pub fn end_of_epoch(&self, epoch: LeaderEpoch) -> LogEnd {
         self.end_of_first(self.count_while(&|batch| batch.epoch <= epoch))
     }
@@ -112,7 +115,8 @@ impl RaftLog {
     /// The offset up to which two logs are the same. Logs that share a batch share everything before it.
     pub fn common_end(&self, other: &RaftLog) -> i64 {
         let mut counts = (1..=self.batches.len().min(other.batches.len())).rev();
-        self.end_of_first(counts.find(|n| self.batches.get(n - 1) == other.batches.get(n - 1)).unwrap_or(0)).offset
+        let shared_count = counts.find(|n| self.batches.get(n - 1) == other.batches.get(n - 1)).unwrap_or(0);
+        self.end_of_first(shared_count).offset
     }
 
     pub fn append(&mut self, batch: Arc<RaftBatch>) {
@@ -125,6 +129,7 @@ impl RaftLog {
         self.batches.push(batch);
     }
 
+    /// Keeps the batches that end at or below `offset`. Appending them anew recomputes `last_voters` and `idle_from`.
     pub fn truncate_to(&mut self, offset: i64) {
         let old_log = std::mem::take(self);
         old_log

@@ -1,8 +1,8 @@
 //! One record: who sent it when, its key, value and headers, and its size.
 //!
-//! A long run holds tens of thousands of records that differ only in a number, such as `k-1`, `k-2`, `k-3`. They share one
-//! `Payload` with the pattern `k-{n}`, and the text is made when somebody reads it.
-//! Keys and values are text here; Kafka sees bytes.
+//! A long run holds tens of thousands of records that differ only in a number, such as `k-1`, `k-2`, `k-3`. Such a
+//! *series* shares one `Payload` with the pattern `k-{n}`, and the text is made when somebody reads it. Keys and values
+//! are text here; Kafka sees bytes.
 //!
 //! Source: DefaultRecord.
 
@@ -12,7 +12,8 @@ use crate::base::id::RecordId;
 
 /// Size of a v2 batch header, in bytes. Source: DefaultRecordBatch.RECORD_BATCH_OVERHEAD.
 pub const BATCH_OVERHEAD: i64 = 61;
-/// Upper bound of what a v2 record adds to its key, value and headers, in bytes. Source: DefaultRecord.MAX_RECORD_OVERHEAD.
+/// Upper bound of what a v2 record adds to its key, value and headers, in bytes.
+/// Source: DefaultRecord.MAX_RECORD_OVERHEAD.
 pub const RECORD_OVERHEAD: i64 = 21;
 
 /// The largest size that a value can be given. Kafka's sizes are 32-bit integers.
@@ -46,7 +47,7 @@ pub struct Payload {
     headers: Vec<Header>,
     /// How `{n}` is replaced by a number; with `None`, `{n}` is ordinary text.
     numbering: Option<Numbering>,
-    /// Zero, unless a raw request gave a timestamp that does not fit into 32 bits.
+    /// Zero, unless a story's hand-written Produce request gave a timestamp that does not fit into 32 bits.
     base_timestamp: i64,
 }
 
@@ -143,7 +144,7 @@ impl Record {
         &self.payload.headers
     }
 
-    /// Bytes of the key and of the value, without making their text.
+    /// Bytes of the key and of the value, `None` for null, without making their text.
     #[inline(always)]
     pub fn lengths(&self) -> [Option<usize>; 2] {
         let Payload { key, value, value_size, numbering, .. } = &*self.payload;
@@ -155,6 +156,7 @@ impl Record {
         let number = shift + i64::from(self.id.n);
         let unpadded = number.unsigned_abs().checked_ilog10().unwrap_or(0) as usize + 1 + usize::from(number < 0);
         let width = unpadded.max(digits.into());
+        // The length of a pattern once each of its `times` placeholders is replaced by `width` characters.
         let filled = |length, times: u32| length - times as usize * PLACEHOLDER.len() + times as usize * width;
         [key.map(|key| filled(key, in_key)), value_size.or(value.map(|value| filled(value, in_value)))]
     }

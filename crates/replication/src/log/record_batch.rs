@@ -1,7 +1,9 @@
 //! Record batches, the unit that is produced, replicated and truncated.
 //!
-//! A batch is written by the producer, given its base offset and leader epoch by the leader, and copied unchanged by the
-//! followers. A control batch is written by a transaction coordinator: it ends a transaction, and no application sees it.
+//! A batch is written by the producer, given its base offset and leader epoch by the leader, and copied unchanged by
+//! the followers. A control batch comes from a transaction coordinator: it ends a transaction, and no application sees
+//! it.
+//!
 //! Simplified: bytes are counted by Kafka's v2 layout without compression or varint savings; checksums are not
 //! modelled; a raw request can only mark a batch as corrupt.
 //!
@@ -29,7 +31,7 @@ pub struct RecordBatch {
     pub is_transactional: bool,
     /// Set in a control batch, which has exactly one record.
     pub control: Option<EndTransactionMarker>,
-    /// How many times the producer had sent this batch before. Kafka's logic never reads it.
+    /// How many times the producer had sent this batch before. Kafka has no such field.
     pub attempt: u32,
     /// Its checksum does not match. Appending checks this; serving a fetch does not.
     pub is_corrupt: bool,
@@ -45,7 +47,7 @@ pub struct RecordBatch {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct EndTransactionMarker {
     pub result: TransactionResult,
-    /// Epoch of the coordinator's own partition of `__transaction_state`.
+    /// Leader epoch of the coordinator's own partition of `__transaction_state`.
     pub coordinator_epoch: i32,
 }
 

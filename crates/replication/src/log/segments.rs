@@ -1,7 +1,7 @@
 //! A log's segments: when a new one begins, and which ones retention may delete.
 //!
-//! Appends go to the last, *active* segment. It is rolled when the next append would exceed `segment.bytes` or `segment.ms`.
-//! Retention deletes whole segments, oldest first, so a log is usually larger and older than its limits.
+//! Appends go to the last, *active* segment. It is rolled when the next append would exceed `segment.bytes` or
+//! `segment.ms`. Retention deletes whole segments, oldest first, so a log is usually larger and older than its limits.
 //!
 //! Simplified: a segment is a range of offsets and a size. It has no index files, and a roll flushes it at once.
 //!
@@ -31,9 +31,9 @@ impl Log {
 
     /// The size of the batches from the one that contains `offset` to the log end.
     pub fn bytes_from(&self, offset: Offset) -> u64 {
-        let (end, closed) = (self.segment_end(offset), self.closed_segments.last());
+        let (end, has_closed_segments) = (self.segment_end(offset), !self.closed_segments.is_empty());
         let in_first_segment = self.batches_from(offset).take_while(|batch| batch.base_offset < end);
-        let later = self.segments().filter(|segment| closed.is_some() && segment.base_offset >= end);
+        let later = self.segments().filter(|segment| has_closed_segments && segment.base_offset >= end);
         in_first_segment.map(|batch| batch.size).sum::<u64>() + later.map(|segment| segment.bytes).sum::<u64>()
     }
 
@@ -105,7 +105,7 @@ impl Log {
         self.segments().take_while(is_deletable).collect()
     }
 
-    /// Deletes the segments up to this end offset. A log always has one, so deleting the last rolls first.
+    /// Deletes the segments up to this end offset. A log always has an active segment, so deleting it rolls first.
     /// Source: UnifiedLog.deleteSegments.
     pub fn delete_segments(&mut self, end_offset: Offset) {
         if end_offset == self.log_end_offset() {

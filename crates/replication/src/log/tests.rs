@@ -1,8 +1,9 @@
 //! Tests of a log's producer state, transaction index and recovery. Offsets, sequences and epochs follow Kafka's own
 //! tests.
 //!
-//! `data` and `transactional` take a producer id, epoch, base sequence and record count. `marker` takes a producer id, epoch,
-//! result and coordinator epoch.
+//! `data` and `transactional` take a producer id, epoch, base sequence and record count. `marker` takes a producer id,
+//! epoch, result and coordinator epoch. `log.load` restarts the log; it takes whether the stop was clean, the
+//! checkpointed log start, and the timestamp up to which producers have expired.
 
 use std::sync::Arc;
 
@@ -18,6 +19,7 @@ use crate::base::offset::Offset;
 use crate::base::rule::Rules;
 use TransactionResult::{Abort, Commit};
 
+/// The origin of a marker under `transaction.version` 1.
 const MARKER: AppendOrigin = AppendOrigin::Coordinator { transaction_version: 1 };
 const MARKER_OF_VERSION_2: AppendOrigin = AppendOrigin::Coordinator { transaction_version: 2 };
 
@@ -356,7 +358,7 @@ fn an_expired_producer_is_not_loaded_nor_replayed_right_after_the_start() {
     assert_eq!(append(&mut log, data_with_timestamp(1, 0, 7, 1, 20)), Ok(1));
 }
 
-/// Entries of truncated batches disappear, others come from the snapshot below the cut and the log above it.
+/// The state of truncated batches disappears. The rest comes from the snapshot, and from the log after the snapshot.
 #[test]
 fn a_truncation_after_a_restart_goes_back_to_the_snapshot() {
     let mut log = Log::default();

@@ -1,6 +1,6 @@
 //! The aborted transactions of a partition, which read_committed consumers must skip.
 //!
-//! A follower writes the same entries from the markers it copies. Simplified: one index instead of one file a segment.
+//! A follower writes the same entries from the markers it copies. Simplified: one index, not a file per segment.
 //!
 //! Source: TransactionIndex, AbortedTxn.
 

@@ -12,12 +12,13 @@ use crate::base::txn::TxnState;
 pub struct TxnMetadata {
     /// The only id and epoch that may write. The epoch is -1 until the first record is replicated.
     pub producer: ProducerIdAndEpoch,
-    /// The id before the last change; it differs only after the epochs of an id ran out.
+    /// The producer id of the previous record. It differs from `producer.id` only after the epochs of an id ran out.
     pub previous_producer_id: Option<i64>,
     /// The id that takes over when this transaction is complete, because the epochs have run out.
     pub next_producer_id: Option<i64>,
     /// The epoch before the last bump, to recognise a retry. Kafka does not persist it, so loading forgets it.
     pub last_epoch: Option<i16>,
+    /// The producer's `transaction.timeout.ms`.
     pub timeout: Millis,
     pub state: TxnState,
     /// The partitions of the transaction. The coordinator's copy loses each one whose marker is written.

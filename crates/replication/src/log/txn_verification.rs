@@ -14,6 +14,7 @@ use crate::base::id::ProducerIdAndEpoch;
 pub struct Verification {
     /// A token that the append must present; see `check_guard`.
     pub guard: u64,
+    /// The newest producer epoch seen during the verification.
     pub epoch: i16,
     /// The lowest sequence seen in `epoch`. A later batch must not overtake one whose verification failed.
     pub lowest_sequence: i32,
@@ -22,7 +23,7 @@ pub struct Verification {
 }
 
 impl ProducerStateManager {
-    /// Whether a write of this producer would open a transaction here; an error if its epoch is over.
+    /// Whether a write of this producer would open a transaction here; an error if a newer epoch is known.
     pub fn needs_verification(&self, producer: ProducerIdAndEpoch) -> Result<bool, ErrorCode> {
         match self.producers().get(&producer.id) {
             Some(entry) if producer.epoch < entry.producer_epoch => Err(ErrorCode::InvalidProducerEpoch),
@@ -31,7 +32,8 @@ impl ProducerStateManager {
         }
     }
 
-    /// Starts a verification, or joins the one under way. Source: maybeCreateVerificationStateEntry.
+    /// Starts a verification, or joins the one under way and keeps its guard. Returns the one in force.
+    /// Source: maybeCreateVerificationStateEntry.
     pub fn start_verification(&mut self, producer_id: i64, new: Verification) -> Verification {
         let entry = self.verifications.entry(producer_id).or_insert_with(|| new);
         if new.epoch > entry.epoch || (new.epoch == entry.epoch && new.lowest_sequence < entry.lowest_sequence) {

@@ -101,13 +101,14 @@ pub struct ElectLeadersRequest {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ElectLeadersResponse {
     pub error: ErrorCode,
+    /// Each partition's result, with Kafka's error message.
     pub partitions: Vec<(NamedPartition, ErrorCode, Option<String>)>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AlterConfigsRequest {
     pub resource: ConfigResource,
-    /// `None` deletes the value.
+    /// Name and new value of each setting; `None` deletes the value.
     pub configs: Vec<(Arc<str>, Option<Arc<str>>)>,
 }
 

@@ -17,7 +17,7 @@ use crate::log::record_batch::RecordBatch;
 pub enum Command {
     /// To a producer: `send()` once per record, in this order.
     Send { topic: Arc<str>, records: Vec<RecordToSend> },
-    /// To a consumer: `assign()` this partition as well, and read on from there.
+    /// To a consumer: `assign()` this partition as well, and read it starting at `from`.
     Assign { topic: Arc<str>, partition: i32, from: StartPosition },
     /// To a consumer: save a position in its own store; `None` saves where it is now.
     Save { topic: Arc<str>, partition: i32, offset: Option<Offset> },
@@ -59,7 +59,7 @@ pub enum StartPosition {
     Offset(Offset),
     Earliest,
     Latest,
-    /// Where it saved its position, else the earliest.
+    /// The group's committed offset; without a group, where it saved its position, else the earliest.
     Saved,
 }
 
@@ -78,14 +78,17 @@ pub enum Completion {
     Received {
         partition: TopicPartition,
         batches: Vec<Arc<RecordBatch>>,
-        /// Base offsets of the batches that the application does not see: markers, and with read_committed what was aborted.
+        /// Base offsets of the batches that the application does not see: markers, and under read_committed those
+        /// that were aborted.
         left_out: Vec<Offset>,
+        /// The consumer's position before these batches; the first may begin below it.
         from: Offset,
+        /// Its position after them.
         next: Offset,
     },
     /// `poll()` threw: this partition is not read until it is assigned anew.
     ReadFailed { partition: TopicPartition, error: ReadError },
-    /// A raw request was answered, or its connection was lost.
+    /// The result of the `Command::Request` with this `tag`.
     Answered { tag: u32, answer: Answer },
 }
 
@@ -131,9 +134,10 @@ pub enum ReadError {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SendError {
     /// The exception for this error code, which is not retriable or outlasted the retries. The client itself can raise
-    /// `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`, and `MESSAGE_TOO_LARGE` for a record without a partition.
+    /// `REQUEST_TIMED_OUT` and `NETWORK_EXCEPTION`, and `MESSAGE_TOO_LARGE` for a record above `max.request.size`.
     Broker(ErrorCode),
-    /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. A record that was ever sent may have been stored.
+    /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. A record that was ever sent may have been
+    /// stored.
     Timeout { ever_sent: bool },
     /// `IllegalStateException`: a transactional producer has no transaction open.
     NotInTransaction,

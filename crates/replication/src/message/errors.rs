@@ -5,7 +5,8 @@ use crate::base::error_code::ErrorCode;
 use crate::base::sort::sort_by_key;
 
 impl Response {
-    /// Every error code with Kafka's message, if the API has one. Real errors come before `NONE`.
+    /// Every error code with Kafka's message, if the API has one. Real errors come before `NONE`. The error of a fetch
+    /// session is not among them.
     pub fn errors(&self) -> Vec<(ErrorCode, Option<&str>)> {
         fn with_message<'a>(error: &ErrorCode, text: &'a Option<String>) -> (ErrorCode, Option<&'a str>) {
             (*error, text.as_deref())

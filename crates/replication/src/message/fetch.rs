@@ -78,7 +78,8 @@ pub struct FetchedPartition {
     pub aborted_transactions: Vec<AbortedTransaction>,
     /// Whole batches; the first may begin below the offset asked for.
     pub records: Vec<Arc<RecordBatch>>,
-    /// The start of the next batch, cut off by a size limit. It is transferred and counted, and the reader discards it.
+    /// How many bytes of the next batch came before a size limit cut it off. They count as transferred, and the reader
+    /// discards them.
     pub partial_bytes: u32,
 }
 
@@ -88,7 +89,7 @@ impl FetchedPartition {
     }
 }
 
-/// A producer's transactional batches from here to its next marker were aborted.
+/// A producer's transactional batches from `first_offset` to its next marker were aborted.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct AbortedTransaction {
     pub producer_id: i64,

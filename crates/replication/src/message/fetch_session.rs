@@ -1,7 +1,7 @@
 //! The fetching side of an incremental fetch session (KIP-227), shared by followers and consumers.
 //!
-//! The first Fetch names every partition and asks for a session. Later ones name only the partitions whose offset or epoch has
-//! changed, and those to forget. After any failure the fetcher starts over with a full Fetch.
+//! The first Fetch names every partition and asks for a session. Later ones name only the partitions whose offset or
+//! epoch has changed, and those to forget. After any failure the fetcher starts over with a full Fetch.
 //!
 //! Source: FetchSessionHandler, FetchMetadata.
 
@@ -61,7 +61,8 @@ impl FetchSessionHandler {
         &self.partitions
     }
 
-    /// Prepares the next Fetch. Within a session, `wanted` may omit partitions that have not changed.
+    /// Prepares the next Fetch. Within a session, `wanted` may omit partitions that have not changed, and `unwanted`
+    /// are those to remove from it.
     pub fn build(&mut self, mut wanted: Vec<FetchPartition>, mut unwanted: Vec<TopicPartition>) -> FetchRequestData {
         if self.next.is_full() {
             self.partitions.clear();

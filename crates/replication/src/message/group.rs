@@ -62,6 +62,7 @@ pub struct ConsumerGroupHeartbeatRequest {
     pub member: MemberId,
     pub member_epoch: i32,
     pub subscription: Subscription,
+    /// The partitions that the member has now.
     pub owned: Assignment,
 }
 
@@ -94,7 +95,7 @@ pub struct OffsetCommitResponse {
     pub error: ErrorCode,
 }
 
-/// As consumers send it, with `requireStable`.
+/// As consumers send it, with `requireStable`: it fails while a transaction has offsets pending for its partitions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct OffsetFetchRequest {
     pub group: Arc<str>,

@@ -10,7 +10,7 @@ use crate::base::offset::Offset;
 /// Which offset is asked for. The negative numbers are the timestamps that stand for these in Kafka's protocol.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum OffsetSpec {
-    /// -1: the end as the reader may see it.
+    /// -1: the end of what the reader may see: log end, high watermark or last stable offset.
     Latest,
     /// -2: the log start.
     Earliest,

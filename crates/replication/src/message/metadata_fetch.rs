@@ -1,7 +1,7 @@
 //! How a broker pulls the cluster metadata log from the active controller.
 //!
-//! In Kafka this is the raft Fetch, of the same API key as a data Fetch. Brokers are observers: they apply only committed
-//! records. With one controller a record is committed as soon as it is written.
+//! In Kafka this is the raft Fetch, of the same API key as a data Fetch. Brokers are observers: they apply only
+//! committed records. With one controller a record is committed as soon as it is written.
 
 use std::sync::Arc;
 
@@ -19,11 +19,11 @@ pub struct MetadataFetchRequest {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct MetadataFetchResponse {
-    /// Offset of the first record below.
+    /// The offset of the first of `records`.
     pub base_offset: i64,
     pub records: Vec<Arc<MetadataRecord>>,
     /// Committed records end here, exclusive.
     pub high_watermark: i64,
-    /// On a combined node: the leader of the quorum, as its controller knows it.
+    /// The leader of the quorum, told only to a broker that runs in one process with the answering controller.
     pub leader: Option<ControllerId>,
 }

@@ -1,7 +1,7 @@
 //! The messages between processes: one struct per request and response of the Kafka protocol, one enum over them.
 //!
-//! Fields carry Kafka's names; what only serves encoding (versions, tags, compact arrays) is left out. Topics are named by
-//! id, as in current protocol versions; a client that knows only a name asks for metadata first.
+//! Fields carry Kafka's names; what only serves encoding (versions, tags, compact arrays) is left out. Topics are named
+//! by id, as in current protocol versions; a client that knows only a name asks for metadata first.
 
 pub mod admin;
 pub mod alter_partition;

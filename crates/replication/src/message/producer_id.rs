@@ -1,7 +1,7 @@
 //! InitProducerId and AllocateProducerIds: how a producer gets its producer id.
 //!
-//! Any broker hands out ids from a block that the controller has given to it alone; so no two producers get the same, and no
-//! request for an id has to reach the controller.
+//! Any broker hands out ids from a block that the controller has given to it alone. So no two producers get the same,
+//! and the controller is asked only once per block.
 //!
 //! A producer without a `transactional.id` is given a new id each time it asks, and epoch 0.
 

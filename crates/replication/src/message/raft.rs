@@ -22,7 +22,9 @@ pub struct VoteRequest {
     pub candidate: Voter,
     /// Whom the candidate believes it is asking.
     pub voter: Voter,
+    /// The end of the candidate's log.
     pub log_end: LogEnd,
+    /// Only asks whether the vote would be granted.
     pub pre_vote: bool,
 }
 
@@ -36,6 +38,7 @@ pub struct VoteResponse {
 pub struct BeginQuorumEpochRequest {
     pub epoch: LeaderEpoch,
     pub leader: ControllerId,
+    /// Whom the leader believes it is telling.
     pub voter: Voter,
 }
 

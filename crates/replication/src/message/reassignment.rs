@@ -20,6 +20,7 @@ pub struct ReassignablePartition {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AlterPartitionReassignmentsResponse {
+    /// Each partition's result, with Kafka's error message.
     pub partitions: Vec<(NamedPartition, ErrorCode, Option<String>)>,
 }
 

@@ -34,7 +34,7 @@ pub struct AddPartitionsToTxnResponse {
     pub partitions: Vec<(TopicPartition, ErrorCode)>,
 }
 
-/// Adds the group's partition of `__consumer_offsets`.
+/// Adds the group's partition of `__consumer_offsets` to the transaction.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct AddOffsetsToTxnRequest {
     pub transactional_id: Arc<str>,
@@ -57,7 +57,7 @@ pub struct EndTxnRequest {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct EndTxnResponse {
     pub error: ErrorCode,
-    /// For the next transaction; only under `transaction.version` 2.
+    /// The id and epoch for the next transaction; only under `transaction.version` 2.
     pub producer: Option<ProducerIdAndEpoch>,
 }
 

@@ -1,7 +1,7 @@
 //! Appending: what a leader checks before it writes a producer's batch, and how a follower copies what it fetched.
 //!
-//! A leader gives the batch its offset and stamps its own epoch on it; a follower changes nothing. A batch that an idempotent
-//! producer sent before is not written again: it is answered as if it had been.
+//! A leader gives the batch its offset and stamps its own epoch on it; a follower changes nothing. A batch that an
+//! idempotent producer sent before is not written again: it is answered as if it had been.
 //!
 //! Source: Partition.appendRecordsToLeader, appendRecordsToFollowerOrFutureReplica; UnifiedLog.append.
 
@@ -70,7 +70,8 @@ impl Partition {
         }
     }
 
-    /// The checks before an append, in Kafka's order. Only acks=all checks min ISR, against the committed ISR.
+    /// The checks before an append, in Kafka's order. Only acks=all checks min ISR, against the ISR that the
+    /// controller last confirmed.
     /// Source: Partition.appendRecordsToLeader; UnifiedLog.analyzeAndValidateRecords; LogValidator.validateBatch.
     pub fn may_append(&self, batch: &RecordBatch, origin: AppendOrigin, acks: Acks) -> Result<(), Why> {
         let partition = self.id;
@@ -113,6 +114,7 @@ impl Partition {
         batches: &[Arc<RecordBatch>],
         rules: &Rules,
     ) -> Result<(), ErrorCode> {
+        // A story can switch this safety rule off, to show what it prevents.
         let has_known_epoch = |batch: &&Arc<RecordBatch>| {
             batch.leader_epoch <= self.leader_epoch || !rules.on(Rule::RecordsOfKnownEpochs)
         };
@@ -128,8 +130,8 @@ impl Partition {
                 break;
             }
             if batch.base_offset < log.log_end_offset() {
-                let empty = log.log_start_offset() == log.log_end_offset();
-                if !empty || batch.last_offset() < log.log_end_offset() {
+                let is_log_empty = log.log_start_offset() == log.log_end_offset();
+                if !is_log_empty || batch.last_offset() < log.log_end_offset() {
                     return Err(ErrorCode::UnknownServerError);
                 }
                 // The leader's log starts in the middle of this batch.

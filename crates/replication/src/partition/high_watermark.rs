@@ -2,7 +2,10 @@
 //!
 //! The candidate is the smallest log end offset among the leader, the maximal ISR, and caught-up followers that may
 //! join the ISR. The high watermark rises to it and never falls. It does not move while the committed ISR is below min
-//! ISR. The committed ISR is the one that the controller last confirmed; the maximal ISR adds a follower proposed to join.
+//! ISR. The committed ISR is the one that the controller last confirmed; the maximal ISR adds a follower proposed to
+//! join.
+//!
+//! A `Rule` is a safety rule of Kafka's. It is on unless a story switches it off to show what it prevents.
 //!
 //! Source: Partition.maybeIncrementLeaderHW; KIP-497, KIP-966.
 
@@ -97,7 +100,8 @@ fn counts_for_high_watermark(
     context: &PartitionContext<'_>,
 ) -> bool {
     let (rules, broker) = (&context.config.rules, replica.broker);
-    // Kafka waits in each of the next three cases; they return early only when a story switches the rule off.
+    // Kafka waits for the follower in each of the next three cases, for the reason given. They return early only when a
+    // story switches the rule off.
     // A new leader does not know a member's offset until it fetches. Skipping it would commit on the leader alone.
     if replica.log_end_offset == Offset::UNKNOWN && !rules.on(Rule::UnknownFollowerHoldsHighWatermark) {
         return false;

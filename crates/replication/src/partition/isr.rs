@@ -2,8 +2,12 @@
 //!
 //! While a proposal is under way the leader takes the stricter view of it: a follower to be added counts for the high
 //! watermark at once, one to be removed counts until the controller has agreed. One proposal at a time per partition.
+//! The *committed* ISR is the one that the controller last confirmed; the *maximal* ISR adds a follower to be added.
 //!
-//! Source: Partition, PartitionState (CommittedPartitionState, PendingExpandIsr, PendingShrinkIsr); KIP-497, KIP-841, KIP-903.
+//! A `Rule` is a safety rule of Kafka's. It is on unless a story switches it off to show what it prevents.
+//!
+//! Source: Partition, PartitionState (CommittedPartitionState, PendingExpandIsr, PendingShrinkIsr); KIP-497, KIP-841,
+//! KIP-903.
 
 use super::replica::Replica;
 use super::{Leader, Partition, PartitionContext, Role};
@@ -274,19 +278,22 @@ impl Partition {
             | InvalidUpdateVersion
             | InvalidRequest
             | NewLeaderElected => ProposalOutcome::StaysPending,
-            // Any other error may be temporary. Resending is safe, because the partition epoch lets a proposal apply only once.
+            // Any other error may be temporary. Resending is safe, because the partition epoch lets a proposal apply
+            // only once.
             _ => ProposalOutcome::Resubmit(sent.clone()),
         }
     }
 
-    /// The queue to the controller still holds an earlier proposal for this partition, so this one was not sent.
+    /// Withdraws a proposal that was not sent, because the queue to the controller still holds an earlier one for this
+    /// partition.
     pub fn proposal_not_attempted(&mut self) {
         if let Role::Leader(leader) = &mut self.role {
             leader.isr_state.back_to_committed();
         }
     }
 
-    /// Whether an acks=all produce that the high watermark has passed is fully acknowledged: judged by the maximal ISR.
+    /// Whether the maximal ISR still has min ISR members. If not, an acks=all produce fails although the high watermark
+    /// has passed it.
     /// Source: Partition.checkEnoughReplicasReachOffset.
     pub fn enough_replicas_after_append(&self, leader: &Leader) -> bool {
         leader.isr_state.maximal_isr_size() >= self.effective_min_insync_replicas(leader)

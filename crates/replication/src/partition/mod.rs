@@ -5,7 +5,8 @@
 //! (`high_watermark.rs`). As follower it appends what it fetched and truncates what its leader does not have
 //! (`truncation.rs`). The log itself lies on the broker's disk and is passed in.
 //!
-//! Simplified: one log directory per broker, so a replica is never offline by itself: a broker without its directory halts.
+//! Simplified: one log directory per broker, so a replica is never offline by itself: a broker without its directory
+//! halts.
 //!
 //! Source: Partition.
 
@@ -43,7 +44,8 @@ pub struct Partition {
     pub leader_epoch: LeaderEpoch,
     /// -1 until metadata gives the first role.
     pub partition_epoch: PartitionEpoch,
-    /// Everything below is committed, as far as this replica knows. `log_start_offset <= high_watermark <= log_end_offset`.
+    /// Everything below is committed, as far as this replica knows.
+    /// `log_start_offset <= high_watermark <= log_end_offset`.
     pub high_watermark: Offset,
     /// The topic's settings. Within one metadata update, they are applied after the role changes.
     pub topic_config: Arc<TopicConfig>,
@@ -150,7 +152,7 @@ impl Partition {
         self.topic_config.min_insync_replicas.min(leader.assigned_replicas())
     }
 
-    /// Judged by the committed ISR. Source: Partition.isUnderMinIsr.
+    /// Judged by the ISR that the controller last confirmed, not by a proposed one. Source: Partition.isUnderMinIsr.
     pub fn is_under_min_isr(&self, leader: &Leader) -> bool {
         (leader.isr_state.isr().len() as i32) < self.effective_min_insync_replicas(leader)
     }

@@ -10,7 +10,7 @@ use super::{Partition, PartitionContext};
 use crate::base::id::BrokerId;
 use crate::base::offset::Offset;
 
-/// The one selector that comes with Kafka.
+/// The end of the class name of the one `replica.selector.class` that comes with Kafka.
 const RACK_AWARE: &str = "RackAwareReplicaSelector";
 
 impl Partition {

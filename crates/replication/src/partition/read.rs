@@ -3,7 +3,10 @@
 //! The epoch is checked before leadership, so that a reader learns whether its metadata is behind or ahead. The offsets
 //! in a response are taken before the fetch has any effect on the leader.
 //!
-//! Source: Partition.fetchRecords, readRecords, localLogWithEpochOrThrow, lastOffsetForLeaderEpoch, fetchOffsetForTimestamp.
+//! A `Rule` is a safety rule of Kafka's. It is on unless a story switches it off to show what it prevents.
+//!
+//! Source: Partition.fetchRecords, readRecords, localLogWithEpochOrThrow, lastOffsetForLeaderEpoch,
+//! fetchOffsetForTimestamp.
 
 use std::cmp::Ordering;
 use std::sync::Arc;
@@ -59,6 +62,7 @@ pub struct ReadLimit {
 /// The effects of a follower's fetch on the leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FollowerFetchEffect {
+    /// A larger ISR to propose to the controller.
     pub proposal: Option<ProposedIsr>,
     pub high_watermark_rose: bool,
 }
@@ -166,7 +170,8 @@ impl Partition {
         Ok(found)
     }
 
-    /// A new replica may learn of its assignment before its leader does; the answer makes it try again.
+    /// Fails unless `broker` is an assigned follower. A new replica may learn of its assignment before its leader does;
+    /// the error makes it try again.
     /// Source: Partition.followerReplicaOrThrow.
     fn check_is_replica(&self, broker: BrokerId, requested: &FetchPartition) -> Result<(), ErrorCode> {
         if self.as_leader().is_some_and(|leader| leader.replica(broker).is_some()) {
@@ -224,7 +229,8 @@ impl Partition {
         })
     }
 
-    /// Where an epoch ends here; `None` when it is newer than anything known. Source: Partition.lastOffsetForLeaderEpoch.
+    /// Where an epoch ends here; `None` when it is newer than anything known.
+    /// Source: Partition.lastOffsetForLeaderEpoch.
     pub fn end_offset_for_epoch(
         &self,
         log: &Log,
@@ -249,7 +255,8 @@ impl Partition {
         spec: OffsetSpec,
         rules: &Rules,
     ) -> Result<Option<FoundOffset>, ErrorCode> {
-        self.check_epoch_and_role(current_leader_epoch, *reader != Reader::Debugging, rules)?;
+        let only_from_leader = *reader != Reader::Debugging;
+        self.check_epoch_and_role(current_leader_epoch, only_from_leader, rules)?;
         let bound = read_bound(&self.offset_snapshot(log), reader, rules);
         let behind_epoch_start = matches!(reader, Reader::Consumer { .. })
             && self.as_leader().is_some_and(|leader| leader.epoch_start_offset > self.high_watermark);
@@ -314,6 +321,7 @@ fn diverges(requested: &FetchPartition, last_fetched_epoch: LeaderEpoch, end: Ep
     end.epoch < last_fetched_epoch || end.end_offset < requested.fetch_offset
 }
 
+/// Every record from the log start on.
 fn records(log: &Log) -> impl Iterator<Item = FoundOffset> {
     let start = log.log_start_offset();
     log.batches_from(start)

@@ -25,10 +25,10 @@ pub struct Replica {
     pub last_fetch_time: Option<SimTime>,
     /// The last time it had all of the leader's records. For an ISR member this starts at the time of the election.
     pub last_caught_up: Option<SimTime>,
-    /// Broker epoch of its last fetch; a fetch may leave it unknown (-1).
+    /// The broker epoch in its last fetch, which is -1 if that named none.
     pub broker_epoch: Option<BrokerEpoch>,
-    /// The fetch session that skips this partition because nothing happens in it. Meanwhile the two timestamps above stand
-    /// still; `Broker::remote_replica` gives their current values.
+    /// The fetch session that skips this partition, as an optimisation, because nothing happens in it. Meanwhile
+    /// `last_fetch_time` and `last_caught_up` stand still; `Broker::remote_replica` gives their current values.
     pub idle_in: Option<SessionId>,
 }
 
@@ -68,6 +68,7 @@ impl Replica {
     ) -> Result<(), ErrorCode> {
         let stale =
             fetch.broker_epoch != BrokerEpoch::UNKNOWN && registered.is_some_and(|epoch| epoch > fetch.broker_epoch);
+        // A story can switch this safety rule off, to show what it prevents.
         if stale && rules.on(Rule::FetchFromCurrentIncarnation) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
@@ -167,7 +168,7 @@ mod tests {
         assert_eq!(replica.log_end_offset, Offset(7));
     }
 
-    /// Leo 10, log start 1, the leader's end at the election 11.
+    /// The follower has offsets 1 to 10, exclusive, and the leader's log ends at 11 when it is elected again.
     #[test]
     fn a_leader_elected_again_remembers_its_followers() {
         for in_isr in [true, false] {
@@ -193,7 +194,7 @@ mod tests {
         }
     }
 
-    /// Lag limit 100 ms, the leader's end is 20.
+    /// The lag limit is 100 ms, and the leader's log ends at 20. Each fetch is a time in ms and a fetch offset.
     #[test]
     fn a_follower_is_out_of_sync_by_time_not_by_number_of_records() {
         let in_sync = |fetches: &[(u64, i64)], at| {

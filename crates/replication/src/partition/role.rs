@@ -22,6 +22,7 @@ pub struct LeaderChange {
 }
 
 impl Partition {
+    /// Becomes leader, or stays it with a new ISR, assignment or epoch. Stale metadata changes nothing.
     /// Source: Partition.makeLeader.
     pub fn make_leader(
         &mut self,
@@ -32,6 +33,7 @@ impl Partition {
         if registration.partition_epoch < self.partition_epoch {
             return LeaderChange::default();
         }
+        // The follower role is only a placeholder until `self.role` is set below.
         let previous = match std::mem::replace(&mut self.role, Role::Follower(Follower { leader: None })) {
             Role::Leader(leader) => Some(leader),
             Role::Follower(_) => None,

@@ -33,7 +33,8 @@ pub fn truncation_target(log: &Log, leader: EpochEndOffset) -> Offset {
 
 impl Partition {
     /// Truncates the log, and lowers the high watermark to the new end if necessary. An epoch without records at the
-    /// end is dropped even if no record is removed. Truncating also drops producers whose last timestamp is at most `expired_until` (ms).
+    /// end is dropped even if no record is removed, unless a story has switched that safety rule off. Truncating also
+    /// drops producers whose last timestamp is at most `expired_until` (ms).
     /// Source: UnifiedLog.truncateTo.
     pub fn truncate_to(&mut self, log: &mut Log, target: Offset, expired_until: i64, rules: &Rules) {
         if target >= log.log_end_offset() && !rules.on(Rule::TruncationForgetsEmptyEpochs) {

@@ -30,16 +30,17 @@ pub struct MetadataImage {
     /// Records applied so far; the next one has this offset.
     pub end_offset: i64,
     pub brokers: Map<BrokerId, BrokerRegistration>,
-    /// The directory that each broker registered last, also if it was unregistered since.
+    /// The log directory that each broker registered last, even if the broker was unregistered since.
     pub directories: Map<BrokerId, DirectoryId>,
     pub topics: Map<TopicId, Arc<str>>,
     /// Differs: Kafka forgets these names. No process reads them here; they label what a deleted topic leaves behind.
     pub deleted_topics: Map<TopicId, Arc<str>>,
     pub topic_ids: Map<Arc<str>, TopicId>,
     pub partitions: Map<TopicPartition, Arc<PartitionRegistration>>,
+    /// The value of each dynamic setting, by resource and name.
     pub configs: Map<(ConfigResource, Arc<str>), Arc<str>>,
     pub features: Map<Arc<str>, i16>,
-    /// First of the next block of producer ids.
+    /// The first id of the next block of producer ids.
     pub next_producer_id: i64,
 }
 
@@ -201,7 +202,8 @@ impl MetadataImage {
         entries.take_while(move |((owner, _), _)| *owner == resource).map(|((_, name), value)| (&**name, &**value))
     }
 
-    /// `min(min.insync.replicas, assigned replicas)`. Source: Partition.effectiveMinIsr, ReplicationControlManager.getTopicEffectiveMinIsr.
+    /// `min(min.insync.replicas, assigned replicas)`.
+    /// Source: Partition.effectiveMinIsr, ReplicationControlManager.getTopicEffectiveMinIsr.
     pub fn effective_min_insync_replicas(&self, partition: TopicPartition) -> i32 {
         let assigned = self.partitions.get(&partition).map_or(0, |p| p.replicas.len() as i32);
         self.topic_config(partition.topic).min_insync_replicas.min(assigned)

@@ -1,8 +1,8 @@
 //! Checks what questions and challenges claim, by further runs.
 //!
-//! A wrong answer may name a replacement: a change to the story that would make it right. A challenge has a solution, which
-//! must win, and traps: tempting attempts, which must lose. Its ending is the lines that `finish` plays after the last move.
-//! The right answer is not checked here, but by `reveal` whenever the story is played.
+//! A wrong answer may name a replacement: a change to the story that would make it right. A challenge has a solution,
+//! which must win, and traps: tempting attempts, which must lose. Its ending is the lines that `finish` plays after the
+//! last move. The right answer is not checked here, but by the `reveal` line whenever the story is played.
 
 use crate::challenge::{Challenge, GoalState, Verdict};
 use crate::facts::{facts_of, holds};
@@ -15,11 +15,15 @@ use crate::language::{limits, line};
 use crate::runner::Runner;
 use crate::story::Story;
 
-/// The search for a shorter solution tries these waits between two moves: none, long enough for a record to be copied, and
-/// long enough for a session to expire. Each adds to the one before.
+/// The search for a shorter solution tries these waits between two moves: none, long enough for a record to be copied,
+/// and long enough for a session to expire. Each adds to the one before, so the last makes 15 s.
 const WAITS: [&str; 3] = ["run 0s", "run 100ms", "run 14900ms"];
 /// An attempt has lost if it has not won this long after its last move. The ISR has shrunk by then.
 const FINAL_WAIT: &str = "run 50s";
+
+/// The values for `is_user_action` of `Runner::shared_line`.
+const AS_STORY: bool = false;
+const AS_PLAYER: bool = true;
 
 /// Fails at the first claim that a run refutes.
 pub fn check(story: &Story) -> Result<(), StoryError> {
@@ -62,12 +66,13 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
         let found = format!("no line before the reveal contains {}", quoted(old));
         return Err(refuted(answer.at, found, "replace= names a part of a line that acts or waits"));
     };
+    // A `;` in the replacement starts a new line.
     texts[changed] = texts[changed].replacen(old, &new.replace(';', "\n"), 1);
     let fails = |error: StoryError| refuted(answer.at, "the story fails with this replacement", error.message());
     let other = Story::parse(&texts.join("\n")).map_err(fails)?;
     let mut runner = Runner::for_story(&other);
     for line in &other.lines {
-        match runner.shared_line(line.clone(), false) {
+        match runner.shared_line(line.clone(), AS_STORY) {
             // What the story waits for may not happen in this run.
             Err(error) if !matches!(error.code, Code::NeverHappened | Code::NotSettled) => return Err(fails(error)),
             _ => {}
@@ -85,7 +90,7 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
 pub fn start_of_challenge(story: &Story) -> Result<Option<Runner>, StoryError> {
     let Some(last) = story.lines.iter().rposition(|line| line.group == Group::Challenges) else { return Ok(None) };
     let mut runner = Runner::for_story(story);
-    story.lines[..=last].iter().try_for_each(|line| runner.shared_line(line.clone(), false))?;
+    story.lines[..=last].iter().try_for_each(|line| runner.shared_line(line.clone(), AS_STORY))?;
     Ok(Some(runner))
 }
 
@@ -104,12 +109,12 @@ fn run_generated_line(runner: &mut Runner, text: &str) -> Result<(), StoryError>
     declared.declare_despite_error("cluster");
     declared.declare_despite_error("challenge");
     let line = line(challenge_of(runner).at.0, text, &mut declared)?.expect("it is not empty");
-    runner.shared_line(line.into(), true)
+    runner.shared_line(line.into(), AS_PLAYER)
 }
 
 fn play(start: &Runner, lines: &Lines) -> Result<Runner, StoryError> {
     let mut runner = start.clone();
-    lines.iter().try_for_each(|line| runner.shared_line(line.clone(), true))?;
+    lines.iter().try_for_each(|line| runner.shared_line(line.clone(), AS_PLAYER))?;
     Ok(runner)
 }
 
@@ -169,7 +174,8 @@ pub fn check_solution(start: &Runner) -> Result<(), StoryError> {
     Ok(())
 }
 
-/// Tries every sequence of fewer moves than the solution has, with each of `WAITS` between them. It fails after `max_steps`.
+/// Tries every sequence of fewer moves than the solution has, with each of `WAITS` between them, and returns the
+/// first that wins. It gives up with an error after `max_steps`.
 pub fn shorter_solution(start: &Runner, max_steps: u64) -> Result<Option<String>, StoryError> {
     let mut search = Search { steps_left: max_steps, path: Vec::new() };
     let max_moves = challenge_of(start).moves_in_solution().saturating_sub(1);
@@ -191,7 +197,7 @@ impl Search {
         let challenge = challenge_of(from);
         for allowed in challenge.moves.iter().filter(|_| max_moves > 0) {
             let mut runner = from.clone();
-            if runner.shared_line(allowed.line.clone(), true).is_err() {
+            if runner.shared_line(allowed.line.clone(), AS_PLAYER).is_err() {
                 continue;
             }
             let length = self.path.len();

@@ -31,8 +31,10 @@ pub fn complete(text: &str) -> Completion {
     let parsed = tokens(1, current).or_else(|_| tokens(1, &format!("{current}\""))).unwrap_or_default();
     let name = |index: usize| parsed.get(index).map(|word| keyword(&word.text));
     let command = name(0).and_then(|first| find(&first, name(1).as_deref()));
+    // How many characters the words take; columns count from 1.
     let end = parsed.last().map_or(0, |word| word.end as usize - 1);
     let after_words: String = current.chars().skip(end).collect();
+    // The open word is the one that the caret is still in.
     let (open_word, finished) = match parsed.split_last() {
         Some((last, finished)) if after_words.is_empty() => (Some(last), finished),
         _ => (None, &parsed[..]),
@@ -56,7 +58,8 @@ pub fn complete(text: &str) -> Completion {
     Completion { command, typed: typed.to_string(), proposals }
 }
 
-/// The values of `key`, or without a key the next positional values and the keys that are not given yet.
+/// The values of `key`, or without a key the next positional values and the keys that are not given yet. `before` has
+/// the line's finished arguments, and `above` the lines above it.
 fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> Vec<String> {
     let mut all = argument_of(spec, before, key).map_or_else(Vec::new, |arg| values_of_kind(arg.kind, above));
     let settings = spec.extra.settings();

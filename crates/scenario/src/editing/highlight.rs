@@ -10,7 +10,8 @@ const MAX_STYLED_BYTES: usize = 64 * 1024;
 /// A style and its text. The styles are `command`, `key`, `comment`, `error`, and the empty one.
 pub type Piece = (&'static str, String);
 
-/// The pieces of each line, which concatenate to that line. The word at each place of `errors` has the style `error`.
+/// The pieces of each line, which concatenate to that line. The word at each (line, column) of `errors` has the style
+/// `error`.
 pub fn highlight(text: &str, errors: &[At]) -> Vec<Vec<Piece>> {
     // The line feed keeps an empty last line, which an editor shows.
     let terminated = format!("{text}\n");
@@ -33,16 +34,18 @@ fn pieces(line: &str, error_column: Option<usize>) -> Vec<Piece> {
         styles.iter_mut().take(to.saturating_sub(1)).skip(from.saturating_sub(1)).for_each(|slot| *slot = style);
     };
     if let Ok(words) = &words {
+        // Whatever follows the last word is blank or a comment.
         paint(words.last().map_or(1, |last| last.end as usize), length + 1, "comment");
         for (index, word) in words.iter().enumerate() {
             match index {
                 0 => paint(word.column as usize, word.end as usize, "command"),
+                // Only the `key=` of an argument; without a key the range is empty.
                 _ => paint(word.column as usize, word.text_column as usize, "key"),
             }
         }
     }
     if let Some(column) = error_column {
-        // An error behind the last character, such as a missing value, marks that character.
+        // An error past the last character, such as a missing value, marks that character.
         let column = column.min(length);
         let end = words.iter().flatten().map(|word| word.end as usize).find(|end| *end > column);
         paint(column, end.unwrap_or(length + 1), "error");

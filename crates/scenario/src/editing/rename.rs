@@ -1,4 +1,5 @@
-//! Replaces the names of topics, racks and groups in an imported story, so that it can be shared.
+//! Replaces the names of topics, racks and groups in a story that was made from a user's pasted tool output, so that it
+//! can be shared. They become `topic1`, `rack1`, `group1` and so on.
 //!
 //! A topic may be called `topic` or `1`, so a bare name is replaced only where the command takes such a name.
 
@@ -54,7 +55,7 @@ enum Role {
     Entity,
     /// A whole call of one of Kafka's tools.
     ToolCall,
-    /// Only partitions are recognised, and racks after the word "rack".
+    /// Any other word. In it only partitions are recognised, and racks after the word "rack".
     Text,
 }
 
@@ -66,6 +67,7 @@ fn parse(text: &str, declared: &mut Declarations) -> Vec<Vec<(Token, Role)>> {
         // Spelling is corrected against what the lines above declare.
         let command = split(&words, declared);
         // A wrong line is reported when the result is run.
+        // A line that does not parse counts as a tool's call unless it begins with a story command.
         let is_tool =
             line(1, text, declared).map_or(command.is_none(), |line| line.is_some_and(|line| line.tool.is_some()));
         let plain =
@@ -151,7 +153,8 @@ impl Names {
         Vec::from_iter(written).join(" ")
     }
 
-    /// Replaces the rack after each `rack=`, `rack:` or comma. A rack's name may contain dashes, so the longest one wins.
+    /// Replaces the rack after each `rack=`, `rack:` or comma. A rack's name may contain dashes, so the longest known
+    /// name wins, and among those the one whose letter case matches.
     fn in_rack_target(&self, text: &str) -> String {
         let (mut result, mut rest) = (String::new(), text);
         while let Some(index) = rest.find(['=', ':', ',']) {

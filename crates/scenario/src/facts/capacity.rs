@@ -17,6 +17,7 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
     let (cluster, broker) = (&world.cluster, node.broker()?);
     let throttle = |setting| {
         let rate = cluster.metadata()?.dynamic_broker_config(broker).get(setting)?.parse().ok();
+        // The default, `i64::MAX`, means no throttle.
         rate.filter(|rate| *rate != i64::MAX).map(FactValue::Number)
     };
     match name {
@@ -32,7 +33,8 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
     }
 }
 
-/// `latency` or `max-latency`. `begin_time` is in µs since the run began.
+/// The fact `latency`, of the newest acknowledged record, or `max-latency`, of all records sent since the story's
+/// `begin` line. `begin_time` is in µs since the run began.
 pub fn latency(world: &World, producer: ClientId, name: &str, begin_time: u64) -> Option<FactValue> {
     let sender = world.truth.senders.get(&producer)?;
     let result = |record: &RecordTruth| sender.batches.get(record.batch? as usize)?.result;
@@ -47,7 +49,7 @@ pub fn latency(world: &World, producer: ClientId, name: &str, begin_time: u64) -
         )
     });
     let wait = match name {
-        "latency" => waits.find(|(.., is_acknowledged)| *is_acknowledged)?.1,
+        "latency" => waits.find_map(|(_, wait, is_acknowledged)| is_acknowledged.then_some(wait))?,
         _ => waits.take_while(|(sent_at, ..)| *sent_at >= begin_time).map(|(_, wait, _)| wait).max().unwrap_or(0),
     };
     Some(FactValue::Time(wait))

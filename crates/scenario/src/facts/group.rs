@@ -1,7 +1,7 @@
 //! Reads the facts that a story can test about a group, its offsets and its members.
 //!
-//! The parser has already checked each fact's name against `language::condition`, so the last arm of each match is the one
-//! remaining fact.
+//! The parser has already checked each fact's name against `language::condition`, so the last arm of each match is the
+//! one remaining fact.
 
 use replication::base::group::CommittedOffset;
 use replication::client::consumer::group::GroupClient;

@@ -1,4 +1,5 @@
-//! Facts about the fate of records, from the ledger.
+//! Reads the facts that a story can test about lost and duplicated records. They come from the ledger, which tells what
+//! became of every record sent, and from `truth`, the simulation's own record of what happened.
 
 use replication::base::id::ClientId;
 use simulation::ground_truth::BatchTruth;
@@ -40,7 +41,8 @@ pub fn of_consumer(history: &History, consumer: ClientId, name: &str) -> Option<
     Some(FactValue::Number(count as i64))
 }
 
-/// How often a consumer was given one record of a batch, summed over every offset and epoch at which a leader appended it.
+/// How often a consumer was given one record of a batch, summed over every offset and epoch at which a leader
+/// appended it. `index` is the record's place in the batch.
 fn times_read(history: &History, consumer: ClientId, batch: &BatchTruth, index: u32) -> usize {
     let truth = &history.world().truth;
     let Some(partition) = batch.partition else { return 0 };

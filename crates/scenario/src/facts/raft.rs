@@ -16,8 +16,10 @@ pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
     Some(match name {
         "state" => FactValue::Text(cluster.quorum_state().into()),
         "leader" => controllers(cluster.active_controller().as_slice()),
-        // `leaders` lists each elected leader, with its epoch first.
-        "epoch" => FactValue::Number(quorum.leaders.last()?.0.0.into()),
+        "epoch" => {
+            let (epoch_of_last_leader, ..) = quorum.leaders.last()?;
+            FactValue::Number(epoch_of_last_leader.0.into())
+        }
         "hw" => FactValue::Number(quorum.committed.end_offset()),
         "voters" => controllers(&cluster.voters()),
         "voter-count" => FactValue::Number(cluster.voters().len() as i64),
@@ -28,10 +30,12 @@ pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
 
 #[inline(never)]
 pub fn of_member(cluster: &Cluster, node: NodeId, name: &str) -> Option<FactValue> {
-    // A combined node has a broker and a controller; its quorum facts are those of the controller.
+    // A combined node has a broker and a controller; its quorum facts are those of the controller, whose `NodeId`
+    // sorts first.
     let node = cluster.other_half(node).map_or(node, |other| other.min(node));
     let stored = cluster.raft_disk(node)?;
     Some(match name {
+        // A running broker is always an observer.
         "role" => FactValue::Text(
             node.controller().map_or(cluster.node(node).and(Some("observer")), |id| cluster.raft_role(id))?.into(),
         ),

@@ -16,8 +16,8 @@ const UNITS: [(&str, u64); 9] = [
     ("TiB", 1 << 40),
 ];
 
-/// Parses an amount in any letter case; a number without a unit is in bytes. A fraction of a byte is dropped, and an amount
-/// too large for `u64` saturates, so that the caller reports it as out of bounds.
+/// Parses an amount in any letter case; a number without a unit is in bytes. A fraction of a byte is dropped, and an
+/// amount too large for `u64` saturates, so that the caller reports it as out of bounds.
 pub fn bytes(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()));
     let unit = if unit.is_empty() { 1 } else { UNITS.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit))?.1 };

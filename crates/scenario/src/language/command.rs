@@ -1,4 +1,7 @@
-//! A parsed line of a story: what the runner carries out.
+//! A parsed line of a story: what the runner carries out. `docs/stories.md` describes each command.
+//!
+//! A `LinksName` names connections between processes. A caption is the text of a `say` line. Times of type `u64` are in
+//! µs, and `max` is the longest that a command waits.
 
 use std::sync::Arc;
 
@@ -184,27 +187,36 @@ pub enum Command {
     Split([Vec<NodeName>; 2]),
     /// One command for each broker or connection of a rack.
     Each(Vec<Command>),
-    /// kafka-reassign-partitions --verify, where it may clear throttles. No replicas means the partition's current target.
+    /// `kafka-reassign-partitions --verify`, where it may clear throttles. An empty list of replicas in `plan` means
+    /// the partition's current target.
     VerifyReassignment {
         plan: Vec<(PartitionName, Vec<i32>)>,
         preserve_throttles: bool,
     },
+    /// Cuts processes off from the other brokers and controllers.
     Isolate(Vec<NodeName>),
+    /// Blocks all traffic, without telling either side.
     Cut(LinksName),
+    /// Removes cuts and added latency.
     Heal(LinksName),
     Slow {
         links: LinksName,
         by: u64,
     },
+    /// Keeps messages back until `Step` or `Release`.
     Hold(LinksName),
     /// Holds the sender's requests and lets its responses pass.
     HoldRequests(LinksName),
+    /// Delivers the held messages and stops holding.
     Release(LinksName),
+    /// Lets held messages through one at a time.
     Step {
         links: LinksName,
         count: i64,
     },
+    /// Drops the next message and closes its connection.
     Lose(LinksName),
+    /// Closes the connections and drops the messages in flight.
     Reset(LinksName),
     /// Changes static settings of one running process.
     Configure {
@@ -226,19 +238,22 @@ pub enum Command {
         condition: Condition,
         max: u64,
     },
+    /// Runs until nothing is in progress.
     Settle {
         max: u64,
     },
+    /// Ends the set-up; times are counted from here.
     Begin,
     Say {
         id: String,
         headline: String,
         text: String,
     },
+    /// Highlights parts of the stage while the preceding caption is shown.
     Focus(Focus),
-    /// The step of the preceding caption stops where this first holds.
+    /// The page's playback for the preceding caption stops where this first holds.
     ShowUntil(Condition),
-    /// The step of the preceding caption stops this many µs after this line.
+    /// The page's playback for the preceding caption stops this many µs after this line.
     ShowFor(u64),
     Pace(Pace),
     Label(String),
@@ -255,6 +270,7 @@ pub enum Command {
     Print(Tool),
     /// A call of one of Kafka's tools that no single story command stands for.
     KafkaTool,
+    /// Records every step in the output, not only the notable ones.
     TraceAll,
     /// A part of a question or a challenge.
     Lesson(Box<LessonCommand>),
@@ -351,7 +367,8 @@ pub struct ProducerSequence {
     pub base_sequence: i32,
 }
 
-/// One request to one node, one answer, no retry.
+/// One request to one node, one answer, no retry. `timeout` and `max_wait` are in ms, and `epoch` is the leader epoch
+/// that the sender claims to know.
 #[derive(Clone, PartialEq, Debug)]
 pub enum RawRequest {
     Produce {
@@ -386,6 +403,7 @@ pub enum RawRequest {
         timeout: i64,
     },
     OffsetForLeaderEpoch {
+        /// The leader epoch whose end is asked for.
         of: i32,
         epoch: Option<i32>,
     },

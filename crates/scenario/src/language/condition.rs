@@ -33,6 +33,7 @@ pub enum Subject {
         group: String,
         partition: PartitionName,
     },
+    /// Where a consumer is in one partition.
     Position {
         consumer: String,
         partition: PartitionName,
@@ -43,7 +44,7 @@ pub enum Subject {
         partition: PartitionName,
         offset: i64,
     },
-    /// The answer to a raw request.
+    /// The answer to the request of this name: one from a `request` line, or an administrator's.
     Answer(String),
     Time,
 }
@@ -553,6 +554,7 @@ impl ExpectedValue {
                 let to = if to.is_empty() { Some(i64::MAX) } else { number(to) };
                 let range = number(from).zip(to).filter(|(from, to)| from <= to);
                 match range {
+                    // -1 itself is allowed: it stands for "unknown" or "none".
                     Some((_, ..-1)) if !may_be_negative => Err(bad("no count, offset or epoch is below -1")),
                     Some((from, to)) => Ok(ExpectedValue::Numbers(from, to)),
                     None => Err(bad("expected a number or a range such as 3..5")),
@@ -685,19 +687,18 @@ pub struct Condition {
 impl Condition {
     /// Reads a condition from its subject and its `key=value`s, each as key, value, and the locations of both.
     pub fn read(
-        subject: (&str, At),
+        (subject_text, subject_at): (&str, At),
         facts: &[(String, String, At, At)],
         declared: &Declarations,
     ) -> Result<Self, StoryError> {
-        // `subject` is its text and its location.
-        let about = Subject::read(subject.0, subject.1, declared)?;
-        let known = about.facts();
+        let subject = Subject::read(subject_text, subject_at, declared)?;
+        let known = subject.facts();
         if facts.is_empty() {
             let expected = format!(
                 "expected at least one fact, such as {}",
                 choices(known.iter().map(|f| format!("{}=…", f.name)))
             );
-            return Err(StoryError::new(Code::MissingArgument, subject.1, subject.0, expected));
+            return Err(StoryError::new(Code::MissingArgument, subject_at, subject_text, expected));
         }
         let mut read = Vec::new();
         for (key, text, key_at, text_at) in facts {
@@ -706,13 +707,13 @@ impl Condition {
                 // A fact of another subject is no typing error: `lag` does not mean `log`.
                 let is_a_fact = SUBJECTS.iter().flat_map(|(_, _, facts)| *facts).any(|fact| fact.name == key);
                 let expected = did_you_mean(key, names()).filter(|_| !is_a_fact).unwrap_or_else(|| {
-                    format!("the facts of {} are {}", subject.0, Vec::from_iter(names()).join(", "))
+                    format!("the facts of {subject_text} are {}", Vec::from_iter(names()).join(", "))
                 });
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
             read.push((spec, ExpectedValue::read(spec, text, *text_at, declared)?));
         }
-        Ok(Condition { subject: about, subject_text: subject.0.into(), facts: read })
+        Ok(Condition { subject, subject_text: subject_text.into(), facts: read })
     }
 }
 

@@ -59,7 +59,7 @@ pub struct Declarations {
     pub members: Map<String, ConsumerConfig>,
     pub groups: Set<String>,
     pub labels: Set<String>,
-    /// Ids of captions.
+    /// Ids of captions, which are the texts of `say` lines.
     pub captions: Set<String>,
     /// Names of raw requests, to ask about their answers.
     pub requests: Set<String>,
@@ -82,7 +82,8 @@ impl Declarations {
         self.quorum.as_ref().map_or(&[1], |quorum| &quorum.controllers)
     }
 
-    /// Whether this is a role or alias of a controller. Without a quorum these names are free.
+    /// Whether this names a controller other than by its id: by its role in the quorum, or by an alias that the story
+    /// gave it. Without a quorum these names are free.
     pub fn is_role(&self, name: &str) -> bool {
         self.quorum.as_ref().is_some_and(|quorum| quorum.names().any(|known| known == name))
     }
@@ -152,7 +153,8 @@ impl Declarations {
         self.expect_internal_topic(CoordinatorType::Group);
     }
 
-    /// Lets later lines name an internal topic that a client will cause to be created. A `topic` line may still come first.
+    /// Lets later lines name an internal topic that a client will cause to be created. A `topic` line may still come
+    /// first.
     pub fn expect_internal_topic(&mut self, kind: CoordinatorType) {
         if let Some(cluster) = self.cluster.as_ref().filter(|_| !self.topics.contains_key(kind.topic())) {
             self.topics.insert(kind.topic().into(), kind.partition_count(&cluster.broker));
@@ -194,7 +196,8 @@ impl Declarations {
         }
     }
 
-    /// Whether a name already means a client, topic, broker, controller or keyword, which would make `expect NAME` ambiguous.
+    /// Whether a name already means a client, topic, broker, controller or keyword, which would make `expect NAME`
+    /// ambiguous.
     pub fn is_taken(&self, name: &str) -> bool {
         let taken = self.clients.contains_key(name) || self.topics.contains_key(name);
         let of_quorum = self.is_role(name) || (name == "quorum" && self.quorum.is_some());
@@ -212,7 +215,7 @@ impl Declarations {
         Ok(())
     }
 
-    /// Counts records towards the bound of a run.
+    /// Adds to the records that the story sends, and fails if they exceed `limits::RECORDS`.
     pub fn count_records(&mut self, more: u64, at: At) -> Result<(), StoryError> {
         self.records = self.records.saturating_add(more);
         if self.records <= limits::RECORDS {

@@ -1,6 +1,6 @@
 //! An error in a story: its position, what was found and what was expected.
 //!
-//! Error codes are stable across versions. The message is built from code, found and expected alone, so it can be
+//! Error codes are stable across versions. The message is built from `code`, `found` and `expected` alone, so it can be
 //! translated. Stories are untrusted input: an error is a `Result`, never a panic.
 
 use std::fmt;
@@ -122,7 +122,7 @@ impl StoryError {
         self
     }
 
-    /// Moves the error to the right, for a text that was read apart from its line.
+    /// Moves the error to the right, for a piece of a line that was parsed as if it began in column 1.
     #[must_use]
     pub fn shifted_by(mut self, columns: u32) -> Self {
         self.0.column += columns;

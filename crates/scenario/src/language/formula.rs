@@ -1,4 +1,5 @@
-//! Conditions joined by `not`, `and` and `or`. `not` has the highest precedence and `or` the lowest; there are no brackets.
+//! Conditions joined by `not`, `and` and `or`. `not` has the highest precedence and `or` the lowest; there are no
+//! brackets.
 
 use std::fmt;
 
@@ -27,7 +28,8 @@ fn is_word(token: &Token, word: &str) -> bool {
     token.key.is_none() && !token.quoted && keyword(&token.text) == word
 }
 
-/// A client may be called `not`, so the word negates only if a subject follows it.
+/// A client may be called `not`, so the word negates only if a subject follows it. In `not sent = 1` the next word is
+/// a fact instead, as the `=` after it shows.
 fn begins_with_not(words: &[Token]) -> bool {
     matches!(words, [first, subject, next, ..] if is_word(first, "not") && subject.key.is_none() && !next.text.starts_with('='))
 }
@@ -62,9 +64,8 @@ impl Formula {
             if rest.first().is_none_or(|word| is_word(word, "or")) {
                 alternatives.push(std::mem::take(&mut terms));
             }
-            // `joint` is the `and` or `or` before the next term.
-            let Some((joint, rest)) = rest.split_first() else { return Ok(Formula { alternatives }) };
-            (words, at) = (rest, (at.0, joint.column));
+            let Some((connective, rest)) = rest.split_first() else { return Ok(Formula { alternatives }) };
+            (words, at) = (rest, (at.0, connective.column));
         }
         let expected = format!("at most {} conditions can be joined", limits::TERMS);
         Err(StoryError::new(Code::OutOfBounds, at, "another condition", expected))

@@ -1,4 +1,4 @@
-//! Generates the story reference, docs/stories.md, and each command's usage line from the registry.
+//! Generates the story reference, docs/stories.md, and each command's usage line from `registry::COMMANDS`.
 
 use std::fmt::Write;
 
@@ -85,6 +85,7 @@ fn write_command(out: &mut String, spec: &Spec) {
         words.chain(spec.keys.iter().map(|arg| argument_bullet(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
         Extra::Settings(lists) => {
+            // Keep the scopes whose list of settings is one of the command's. Lists are compared by their names.
             let scopes = SCOPES.iter().filter(|(_, list)| {
                 lists
                     .iter()
@@ -106,6 +107,7 @@ fn write_command(out: &mut String, spec: &Spec) {
     }
 }
 
+/// A list item that explains an argument. `written` is its name as a line has it, such as `PROCESS` or `max=`.
 fn argument_bullet(written: &str, arg: &Arg) -> String {
     match (arg.help, arg.kind) {
         ("", kind) => format!("- `{written}` {}\n", kind.describe()),
@@ -117,7 +119,7 @@ fn argument_bullet(written: &str, arg: &Arg) -> String {
     }
 }
 
-/// Each thing that can be configured, as the manual names it, with its settings.
+/// Each *scope* (a thing that can be configured), as the manual names it, with its settings.
 static SCOPES: [(&str, &[Setting]); 6] = [
     ("topic", TopicConfig::SETTINGS),
     ("broker", BrokerConfig::SETTINGS),
@@ -127,7 +129,7 @@ static SCOPES: [(&str, &[Setting]); 6] = [
     ("consumer", ConsumerConfig::SETTINGS),
 ];
 
-/// One row for each name, however many kinds of process have the setting.
+/// Writes the table of settings: one row for each name, however many scopes have the setting.
 fn write_settings(out: &mut String) {
     out.push_str("\n## Settings\n\nNames and defaults are those of Kafka 4.3.\n\n| setting | of | default | meaning |\n| --- | --- | --- | --- |\n");
     let all = || SCOPES.iter().flat_map(|(scope, list)| list.iter().map(move |setting| (*scope, setting)));
@@ -145,6 +147,7 @@ fn write_settings(out: &mut String) {
     }
 }
 
+/// Writes the table of *signs*: elements of the picture, such as the ISR, that a caption can highlight or reveal.
 fn write_signs(out: &mut String) {
     out.push_str(
         "\n## Signs\n\n\
@@ -170,7 +173,7 @@ fn write_signs(out: &mut String) {
             Sign::SavedOffsets => "shows the offsets that consumers have saved",
             Sign::Quorum => "shows the controllers' cards throughout the story",
             Sign::Generation => "shows each group's generation or epoch throughout the story",
-            Sign::Sequences => "shows the sequence number below each of the leader's records that has one",
+            Sign::Sequences => "shows the sequence number below each record that has one",
             Sign::Keys => "has no effect: records always show their keys",
         };
         let _ = writeln!(out, "| `{name}` | {effect} |");

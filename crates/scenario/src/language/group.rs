@@ -13,7 +13,8 @@ pub enum GroupCommand {
     Unsubscribe {
         by: String,
     },
-    /// Without a partition, it commits all of the consumer's positions.
+    /// `commitSync()` if `sync`, else `commitAsync()`. Without an offset it commits the consumer's position, and
+    /// without a partition all of its positions.
     Commit {
         by: String,
         partition: Option<PartitionName>,

@@ -1,9 +1,9 @@
-//! A command of Kafka's as a story line, such as `kafka-topics.sh --bootstrap-server localhost:9092 --describe`.
+//! Parses a call of one of Kafka's tools as a story line, such as `kafka-topics.sh --bootstrap-server localhost:9092
+//! --describe`.
 //!
 //! The tool checks its arguments here, without a cluster, and says which story command does the same. Parsing that command
 //! declares the names that the line introduces, and gives the page and the lab (which runs stories on a real Kafka) a
-//! `Command` that they know. The runner still
-//! runs the tool itself.
+//! `Command` that they know. The runner still runs the tool itself.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use super::raft::DeclaredQuorum;
 use super::token::is_blank;
 use crate::printed::Tool;
 
-/// Returns `None` if the line does not call one of Kafka's tools.
+/// Parses line `number` of a story. Returns `None` if it does not call one of Kafka's tools.
 pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Option<Result<Line, StoryError>> {
     let indent = text.chars().take_while(|c| is_blank(*c)).count();
     let at = (number, indent as u32 + 1);
@@ -52,7 +52,9 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
         Ok(line) => Ok(line.expect("a tool writes no empty line")),
         Err(error) => Err(error.with_column(at.1)),
     };
+    // A query or a change holds its equivalent in the story language, or `None` if it has none.
     let (group, lab, command) = match effect {
+        // `--verify` also clears throttles, so it changes the cluster once a line has set one.
         Effect::Query(Some(Tool::ReassignmentVerify(plan))) if has_throttles => {
             (Group::Administration, Lab::Runs, Command::VerifyReassignment { plan, preserve_throttles: false })
         }
@@ -62,6 +64,7 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
         Effect::Change(None) => {
             (Group::Administration, Lab::Refuses("no single story command does the same"), Command::KafkaTool)
         }
+        // A console client. `start` is the story line that starts it.
         Effect::Client { start, topic } => {
             let lab = Lab::Refuses("the lab's clients are small ones of its own, not Kafka's console");
             let command = parse(&start)?.command;

@@ -24,6 +24,7 @@ pub enum LessonCommand {
     Challenge {
         title: String,
         text: String,
+        /// The story claims that no solution has fewer moves than its own.
         is_shortest: bool,
     },
     Move(Move),
@@ -86,7 +87,8 @@ pub struct DeclaredLesson {
     pub answers: Option<usize>,
     /// The numbers of moves and of goals so far, after `challenge`.
     pub challenge: Option<(usize, usize)>,
-    /// A quoted line is being read, which cannot quote lines in turn.
+    /// The parser is inside the quotes of another line, as in `move "crash b1"`. Such a line cannot quote lines in
+    /// turn.
     pub is_quoted: bool,
 }
 
@@ -103,7 +105,7 @@ pub(super) fn quoted_formula(args: &mut Args<'_>, name: &str) -> Result<Formula,
 }
 
 /// Reads the lines that an argument holds, separated by `;`. A line that fails `is_allowed` is an error with the text
-/// `allowed`.
+/// `allowed`, which says what kind of line is expected.
 pub(super) fn quoted_lines(
     args: &mut Args<'_>,
     name: &str,
@@ -114,6 +116,7 @@ pub(super) fn quoted_lines(
     // Quoted lines may never run, so they declare into a copy. Only their request names are kept, for goals to use.
     let mut declared =
         Declarations { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };
+    // Each piece is parsed as a line of its own, so its columns are shifted by `column`, its place in the outer line.
     let (mut lines, mut column) = (Vec::new(), at.1);
     for piece in text.split(';') {
         let read = line(at.0, piece, &mut declared);

@@ -1,4 +1,4 @@
-//! Limits of a story, which keep the page usable whatever a link contains.
+//! Limits of a story, which keep the page usable whatever story a shared link contains.
 //!
 //! Exceeding a limit is an error that names it; nothing is cut silently.
 
@@ -46,11 +46,11 @@ pub const DEFAULT_WAIT: u64 = 60 * 1_000_000;
 pub const TERMS: usize = 16;
 /// Answers of a question.
 pub const ANSWERS: usize = 6;
-/// Moves of a challenge, and parts of its goal.
+/// `move` lines of a challenge and, counted separately, its `goal` lines.
 pub const CHALLENGE_PARTS: usize = 24;
 /// Records of a challenge's set-up, together with those of any one of its lines. A goal may look at each of them after every step.
 pub const CHALLENGE_RECORDS: u64 = 1_000;
-/// Moves in a row that the search for a challenge's shorter solution tries.
+/// Moves of one attempt, in the search for a solution that is shorter than a challenge's own.
 pub const SEARCH_MOVES: usize = 8;
 /// Steps that this search takes in all.
 pub const SEARCH_STEPS: u64 = 3_000_000;

@@ -29,7 +29,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Opti
         .or_else(|error| kafka_tool::line(number, text, declared).unwrap_or(Err(error)).map(Some))
 }
 
-/// Parses a line of the story language proper.
+/// Parses a line that has a story command, as opposed to a call of one of Kafka's tools.
 pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
     let words = tokens(number, text)?;
     let Some(first) = words.first() else { return Ok(None) };
@@ -42,6 +42,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     // A controller request with `as=` may name things that do not exist; see `refusable`.
     let may_be_refused = matches!(spec.group, Group::SetUp | Group::Administration)
         && arguments.iter().any(|word| word.key.as_deref() == Some("as"));
+    // `given` lines describe an existing cluster, and only `restore` may end them.
     if !declared.given.is_empty() && !spec.name.starts_with("given ") && spec.name != "restore" {
         declared.given.clear();
         return Err(StoryError::new(Code::UnexpectedWord, at, spec.name, "expected restore after the given lines"));
@@ -51,6 +52,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
         let text = words[1..].iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written());
         return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None, racks: Vec::new() }));
     }
+    // A line that names a rack can stand for several commands, one for each of the rack's brokers or connections.
     let racks::Expansion { argument_lists, racks } = racks::expand(spec, &arguments, number, declared)?;
     let (mut commands, names_rack) = (Vec::new(), !racks.is_empty());
     for list in &argument_lists {
@@ -85,7 +87,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     Ok(Some(Line { at, text, group, lab: spec.lab, command, tool: None, racks }))
 }
 
-/// Reads a subject and its facts, as `expect` does. There is at least one word.
+/// Reads a subject and its facts, such as `orders-0 leader=1`, as `expect` does. `words` must not be empty.
 pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declarations) -> Result<Condition, StoryError> {
     let command = find("expect", None).expect("it is a command");
     let (at, words) = ((number, words[0].column), corrected(command, words, declared));
@@ -204,6 +206,8 @@ fn read_extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At)
     if args.extra.iter().any(|(given, ..)| given == key) {
         return Err(StoryError::new(Code::KeyTwice, at, key, "give it once"));
     }
+    // Facts and plan entries are checked when the command is built, and the settings of an `as=` line by the
+    // controller.
     let known = match spec.extra {
         Extra::Facts | Extra::Plan => true,
         Extra::Settings(_) if args.may_be_refused => true,

@@ -14,7 +14,8 @@ use super::value::{At, Kind, PURPOSES, node, quoted};
 
 /// A line's arguments with brokers in place of racks.
 pub(super) struct Expansion {
-    /// Usually one list. A rack in place of a single broker or connection gives one list for each.
+    /// Usually one list. If the command takes only one broker or connection, there is a list for each that the rack
+    /// has.
     pub argument_lists: Vec<Vec<Token>>,
     /// The racks that the line named.
     pub racks: Vec<String>,
@@ -57,6 +58,7 @@ pub(super) fn expand(
             lists.iter_mut().for_each(|list| list.push(word.clone()));
             continue;
         }
+        // The kind of the command's first argument decides what a rack stands for, in whichever word it is.
         let (arg, text) = (spec.words[0], word.whole());
         let mut resolver = Resolver { declared, at: (line, word.column), racks: &mut expansion.racks };
         let mut names = match arg.kind {
@@ -86,7 +88,8 @@ struct Resolver<'a> {
 }
 
 impl Resolver<'_> {
-    /// The brokers of a rack. Letter case matters only if two racks differ in nothing else.
+    /// The names of a rack's brokers, such as `b1`. The rack's letter case matters only if two racks differ in nothing
+    /// else.
     fn brokers(&mut self, name: &str) -> Result<Vec<String>, StoryError> {
         let racks = &self.declared.racks;
         let exact = racks.values().find(|rack| *rack == name);
@@ -105,6 +108,7 @@ impl Resolver<'_> {
         self.count_towards_limit(brokers)
     }
 
+    /// Returns `targets` unchanged, or fails if the story's racks now stand for too many brokers and connections.
     fn count_towards_limit(&mut self, targets: Vec<String>) -> Result<Vec<String>, StoryError> {
         self.declared.rack_targets += targets.len();
         if self.declared.rack_targets <= limits::RACK_TARGETS {
@@ -115,13 +119,15 @@ impl Resolver<'_> {
         Err(StoryError::new(Code::OutOfBounds, self.at, "another rack", expected))
     }
 
-    /// A list such as `rack=a,c1`. After a rack, a name that is no process is another rack: `rack=a,b`.
+    /// The processes of a list such as `rack=a,c1`, each once. After a rack, a name that is no process is another rack:
+    /// `rack=a,b`.
     fn processes(&mut self, list: &str) -> Result<Vec<String>, StoryError> {
         let (mut names, mut is_after_rack) = (Vec::new(), false);
         for item in list.split(',') {
             let rack = strip_prefix(item).or((is_after_rack && node(item, self.declared).is_none()).then_some(item));
             is_after_rack = rack.is_some();
             if !is_after_rack {
+                // Read only for the error, if no process has this name.
                 Kind::Side.read(item, self.at, self.declared)?;
             }
             for name in rack.map_or_else(|| Ok(vec![item.into()]), |rack| self.brokers(rack))? {

@@ -19,7 +19,7 @@ pub enum QuorumCommand {
         id: ControllerId,
         config: Box<ControllerConfig>,
     },
-    /// Adds or removes a voter. `name` is the request's `as=`.
+    /// Adds (`add`) or removes a voter. Later lines find the answer under `name`, which the line gives with `as=`.
     ChangeVoter {
         controller: NodeName,
         add: bool,
@@ -30,6 +30,7 @@ pub enum QuorumCommand {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DeclaredQuorum {
     pub controllers: Vec<i32>,
+    /// The second names that `alias` lines have given to controllers.
     pub aliases: Set<String>,
     /// Voters can be added and removed (`kraft.version=1`).
     pub dynamic: bool,
@@ -51,13 +52,13 @@ impl DeclaredQuorum {
         }
     }
 
-    /// Roles and aliases.
+    /// The words that name a controller besides its id: the aliases, and roles such as `active`.
     pub(super) fn names(&self) -> impl Iterator<Item = &str> {
         self.aliases.iter().map(String::as_str).chain(ROLES)
     }
 }
 
-/// The facts that `expect quorum …` can check.
+/// The facts that `expect quorum …` can check. A fact is a property written as `name=value`.
 pub(super) static QUORUM: &[FactSpec] = &[
     word_fact(
         "state",

@@ -13,6 +13,7 @@ pub fn read(kind: Kind, text: &str, at: At, declared: &Declarations) -> Result<V
     kind.read(text, at, declared).or_else(|error| read_without_declarations(kind, text, declared).ok_or(error))
 }
 
+/// Reads a value that `Kind::read` has rejected. `None` if it is not one to leave to the controller.
 fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) -> Option<Value> {
     let ids = |list: &str| list.split(',').map(|id| id.parse().ok()).collect::<Option<Vec<i32>>>();
     Some(match kind {
@@ -31,6 +32,7 @@ fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) ->
         }
         // A count bounded by the number of brokers is a replication factor. Accept any that Kafka's protocol can carry.
         Kind::Count { most: limits::BROKERS, .. } => Value::Number(text.parse::<i16>().ok()?.into()),
+        // Zero, such as `partitions=0`, is left for the controller to refuse.
         Kind::Count { .. } if text == "0" => Value::Number(0),
         _ => return None,
     })

@@ -1,6 +1,6 @@
 //! Every command of the language. Each is defined once, as a `Spec` in one of the modules below: its arguments, help, example,
-//! menu entries, what the lab does with it, and the `Command` it stands for. The parser, docs/stories.md, the page's menus and
-//! the editor's completion all read these definitions.
+//! menu entries, what the lab (which runs stories on a real Kafka) does with it, and the `Command` it stands for. The
+//! parser, docs/stories.md, the page's menus and the editor's completion all read these definitions.
 
 mod admin;
 mod arguments;
@@ -53,7 +53,8 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
     .concat()
 });
 
-/// Finds a command by the first word, or the first two.
+/// Finds the command that a line's first words name. A name of two words, such as `run until`, wins over one of one
+/// word.
 pub fn find(first: &str, second: Option<&str>) -> Option<&'static Spec> {
     let two = second.map(|second| format!("{first} {second}"));
     let named = |name: &str| COMMANDS.iter().find(|spec| spec.name == name);

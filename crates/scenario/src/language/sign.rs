@@ -1,7 +1,8 @@
-//! The parts of the picture that `focus` can name besides processes, topics, partitions and records.
+//! What a story's `focus` line can highlight for a caption: *entities* (processes, topics, partitions, groups and
+//! records) and *signs* (the other parts of the picture).
 
-/// An element of the stage, such as the ISR or the fetch arrows. The first six are always drawn, and a caption can
-/// highlight them. The others are drawn only when a caption names them.
+/// An element of the stage, such as the ISR or the fetch arrows. Those up to `Consumer` are always drawn, and a caption
+/// can highlight them. The others are drawn only when a caption names them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Sign {
     Fetches,
@@ -61,7 +62,7 @@ pub struct Focus {
 }
 
 impl Focus {
-    /// Adds an entity. A record's partition is added with it.
+    /// Adds an entity, unless it is there already. A record such as `orders-0@42` brings its partition with it.
     pub fn add(&mut self, entity: String) {
         if let Some((partition, _)) = entity.split_once('@') {
             self.add(partition.into());

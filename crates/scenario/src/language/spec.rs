@@ -58,7 +58,7 @@ pub struct Arg {
 pub enum Presence {
     Required,
     Optional,
-    /// One or more, to the end of the words.
+    /// One or more. It takes the remaining words, except for a last one that a required argument after it needs.
     Repeated,
 }
 
@@ -68,7 +68,7 @@ pub enum Extra {
     Nothing,
     /// Kafka settings, by Kafka's names.
     Settings(&'static [&'static [Setting]]),
-    /// Facts about the subject.
+    /// Facts about the line's subject, such as `leader=1` in `expect orders-0 leader=1`.
     Facts,
     /// A reassignment plan: partitions with their target replicas.
     Plan,
@@ -136,9 +136,11 @@ pub struct Args<'a> {
     /// Where the command begins.
     pub at: At,
     pub command: &'static Spec,
+    /// The arguments of `Spec::words` and `Spec::keys` that have not been taken yet: name, value and location.
     pub(super) values: Vec<(&'static str, Value, At)>,
     /// The settings, facts or plan entries (see `Extra`): key, value, the key's location and the value's location.
     pub extra: Vec<(String, String, At, At)>,
+    /// The names that the story has introduced so far.
     pub declared: &'a mut Declarations,
     /// It is a controller request with `as=`: the controller judges its names and settings.
     pub may_be_refused: bool,
@@ -162,7 +164,7 @@ impl Args<'_> {
         Some((value, at))
     }
 
-    /// The condition this line states.
+    /// Takes the argument `subject`, and makes a condition of it and the facts in `extra`.
     pub fn condition(&mut self) -> Result<Condition, StoryError> {
         let Some((Value::Text(subject), at)) = self.take("subject") else {
             unreachable!("a condition has a subject");

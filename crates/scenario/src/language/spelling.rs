@@ -38,7 +38,7 @@ enum Expected {
     FreeText,
 }
 
-/// Every key that the command takes.
+/// Every key that the command takes, with what its value is expected to be.
 fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
     let mut keys: Vec<_> = spec.keys.iter().map(|arg| (arg.name, expected_for_argument(arg.name, arg.kind))).collect();
     keys.extend(racks::is_accepted_by(spec).then_some(("rack", Expected::Fact)));
@@ -61,6 +61,7 @@ fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
 fn is_free_text(fact: &FactSpec) -> bool {
     fact.kind == FactKind::Text
         && fact.words.is_empty()
+        // The values of these facts are names of partitions or clients.
         && !matches!(fact.name, "assigned" | "owner" | "transaction-partitions")
 }
 
@@ -113,7 +114,8 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
                 arg.map_or(Expected::FreeText, |arg| expected_for_argument(arg.name, arg.kind))
             }
         };
-        // `key= word` is an empty value and a word of its own, as long as the command still takes one.
+        // In `key= word`, the word is the key's value only if the command takes no further positional argument. In
+        // `key = word` it always is.
         let value_follows = equals.is_some() || (word.key.is_some() && positional.peek().is_none());
         // Join the following words that are part of this value, as in `5 s` or `1, 2`.
         while let Some(next) = rest.peek().copied().filter(|next| next.key.is_none() && !word.quoted) {
@@ -133,15 +135,16 @@ pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declarations) -> Vec<T
     words
 }
 
-/// Whether a blank stands inside a value: `5 s`, `30 s..45 s`, `10 MB/s`, `1, 2, 3`.
+/// Whether `next` belongs to `value` in spite of the blank between them: `5 s`, `30 s..45 s`, `10 MB/s`, `1, 2, 3`.
 fn continues_value(value: &str, next: &str, expected: Expected) -> bool {
+    // Whether `value` ends in a number and `next` begins with a unit that `parse` knows.
     let is_unit = |parse: fn(&str) -> Option<u64>| {
         let unit = next.split("..").next().unwrap_or(next);
         value.ends_with(|c: char| c.is_ascii_digit())
             && unit.starts_with(char::is_alphabetic)
             && parse(&format!("1{}", keyword(unit))).is_some()
     };
-    // `bandwidth` and `capacity` have their amount where a further broker could be.
+    // In `bandwidth b1 10 MB/s` the amount is expected to be another broker, because that argument repeats.
     let may_be_amount = matches!(expected, Expected::Argument(Kind::Amount(_)) | Expected::Fact)
         || expected == Expected::Argument(Kind::Broker) && value.starts_with(|c: char| c.is_ascii_digit());
     let may_be_time = matches!(expected, Expected::Argument(Kind::Duration) | Expected::Fact);

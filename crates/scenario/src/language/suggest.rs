@@ -2,7 +2,8 @@
 
 use super::spelling::keyword;
 
-/// Words of the language, each with synonyms that people type instead. A word is suggested only where it is valid.
+/// Words of the story language, each with the synonyms that people type instead, separated by spaces. A word is
+/// suggested only if the caller lists it as known.
 const SYNONYMS: &[(&str, &str)] = &[
     ("crash", "kill fail die down destroy"),
     ("stop", "shutdown halt terminate"),

@@ -16,7 +16,7 @@ pub struct Token {
     pub text: String,
     /// Where the word begins, from 1, in characters.
     pub column: u32,
-    /// Where the value begins.
+    /// Where the value of `key=value` begins; otherwise the same as `column`.
     pub text_column: u32,
     /// The column after its last character.
     pub end: u32,
@@ -25,7 +25,7 @@ pub struct Token {
 }
 
 impl Token {
-    /// The token as quoted in errors.
+    /// The word with its key and without quotes, as errors show it.
     pub fn whole(&self) -> String {
         match &self.key {
             Some(key) => format!("{key}={}", self.text),
@@ -82,6 +82,7 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
     while let Some((index, c)) = rest.next_if(|(_, c)| closing.is_some() || !c.is_whitespace()) {
         let at = (line, index as u32 + 1);
         token.end = at.1 + 1;
+        // A straight double quote opens anywhere, any other quote only at the start of a word or value.
         let may_open = closing.is_none() && (c == '"' || at.1 == token.text_column);
         if may_open && let Some(found) = closing_quote(characters, index) {
             (closing, token.quoted) = (Some(found), true);

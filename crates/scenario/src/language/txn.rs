@@ -1,4 +1,4 @@
-//! Parsed lines that act on transactions.
+//! Story lines that act on transactions, parsed. Producers and consumers are given by their names in the story.
 
 use replication::message::txn::TxnCall;
 

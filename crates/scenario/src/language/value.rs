@@ -1,6 +1,7 @@
 //! The kinds of argument in a story line, and their parsers.
 //!
-//! Each kind has one description, shared by help, reference and errors. Names are checked against `Declarations`.
+//! Each kind has one description, shared by help, reference and errors. Names are checked against `Declarations`: what
+//! the story's earlier lines have introduced.
 
 use std::fmt;
 
@@ -28,7 +29,7 @@ pub type At = (u32, u32);
 pub enum NodeName {
     Broker(i32),
     Controller(i32),
-    /// A controller of a quorum, by its role or an alias.
+    /// A controller of a quorum, by a role such as `active`, or by an alias.
     Role(String),
     Client(String),
 }
@@ -42,7 +43,7 @@ pub struct LinkName {
     pub both_ways: bool,
 }
 
-/// Several links at once.
+/// The links that a line acts on.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum LinksName {
     One(LinkName),
@@ -90,14 +91,17 @@ pub enum Kind {
     NewClient,
     Producer,
     Consumer,
-    /// A label, a caption's id: a name not checked against others.
+    /// A name of which only the form is checked here, such as a caption's id.
     Name,
+    /// A name for a point in time that no other label has.
     NewLabel,
+    /// A `LinksName`.
     Links,
     /// Processes separated by commas: one side of a split.
     Side,
+    /// Bytes, or bytes per second: `10MB`, `10MB/s`.
     Amount(Amount),
-    /// A process, a topic or a partition.
+    /// A process, a topic, a consumer group or a partition.
     Entity,
     /// An `Entity`, a record or a `Sign` (an element of the stage). A name of the story wins over a sign of the same name.
     Focus,
@@ -125,7 +129,7 @@ pub enum Kind {
     OffsetSpec,
     /// One of these words.
     Word(&'static [&'static str]),
-    /// What a condition is about.
+    /// What a condition is about, such as `orders-0` in `expect orders-0 leader=1`.
     Subject,
 }
 
@@ -148,7 +152,9 @@ pub enum Value {
     Isolation(Isolation),
     Bool(bool),
     Assignment(Vec<Vec<i32>>),
+    /// Of `Kind::Replicas` or `Kind::Ids`.
     Replicas(Vec<i32>),
+    /// Of `Kind::Racks`, or a single one of `Kind::Rack`.
     Racks(Vec<String>),
     StartPosition(StartPosition),
     OffsetSpec(OffsetSpec),
@@ -352,7 +358,8 @@ fn read_new_topic(text: &str, at: At, declared: &Declarations) -> Result<Value, 
     check_new_topic(text, at, declared).map(|()| Value::Text(text.into()))
 }
 
-/// Whether Kafka would accept the name, and the story has room for another topic.
+/// Fails if the name is malformed or belongs to a topic that is not deleted, or if the story has no room for another
+/// topic.
 pub fn check_new_topic(text: &str, at: At, declared: &Declarations) -> Result<(), StoryError> {
     if text.len() > limits::NAME_CHARACTERS {
         let expected = format!("a name has at most {} characters", limits::NAME_CHARACTERS);
@@ -535,7 +542,7 @@ fn read_headers(text: &str) -> Option<Vec<(String, String)>> {
     pairs.map(|pair| pair.map(|(key, value)| (key.into(), value.into()))).collect()
 }
 
-/// The replicas of one partition: `1,2,3`.
+/// Reads distinct ids such as `1,2,3`. Each must be a declared broker's, unless `kind` is `Kind::Ids`.
 fn read_replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
     let bad = |expected: String| StoryError::new(Code::BadValue, at, quoted(list), expected);
     let mut replicas = Vec::new();

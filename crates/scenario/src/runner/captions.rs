@@ -1,4 +1,4 @@
-//! Records captions, and finds the point at which a `show` line stops playback for its caption.
+//! Records captions (`say` lines), and finds each one's *stop*: the point at which its `show` line stops playback.
 //!
 //! A `show` line takes no step of its own. It watches the steps of the lines after it, so adding one never changes a run.
 
@@ -28,6 +28,7 @@ pub(super) struct ShowLine {
 }
 
 impl Runner {
+    /// Starts a caption. Fails if the previous one has a `show` line whose stop has not come yet.
     pub(super) fn say(&mut self, id: &str, headline: &str, text: &str) -> Outcome {
         let now = self.mark();
         if let Some(ShowLine { at, text, .. }) = self.show_line.take() {

@@ -11,6 +11,7 @@ use crate::language::value::At;
 
 impl Runner {
     pub(super) fn expect(&self, condition: &Condition, at: At) -> Outcome {
+        // The facts that do not match, with their actual values.
         let found = unmet(condition, &self.history, &self.context);
         if found.is_empty() {
             return Ok(());
@@ -19,6 +20,7 @@ impl Runner {
         Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {condition}")))
     }
 
+    /// Checks conditions that are joined by `not`, `and` and `or`.
     pub(super) fn expect_compound(&self, formula: &Formula, at: At) -> Outcome {
         if holds(formula, &self.history, &self.context) {
             return Ok(());

@@ -15,6 +15,7 @@ use crate::language::error::{Code, StoryError};
 use crate::language::group::GroupCommand;
 use crate::language::value::{At, NodeName, PartitionName};
 
+/// The Java client's error for a consumer that both subscribes and assigns itself partitions.
 /// Source: SubscriptionState.SUBSCRIPTION_EXCEPTION_MESSAGE.
 pub(super) const SUBSCRIBE_OR_ASSIGN: &str = "Subscription to topics, partitions and pattern are mutually exclusive";
 
@@ -51,7 +52,8 @@ impl Runner {
         self.call(id, ClientCommand::Assign { topic: name.topic.as_str().into(), partition: name.partition, from }, at)
     }
 
-    /// The application of a restarted consumer repeats its last `subscribe`, or its `consume` lines.
+    /// Makes a restarted consumer repeat its last `subscribe`, or its `consume` lines since its last `unsubscribe`.
+    /// Does nothing for other processes.
     pub(super) fn resume_reading(&mut self, process: &NodeName, at: At) -> Outcome {
         let NodeName::Client(name) = process else { return Ok(()) };
         let mut assignments = Vec::new();
@@ -81,6 +83,7 @@ impl Runner {
             .map(|(key, value)| Header { key: key.as_str().into(), value: value.as_str().into() });
         let first = RecordId { producer: id, n: self.history.world().cluster.sent_by(id) };
         let payload = records.payload(records.key.as_deref(), records.value.as_deref()).with_headers(headers.collect());
+        // All records share this payload. `{n}` in its key and value counts up from `records.first`.
         let payload = Arc::new(payload.numbered_from(first, records.first, records.digits));
         if let Some(every) = produce.every {
             // A feed makes the application send the records one by one, at this interval.

@@ -1,4 +1,4 @@
-//! Resolves the connections that a line names, and acts on them.
+//! Resolves the connections that a story line names, and acts on them. A *link* is the traffic between two processes.
 
 use replication::base::id::NodeId;
 use replication::base::set::Set;
@@ -15,7 +15,7 @@ impl Runner {
         self.links(name, at)?.into_iter().try_for_each(|links| self.operate(operation(links), at))
     }
 
-    /// Cuts brokers off from every other broker and the controller, but not from clients.
+    /// Cuts each named process off from all other brokers and controllers, but not from clients.
     pub(super) fn isolate(&mut self, names: &[NodeName], at: At) -> Outcome {
         for name in names {
             let all = self.links(&LinksName::Of(name.clone()), at)?;
@@ -49,7 +49,7 @@ impl Runner {
         pairs.try_for_each(|links| self.operate(Operation::Cut(links), at))
     }
 
-    /// Lets one held message through on each named link, `count` times. Fails if a round finds none.
+    /// Lets one message that `hold` has stopped through on each named link, `count` times. Fails if a round finds none.
     pub(super) fn step(&mut self, name: &LinksName, count: i64, at: At) -> Outcome {
         for _ in 0..count {
             let mut has_released = false;

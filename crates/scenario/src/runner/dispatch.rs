@@ -15,7 +15,7 @@ use crate::language::command::{Command, Line};
 use crate::language::error::StoryError;
 
 impl Runner {
-    /// Carries out a command and returns what it printed.
+    /// Carries out a line and returns what it printed. What has to wait is only queued in `self.tasks`.
     pub(super) fn command(&mut self, line: &Line) -> Result<Option<String>, StoryError> {
         if let Some(tool) = &line.tool {
             return self.tool_line(line, tool).map(Some);
@@ -23,7 +23,7 @@ impl Runner {
         self.dispatch(&line.command, line)
     }
 
-    /// `command` is that of `line`, or one of the commands that it stands for.
+    /// Carries out the command of `line` or, if the line names a rack, one of the commands that it stands for.
     pub(super) fn dispatch(&mut self, command: &Command, line: &Line) -> Result<Option<String>, StoryError> {
         let at = line.at;
         match command {
@@ -100,6 +100,8 @@ impl Runner {
             Command::ExpectFinding(invariants) => self.expect_finding(invariants, at),
             Command::ExpectPrinted { lines, among_others } => self.expect_printed(lines, *among_others, at),
             Command::Print(tool) => return Ok(Some(self.print(tool).output)),
+            // `trace all` only changes the story's output, and `command` has already dealt with a line that calls a
+            // tool.
             Command::TraceAll | Command::KafkaTool => Ok(()),
             Command::Each(commands) => self.for_each_member(commands, line),
             Command::Split(sides) => self.split(sides, at),
@@ -156,7 +158,7 @@ impl Runner {
     }
 }
 
-/// For arguments that the parser accepts only as brokers.
+/// The id of a node that the parser has accepted only as a broker.
 fn broker(id: NodeId) -> BrokerId {
     id.broker().expect("it was read as a broker")
 }

@@ -1,4 +1,4 @@
-//! Restores a given state, and holds replicas back.
+//! Puts the cluster into the state that a story's `given` lines describe, and keeps single followers from fetching.
 
 use replication::base::id::BrokerId;
 use simulation::act::Operation;
@@ -19,6 +19,7 @@ impl Runner {
             let expected = "it is allowed once, before begin and before any topic is created";
             return Err(StoryError::new(Code::NotPossible, at, "restore", expected));
         }
+        // A phase is a list of operations, after which the cluster has to come to rest.
         for phase in phases(cluster, topics, down) {
             self.tasks.extend(phase.into_iter().map(|operation| Task::Operate(operation.into())));
             self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)?;

@@ -64,6 +64,7 @@ impl Runner {
         self.call(self.client(by, at)?, ClientCommand::Group(call), at).map(|()| None)
     }
 
+    /// Fails if the consumer has assigned itself partitions with `consume`.
     fn check_may_subscribe(&self, id: ClientId, at: At) -> Outcome {
         let cluster = &self.history.world().cluster;
         let is_subscribed = |id| cluster.consumer(id).is_some_and(|consumer| consumer.is_subscribed());
@@ -96,6 +97,7 @@ impl Runner {
         let find =
             Request::FindCoordinator(FindCoordinatorRequest { key_type: CoordinatorType::Group, key: group.into() });
         let brokers = self.history.world().cluster.brokers().filter(|(_, slot)| slot.node().is_some() && !slot.paused);
+        // Each attempt asks the next running broker for the coordinator.
         for broker in Vec::from_iter(brokers.map(|(id, _)| NodeId::Broker(id))).into_iter().cycle() {
             if let Some(Response::FindCoordinator(found)) = self.ask_and_wait(broker, &find, at)?
                 && let Some(coordinator) = found.coordinator
@@ -113,6 +115,7 @@ impl Runner {
         Ok(ErrorCode::RequestTimedOut)
     }
 
+    /// Sends one request and runs until it is answered. `None` if the connection was lost or the request timed out.
     fn ask_and_wait(&mut self, to: NodeId, request: &Request, at: At) -> Result<Option<Response>, StoryError> {
         let tag = self.ask(None, to, request.clone(), at)?;
         self.wait(WaitTarget::Answer { tag, to: request.api().name() }, API_TIMEOUT.micros().0, at)?;

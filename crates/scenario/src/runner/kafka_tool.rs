@@ -26,7 +26,8 @@ impl Runner {
         }
     }
 
-    /// Returns what the line prints.
+    /// Runs the tool that a story line calls, and returns what it prints. A change that fails before `begin` fails the
+    /// story.
     pub(super) fn tool_line(&mut self, line: &Line, tool: &CommandLine) -> Result<String, StoryError> {
         let (output, last_action) = self.host_tool(tool, &[], line.at)?;
         if output.status != 0 && self.begin.is_none() && line.group.acts() {
@@ -65,11 +66,13 @@ pub(super) fn printed_text(output: &Output) -> String {
     text
 }
 
+/// What a running tool sees of the cluster, and through which it issues story lines.
 struct ToolHost<'a> {
     runner: &'a mut Runner,
     at: At,
-    /// Created when the tool issues its first story line.
+    /// The names that the tool's story lines may use. Created when it issues the first.
     declared: Option<Declarations>,
+    /// The output of console producers and consumers so far.
     consoles: ConsoleCache,
     last_action: Option<Action>,
     /// The run has reached a limit, which ends the story and not only the tool.
@@ -115,7 +118,7 @@ impl Host for ToolHost<'_> {
     }
 
     fn run_to(&mut self, time: u64) -> Result<(), String> {
-        // Everything that is due up to that time, without a step that only moves the clock.
+        // Takes no step at `time + 1`, and so all that are due up to `time`, without one that only moves the clock.
         let queued = self.runner.queue_run_to(time + 1, Some(0));
         queued.and_then(|()| self.runner.run_tasks(u64::MAX, self.at)).map_err(|error| self.report(error))
     }

@@ -40,6 +40,7 @@ impl Runner {
         Ok(())
     }
 
+    /// Ends the last question. Fails unless its one right answer holds now, and no wrong one does.
     fn reveal(&mut self, at: At) -> Outcome {
         let now = self.mark();
         let question = self.questions.last_mut().expect("`ask` came first");
@@ -62,6 +63,7 @@ impl Runner {
         Ok(())
     }
 
+    /// Adds a line such as `move` or `goal` to the challenge, and starts the player's attempt afresh.
     fn add_to_challenge(&mut self, part: LessonCommand, at: At) -> Outcome {
         if self.begin != Some(self.mark()) {
             let expected = "its lines follow `begin`, before any line that acts or waits";
@@ -89,7 +91,7 @@ impl Runner {
 
     /// Queues the ending, whose lines are all parts of the one line `finish`.
     pub(super) fn finish(&mut self, at: At) -> Outcome {
-        // A step of its own, so that going back before it drops the ending's first caption too.
+        // Waiting until now is a step that does nothing. Going back before it drops the ending's first caption too.
         self.advance(&Act::Wait(SimTime(self.mark().time)), at)?;
         let ending = self.attempt.iter().flat_map(|attempt| &attempt.challenge.ending);
         self.tasks.extend(ending.cloned().map(Task::Line).chain([Task::CloseEnding]));

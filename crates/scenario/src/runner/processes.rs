@@ -33,7 +33,7 @@ impl Runner {
         self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)
     }
 
-    /// Before `begin` it waits for the broker, so that the next line can place replicas there.
+    /// Starts a new broker. Before `begin` it waits for the broker, so that the next line can place replicas there.
     pub(super) fn add_broker(&mut self, id: BrokerId, config: &BrokerConfig, at: At) -> Outcome {
         self.operate(Operation::AddBroker { id, config: config.clone() }, at)?;
         if self.begin.is_some() { Ok(()) } else { self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT) }
@@ -83,11 +83,12 @@ impl Runner {
         })
     }
 
-    /// Stops a broker, starts it when its process has ended, and waits for it.
-    /// Each wait fails after `max` µs.
+    /// Queues a restart: stops a broker or controller, starts it when its process has ended, and waits until it is
+    /// back. Each wait fails after `max` µs.
     pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
         let id = self.node(name, at)?;
-        // On a combined node, wait for the broker, which takes longer to come back than the controller.
+        // On a combined node, wait for the broker, which takes longer to come back than the controller. It has the
+        // greater `NodeId`.
         let id = self.nodes_in_process(id).into_iter().max().unwrap_or(id);
         self.tasks.push_back(Task::Operate(Operation::Stop(id).into()));
         self.queue_wait(WaitTarget::State(id, "down"), max)?;

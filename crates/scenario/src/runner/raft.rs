@@ -24,6 +24,8 @@ impl Runner {
             }
             QuorumCommand::ChangeVoter { controller, add, name } => {
                 let (id, cluster) = (resolve(controller)?, &self.history.world().cluster);
+                // Kafka identifies a voter by its id and the id of its log directory, which changes when the disk is
+                // wiped.
                 let directory_on_disk = cluster.slot(NodeId::Controller(id)).map(|slot| slot.disk.directory);
                 // An operator removes the voter that `describe` lists, whose disk may be gone.
                 let listed = cluster.voter_keys().iter().find(|voter| voter.id == id).and_then(|voter| voter.directory);
@@ -43,6 +45,7 @@ impl Runner {
                 )?;
             }
         }
+        // During the set-up, before `begin`, wait until the change has taken effect.
         if self.begin.is_some() { Ok(()) } else { self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT) }
     }
 }

@@ -29,6 +29,7 @@ impl Runner {
             let name = PartitionName { topic: entry.partition.topic.to_string(), partition: entry.partition.partition };
             (name, Vec::from_iter(entry.replicas.iter().flatten().map(|id| id.0)))
         }));
+        // A request with a name (`as=`) may fail: its output is kept under that name. Any other fails the story.
         if admin.name.is_none()
             && let Some(broker) = unreachable_broker(&self.history.world().cluster, &plan, rate)
         {
@@ -43,7 +44,8 @@ impl Runner {
         let position = self.history.position();
         let (output, last_action) = self.run_reassign_tool(&flags, &plan, at)?;
         let Some(name) = &admin.name else { return check_status(&output, admin.action, at) };
-        // The reassignment is the tool's last request, unless the tool failed before it.
+        // The reassignment is the tool's last request, unless the tool failed before it. Its answer is found by its
+        // tag.
         let was_sent = last_action.is_some_and(|action| action.line.starts_with("reassign"));
         let tag = self.context.requests.last().filter(|_| was_sent).and_then(|request| request.tag);
         let text = output.stdout() + &output.stderr();
@@ -73,6 +75,8 @@ impl Runner {
         self.run_reassign_tool(flags, &plan, at).map(|(output, _)| printed_text(&output))
     }
 
+    /// Runs the tool with the plan's JSON in place of a file name. Returns its output and the last story line that it
+    /// issued.
     fn run_reassign_tool(
         &mut self,
         flags: &str,

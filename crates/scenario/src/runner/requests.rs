@@ -1,4 +1,7 @@
 //! Raw and administrative requests, and what Kafka's tools print about them.
+//!
+//! A *raw* request goes to one broker once, without a retry. A request is *named* if its line has `as=`, by which later
+//! lines refer to its answer. A *tag* is the number under which the history keeps that answer.
 
 use replication::base::id::{ClientId, ControllerId, NodeId};
 use replication::message::application::{Answer, Command as ClientCommand};
@@ -64,6 +67,7 @@ impl Runner {
         let Request::AlterPartitionReassignments(plan) = &admin.request else { return None };
         let cluster = &self.history.world().cluster;
         // An unnamed request comes from an Admin client, which unlike the tool accepts a target broker that is down.
+        // So only a named request has its targets checked.
         let checked = plan.partitions.iter().filter(|_| admin.name.is_some());
         let targets = checked.flat_map(|partition| partition.replicas.iter().flatten());
         let output = refused(cluster, targets.copied(), admin.additional)?;
@@ -89,7 +93,7 @@ impl Runner {
         self.client(ADMIN, at)
     }
 
-    /// Sends a raw request; its answer will be found by its tag, and under its name.
+    /// Sends a request from the admin client, without waiting. Returns its tag.
     pub(super) fn ask(
         &mut self,
         name: Option<&String>,

@@ -87,6 +87,7 @@ pub fn copy_calls(
         );
     }
     let offsets = positions(cluster, consumer)?;
+    // The records to copy are those from the group's committed offsets up to the consumer's positions.
     let group = cluster.group(&offsets.group).filter(|group| group.coordinator.is_some() && !group.loading);
     let group = group.ok_or("the group has no coordinator that could tell its committed offsets")?;
     let target = cluster.partition_named(to, 0).ok_or("the topic does not exist")?.topic;
@@ -133,6 +134,7 @@ fn delivered_records(
     let Some(reads) = world.truth.reads.get(&(consumer, partition)) else { return Vec::new() };
     let logs = world.cluster.logs(partition);
     let record = |offset: Offset| {
+        // Logs can differ at an offset, so look for the batch of the leader epoch that the consumer last read there.
         let read = reads.iter().rfind(|read| (read.from..read.next).contains(&offset))?;
         let batch =
             logs.iter().filter_map(|(_, log)| log.batch_at(offset)).find(|batch| batch.leader_epoch == read.epoch)?;

@@ -45,13 +45,14 @@ pub(super) enum WaitTarget {
     /// Nothing is in progress in the cluster.
     Settled,
     Holds(Box<Condition>),
-    /// A process is in this state.
+    /// A process is in this state, such as "down" or "running".
     State(NodeId, &'static str),
     /// All replicas of a broker are in the ISR, except those that are held back.
     InSync(NodeId),
     /// A restarted process has rejoined the controller quorum.
     InQuorum(NodeId),
-    /// The request with this tag is answered. `to` is the name of its API, for the error message.
+    /// The request that `Runner::ask` sent with this tag is answered. `to` is the name of its API, for the error
+    /// message.
     Answer {
         tag: u32,
         to: &'static str,
@@ -79,7 +80,8 @@ impl Runner {
         self.run_tasks(u64::MAX, at)
     }
 
-    /// Works until no task is left or the history's cost has reached `pause_at`. An error drops the remaining tasks.
+    /// Works until no task is left or `History::cost`, a count of the work done, has reached `pause_at`. An error drops
+    /// the remaining tasks.
     pub(super) fn run_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
         let mut tasks = std::mem::take(&mut self.tasks);
         while let Some(task) = tasks.front_mut().filter(|_| self.history.cost() < pause_at) {
@@ -101,6 +103,7 @@ impl Runner {
         let now = self.mark().time;
         let due = self.history.world().cluster.next_due_at();
         let is_due_by = |time: u64| due.is_some_and(|due| due.0 <= time);
+        // An arm that does not return needs the next due step, which is taken after the match.
         match task {
             Task::Operate(operation) => return self.operate((**operation).clone(), at).map(|()| true),
             Task::Line(line) => return self.command(line).map(|_| true),
@@ -150,6 +153,7 @@ impl Runner {
         }
     }
 
+    /// The partitions in whose ISR this broker is missing, except those that `hold-replica` keeps it from fetching.
     fn out_of_sync(&self, id: NodeId) -> impl Iterator<Item = TopicPartition> {
         let cluster = &self.history.world().cluster;
         let partitions = cluster.metadata().into_iter().flat_map(|image| &image.partitions);

@@ -31,7 +31,8 @@ pub struct SessionHost<'a> {
     original_consoles: &'a mut ConsoleCache,
     /// The copy of the session, created at the first change.
     copy: Option<(Session, ConsoleCache)>,
-    /// The time on screen, if the first action has to wait for it. The page adds the same wait.
+    /// The time on screen, in µs since `begin`, if the first action has to wait for it. The page adds the same wait
+    /// when it repeats the moves, so they leave it out.
     wait_until: Option<u64>,
     pub moves: Vec<Move>,
 }
@@ -108,6 +109,7 @@ impl Host for SessionHost<'_> {
         let position = session.history().position();
         if position != from {
             self.wait_until = None;
+            // Of several `Go` in a row, only the last matters.
             self.moves.pop_if(|last| matches!(last, Move::Go { .. }));
             self.moves.push(Move::Go { time, position });
         }
@@ -116,6 +118,7 @@ impl Host for SessionHost<'_> {
 
     fn last_action(&self) -> Option<Action> {
         let executed = self.actions().next()?;
+        // An action's position is the one after its first step.
         Some(Action {
             position: executed.from.position + 1,
             time: executed.from.time,

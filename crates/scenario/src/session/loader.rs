@@ -1,6 +1,6 @@
 //! Plays a session in slices, so that the page can draw and handle input between them.
 //!
-//! It plays the story, then the user's recorded actions, then the time up to the moment that is to be shown.
+//! It plays the story, then the user's recorded actions, and then runs on to the time that is to be shown.
 //! New lines in an open session are played the same way.
 
 use std::iter::Enumerate;
@@ -23,15 +23,17 @@ const LINE_COST: u64 = 50;
 #[derive(Debug)]
 pub struct SessionLoader {
     session: Session,
+    /// The parsed lines that have not been started yet.
     story: IntoIter<Arc<Line>>,
-    /// The lines of `story` are a new act of the user.
+    /// The lines of `story` have just been entered by the user, and are not from the story's text.
     is_user_action: bool,
     /// The model time at the start, in µs.
     start_time: u64,
+    /// The recorded lines of the user that are still to be replayed, each with its index.
     user_actions: Enumerate<IntoIter<String>>,
     /// The time to extend the run to, in µs since the story's `begin`; `None` once that is queued.
     until: Option<u64>,
-    /// The bound on work for a shipped story, which applies only once the story itself is played.
+    /// The bound on work for a shipped story. The story itself is trusted, so the bound starts when it has been played.
     budget_after_story: Option<WorkBudget>,
     /// The number of story lines and user actions in all, for the estimate of progress.
     lines: u64,
@@ -99,7 +101,8 @@ impl SessionLoader {
         Ok(false)
     }
 
-    /// Returns whether there was something left to start.
+    /// Starts the next line of the story, else the next recorded action, else the run to `until`. Returns whether there
+    /// was anything left to start.
     fn start_next(&mut self) -> Result<bool, StoryError> {
         let session = &mut self.session;
         if let Some(line) = self.story.next() {
@@ -114,7 +117,8 @@ impl SessionLoader {
             Some((n, text)) => session.replay_line(n as u32 + 1, &text)?,
             None => {
                 let Some(until) = self.until.take() else { return Ok(false) };
-                // Everything that is due up to that time, without a step that only moves the clock.
+                // Takes no step at `after`, and so all that are due up to `until`, without one that only moves the
+                // clock.
                 let after = session.begin().time.saturating_add(until).saturating_add(1);
                 session.runner.queue_run_to(after, Some(0))?;
             }

@@ -66,7 +66,8 @@ impl Session {
         found
     }
 
-    /// Seeks to the user's first act and drops the rest of the story.
+    /// Goes to the point that the anchor line `text` names, and drops the rest of the story. `number` is the line
+    /// number for errors.
     pub(super) fn go_to_anchor(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         let anchor = line(number, text, &mut self.declared.clone())?;
         let Some((time, steps)) = anchor.as_ref().and_then(|anchor| match anchor.command {
@@ -77,10 +78,12 @@ impl Session {
             return Err(StoryError::new(Code::NotPossible, (number, 1), format!("replay {text}"), expected));
         };
         let end = self.end();
+        // The anchor's `steps` count from the last position before its time.
         let base = if time > end.time { end.position } else { self.last_before(time) };
         let position = base.saturating_add(steps);
         if position <= end.position {
-            // The link may come from another version of the engine, which took more steps at that time.
+            // Stay at the anchor's time, even if the link is from another version of the engine that took more steps
+            // then.
             let last = self.last_before(time + 1);
             self.go_back(self.between_lines(position.min(last).max(self.begin().position)));
             return Ok(());

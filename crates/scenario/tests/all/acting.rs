@@ -106,9 +106,8 @@ fn a_running_client_gets_other_settings() {
     assert_eq!(client_setting(&again, "app", "linger.ms"), "200");
 }
 
-/// All 41 records (40 and the warm-up) are acknowledged, and none is lost.
-/// What was in flight when the leader moved is sent again, and without idempotence it
-/// may then be there twice.
+/// All 41 records (40 and the warm-up) are acknowledged. What was in flight when the leader moved is sent again, and
+/// without idempotence it may then be in the log twice, so the log may end above 41.
 #[test]
 fn a_partition_moves_while_it_is_written_to() {
     let mut session = open();

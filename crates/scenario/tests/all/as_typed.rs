@@ -29,6 +29,7 @@ fn each_word(text: &str, change: impl Fn(&str) -> String) -> String {
     outside_quotes(text, |words| words.split(' ').map(&change).collect::<Vec<_>>().join(" "))
 }
 
+/// Replaces straight quotes with opening and closing curly ones in turn. A line with an escape stays as it is.
 fn with_curly_quotes(line: &str) -> String {
     let marks = ["", "“"].into_iter().chain(["”", "“"].into_iter().cycle());
     if line.contains('\\') { line.into() } else { marks.zip(line.split('"')).flat_map(<[&str; 2]>::from).collect() }
@@ -40,6 +41,7 @@ fn with_space_before_unit(word: &str) -> String {
     number.map_or(word.into(), |number| format!("{number} {}", &word[number.len()..]))
 }
 
+/// Replaces hyphens with en dashes, except in a line with free text, which the parser must not correct.
 fn en_dashes(words: &str) -> String {
     let has_free_text = words.starts_with("produce ")
         || words.starts_with("kafka-transactions describe ")

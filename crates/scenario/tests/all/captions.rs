@@ -4,8 +4,8 @@ use scenario::language::error::Code;
 use scenario::rebuild::without_expectations;
 use scenario::session::Session;
 
-/// The controller elects broker 2, which hears of it with its next metadata.
-/// `show` becomes line 7, right after the first caption.
+/// A story whose first caption comes when the controller has elected broker 2, which has not heard of it yet. The
+/// argument becomes line 7, right after that caption.
 fn story(show: &str) -> String {
     format!(
         "cluster brokers=3

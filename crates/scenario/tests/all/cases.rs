@@ -27,6 +27,7 @@ fn every_case_does_what_it_expects_and_keeps_the_invariants() {
         match run(&story) {
             Err(error) => wrong.push(format!("{name}: {error}")),
             Ok(mut runner) => {
+                // The violations of invariants that the story does not announce with `expect finding`.
                 let found = unexpected(&story, &mut runner.history);
                 let world = runner.history.world();
                 wrong.extend(

@@ -43,6 +43,7 @@ fn verdict_at(session: &mut Session, position: Position) -> Verdict {
     session.attempt().unwrap().verdict(&session.history().world().cluster)
 }
 
+/// Runs lines at the end of the run, and returns the verdict after them.
 fn act(session: &mut Session, lines: &str) -> Result<Verdict, StoryError> {
     let end = session.act(Position::MAX, lines)?;
     Ok(verdict_at(session, end.position))
@@ -69,6 +70,7 @@ fn the_verdict_follows_the_run_forwards_and_backwards() {
     assert_eq!(verdict_at(&mut session, solved.position - 1).solved_at, None);
     assert_eq!(verdict_at(&mut session, begin.position), at_start);
 
+    // A move after the solution neither counts nor undoes it.
     let later = act(&mut session, "crash b3").unwrap();
     assert_eq!((later.solved_at, later.moves, later.failed), (Some(solved), 1, false));
 
@@ -143,6 +145,7 @@ fn with_an_ending_the_goal_counts_when_that_is_over() {
 fn a_faulty_challenge_is_reported_with_place_and_cause() {
     let checked = |text: &str| Session::open(text).and_then(|_| check(&Story::parse(text)?));
     assert_eq!(checked(STORY), Ok(()));
+    // A piece of `STORY`, its replacement, and the error's code, line and column, and part of its message.
     for (old, new, code, at, words) in [
         ("run 6s", "run 3s", Code::LessonFailed, (12, 20), "does not meet the goal \"Broker 2 leads for 5 s\""),
         ("run 6s", "run 6s; start b1", Code::LessonFailed, (12, 28), "after 1 of its moves"),
@@ -187,6 +190,7 @@ fn a_search_that_runs_out_of_steps_claims_nothing() {
     let text = STORY.replace("goal once", "goal \"Broker 1 is back\" \"b1 restarts=1\"\ngoal once");
     let story = Story::parse(&text.replace("run 6s", "run 6s; start b1")).unwrap();
     let start = start_of_challenge(&story).unwrap().unwrap();
+    // The second argument is the number of steps that the search may take.
     assert_eq!(shorter_solution(&start, 1_000_000), Ok(None));
     assert!(shorter_solution(&start, 100).unwrap_err().message().contains("too many shorter attempts"));
 }

@@ -1,4 +1,7 @@
 //! The course: its index, and that every challenge and question does what it says.
+//!
+//! The index, `course.json`, has chapters of *levels*. A level is a challenge or a story with questions. A *trap* is an
+//! attempt at a challenge that must lose.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -40,7 +43,7 @@ fn start(text: &str) -> Result<Runner, StoryError> {
     Ok(start_of_challenge(&Story::parse(text)?)?.expect("it is a challenge"))
 }
 
-/// Reports all levels that fail, not only the first.
+/// Calls `test` with the name and text of each level of a kind. Reports all that fail, not only the first.
 fn for_each(kind: &str, test: impl Fn(&str, &str) -> Result<(), StoryError>) {
     let texts = texts(kind);
     let failures = texts.iter().filter_map(|(name, text)| Some(format!("{name}: {}", test(name, text).err()?)));
@@ -128,6 +131,7 @@ fn there_are_enough_questions_and_no_place_gives_the_answer_away() {
     let runs = texts("story").into_iter().map(|(_, text)| run(&Story::parse(&text).unwrap()).unwrap());
     let questions = Vec::from_iter(runs.flat_map(|runner| runner.questions));
     assert!(questions.len() >= 15);
+    // Each of the first three answers is right in some question, and none in more than half of them.
     for place in 0..3 {
         let right_here = questions.iter().filter(|question| question.answers[place].is_right).count();
         assert!((1..=questions.len() / 2).contains(&right_here), "{right_here} right answers in place {place}");

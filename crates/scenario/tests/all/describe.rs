@@ -39,6 +39,7 @@ fn a_topic_line_comes_first() {
     let fields: Vec<&str> = lines[0].split('\t').collect();
     assert_eq!(fields[0], "Topic: a");
     let id = fields[1].strip_prefix("TopicId: ").unwrap();
+    // Kafka prints a UUID as 22 characters of base64, and generates none that begins with a dash.
     assert_eq!(id.len(), 22);
     assert!(!id.starts_with('-'));
     assert_eq!(&fields[2..4], ["PartitionCount: 1", "ReplicationFactor: 2"]);

@@ -12,6 +12,7 @@ use simulation::exemption::{is_exempt, was_ever_exempt};
 use simulation::gaps::Gaps;
 use simulation::group::members_of;
 
+/// Runs a story with `more_lines` appended. `name` is its path below `crates/`, without the extension.
 fn run_story_file(name: &str, more_lines: &str) -> Runner {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}.story"));
     let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{name}: {error}")) + more_lines;
@@ -20,6 +21,7 @@ fn run_story_file(name: &str, more_lines: &str) -> Runner {
 
 #[test]
 fn each_gap_is_reached_by_its_story_and_is_not_reported() {
+    // Whether a partition has hit the gap that the story stands for.
     type IsOpen = fn(Gaps) -> bool;
     let stories: [(&str, IsOpen); 13] = [
         ("scenario/cases/a_leader_restarts_with_a_log_start_above_all_that_is_committed", |gaps| gaps.stale_log_start),
@@ -109,6 +111,7 @@ fn a_stale_checkpoint_is_no_exemption_until_it_is_loaded() {
     let mut history =
         run_story_file("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", "").history;
     let partition = history.world().cluster.partition_named("t", 0).unwrap();
+    // Whether the partition is exempt after each step. Without repetitions, that shows two separate exemptions.
     let mut states = Vec::new();
     history.each_step(0, history.end(), &mut |_, world| states.push(is_exempt(world, partition)));
     states.dedup();

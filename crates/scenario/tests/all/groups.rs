@@ -6,6 +6,7 @@ use scenario::story::Story;
 
 const CLUSTER: &str = "cluster brokers=3 offsets.topic.num.partitions=1";
 
+/// Runs `CLUSTER` followed by `lines`, which may continue its line. An error is reduced to what it says was expected.
 fn play(lines: &str) -> Result<Runner, String> {
     Story::parse(&format!("{CLUSTER}{lines}")).and_then(|story| run(&story)).map_err(|error| error.expected.clone())
 }

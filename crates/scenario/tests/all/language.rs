@@ -257,6 +257,7 @@ fn a_line_remembers_how_it_was_written() {
 
 #[test]
 fn another_acks_is_another_producer() {
+    // For each `produce` line: the name of its producer, and whether the line starts it.
     let senders = |lines: &str| -> Vec<(String, bool)> {
         let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap_or_else(|error| panic!("{error}"));
         let produce = |command: &Command| match command {

@@ -25,7 +25,7 @@ crash b4
 run 12s
 ";
 
-/// Looks at all partitions at every step, which the run itself does not.
+/// The simulation keeps `least_min_isr` up to date without such a scan, so it could miss a change.
 #[test]
 fn the_lowest_min_isr_matches_a_scan_of_every_partition_at_every_step() {
     let mut session = Session::open(STORY).unwrap_or_else(|error| panic!("{error}"));
@@ -48,7 +48,8 @@ fn the_lowest_min_isr_matches_a_scan_of_every_partition_at_every_step() {
         }
     }
     let least: Vec<i32> = least.into_values().collect();
-    // t and v by their own settings, u by that of the cluster and then by its replicas; w came after.
+    // In the order t, u, v, w. The four decreases are one each for t and v by their own settings, and two for u: by the
+    // cluster's setting, and then by having one replica left. Topic w was created with 2.
     assert_eq!(least, [2, 1, 1, 2]);
     assert_eq!(decreases, 4);
 }

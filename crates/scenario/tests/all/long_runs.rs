@@ -17,6 +17,7 @@ fn a_story_opened_in_slices_is_the_same_run() {
     for story in STORIES {
         let mut loader = SessionLoader::new(story.text, OpenOptions::default()).unwrap();
         let mut progress = Vec::new();
+        // Slices of 7 units of work are so small that there must be more than one for every 20 steps.
         while !loader.advance(7).unwrap() {
             progress.push(loader.progress());
         }
@@ -33,6 +34,7 @@ fn a_story_opened_in_slices_is_the_same_run() {
 
 #[test]
 fn comparing_only_what_a_step_can_reach_misses_nothing_in_any_story() {
+    // A replay finds a step's changes by comparing only part of the world. `diff` compares all of it.
     for story in STORIES {
         let mut history = run(&Story::parse(story.text).unwrap()).unwrap().history;
         let (mut before, end) = (history.world_at(0), history.end());

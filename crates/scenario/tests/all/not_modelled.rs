@@ -1,5 +1,5 @@
-//! `docs/not-modelled.md` says what the model leaves out, and is what the page shows. These tests compare it with the code:
-//! every file that marks a simplification is named there, and every file named there has a marker.
+//! `docs/not-modelled.md`, "the list", says what the model leaves out, and the page shows it. These tests compare it
+//! with the code: every file that marks a simplification is named there, and every file named there has a marker.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,6 +15,7 @@ fn crates() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")
 }
 
+/// Adds the Rust files in and below `folder` to `found`.
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).expect("the folder is there") {
         let path = entry.expect("it can be read").path();
@@ -66,6 +67,7 @@ fn every_file_that_simplifies_is_in_the_list_and_the_list_names_no_other() {
 #[test]
 fn every_entry_names_the_simplification_and_its_consequence() {
     let list = list();
+    // An entry reads `- **A distinct title.** Some more text`.
     let points = list.lines().filter(|line| line.starts_with("- "));
     let mut titles = BTreeSet::new();
     for point in points {

@@ -1,6 +1,6 @@
-//! What Kafka's tools print, by the format strings in their sources and, where
-//! Kafka 4.3.1 was seen to print something else, by the recordings of the lab. Each test is a story with the exact
-//! output: `expect printed` fails with what was printed.
+//! What Kafka's tools print. The expected texts follow the format strings in the tools' sources or, where a real Kafka
+//! 4.3.1 printed something else, the recording of that. Most tests are a story whose `expect printed` lines hold the
+//! exact output, one quoted word for each line.
 
 use scenario::language::error::Code;
 use scenario::runner::run;
@@ -35,10 +35,11 @@ run 12s
 
 #[test]
 fn a_filter_prints_the_lines_of_the_partitions_it_is_about_and_no_topic() {
+    // The rows of t-1, t-0 and t-2, each quoted for `expect printed`. `only`, below, is the row of u's only partition.
     let one = r#""\tTopic: t\tPartition: 1\tLeader: 1\tReplicas: 1,3\tIsr: 1\tElr: \tLastKnownElr: ""#;
     let zero = r#""\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2\tIsr: 1\tElr: \tLastKnownElr: ""#;
     let two = r#""\tTopic: t\tPartition: 2\tLeader: none\tReplicas: 3,2\tIsr: \tElr: 2\tLastKnownElr: 2""#;
-    // Another min.insync.replicas empties the ELR, and what is known of the last leader.
+    // The row of t-2 after a change of min.insync.replicas, which empties the ELR and the last known ELR.
     let forgotten = r#""\tTopic: t\tPartition: 2\tLeader: none\tReplicas: 3,2\tIsr: \tElr: \tLastKnownElr: ""#;
     let only = r#""\tTopic: u\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\tElr: \tLastKnownElr: ""#;
     check(&format!(
@@ -316,12 +317,12 @@ reassign generate foo brokers=3";
     );
     assert_eq!(lines[2..4], ["", "Proposed partition reassignment configuration"]);
     // Two brokers, two partitions: each leads one, and which one is random.
-    let one = |a, b| {
+    let proposal = |a, b| {
         format!(
             r#"{{"version":1,"partitions":[{{"topic":"foo","partition":0,"replicas":[{a},{b}],"log_dirs":["any","any"]}},{{"topic":"foo","partition":1,"replicas":[{b},{a}],"log_dirs":["any","any"]}}]}}"#
         )
     };
-    assert!([one(1, 3), one(3, 1)].iter().any(|expected| expected == lines[4]), "{}", lines[4]);
+    assert!([proposal(1, 3), proposal(3, 1)].iter().any(|expected| expected == lines[4]), "{}", lines[4]);
     assert_eq!(lines.len(), 5);
 }
 
@@ -441,6 +442,7 @@ print shell";
     let printed = run.executed.last().unwrap().printed.clone().unwrap();
     let lines: Vec<String> = printed.lines().map(|line| format!("\"{line}\"")).collect();
     // Times and correlation ids depend on latencies, so the test takes them from the output.
+    // `word` is the part of a line between `before` and `after`.
     let word = |line: &str, before: &str, after: char| {
         let rest = &line[line.find(before).unwrap() + before.len()..];
         rest[..rest.find(after).unwrap()].to_string()
@@ -492,7 +494,7 @@ print shell";
         ),
         "{printed}"
     );
-    // It never learnt of the topic.
+    // The broker was paused before the producer got the topic's metadata.
     let unknown = "org.apache.kafka.common.errors.TimeoutException: Topic t not present in metadata after 60000 ms.";
     assert_eq!(lines[1], unknown);
 }

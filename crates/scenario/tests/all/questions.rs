@@ -51,6 +51,7 @@ fn acting_before_the_reveal_drops_the_question() {
 
 #[test]
 fn a_faulty_question_is_reported_with_place_and_cause() {
+    // A piece of `STORY`, its replacement, and the error's code, line and column, and part of its message.
     for (old, new, code, at, words) in [
         (
             "\"t-0 leader=2\"",
@@ -96,7 +97,7 @@ fn not_binds_closest_and_or_loosest() {
     assert!(
         holds("not t-0 leader=1 epoch=1") && holds("t-0 isr-size=2.. and time at=0s..") && !holds("t-0 isr-size=3..")
     );
-    // The words are not reserved.
+    // The words are not reserved: here `not` and `or` are also the names of producers.
     assert!(holds("not sent=0") && holds("not sent = 0") && holds("not not sent=1 and or sent=0"));
 }
 

@@ -10,6 +10,7 @@ fn play(text: &str) -> Result<Runner, StoryError> {
 
 #[test]
 fn an_error_says_what_was_expected() {
+    // What follows `cluster brokers=3`, the error's code, and part of its advice.
     for (rest, code, advice) in [
         ("controllers=10", Code::OutOfBounds, "from 1 to 9"),
         ("kraft.version=1", Code::MissingArgument, "controllers="),
@@ -45,6 +46,7 @@ fn most_failovers_take_one_election_and_some_take_two() {
         // The epoch of the second leader: 2 after one election, 3 after two.
         runner.history.world().cluster.quorum.as_ref().unwrap().leaders[1].0.0 == 3
     };
+    // Seeds whose first election ends in a split vote: some, but at most a third.
     let splits = (1..=60).filter(takes_two_elections).count();
     assert!((1..=20).contains(&splits), "{splits} of 60");
 }

@@ -8,7 +8,7 @@ use scenario::story::Story;
 
 const SET_UP: &str = "cluster brokers=4 racks=eu-1a,eu-1a,EU-1b,c\ntopic t assignment=1,2,3\nproducer shop\n";
 
-/// The commands of these lines, with one for each member of a rack.
+/// The commands of these lines, without the three of `SET_UP`. A line that stands for several gives all of them.
 fn commands(lines: &str) -> Vec<Command> {
     let story = Story::parse(&format!("{SET_UP}{lines}")).unwrap_or_else(|error| panic!("{lines}: {error}"));
     let commands = story.lines[3..].iter().flat_map(|line| match &line.command {
@@ -102,6 +102,7 @@ fn verifying_is_an_act_once_a_throttle_has_been_set() {
 
 #[test]
 fn sharing_replaces_racks_that_are_targets() {
+    // A story can be shared with neutral names in place of its own. The racks in the user's actions get them too.
     let actions = "crash rack=eu-1a,c\ncut rack=eu-1a-rack=eu-1b:fetch\nsplit c1,rack:c b1";
     let (_, renamed) = with_replaced_names(SET_UP, actions);
     assert_eq!(renamed, "crash rack=rack1,rack3\ncut rack=rack1-rack=rack2:fetch\nsplit c1,rack:rack3 b1");

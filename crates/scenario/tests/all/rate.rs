@@ -5,7 +5,7 @@ use scenario::language::error::Code;
 use scenario::session::Session;
 use scenario::story::Story;
 
-/// 250 records a second: one every 4 ms, the first at once.
+/// Five records at 250 a second: one every 4 ms, the first at once. Counts such as `sent=` include the warm-up record.
 const STORY: &str = "\
 cluster brokers=3
 topic t assignment=1,2,3
@@ -17,6 +17,7 @@ label start
 produce t key=k{n} value=v{n} first=10 count=5 rate=250 from=app
 ";
 
+/// Runs `STORY` followed by `lines`, whose expectations must hold.
 fn check(lines: &str) {
     let text = format!("{STORY}{lines}");
     let story = Story::parse(&text).unwrap_or_else(|error| panic!("{error}"));

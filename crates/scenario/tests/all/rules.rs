@@ -1,8 +1,10 @@
 //! Each of Kafka's safety rules, switched off, violates an invariant in a shipped story; switched on, the same story
 //! violates none. `cargo test -p scenario --test all rules -- --nocapture` prints the table.
 //!
-//! Two safeguards have no switch. An answer never reaches a later process of the same broker, because its connection ends with
-//! the process. And a follower is judged only while its Fetch is handled, in the epoch that Fetch names.
+//! Codes such as I-10 are those of docs/invariants.md. A *finding* is a violation of an invariant.
+//!
+//! Two safeguards have no switch. An answer never reaches a later process of the same broker, because its connection
+//! ends with the process. And a follower is judged only while its Fetch is handled, in the epoch that Fetch names.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -23,7 +25,7 @@ struct Mutation {
 }
 
 enum Effect {
-    /// The invariants that are violated.
+    /// At least these invariants are violated.
     Violations(&'static [&'static str]),
     /// After all faults have ended, a live replica does not rejoin the ISR. With the rule it does.
     NeverRejoins,
@@ -167,7 +169,7 @@ fn found_codes(runner: &Runner) -> BTreeSet<&'static str> {
     found.map(|(_, violation)| violation.invariant).collect()
 }
 
-/// The errors of a story that declares no expected findings.
+/// The invariants that are reported as violated once the story's `expect finding` lines are removed.
 fn unexpected_violations(mutation: &Mutation) -> BTreeSet<&'static str> {
     let lines = text_of(mutation).lines();
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("expect finding")).collect();

@@ -22,7 +22,7 @@ fn digest(session: &mut Session, position: u64) -> u64 {
     session.history().world().state_digest()
 }
 
-/// The text of a session opens as the same run, step for step.
+/// Checks that the text of a session opens as the same run: the same acts, and the same state at begin, middle and end.
 fn check_reopens(session: &mut Session) {
     let text = session.text();
     let mut again = Session::open(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -78,7 +78,7 @@ fn what_was_done_last_can_be_undone() {
     session.run_on(1_000_000);
     assert_eq!(session.undo_to(end.position), end);
     assert_eq!((session.end(), session.text()), (end, text));
-    // In the middle of what the story says, the rest of it is gone.
+    // Undoing to the middle of the story's own lines drops the rest of them.
     let begin = session.begin();
     let middle = (begin.position + end.position) / 2;
     session.undo_to(middle);

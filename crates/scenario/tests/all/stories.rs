@@ -103,7 +103,8 @@ fn every_story_is_listed_and_says_what_it_shows() {
     }
 }
 
-/// A headline of at most 12 words, at most two sentences of why; no exclamation marks.
+/// A headline has at most 12 words and its text at most three sentences. Both end in a full stop and have no
+/// exclamation mark.
 #[test]
 fn captions_are_short_and_calm() {
     for story in STORIES {
@@ -181,6 +182,7 @@ fn run_time_errors_have_a_code_and_a_location() {
     for (lines, code, sentence) in table {
         let found = error(lines);
         assert_eq!(found.0, code, "{lines}: {}", found.2);
+        // An empty sentence in the table means that only the code is checked.
         if !sentence.is_empty() {
             assert_eq!(found.2, sentence);
         }

@@ -1,4 +1,6 @@
 //! A user's actions, stored apart from the story, reproduce the same run.
+//!
+//! Their first line is the *anchor*: a `run to` line that says when the user first acted. Times are in µs.
 
 use scenario::catalog::find;
 use scenario::language::error::{Code, StoryError};
@@ -128,6 +130,7 @@ fn an_action_at_each_caption_of_a_shipped_story_is_reproduced() {
 
 #[test]
 fn an_invalid_action_is_reported_with_its_line() {
+    // The actions, and the error's code and line. The first case lacks the anchor.
     let refused = [
         ("crash b3", Code::NotPossible, 1),
         ("run to soon\ncrash b3", Code::BadValue, 1),

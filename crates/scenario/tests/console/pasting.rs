@@ -170,6 +170,7 @@ fn mangled_commands_never_panic() {
         let flags = if is_filter { letters.to_vec() } else { terms(&format!("{program} --help")) };
         let mut terminal = start.clone();
         for round in 0..60 {
+            // One to three pairs of a flag (from the first 11) and a value.
             let arguments =
                 (0..=round % 3).map(|_| format!(" {} {}", pick(&flags[..flags.len().min(11)]), pick(&pieces)));
             let text =

@@ -6,6 +6,7 @@ const EXECUTE: &str = "kafka-reassign-partitions --execute --reassignment-json-f
 
 #[test]
 fn a_plan_is_read_from_a_file_a_pipe_or_the_command_line() {
+    // The plan as a word processor leaves it: opening quotes first, then all others as closing ones.
     let curly = PLAN.replace("{\"", "{“").replace(",\"", ",“").replace(":\"", ":“").replace('"', "”");
     for text in [
         format!("{EXECUTE} '{PLAN}'"),

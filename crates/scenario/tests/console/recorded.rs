@@ -2,7 +2,7 @@
 
 use crate::terminal::{Terminal, assert_contains};
 
-/// Each `$ command` of a session with the lines after it.
+/// Each `$ command` of a transcript, with its output. A backslash continues a command on the next line.
 fn exchanges(session: &str) -> Vec<(String, String)> {
     let split = |exchange: &str| {
         let end = exchange.match_indices('\n').map(|(at, _)| at).find(|at| !exchange[..*at].ends_with('\\'));
@@ -41,6 +41,7 @@ fn replay(recorded: &str, least: usize) {
     let mut differences = String::new();
     for (command, real) in exchanges(recorded) {
         let printed = terminal.enter(&command);
+        // A recording marks a command that failed with `[failed]` after its output.
         let without_mark = real.trim_end().strip_suffix("[failed]");
         let (mut expected, failed) = (without_mark.unwrap_or(&real).to_string(), without_mark.is_some());
         if command.ends_with(" --all") {

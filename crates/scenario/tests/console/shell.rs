@@ -81,6 +81,7 @@ fn enter_continues_an_incomplete_line() {
 #[test]
 fn the_word_before_the_cursor_is_completed() {
     let mut terminal = Terminal::open(STORY);
+    // The text before the cursor, the part of it that a candidate replaces, and the candidates.
     for (before, typed, candidates) in [
         ("kafka-to", "kafka-to", "kafka-topics"),
         ("docker exec k bin/kafka-conso", "kafka-conso", "kafka-console-producer kafka-console-consumer"),

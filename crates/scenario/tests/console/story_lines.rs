@@ -1,4 +1,4 @@
-//! Kafka's commands as lines of a story.
+//! Calls of Kafka's tools as lines of a story. The *lab* runs stories on a real Kafka.
 
 use scenario::language::command::{Command, Lab};
 use scenario::language::error::Code;
@@ -109,6 +109,7 @@ fn mistakes_are_found_without_running_and_say_their_cause() {
         ("kafka-server-stop --node-id 9", Code::UnknownBroker, "this cluster has"),
         ("kafka-transactions describe", Code::MissingArgument, "is required"),
     ] {
+        // `STORY` has four lines, so the mistake is in line 5.
         let mistakes = Story::mistakes(&format!("{STORY}\n  {line}"));
         assert_eq!(Vec::from_iter(mistakes.iter().map(|error| (error.code, error.line))), [(code, 5)], "{line}");
         assert_contains(&mistakes[0].to_string(), reason);

@@ -51,11 +51,12 @@ impl Terminal {
         self.call(|shell, host| shell.enter(host, text, true))
     }
 
-    /// Ctrl+C
+    /// Presses Ctrl+C.
     pub fn stop(&mut self) -> Printed {
         self.call(|shell, host| shell.stop(host, None))
     }
 
+    /// Saves `text` in the open editor, and runs the commands that were waiting for the file.
     pub fn save_file(&mut self, text: &str) -> Printed {
         let editor = self.editor.take().expect("the editor is open");
         self.shell.write_file(&editor.name, text);
@@ -70,6 +71,7 @@ impl Terminal {
         self.session.history().position()
     }
 
+    /// Lets `work` use the shell, repeats its moves on the session, and checks that they lead to the state that it saw.
     pub fn with_host<T>(&mut self, work: impl FnOnce(&mut Shell, &mut dyn ConsoleHost) -> T) -> T {
         let (mut consoles, position) = (ConsoleCache::default(), self.position());
         let mut host = SessionHost::new(&mut self.session, &mut consoles, position, None);

@@ -1,4 +1,5 @@
-//! Throttled reassignments that are still running, or that involve a broker that is down. A recorded session has neither.
+//! Throttled reassignments that are still running, or that involve a broker that is down. The transcripts of real tools
+//! that `recorded.rs` replays have neither.
 
 use crate::terminal::{PLAN, STORY, Terminal, assert_contains};
 

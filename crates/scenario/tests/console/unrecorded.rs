@@ -1,4 +1,5 @@
-//! Tools in states that a recorded session cannot have, or whose ids and times differ from run to run.
+//! Tools that `recorded.rs` cannot compare with a transcript of the real ones: the cluster is in a state that no
+//! transcript has, or ids and times differ from run to run.
 
 use crate::terminal::{STORY, Terminal, assert_contains, ok};
 
@@ -83,6 +84,7 @@ fn shifting_without_a_committed_offset_is_a_usage_error() {
 #[test]
 fn a_voter_is_removed_by_the_ids_that_describe_prints_and_added_again() {
     let mut terminal = Terminal::open("cluster brokers=1 controllers=3 kraft.version=1\nsettle\nbegin");
+    // The tool prints c3 as node 3003. Column 1 of its row is its directory id, and column 6 its status.
     let row_of_c3 = |terminal: &mut Terminal| {
         let row = terminal.enter("kafka-metadata-quorum describe --replication | grep ^3003").output;
         Vec::from_iter(row.split_whitespace().map(String::from))

@@ -6,7 +6,8 @@
 //! whenever one starts, ends or stalls, and when a limit changes. Only the earliest end is on the schedule.
 //!
 //! A cut or a paused process stalls a transfer, and it continues where it stopped. A hold takes effect only at delivery.
-//! A muted connection transfers nothing, and closing a connection discards its transfers.
+//! A connection is *muted* while its receiver reads no further request, and then no request is transferred. Closing a
+//! connection discards its transfers.
 //!
 //! Simplified: connections share a rate evenly and at once. There are no socket buffers, no congestion control and no
 //! thread pools, only record batches count as bytes, and messages without records never wait for bandwidth.
@@ -196,6 +197,7 @@ impl Cluster {
             let old_rate = std::mem::replace(&mut limits.disk, rate).unwrap_or(0);
             Arc::make_mut(&mut slot.disk).bytes_per_second = rate;
             if let Some(recovered_at) = slot.timers.get(&Timer::LogRecovery).map(|timer| timer.at) {
+                // The time left at the old rate gives the amount still to read. Without a limit it is read at once.
                 let remaining = recovered_at.since(self.now).0.saturating_mul(old_rate).min(MAX_REMAINING);
                 let time_left = Micros(rate.map_or(0, |rate| remaining.div_ceil(rate)));
                 self.set_timer(node, Timer::LogRecovery, Delay::Exactly(time_left), chooser);
@@ -204,6 +206,7 @@ impl Cluster {
         let all = &mut Arc::make_mut(self.bandwidth.get_or_insert_default()).limits;
         all.insert(broker, limits);
         all.retain(|_, limits| *limits != Limits::default());
+        // No transfer is added or removed, but all get their new rates.
         self.change_transfers(&|_| {});
         self.update_transfers_of(node);
         Ok(())
@@ -283,6 +286,7 @@ impl Cluster {
 
     /// Accounts for the progress so far, applies a change, and computes all rates and arrival times again.
     fn change_transfers(&mut self, change: &dyn Fn(&mut Vec<Transfer>)) {
+        // `seq` orders the schedule's events that are due at the same time.
         let (now, seq) = (self.now, self.take_seq());
         let Some(bandwidth) = self.bandwidth.as_mut().map(Arc::make_mut) else { return };
         let elapsed = now.since(std::mem::replace(&mut bandwidth.updated_at, now));

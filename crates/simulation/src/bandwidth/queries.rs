@@ -1,4 +1,7 @@
 //! Read-only access to rates, transfers, backlogs and disk space.
+//!
+//! A *transfer* is a message with records that takes time to send, because a broker's network or disk has a limited
+//! rate.
 
 use replication::base::id::{BrokerId, CorrelationId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -114,6 +117,7 @@ impl Cluster {
         let Node::Broker(process) = slot.node()? else { return None };
         let (bytes, rate) = (process.log_recovery()?.bytes, self.limits(broker).disk?);
         let time_left = slot.timers.get(&Timer::LogRecovery).map_or(Micros(0), |timer| timer.at.since(self.now));
+        // µs times bytes per second gives millionths of a byte, of which `PER_BYTE` make one.
         Some(LogRecovery { bytes, bytes_left: bytes.min(time_left.0.saturating_mul(rate) / PER_BYTE), rate, time_left })
     }
 

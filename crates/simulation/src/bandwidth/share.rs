@@ -1,7 +1,8 @@
-//! Divides the brokers' rates among the transfers, by max-min fairness.
+//! Divides the brokers' rates among the transfers (messages with records that are being sent), by max-min fairness.
 //!
-//! The resource with the least rate per transfer is the bottleneck of its transfers, which share it equally. What they leave of
-//! their other resources goes to the remaining transfers in the same way. TCP connections converge to about this.
+//! A *resource* is a broker's disk or one direction of its network. The one with the least rate per transfer is the
+//! bottleneck of its transfers, which share it equally. What they leave of their other resources goes to the remaining
+//! transfers in the same way. TCP connections converge to about this.
 
 use replication::base::id::BrokerId;
 
@@ -58,7 +59,7 @@ impl Bandwidth {
     }
 }
 
-/// The resource with the smallest equal part for its remaining users, and that part.
+/// The smallest rate per user that any resource has left, and that resource. `None` once every user has its rate.
 fn scarcest(supplies: &[Supply]) -> Option<(u64, (BrokerId, Resource))> {
     let parts =
         supplies.iter().filter_map(|supply| Some((supply.unassigned.checked_div(supply.users)?, supply.resource)));
@@ -76,7 +77,7 @@ mod tests {
     use crate::chooser::draw;
     use crate::network::LinkId;
 
-    /// Node 0 is a client.
+    /// A transfer between two nodes: 0 is a client, and any other number the broker with that id.
     fn transfer(from: u64, to: u64, is_catch_up: bool, is_stalled: bool) -> Transfer {
         let node = |n| if n == 0 { NodeId::Client(ClientId(0)) } else { NodeId::Broker(BrokerId(n as i32)) };
         Transfer {

@@ -1,4 +1,5 @@
-//! Transfers between real processes. Expected times are sizes divided by rates, give or take the latency.
+//! Transfers (messages that take time at a limited rate) in a running cluster. Expected times are sizes divided by
+//! rates, give or take the latency.
 
 use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
@@ -37,7 +38,7 @@ impl Upload {
         Upload { began: run.now(), run, partition, leader }
     }
 
-    /// Asserts that a condition first holds this many ms after the upload began.
+    /// Asserts that a condition first holds this many ms after `began`, or up to 3 ms later because of latencies.
     #[track_caller]
     fn expect_after(&mut self, millis: u64, is_done: impl Fn(&World) -> bool) {
         let deadline = self.began + Micros(20_000_000);
@@ -134,6 +135,7 @@ fn a_recovery_continues_at_a_new_disk_rate() {
         .run
         .history
         .run_until(|world| world.cluster.log_recovery(broker).is_some() || world.cluster.now.0 > 30_000_000);
+    // From here, half of the megabyte is scanned in 0.5 s, and the other half at a quarter of the rate in 2 s.
     upload.began = upload.run.now();
     upload.run.run_for(Micros(500_000));
     upload.run.operate(Operation::Bandwidth { broker, device: None, rate: Some(MEGABYTE / 4) });

@@ -74,6 +74,7 @@ impl BrokerBefore {
         }
     }
 
+    /// Adds to `changes` what differs in `new`, the broker's process and disk after the step.
     pub(super) fn changes(&self, broker: BrokerId, new: &Slot, changes: &mut Vec<Change>) {
         for before in &self.replicas {
             log_changes(broker, before.id, before.log, new, changes);
@@ -111,6 +112,7 @@ fn log_changes(
     if before == after.map(LogOutline::of) {
         return;
     }
+    // A running broker has given up its log: to delete it, or else as a stray that it found on starting.
     if before.is_some() && after.is_none() && new.process.is_some() {
         changes.push(match new.disk.logs_to_delete.iter().any(|(renamed, ..)| *renamed == partition) {
             true => Change::ReplicaDeleted { broker, partition },
@@ -118,6 +120,7 @@ fn log_changes(
         });
         return;
     }
+    // `from` and `to` are the log end before and after the step.
     let from = before.map_or(Offset::ZERO, |log| log.end);
     let to = after.map_or(Offset::ZERO, |log| log.log_end_offset());
     if to < from {
@@ -130,6 +133,7 @@ fn log_changes(
     {
         changes.push(Change::LogStartMoved { broker, partition, from: before.start, to: log.log_start_offset() });
     }
+    // A log start that falls without a truncation means that a crash has brought deleted records back.
     if let Some(before) = before
         && before.start > log.log_start_offset()
         && to >= from

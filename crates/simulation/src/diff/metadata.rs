@@ -58,7 +58,7 @@ pub(super) fn metadata_changes(
                 value: value.clone(),
             }),
             MetadataRecord::Partition { partition, registration } => {
-                // The first new partition of an existing topic stands for all that are added.
+                // When an existing topic grows, one change is reported, at its first new partition, for all of them.
                 if written.is_empty() && !is_created(records, partition.topic) {
                     changes.push(Change::PartitionsAdded {
                         topic: partition.topic,

@@ -1,8 +1,9 @@
 //! Finds what a step changed by comparing the state before and after it.
 //!
-//! `diff` compares two whole worlds. That needs a copy of the world, after which the process that acts must copy whatever it writes.
-//! Nearly all steps hand one input to one process, so `StateBefore` records just what that input can change, and falls back on a copy
-//! for the rest. Both ways give the same changes in the same order.
+//! `diff` compares two whole worlds (states of the simulation). That needs a copy of the world. Copies share their
+//! parts, so the process that acts must then copy whatever it writes to. Nearly all steps hand one input to one
+//! process, so `StateBefore` records just what that input can change, and falls back on a copy for the rest. Both ways
+//! give the same changes in the same order.
 
 mod broker;
 mod metadata;
@@ -33,7 +34,7 @@ use crate::world::World;
 
 /// The part of a world that its next step can change.
 pub(crate) struct StateBefore {
-    /// Number of processes that had ended.
+    /// The length of `GroundTruth::ends`, the list of process ends. Later entries are the step's.
     ends: usize,
     scope: Scope,
 }
@@ -89,6 +90,7 @@ fn scope_of_next_event(world: &World) -> Option<Scope> {
         Event::Timer(id, timer) => (id, Input::Timer(timer)),
         Event::Arrival(link, direction) => {
             let link = network.link(link);
+            // Losing a message also clears that fault, which only the full comparison would notice.
             let lane = Some(link.lane(direction)).filter(|lane| !lane.condition.lose)?;
             let input = match &lane.packets.front()?.content {
                 Content::Message(envelope) => Input::Message(envelope),
@@ -164,6 +166,8 @@ impl ProcessBefore {
         match (self, id, slot.node()) {
             (ProcessBefore::Broker(before), NodeId::Broker(broker), _) => before.changes(broker, slot, changes),
             (ProcessBefore::Controller { log_length, partitions }, ..) => {
+                // The new metadata records: those that a quorum has committed, or that the single controller has
+                // written.
                 let quorum = after.cluster.quorum.as_ref();
                 let committed =
                     quorum.map(|quorum| crate::raft::changes::committed(quorum, id, *log_length as i64, changes));
@@ -228,6 +232,7 @@ fn limit_changes(broker: BrokerId, before: &Cluster, after: &Cluster, changes: &
     }
 }
 
+/// Detects network faults that were set or removed.
 fn link_changes(before: &World, after: &World, changes: &mut Vec<Change>) {
     let (old, new) = (before.cluster.network.conditions(), after.cluster.network.conditions());
     let paths: Set<&Path> = old.keys().chain(new.keys()).collect();

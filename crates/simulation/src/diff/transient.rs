@@ -73,7 +73,7 @@ pub(super) fn completion_changes(step: &Step, changes: &mut Vec<Change>) {
     }
 }
 
-/// The messages that this step put on a link.
+/// Adds the changes for the messages that this step sent on a connection, in either direction.
 pub(super) fn sent_changes(link: &Link, step: &Step, changes: &mut Vec<Change>) {
     for lane in [&link.requests, &link.responses] {
         for packet in lane.packets.iter().rev().take_while(|packet| packet.sent_in_step == step.number) {
@@ -84,6 +84,8 @@ pub(super) fn sent_changes(link: &Link, step: &Step, changes: &mut Vec<Change>) 
     }
 }
 
+/// Reports a Produce, its response, and a Fetch response with records, a divergence or an error. Other messages are no
+/// change.
 fn message_changes(envelope: &Envelope, changes: &mut Vec<Change>) {
     let (from, to) = (envelope.sender(), envelope.receiver());
     match (&envelope.body, from, to) {

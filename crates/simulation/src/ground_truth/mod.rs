@@ -46,12 +46,12 @@ pub struct GroundTruth {
     pub reads: Map<(ClientId, TopicPartition), Arc<Vec<Read>>>,
     /// Consumer positions that jumped without a seek: the expected and the actual offset.
     pub jumps: Chunks<Jump>,
-    /// Consumers and partition numbers whose position was set by an assignment, reset or truncation, and that have read
-    /// nothing since. Their next read is not a jump.
+    /// Each consumer and partition number (of any topic) for which an assignment, reset or truncation has set the
+    /// position, and nothing has been read since. The next read is not a jump.
     pub(crate) assigned: Set<(ClientId, i32)>,
     /// Every removal of records from a log.
     pub losses: Chunks<Arc<Loss>>,
-    /// How and when each process last ended, oldest first.
+    /// Every end of a process, oldest first.
     pub ends: Chunks<ProcessEnd>,
     /// How many records of the metadata log have been processed.
     pub(crate) metadata_end: u64,
@@ -66,6 +66,7 @@ pub struct GroundTruth {
     /// Consumers that have restarted or moved to their group's offset, and have read nothing since. Their next read is
     /// not a jump.
     pub(crate) restarted: Set<(ClientId, TopicPartition)>,
+    /// `None` until the first event of a consumer group.
     pub groups: Option<Arc<GroupTruth>>,
     /// The recent responses of throttled leaders. `None` until the first.
     pub(crate) throttled: Option<Arc<Vec<ThrottledResponse>>>,
@@ -74,7 +75,7 @@ pub struct GroundTruth {
 /// The records of one client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Sender {
-    /// By `RecordId::n`.
+    /// Indexed by `RecordId::n`, which counts the client's records from 0.
     pub records: PackedList<RecordTruth>,
     pub batches: PackedList<BatchTruth>,
     /// Records whose result the application has received, or never will because it ended.
@@ -107,8 +108,8 @@ pub struct BatchTruth {
     pub sent_to: Option<BrokerId>,
     /// With acks=0: the last broker that silently refused the batch.
     pub rejected_by: Option<Rejection>,
-    /// A raw request repeated the sequence numbers of an earlier batch, so the leader returned that batch's offset and
-    /// wrote nothing.
+    /// This batch came in a raw request and is a copy of an earlier one: it has the same sequence numbers, so the
+    /// leader returned that batch's offset and wrote nothing.
     pub is_raw_copy: bool,
     pub result: Option<FinalResult>,
     /// Where a leader appended it first.
@@ -175,7 +176,7 @@ pub struct PartitionTruth {
     pub leaderships: Vec<Leadership>,
     /// Failures since the ISR was last full and caught up.
     pub failures: FailureCount,
-    /// The most simultaneous failures that included lost records, since the partition was last healthy.
+    /// The highest counts that `failures` has had while it included a lossy disk, since the partition was last healthy.
     pub worst_failures: FailureCount,
     /// Replicas whose disks have lost records since the partition was last healthy.
     pub damaged: Set<BrokerId>,

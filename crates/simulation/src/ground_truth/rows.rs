@@ -54,6 +54,7 @@ impl Row for BatchTruth {
     }
 
     fn from_columns(columns: &Self::Columns) -> Self {
+        // The order is that of `to_columns`. `appended`, `committed` and `result` are µs after `sent_at`.
         let [producer, n, records, topic, partition, acks, attempts, broker, offset, epoch, times @ ..] = *columns;
         let [sent_at, appended, append_step, committed, committed_step, result, result_step] = times;
         let (acks, broker, base_offset) = (ACKS[acks as usize], BrokerId(broker as i32), Offset(offset as i64));
@@ -92,6 +93,7 @@ mod tests {
         for acks in ACKS {
             let mut run = Workload::start(WorkloadConfig { acks, ..WorkloadConfig::default() });
             run.produce_for(Micros(9_000_000));
+            // Record 400 of 900 is old enough: only the newest batches stay uncompressed.
             let (_, batch) = run.history.world().truth.record(RecordId { producer: run.producer, n: 400 }).unwrap();
             // A compressed batch is decoded into an owned value; an uncompressed one would be borrowed.
             assert!(matches!(batch, Some(Cow::Owned(_))), "{batch:?}");

@@ -11,7 +11,7 @@ use replication::outbox::Effect;
 
 use super::GroundTruth;
 
-/// Older entries are dropped once there are this many.
+/// The most responses that are remembered. A further one replaces the oldest.
 const MAX_RESPONSES: usize = 256;
 
 /// The records of one throttled partition in a Fetch response to a follower outside the ISR.
@@ -27,7 +27,8 @@ pub(crate) struct ThrottledResponse {
 }
 
 impl GroundTruth {
-    /// Records the responses among the effects of a broker that has a leader throttle.
+    /// Records the throttled Fetch responses that a broker sends in `effects`. `rate` is its leader throttle, in bytes
+    /// per second.
     #[inline(never)]
     pub(crate) fn count_throttled(&mut self, at: SimTime, broker: &Broker, rate: u64, effects: &[Effect]) {
         for effect in effects {

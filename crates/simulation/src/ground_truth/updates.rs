@@ -24,6 +24,7 @@ use crate::ground_truth::{
 use crate::queries::{LeaderState, Replica};
 
 impl Sender {
+    /// Makes sure that this record, and every one with a lower number, has an entry. New ones count as sent now.
     pub(crate) fn note_send(&mut self, id: RecordId, when: &StepTime) {
         while self.records.len() <= id.n as usize {
             self.records.push(RecordTruth { sent_at: when.at, batch: None });
@@ -150,10 +151,11 @@ impl GroundTruth {
         let dropped_proposal_was_accepted = has_dropped_proposal
             && record.leader_epoch == leader.leader_epoch
             && record.partition_epoch > leader.partition_epoch;
-        // The ISR is large enough for an earlier setting, but not for the current one.
+        // The ISR is large enough for an earlier min ISR, which the leader may still use, but not for the current one.
         let min_isr_was_raised =
             !record.elr.is_empty() && (tracked.least_min_isr..tracked.min_isr).contains(&(record.isr.len() as i32));
         tracked.gaps.committed_without_candidate |= dropped_proposal_was_accepted || min_isr_was_raised;
+        // Every replica has every record, so earlier failures no longer add up with later ones.
         if to == log.log_end_offset() && tracked.registration.isr.len() == tracked.registration.replicas.len() {
             tracked.failures = FailureCount::default();
         }
@@ -219,7 +221,8 @@ impl GroundTruth {
         }
     }
 
-    /// Records a partition state that the controller has written.
+    /// Records a partition state that the controller has written, and the gaps that it opens. `asked` means that an
+    /// operator requested the unclean election.
     pub(crate) fn on_registered(
         &mut self,
         when: &StepTime,
@@ -248,6 +251,7 @@ impl GroundTruth {
                     damaged: Set::new(),
                     damaged_replica_has_led: false,
                     riskiest_election: Election::Clean,
+                    // Not known yet: `set_min_isr` sets both.
                     least_min_isr: i32::MAX,
                     min_isr: i32::MAX,
                     dropped_proposal: None,
@@ -266,6 +270,7 @@ impl GroundTruth {
             Some(tracked) => {
                 let tracked = Arc::make_mut(tracked);
                 let old = &tracked.registration;
+                // Whether the controller now trusts a replica to have all committed records.
                 let counts_as_complete = |member: &BrokerId| {
                     registration.leader == Some(*member)
                         || registration.elr.contains(member)
@@ -303,7 +308,7 @@ impl GroundTruth {
         }
     }
 
-    /// Counts a failure for every partition that the broker hosts.
+    /// Counts a failure for every partition that the broker hosts. `count` raises the counter of that kind of failure.
     pub(crate) fn count_broker_failure(&mut self, broker: BrokerId, count: impl Fn(&mut FailureCount)) {
         let hosted = |tracked: &PartitionTruth| tracked.registration.replicas.contains(&broker);
         let partitions: Vec<_> =

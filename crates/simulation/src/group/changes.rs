@@ -1,4 +1,4 @@
-//! Turns what coordinators and members report into events of the run.
+//! Turns what group coordinators and members report into `Change`s, the events that the page and a story's output show.
 
 use std::sync::Arc;
 
@@ -9,6 +9,7 @@ use replication::base::offset::Offset;
 
 use crate::observe::Change;
 
+/// The change for an event that `node` reported. `None` for an acknowledged commit, which only invariants need.
 #[inline(never)]
 pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Option<Change> {
     let group = group.clone();
@@ -35,7 +36,8 @@ pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Opti
     })
 }
 
-/// The trace phrase for a changed assignment, such as `gives up a-0 and gets a-1`.
+/// The trace phrase for a changed assignment, such as `gives up a-0 and gets a-1`. With `lost`, the revoked partitions
+/// were taken away and not given up.
 #[inline(never)]
 pub(crate) fn assignment_text(gained: &str, revoked: &str, lost: bool) -> String {
     let parts = [(if lost { "has lost" } else { "gives up" }, revoked), ("gets", gained)];

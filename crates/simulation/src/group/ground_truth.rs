@@ -1,4 +1,5 @@
-//! The ground truth of consumer groups: which offset commits were acknowledged.
+//! The ground truth (what the simulation records beyond what any process knows) of consumer groups: which offset
+//! commits were acknowledged.
 
 use std::sync::Arc;
 
@@ -41,6 +42,7 @@ impl GroundTruth {
                     truth.acknowledged.insert((group.clone(), partition.clone()), record);
                 }
             }
+            // A member begins at its group's offset, so its next read need not continue its previous one.
             GroupEvent::Starts { partition, .. } => {
                 self.restarted.extend(node.client().map(|client| (client, *partition)))
             }

@@ -1,4 +1,4 @@
-//! Read-only access to consumer groups, for facts, tools, invariants and the view.
+//! Read-only access to consumer groups, for a story's conditions, Kafka's tools, the invariants and the page.
 //!
 //! A *shard* is a coordinator's state for one partition of `__consumer_offsets`.
 
@@ -30,12 +30,14 @@ pub struct GroupSummary {
     pub partition: Option<TopicPartition>,
     /// The running broker that leads that partition.
     pub coordinator: Option<BrokerId>,
+    /// The coordinator is still reading that partition.
     pub loading: bool,
     pub protocol: GroupProtocol,
     /// `None`: no coordinator knows the group now.
     pub state: Option<GroupState>,
     /// The generation, or the group epoch.
     pub epoch: i32,
+    /// The group epoch for which the target assignment was computed. For a classic group, the generation.
     pub assignment_epoch: i32,
     pub members: Vec<MemberSummary>,
     /// Every consumer with this `group.id`, member or not.
@@ -124,6 +126,7 @@ impl Cluster {
         let (protocol, assignment_epoch) = match membership {
             Some(Membership::Classic(group)) => (GroupProtocol::Classic, group.generation),
             Some(Membership::Consumer(group)) => (GroupProtocol::Consumer, group.assignment_epoch),
+            // Nothing is stored yet, so the protocol is the one in the first consumer's settings.
             None => (consumers.first()?.2.group_protocol, 0),
         };
         let offsets = stored.iter().flat_map(|group| &group.offsets);
@@ -144,6 +147,7 @@ impl Cluster {
         })
     }
 
+    /// The group's partition of `__consumer_offsets`, if that exists.
     pub fn group_partition(&self, name: &str) -> Option<TopicPartition> {
         let (_, broker) = self.brokers().next()?;
         let id =

@@ -34,7 +34,7 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
 }
 
 /// Whether the coordinator can write. There is no point in waiting while its partition has no leader or is below min
-/// ISR.
+/// ISR. A partition that does not exist yet is worth waiting for.
 fn can_write(cluster: &Cluster, group: &str) -> bool {
     let Some(id) = cluster.group_partition(group) else { return true };
     cluster
@@ -55,6 +55,7 @@ fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option
     let lacks_position =
         consumer.assigned().values().any(|one| one.state == FetchState::Initializing && !one.is_paused)
             && !waits_for_open_transaction(cluster, name, consumer);
+    // `listed` holds the members that the coordinator has for this client. Two mean that an old one has yet to expire.
     match listed.as_slice() {
         _ if consumers_view.is_busy() || lacks_position => false,
         [] => consumers_view.phase != Phase::Stable,
@@ -106,6 +107,7 @@ fn unfinished_read(
             Some(NotSettled::ConsumerBehind { client, partition, next: at.offset, high_watermark })
         }
         FetchState::Fetching(at) if at.offset <= leader.log_end_offset => None,
+        // Its position is being reset or validated, or lies beyond the leader's log.
         _ => Some(NotSettled::RequestOpen(client)),
     }
 }

@@ -50,6 +50,8 @@ pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Repor
             && let Outcome::Acknowledged { base_offset: Some(offset) } = result.outcome
             && !(batch.append.is_none() && world.truth.txn.is_some() && txn::may_pass_for_a_duplicate(world, &batch))
         {
+            // A retried batch may have been appended more than once. The latest append at the acknowledged offset
+            // counts.
             let append = batch.append.iter().chain(&batch.copies).rfind(|append| append.base_offset == offset);
             let epoch = append.map_or(LeaderEpoch::ZERO, |append| append.epoch);
             acknowledged.push(AcknowledgedBatch { offset, first: batch.first, epoch });

@@ -25,7 +25,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(tracked) = world.truth.partitions.get(&partition) else {
         return;
     };
-    // While Kafka's guarantees are suspended, a leader that lacks the record makes the other replicas truncate it.
+    // While the partition is exempt (outside Kafka's guarantees, see `exemption.rs`), or after the last known leader
+    // was elected, a leader that lacks the record makes the other replicas truncate it.
     if is_exempt(world, partition) || tracked.worst_failures.lossy_disks as i32 >= tracked.least_min_isr {
         return;
     }

@@ -26,6 +26,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     else {
         return;
     };
+    // A member whose disk has lost records is excused until the controller can know of that.
     for member in candidates(record) {
         if world.cluster.node(NodeId::Broker(*member)).is_some()
             && !is_loss_unknown_to(world, image, *member, partition)

@@ -41,6 +41,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         if replica.role != Role::Leader {
             continue;
         }
+        // A member whose disk has lost records is excused until the controller can know of that.
         let is_intact = |member: &&BrokerId| !is_loss_unknown_to(world, image, **member, partition);
         for member in candidates(record).filter(is_intact) {
             let end = world.cluster.log(*member, partition).map_or(0, |log| log.log_end_offset().0);

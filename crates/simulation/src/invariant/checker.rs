@@ -29,6 +29,7 @@ pub struct Coverage {
 pub struct Checker {
     /// The state of each partition after the previous step.
     partitions: Map<TopicPartition, PartitionSnapshot>,
+    /// How many of `partitions` are exempt.
     exempt_partitions: u64,
     /// The end of the metadata log after the previous step.
     metadata_end: i64,
@@ -57,6 +58,7 @@ impl Checker {
                 self.check_cluster(world, &mut report)
             }
             (Some(NodeId::Broker(broker)), _) => self.check_broker(broker, notes, world, &mut report),
+            // A controller has acted without changing the metadata.
             (Some(NodeId::Controller(_)), _) if self.metadata_end == world.cluster.metadata_changed_at() => {}
             // No process handled an input.
             (
@@ -68,12 +70,14 @@ impl Checker {
                 | StepKind::Transferred { .. }
                 | StepKind::Waited,
             ) => {}
+            // An application's call changes only its client.
             _ if matches!(act, Act::Operate(Operation::Command { .. })) => {}
             _ => self.check_cluster(world, &mut report),
         }
         report.violations
     }
 
+    /// Adds the time since the previous step to `coverage`.
     fn count_time(&mut self, world: &World) {
         let elapsed = world.cluster.now.0 - std::mem::replace(&mut self.now, world.cluster.now).0;
         let partitions = self.partitions.len() as u64;

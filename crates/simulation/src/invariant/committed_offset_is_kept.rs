@@ -1,6 +1,7 @@
 //! I-40: the group's coordinator knows every acknowledged offset commit until a later one replaces it.
 //!
-//! Not checked while the group's partition of `__consumer_offsets` is exempt (`exemption.rs`).
+//! Not checked while the group's partition of `__consumer_offsets` is *exempt*: outside Kafka's guarantees, as after an
+//! unclean election (`exemption.rs`).
 
 use super::{Check, Invariant};
 
@@ -45,6 +46,7 @@ mod group {
             // While the coordinator loads the partition, it has no state (shard) for it that could be checked.
             let is_served = world.cluster.group_shard(id).is_none_or(|shard| {
                 let stored = shard.latest.groups.get(group).and_then(|group| group.offsets.get(partition));
+                // Both are offsets in `__consumer_offsets`: the coordinator has this commit's record or a later one.
                 stored.is_some_and(|stored| stored.record >= commit.offset)
             });
             let was_deleted = || {

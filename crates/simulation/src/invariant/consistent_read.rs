@@ -15,6 +15,7 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::WholeLog(check),
     situation: "a consumer has read records of two leader epochs",
     is_reached: |world, partition| {
+        // `reads` is keyed by consumer and partition.
         let is_this_partition = |key: &(_, TopicPartition)| key.1 == partition;
         let spans_two_epochs =
             |reads: &[crate::ground_truth::Read]| reads.windows(2).any(|pair| pair[0].epoch != pair[1].epoch);
@@ -33,11 +34,12 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         return;
     }
     let deleted = deleted_below(world, partition);
-    for read in world.truth.reads.iter().filter(|(key, _)| key.1 == partition).flat_map(|(_, reads)| reads.iter()) {
+    for read in world.truth.reads.iter().filter(|((_, of), _)| *of == partition).flat_map(|(_, reads)| reads.iter()) {
         let mut batches_at_read_offsets =
             log.batches_from(read.from.max(deleted)).take_while(|batch| batch.base_offset < read.next);
         let replaced =
             batches_at_read_offsets.find(|batch| batch.leader_epoch != read.epoch).map(|batch| batch.base_offset);
+        // The first offset that was read and now holds a record of another epoch, or lies beyond the log.
         let missing = replaced.or(Some(log.log_end_offset()).filter(|end| *end < read.next));
         report.expect(
             missing.is_none_or(|offset| was_lost_while_exempt(world, partition, offset.max(read.from), read.epoch)),

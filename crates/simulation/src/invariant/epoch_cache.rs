@@ -37,8 +37,10 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 &[("start_offset", last.start_offset.0), ("log_end_offset", end.0)],
             );
         }
-        // Records that a crash brought back have no entries any more, and a follower that copies them may lose entries too.
+        // Only records from `from` on must have entries. Deleted records that a crash brought back have none any more,
+        // and a follower that copies them may lose entries too.
         let from = deleted_below(world, partition).max(reused_below(world, partition));
+        // After a mere append, the check resumes at the last batch that was there before, whose epoch needs no check.
         let unchecked = report.appended_from(&[broker]).max(from);
         let mut previous = log.batch_at(unchecked).filter(|_| unchecked > from).map(|batch| batch.leader_epoch);
         for batch in log.batches_from(unchecked) {

@@ -31,10 +31,12 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
             || *old == PartitionRegistration { in_lost_directory: old.in_lost_directory.clone(), ..new.clone() };
         report.expect(old == new || have_epochs_risen || only_lost_directories_differ(), &[], &epochs);
     }
+    // Each leader epoch that the controller has written, with its leader. Whoever acts as leader must be among them.
     let leaderships = after.truth.partitions.get(&partition).map_or(&[][..], |tracked| &tracked.leaderships);
     for (broker, replica) in after.cluster.replicas(partition) {
         if replica.role == Role::Leader {
-            let elected = leaderships.iter().any(|t| t.epoch == replica.leader_epoch && t.leader == Some(broker));
+            let elected =
+                leaderships.iter().any(|term| term.epoch == replica.leader_epoch && term.leader == Some(broker));
             report.expect(elected, &[broker], &[("leader_epoch", i64::from(replica.leader_epoch.0))]);
         }
     }

@@ -1,4 +1,4 @@
-//! I-15: a leader's high watermark does not change while its committed ISR is below min ISR.
+//! I-15: a leader's high watermark does not change while its ISR, as the controller has confirmed it, is below min ISR.
 //!
 //! A broker applies the partition changes of one metadata update before its config changes. If the same update refills the
 //! ISR and raises `min.insync.replicas`, the high watermark rightly moves in between, under the old setting.
@@ -29,6 +29,8 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         let Some(old) = before.replica(broker) else {
             continue;
         };
+        // It has led in one epoch throughout the step: below min ISR before, and now under both the old and the new
+        // setting.
         if (old.role, old.leader_epoch) == (Role::Leader, new.leader_epoch)
             && let Some(was) = before.leading(broker).filter(|was| was.under_min_isr)
             && let Some(is) = after.cluster.leading(broker, partition)

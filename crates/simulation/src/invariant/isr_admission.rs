@@ -21,7 +21,8 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
-    // The leader's conditions, checked when it makes the proposal.
+    // The leader's conditions, checked when it makes the proposal. Its maximal ISR is its ISR plus the proposed
+    // members.
     if let Some((leader, replica)) = after.cluster.acting_leader(partition)
         && let Some(leading) = after.cluster.leading(leader, partition)
     {
@@ -52,6 +53,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     if after.cluster.quorum.is_some() && new.partition_epoch > old.partition_epoch.next() {
         return;
     }
+    // Kafka itself breaks the rule when a cancelled reassignment makes a fenced replica the ISR (`gaps.rs`).
     if new.leader.is_none() && after.truth.gaps(partition).reverted_to_fenced {
         return;
     }

@@ -55,6 +55,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
 
 /// The first offset of the oldest transaction that has no marker in the log.
 fn first_open_offset(log: &Log) -> Option<Offset> {
+    // The first offset of each open transaction, by producer id.
     let mut open: Map<i64, Offset> = Map::new();
     for batch in log.batches() {
         let Some(producer) = batch.producer.filter(|_| batch.is_transactional) else {

@@ -30,7 +30,8 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     let old = before.replica(leader);
     let was_already_leader =
         old.is_some_and(|old| old.role == Role::Leader && old.leader_epoch == replica.leader_epoch);
-    // With only one replica, an exemption begins and ends in the step in which it becomes leader.
+    // A recovery is the end of an exemption. With only one replica, an exemption begins and ends in the step in which
+    // that replica becomes leader.
     let has_just_recovered =
         last_recovery(after, partition).is_some_and(|recovery| recovery.step == after.cluster.steps);
     if was_already_leader || has_just_recovered || is_exempt(after, partition) {

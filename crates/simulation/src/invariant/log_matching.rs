@@ -1,7 +1,7 @@
 //! I-08: two replicas have the same records below the lower of their high watermarks.
 //!
-//! Not checked while the partition is exempt (`exemption.rs`): after an unclean election, a returning replica keeps its old high
-//! watermark until its first fetch.
+//! Not checked while the partition is *exempt*, that is outside Kafka's guarantees (`exemption.rs`): after an unclean
+//! election, a returning replica keeps its old high watermark until its first fetch.
 
 use replication::base::id::TopicPartition;
 
@@ -29,6 +29,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         for (other, other_replica) in &replicas[n + 1..] {
             let logs = (world.cluster.log(*one, partition), world.cluster.log(*other, partition));
             let (Some(one_log), Some(other_log)) = logs else { continue };
+            // `committed_from`, below, skips the offsets that earlier steps have checked.
             let bound = one_replica.high_watermark.min(other_replica.high_watermark);
             if let Some(offset) =
                 first_difference(world, partition, one_log, other_log, report.committed_from(&[*one, *other])..bound)

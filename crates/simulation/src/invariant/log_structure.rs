@@ -21,8 +21,9 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let logs = world.cluster.logs(partition);
+    // Below this, records were deleted or written over lost ones, so gaps and falling epochs are allowed.
     let irregular_below = deleted_below(world, partition).max(reused_below(world, partition));
-    // Whether `offset` is the expected one, or lies beyond it across an allowed gap.
+    // Whether `offset` is the expected `next`, if there is one, or lies beyond it across an allowed gap.
     let follows = |next: Option<Offset>, offset: Offset| {
         next.is_none_or(|next| next == offset || next < offset && offset <= irregular_below)
     };

@@ -2,7 +2,7 @@
 //!
 //! Each has a file and a line in `INVARIANTS`, and stories refer to it by number (docs/invariants.md). Each also names
 //! a situation that some test must reach, so that it does not hold vacuously. `exemption.rs` decides when Kafka itself
-//! gives no guarantee, such as after an unclean election.
+//! gives no guarantee, such as after an unclean election; such a period is an *exemption*.
 
 mod acknowledged_is_kept;
 mod acknowledged_is_somewhere;
@@ -148,6 +148,7 @@ pub struct Violation {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Report {
     pub violations: Vec<Violation>,
+    /// The invariant and the partition that are being checked, to which a new violation is attributed.
     invariant: &'static str,
     partition: Option<TopicPartition>,
     /// Set if the step only extended one replica, so that all earlier records have been checked already.
@@ -157,7 +158,8 @@ pub struct Report {
 }
 
 impl Report {
-    /// Runs every applicable invariant on a partition.
+    /// Runs the invariants on a partition: `Check::Step` only with a `before`, `Check::WholeLog` only with
+    /// `whole_logs`.
     fn check_partition(
         &mut self,
         before: Option<&PartitionSnapshot>,
@@ -194,7 +196,8 @@ impl Report {
         self.unchecked_from(brokers, |growth| growth.high_watermark)
     }
 
-    /// Everything is unchecked unless one replica merely grew. Then its new part is, and nothing of the other replicas.
+    /// The offset from which to check these brokers' logs: 0, unless the step merely grew one replica. Then it is what
+    /// `offset` picks if that replica is among them, and otherwise nothing needs checking.
     fn unchecked_from(&self, brokers: &[BrokerId], offset: fn(&Growth) -> Offset) -> Offset {
         match &self.growth {
             None => Offset::ZERO,
@@ -245,8 +248,8 @@ impl Violation {
     }
 }
 
-/// Like `check_touched`, including the checks that read whole logs. It is meant for short runs with a rule switched
-/// off.
+/// Like `check_touched`, including the checks that read whole logs. It is meant for short runs with a safety rule
+/// switched off.
 pub fn check_closely(before: &World, after: &World) -> Vec<Violation> {
     check_touched(before, after, true)
 }

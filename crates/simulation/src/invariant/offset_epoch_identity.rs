@@ -1,6 +1,6 @@
 //! I-07: if two replicas hold a record of the same epoch at the same offset, it is the same record, and everything before it
 //! is the same. Holds in every configuration of brokers, also after unclean elections and lost disks, but not while a replica
-//! has lost its leader epochs or reused offsets (see `Gaps`).
+//! has lost its leader epochs or reused offsets (two of Kafka's own faults; see `gaps.rs`).
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -41,7 +41,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
 }
 
-/// The end of the last stretch in which both logs have the same epoch at the same offset.
+/// The end of the last stretch, from `from` on, in which both logs have the same epoch at the same offset.
 fn end_of_common_epochs(a: &Log, b: &Log, from: Offset) -> Option<Offset> {
     let (mut left, mut right) = (a.batches_from(from).peekable(), b.batches_from(from).peekable());
     let mut end = None;

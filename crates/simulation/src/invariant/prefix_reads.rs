@@ -13,9 +13,9 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a consumer neither skips nor repeats records unless its position is changed",
     source: "SubscriptionState, Fetcher; KIP-320",
     check: Check::WholeLog(check),
-    situation: "a consumer has read ten batches",
+    situation: "a consumer has read ten offsets in a row",
     is_reached: |world, partition| {
-        let reads = world.truth.reads.iter().filter(|(key, _)| key.1 == partition);
+        let reads = world.truth.reads.iter().filter(|((_, of), _)| *of == partition);
         reads.flat_map(|(_, reads)| reads.iter()).any(|read| read.next.0 - read.from.0 >= 10)
     },
 };
@@ -24,6 +24,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     if is_exempt(world, partition) {
         return;
     }
+    // A jump is a read that did not continue the previous one. Those up to the end of the last exemption are excused.
     let exempt_until = last_recovery(world, partition).map_or(0, |recovery| recovery.step);
     for jump in world.truth.jumps.iter().filter(|jump| jump.partition == partition && jump.step > exempt_until) {
         report.violation(&[], &[("from", jump.from.0), ("to", jump.to.0)]);

@@ -38,6 +38,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             };
             let (first, newest) = (batch.records[0].id, batch.records[batch.records.len() - 1].id);
             let before = newest_by_epoch.insert(producer, (newest, batch.max_timestamp()));
+            // `RecordId::n` counts a client's records in the order of send().
             let out_of_order = before.filter(|(before, sent)| {
                 before.producer == first.producer
                     && before.n > first.n

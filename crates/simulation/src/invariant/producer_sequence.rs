@@ -1,8 +1,8 @@
 //! I-23: no sequence number of a producer is in a log twice, and within an epoch there is no gap.
 //!
-//! Not checked where acks=all no longer protects the partition, and where the producer's state had expired: Kafka then
-//! accepts any sequence. A batch resent in a later epoch has a new sequence. Deleted records that a crash brought
-//! back are skipped.
+//! Not checked while the partition is *exempt* (outside Kafka's guarantees, see `exemption.rs`), nor for records from
+//! before the end of that period, nor where the producer's state had expired: Kafka then accepts any sequence. A batch
+//! resent in a later epoch has a new sequence. Deleted records that a crash brought back are skipped.
 
 use replication::base::id::{ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
@@ -101,6 +101,7 @@ pub(super) fn shortest_expiration(world: &World) -> Millis {
     configured.min().unwrap_or(Millis(i64::MAX))
 }
 
+/// What the simulation has recorded about a batch: its attempts, appends and result.
 fn truth_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<std::borrow::Cow<'a, BatchTruth>> {
     world.truth.record(batch.records.first()?.id)?.1
 }

@@ -64,6 +64,7 @@ pub(super) fn check(cluster: &Cluster, report: &mut Report) {
 }
 
 fn one_leader(_: &Cluster, quorum: &Quorum, report: &mut Report) {
+    // `leaders` lists the winner of each election by epoch, so two winners of one epoch are adjacent.
     if let Some([(epoch, other), (_, leader)]) = quorum.leaders.windows(2).find(|pair| pair[0].0 == pair[1].0) {
         report.violation(
             &[],
@@ -80,6 +81,7 @@ fn committed_is_kept(cluster: &Cluster, quorum: &Quorum, report: &mut Report) {
     for id in cluster.controllers() {
         let Some(stored) = cluster.raft_disk(NodeId::Controller(id)) else { continue };
         if stored.election.leader == Some(id) && stored.election.epoch > committed.epoch {
+            // The offset up to which this leader's log agrees with the committed one.
             let has = stored.log.common_end(&quorum.committed);
             report.expect(
                 has == committed.offset,

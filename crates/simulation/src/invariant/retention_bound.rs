@@ -23,6 +23,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     for (broker, slot) in after.cluster.brokers() {
         let Some((old, log)) = before.replica(broker).zip(slot.disk.log(partition)) else { continue };
         let start = log.log_start_offset();
+        // `deleted_below` is the highest log start offset that any replica had had before the step.
         let is_adopted = old.role == Role::Follower && start <= before.deleted_below;
         report.expect(
             start <= old.high_watermark.max(old.log_start_offset) || is_adopted,

@@ -26,9 +26,11 @@ use crate::world::World;
 #[derive(Clone, Debug, Default)]
 pub struct PartitionSnapshot {
     registration: Option<Arc<PartitionRegistration>>,
+    /// The highest high watermark that any leader had reached.
     true_high_watermark: Option<Offset>,
     /// The highest log start offset that any replica had had.
     pub(super) deleted_below: Offset,
+    /// Kafka's guarantees were suspended for it (`exemption.rs`).
     pub(super) is_exempt: bool,
     replicas: Vec<(BrokerId, ReplicaSnapshot)>,
 }
@@ -45,7 +47,9 @@ pub(super) struct Growth {
 #[derive(Clone, Debug, Default)]
 struct ReplicaSnapshot {
     log: Option<LogOutline>,
+    /// The replica in its broker's memory.
     process: Option<Arc<Partition>>,
+    /// Its role, epochs and offsets.
     replica: Option<Replica>,
     /// The partition's state in the broker's own metadata.
     applied: Option<Arc<PartitionRegistration>>,
@@ -203,6 +207,7 @@ impl PartitionSnapshot {
         let Some(slot) = world.cluster.slot(NodeId::Broker(broker)) else { return };
         let Some(index) = self.replicas.iter().position(|(other, _)| *other == broker) else { return };
         let (new, is_exempt) = (ReplicaSnapshot::of(slot, partition), is_exempt(world, partition));
+        // A step that begins or ends an exemption does not count as mere growth, so all records are checked again.
         let log = slot.disk.log(partition).filter(|_| is_exempt == self.is_exempt);
         check(self, log.and_then(|log| self.replicas[index].1.growth(&new, broker, log)));
         self.replicas[index].1 = new;

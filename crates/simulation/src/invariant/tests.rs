@@ -1,4 +1,5 @@
-//! The invariants about disks and throttles have no rule that a story could switch off, so these tests play a faulty broker.
+//! Shows that I-60 to I-62, about disks and throttles, can fail. Stories show that for others by switching a safety
+//! rule off. These have no such rule, so the tests tamper with the state instead.
 
 use std::sync::Arc;
 
@@ -72,6 +73,7 @@ fn deleting_above_the_high_watermark_violates_i_61() {
 #[test]
 fn a_leader_that_ignores_its_throttle_violates_i_62() {
     let (mut run, partition, leader) = start();
+    // The next of the three brokers.
     let follower = BrokerId(leader.0 % 3 + 1);
     let config = |resource, name: &str, value: &str| MetadataRecord::Config {
         resource,

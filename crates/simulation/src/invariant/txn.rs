@@ -1,6 +1,6 @@
-//! The checks of I-50, I-51 and I-52. They read each transaction's outcome by scanning the leader's log, not from the
-//! indexes that brokers use. A transaction is not checked if one of its partitions was exempt while it was open, or if
-//! its coordinator has lost a record about it.
+//! The checks of I-50, I-51 and I-52, which `transactions.rs` states. They read each transaction's outcome by scanning
+//! the leader's log, not from the indexes that brokers use. A transaction is not checked if one of its partitions was
+//! exempt while it was open, or if its coordinator has lost a record about it.
 //!
 //! A partition is *exempt* while Kafka's guarantees do not hold for it (`exemption.rs`); a *recovery* is the end of
 //! that period.
@@ -30,6 +30,7 @@ struct TxnBatch<'a> {
 /// The transactional batches in the leader's log. Transactions that were open when an exemption ended are left out,
 /// because they may have lost records or a marker.
 fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
+    // `open` holds the batches of each open transaction, by producer id.
     let (mut open, mut all): (Map<i64, Vec<TxnBatch<'_>>>, _) = (Map::new(), Vec::new());
     let leader = world.cluster.acting_leader(partition).filter(|_| !is_exempt(world, partition));
     let Some((leader, _)) = leader else { return all };
@@ -56,11 +57,13 @@ fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBat
     all
 }
 
+/// Whether the leader's log has a batch of a transaction with this outcome.
 #[inline(never)]
 pub(super) fn has(world: &World, partition: TopicPartition, outcome: Outcome) -> bool {
     transactional_batches(world, partition).iter().any(|written| written.outcome == outcome)
 }
 
+/// I-50: a read_committed consumer has received no batch of an aborted or open transaction.
 #[inline(never)]
 pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(truth) = &world.truth.txn else { return };
@@ -80,8 +83,9 @@ pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, r
     }
 }
 
-/// Checked once for each partition of `__transaction_state`. Before `transaction.version` 2 a late marker or record can
-/// land in the producer's next transaction, so nothing is promised there.
+/// I-51: all batches of a transaction have the same outcome. Checked once for each partition of `__transaction_state`.
+/// Before `transaction.version` 2 a late marker or record can land in the producer's next transaction, so nothing is
+/// promised there.
 #[inline(never)]
 pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, report: &mut Report) {
     let (cluster, Some(truth)) = (&world.cluster, &world.truth.txn) else { return };
@@ -93,6 +97,7 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
     if producers.is_empty() || !bumps_epochs(world) {
         return;
     }
+    // By each transaction's first record: the outcome that its producer saw, or else that of the first batch found.
     let mut outcomes: Map<RecordId, Outcome> = Map::new();
     for TxnBatch { leader, batch, producer, outcome } in
         cluster.partitions().into_iter().flat_map(|id| transactional_batches(world, id))
@@ -109,6 +114,7 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
     }
 }
 
+/// I-52: for every open transaction in the log, its coordinator knows that it owes this partition a marker.
 #[inline(never)]
 pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &mut Report) {
     let cluster = &world.cluster;
@@ -122,7 +128,7 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
         if open.batch.base_offset < deleted_below(world, partition) {
             continue;
         }
-        // A raw request has no transactional.id, and is not verified.
+        // A request that a story sent without a producer has no transactional.id, and is not verified.
         let Some(id) = txn::transactional_id(cluster, open.batch.records[0].id.producer) else { continue };
         let Some(state) = txn::state_partition(cluster, id).filter(|_| txn::coordinator(cluster, id).is_some()) else {
             continue;

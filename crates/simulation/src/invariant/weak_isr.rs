@@ -46,7 +46,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
 }
 
-/// Reports members that lack records below the leader's high watermark.
+/// Reports members that lack records below the leader's high watermark. A member is excused if its disk has lost
+/// records and the metadata `known` is too old to reflect that.
 pub fn holds_committed(
     world: &World,
     known: &MetadataImage,

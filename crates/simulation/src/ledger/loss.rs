@@ -53,7 +53,7 @@ pub enum Cause {
         leader: BrokerId,
         epoch: LeaderEpoch,
     },
-    /// A replica outside ISR and ELR was elected.
+    /// A replica outside ISR and ELR was elected. `asked` means that an operator requested it.
     UncleanElection {
         leader: BrokerId,
         epoch: LeaderEpoch,
@@ -64,7 +64,8 @@ pub enum Cause {
         leader: BrokerId,
         epoch: LeaderEpoch,
     },
-    /// The brokers that had it lost power before they flushed it.
+    /// The brokers that had it lost power before they flushed it. `elected`, here and below, is the leader that then
+    /// took over without it, if any.
     Unflushed {
         brokers: Vec<BrokerId>,
         elected: Option<(BrokerId, LeaderEpoch)>,
@@ -73,7 +74,7 @@ pub enum Cause {
         brokers: Vec<BrokerId>,
         elected: Option<(BrokerId, LeaderEpoch)>,
     },
-    /// Kafka would have kept it, but one of its safety rules is switched off.
+    /// Kafka would have kept it, but a story has switched one of its safety rules off.
     RuleOff {
         leader: BrokerId,
         epoch: LeaderEpoch,
@@ -165,6 +166,7 @@ impl Ledger<'_> {
             let starts_at_or_below = leadership.start_offset.is_some_and(|start| start <= append.base_offset);
             starts_at_or_below && leadership.epoch > append.epoch
         };
+        // The step in which the batch was committed, or else got its result.
         let decided_in_step = batch.committed.map(|(_, step)| step);
         let decided_in_step = decided_in_step.or_else(|| batch.result.map(|result| result.step));
         let image = self.world.cluster.metadata();
@@ -225,6 +227,7 @@ impl Ledger<'_> {
         }
     }
 
+    /// The cause of a loss that Kafka's own behaviour does not explain.
     fn unexplained(&self, leader: BrokerId, epoch: LeaderEpoch) -> Cause {
         match self.world.cluster.rules.off().next() {
             Some(_) => Cause::RuleOff { leader, epoch },
@@ -241,6 +244,7 @@ impl Ledger<'_> {
         own.next().map(|ended| ended.end)
     }
 
+    /// The value of `LossExplanation::kept_with` for this cause.
     fn kept_with(&self, facts: &LossFacts<'_>, cause: &Cause) -> Vec<Vec<Setting>> {
         match cause {
             Cause::TopicDeleted | Cause::NeverAppended { .. } | Cause::LeaderWithout { .. } => Vec::new(),
@@ -283,6 +287,7 @@ impl Ledger<'_> {
         }
         let image = self.world.cluster.metadata();
         let min_insync_replicas = image.map_or(1, |image| image.effective_min_insync_replicas(facts.partition));
+        // The safety rules that keep a restarted broker from being elected as if it still had its records.
         let restart_rules = [Rule::UncleanShutdownLeavesElr, Rule::NewIncarnationLeavesIsr, Rule::OldSessionEndsFirst];
         let off: Vec<Setting> =
             self.world.cluster.rules.off().filter(|rule| restart_rules.contains(rule)).map(Setting::Rule).collect();
@@ -313,7 +318,7 @@ impl LossFacts<'_> {
     }
 }
 
-/// The brokers whose disks lost the record before a leader without it took over.
+/// The cause for a disk fault, with the brokers that lost the record in this way before a leader without it took over.
 fn disk_cause(facts: &LossFacts<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
     let before_election = |removal: &&Removal| facts.leadership.is_none_or(|leadership| removal.step < leadership.step);
     let same = facts.removals.iter().filter(before_election).filter(|removal| removal.cause == cause);

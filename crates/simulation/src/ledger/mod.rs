@@ -64,7 +64,7 @@ pub struct Ledger<'a> {
 }
 
 impl<'a> Ledger<'a> {
-    /// `track` may extend beyond `world`; its later steps are ignored.
+    /// `track`, the index of the run, may extend beyond `world`; its later steps are ignored.
     pub fn new(world: &'a World, track: &'a Track) -> Self {
         Ledger { world, track, in_flight: in_flight(world) }
     }
@@ -89,6 +89,8 @@ impl<'a> Ledger<'a> {
         if is_pending || self.in_flight.contains(&batch.first) {
             return Fate::Waiting;
         }
+        // Never appended, but reported as sent (acks=0), is lost too. Not so a raw request's batch that the leader
+        // acknowledged as a copy of an earlier one.
         match batch.append {
             None if batch.is_raw_copy || !self.is_acknowledged(batch) => Fate::NotStored,
             _ => Fate::Lost,
@@ -101,7 +103,7 @@ impl<'a> Ledger<'a> {
         batch.result.is_some_and(|result| acknowledged(result.outcome))
     }
 
-    /// Where the log of the acting leader holds a batch, with its high watermark.
+    /// The appends of a batch that are in the acting leader's log, each with that leader's high watermark.
     pub fn appends_at_leader(&self, batch: &'a BatchTruth) -> impl Iterator<Item = (&'a Append, Offset)> {
         let leader = batch.partition.and_then(|partition| {
             let (broker, replica) = self.acting_leader(partition)?;
@@ -170,7 +172,7 @@ impl<'a> Ledger<'a> {
 
     /// The consumers that have received a record.
     pub fn readers(&self, partition: TopicPartition, append: &Append, offset: Offset) -> Vec<ClientId> {
-        let reads_of_partition = self.world.truth.reads.iter().filter(|(key, _)| key.1 == partition);
+        let reads_of_partition = self.world.truth.reads.iter().filter(|((_, of), _)| *of == partition);
         let covering_reads = reads_of_partition.filter(|(_, reads)| {
             let covers = |read: &crate::ground_truth::Read| {
                 read.epoch == append.epoch && (read.from..read.next).contains(&offset)
@@ -178,7 +180,7 @@ impl<'a> Ledger<'a> {
             reads.iter().any(covers)
         });
         covering_reads
-            .map(|(key, _)| key.0)
+            .map(|((consumer, _), _)| *consumer)
             .filter(|reader| !self.world.truth.has_skipped(*reader, partition, append.base_offset))
             .collect()
     }
@@ -198,16 +200,17 @@ impl<'a> Ledger<'a> {
             return false;
         };
         let was_kept = |append: &Append| {
+            // The leaderships since the append, newest first.
             let later = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > append.epoch);
             let began_without =
                 |leadership: &&Leadership| leadership.start_offset.is_some_and(|start| start <= append.base_offset);
-            let Some(first) = later.clone().filter(began_without).last() else { return true };
+            let Some(earliest_without) = later.clone().filter(began_without).last() else { return true };
             // A second unclean election can bring back a replica that has held the batch all along.
             later
-                .take_while(|leadership| leadership.epoch > first.epoch)
+                .take_while(|leadership| leadership.epoch > earliest_without.epoch)
                 .find(|leadership| leadership.start_offset.is_some())
-                .is_some_and(|last| {
-                    last.leader == Some(append.broker)
+                .is_some_and(|newest| {
+                    newest.leader == Some(append.broker)
                         && !self.removals(batch).iter().any(|gone| gone.broker == append.broker)
                 })
         };
@@ -229,6 +232,7 @@ impl<'a> Ledger<'a> {
             return false;
         }
         let leaderships = self.partition_truth(partition).map_or(&[][..], |tracked| &tracked.leaderships);
+        // The latest leadership that was taken up: only such a one has a start offset.
         let last = leaderships.iter().rev().find(|leadership| leadership.start_offset.is_some());
         let was_superseded = last.is_some_and(|leadership| {
             let is_later_epoch = batch.append.is_some_and(|append| append.epoch < leadership.epoch);
@@ -244,7 +248,7 @@ impl<'a> Ledger<'a> {
         !was_superseded
     }
 
-    /// Whether the batch may be retried. A raw request is sent only once.
+    /// Whether this client may still send its batches again: it is a producer, and it is up.
     fn may_retry(&self, sender: ClientId) -> bool {
         let slot = self.world.cluster.slots.get(&NodeId::Client(sender));
         slot.is_some_and(|slot| slot.process.is_some() && matches!(slot.config.process, ProcessConfig::Producer(_)))

@@ -1,7 +1,7 @@
 //! The macro that turns the table of events into `Change`, `MomentKind` and their methods.
 //!
-//! The syntax of the table is described in `observe.rs`. The `@first` rule picks an optional clause, or else its
-//! default.
+//! The syntax of the table is described in `observe.rs`. The arms that begin with `@` are helpers. `@first` picks an
+//! optional clause, or else its default.
 
 /// When an event has a line in a story's output.
 #[derive(PartialEq)]
@@ -47,7 +47,7 @@ macro_rules! events {
                 }
             }
 
-            /// Its line in a story's output.
+            /// Its line in a story's output. An event marked `Detail` has one only if `full` is set.
             pub fn trace(&self, $cluster: &Cluster, full: bool) -> Option<String> {
                 match self {
                     $(Change::$event { $($field),* } if full || define::Trace::$level == define::Trace::Always => Some($trace),)*
@@ -62,7 +62,7 @@ macro_rules! events {
                 }
             }
 
-            /// Its kind and fields, if the page gets them unchanged.
+            /// Its kind and fields for the page; `None` for `page custom` and `page none`.
             pub fn fields(&self, $cluster: &Cluster) -> Option<field::Fields<field::Value>> {
                 match self {
                     $(Change::$event { $($field),* } => events!(@fields $page $($field: field::Field::value($field, $cluster)),*)),*

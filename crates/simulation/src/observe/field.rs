@@ -37,6 +37,7 @@ pub trait Field {
     fn value(&self, cluster: &Cluster) -> Value;
 }
 
+/// Implements `Field`. A row reads `Rust types => "TypeScript type", |field, cluster| value;`.
 macro_rules! fields {
     ($($($type:ty),+ => $typescript:literal, |$field:ident, $cluster:pat_param| $value:expr;)*) => {
         $($(impl Field for $type {

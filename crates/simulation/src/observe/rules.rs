@@ -1,8 +1,8 @@
 //! The Kafka rules that explain events on the page.
 //!
 //! A rule is written `CONSTANT "name" "Kafka's source" "explanation" - Switch, …;`, where the switches are the safety
-//! rules that it depends on. Most rules are defined with their event in `observe.rs`. This file has those that are
-//! chosen by a result or an error code.
+//! rules that it depends on, which a story can switch off to show what they prevent. Most rules are defined with their
+//! event in `observe.rs`. This file has those that are chosen by a result or an error code.
 
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::error_code::ErrorCode;
@@ -110,6 +110,7 @@ pub(super) fn of_completion(cluster: &Cluster, client: ClientId, completion: &Co
             ErrorCode::None => &ONE_AT_A_TIME,
             error => of_error(error),
         },
+        // A story's single request that got no response.
         Completion::Answered { .. } => &REFUSED,
     }
 }

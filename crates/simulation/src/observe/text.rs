@@ -1,4 +1,4 @@
-//! Phrases for the trace lines of events.
+//! Phrases for the lines that events have in a story's text output.
 
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::why::DeletionCause;
@@ -22,7 +22,7 @@ pub fn path_text(cluster: &Cluster, path: &Path) -> String {
     format!("{}>{}{purpose}", node_name(cluster, path.from), node_name(cluster, path.to))
 }
 
-/// The faults on a path, or `whole` if it has none.
+/// The faults on one direction between two processes, or the word `whole` if there are none.
 pub fn condition_text(condition: &Condition) -> String {
     let mut words = Vec::new();
     words.extend(condition.cut.then(|| "cut".to_string()));
@@ -42,6 +42,7 @@ pub fn plural(records: u64) -> String {
     }
 }
 
+/// A result that a client gave its application, worded to follow the client's name.
 pub fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
     let name_of =
         |partition: &Option<TopicPartition>| partition.map_or("no partition".into(), |p| partition_name(cluster, p));
@@ -52,6 +53,7 @@ pub fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
                 SendOutcome::Acknowledged { base_offset: Some(base) } => {
                     format!("is told: {count} acknowledged, from {base} of {}", name_of(partition))
                 }
+                // With acks=0 no broker answers, so the producer knows no offset.
                 SendOutcome::Acknowledged { base_offset: None } => {
                     format!("calls {count} sent to {} done", name_of(partition))
                 }

@@ -1,4 +1,4 @@
-//! Turns what the controller quorum does into events of the run.
+//! Turns what the controller quorum does into `Change`s, the events that the page and a story's output show.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use super::Quorum;
 use crate::observe::Change;
 
 /// Returns the records that this controller has just committed from offset `from` on, and adds their event to
-/// `changes`. If all are NoOp records, it does neither.
+/// `changes`. It does neither if another controller committed them, or if all are NoOp records.
 #[inline(never)]
 pub(crate) fn committed(
     quorum: &Quorum,

@@ -28,6 +28,7 @@ pub enum DiskFault {
 }
 
 impl Cluster {
+    /// Makes the controllers that are added later a quorum. Rejected once the cluster has any process.
     #[inline(never)]
     pub(crate) fn format_quorum(&mut self, setup: &Setup) -> Result<(), Rejected> {
         if let Some(node) = self.slots.keys().next() {
@@ -84,7 +85,7 @@ impl Cluster {
     /// Expands an operation: one on a combined node applies to both of its roles, and an admin request goes through a
     /// broker.
     fn expand(&self, operation: &Operation) -> Vec<Operation> {
-        // A combined node's controller comes first. It is the last to stop, so it tells whether the process is up.
+        // The roles of a process. The controller comes first: it stops last, so it tells whether the process is up.
         // `NodeId` sorts controllers before brokers.
         let roles = |node: NodeId| match self.other_half(node) {
             Some(other) => vec![node.min(other), node.max(other)],
@@ -158,12 +159,14 @@ impl Cluster {
         slot.disk = Arc::new(slot.disk.replacement());
         self.format_disks();
         let quorum = self.quorum_mut();
+        // A static voter keeps its vote on an empty disk, and may cast it twice in one epoch.
         quorum.has_amnesiac_voter |= !quorum.setup.dynamic;
         Ok(())
     }
 
-    /// A combined node stops its broker first, which needs the controller for that. If the controller ends first, the process has
-    /// halted. Source: KafkaRaftServer.shutdown.
+    /// Ends the other role of a combined node after one has exited. After the broker, the controller is stopped
+    /// cleanly. A controller exits first only if it has halted, and then its broker dies with it.
+    /// Source: KafkaRaftServer.shutdown.
     #[inline(never)]
     pub(crate) fn end_other_half<W: Observer>(&mut self, ended: NodeId, context: &mut StepContext<'_, '_, W>) {
         match self.other_half(ended).filter(|other| self.node(*other).is_some()) {

@@ -38,6 +38,7 @@ pub struct Setup {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Quorum {
     pub setup: Setup,
+    /// The metadata log as far as any leader has committed it.
     pub committed: RaftLog,
     /// The controller that committed the latest records.
     pub committed_by: ControllerId,
@@ -45,7 +46,8 @@ pub struct Quorum {
     pub leaders: Vec<(LeaderEpoch, ControllerId)>,
     /// The names that the story has given to controllers.
     pub aliases: Map<Arc<str>, ControllerId>,
-    /// A static voter has lost its disk and may vote twice in an epoch, so KRaft's guarantees no longer hold.
+    /// A static voter (without `kraft.version=1`) has lost its disk and may vote twice in an epoch, so KRaft's
+    /// guarantees no longer hold.
     pub has_amnesiac_voter: bool,
     /// A leader replaced committed records from this offset on.
     pub rewritten_from: Option<i64>,
@@ -64,6 +66,7 @@ impl Cluster {
         let Some(epoch) = self.epoch_led_by(id) else { return };
         self.note_leader(epoch, id);
         let (Some(quorum), Some(stored)) = (&self.quorum, self.raft_disk(node)) else { return };
+        // The offset up to which this controller's log agrees with the committed one.
         let common = stored.log.common_end(&quorum.committed);
         let extends_committed_log = common == quorum.committed.end_offset();
         // A deposed leader that has not learnt of its successor cannot replace what that one has committed.
@@ -98,6 +101,7 @@ impl Cluster {
             return;
         };
         let leads = |id| self.raft_role(id) == Some("leader");
+        // Epochs no longer tell who is the latest leader, so start the list again with the one that leads now.
         if quorum.has_amnesiac_voter
             && leads(id)
             && self.latest_leader().is_none_or(|latest| latest == id || !leads(latest))
@@ -109,8 +113,8 @@ impl Cluster {
         }
     }
 
-    /// Truncates the committed log, which happens only after lost disks or with a rule switched off. Topics that the
-    /// shorter log lacks count as deleted.
+    /// Truncates the committed log, which happens only after lost disks or with a safety rule switched off. Topics that
+    /// the shorter log lacks count as deleted.
     fn forget_committed_from<W: Observer>(&mut self, offset: i64, context: &mut StepContext<'_, '_, W>) {
         let before = self.last_metadata.take().unwrap_or_default();
         let quorum = self.quorum_mut();

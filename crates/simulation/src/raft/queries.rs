@@ -37,7 +37,7 @@ impl Cluster {
         self.slot(node)?.disk.raft.as_deref()
     }
 
-    /// `None` while it is down.
+    /// The name of a controller's role in Raft, such as "leader"; `None` while it is down.
     pub fn raft_role(&self, id: ControllerId) -> Option<&'static str> {
         let node = NodeId::Controller(id);
         let is_voter = self.raft_disk(node)?.voters().iter().any(|voter| voter.id == id && self.has_its_disk(voter));
@@ -63,7 +63,8 @@ impl Cluster {
         self.latest_leader().filter(|id| self.member(*id).is_some_and(|member| member.is_active))
     }
 
-    /// The voter set in the latest leader's log, or the committed one if that log is behind.
+    /// The voters with their directory ids: those in the latest leader's log, or the committed ones if that log is
+    /// behind.
     pub fn voter_keys(&self) -> &[Voter] {
         let Some(quorum) = &self.quorum else { return &[] };
         let leader = NodeId::Controller(self.latest_leader().unwrap_or(quorum.setup.first_leader));
@@ -134,6 +135,7 @@ impl Cluster {
             "longest-log" => voters
                 .rev()
                 .max_by_key(|id| self.raft_disk(NodeId::Controller(*id)).map(|stored| stored.log.end_offset())),
+            // `standby1` is the first voter other than the latest leader, and so on. Any other name is an alias.
             _ => match ROLES[1..].iter().position(|role| *role == name) {
                 Some(index) => voters.filter(|id| Some(*id) != self.latest_leader()).nth(index),
                 None => self.quorum.as_ref()?.aliases.get(name).copied(),
@@ -141,7 +143,8 @@ impl Cluster {
         }
     }
 
-    /// The other role of a combined node: its controller for a broker, and its broker for a controller.
+    /// The other half of a combined node (a broker and a controller in one process): its controller for a broker, and
+    /// its broker for a controller.
     #[inline(never)]
     pub fn other_half(&self, node: NodeId) -> Option<NodeId> {
         let other = match node {

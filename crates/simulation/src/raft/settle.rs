@@ -10,6 +10,7 @@ use replication::quorum::raft::Role;
 use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
+/// Adds to `pending` every reason why the quorum has not settled.
 #[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     if cluster.quorum_state() == "electing" {
@@ -47,6 +48,7 @@ fn pending_work(cluster: &Cluster, node: NodeId, active: Option<ControllerId>) -
     match &client.role {
         _ if cluster.is_leaving_quorum(node) => Some("is stopping"),
         Role::Leader(leader) if node.controller() == active => {
+            // It has records other than NoOp that are uncommitted, or that still wait to be appended.
             let is_busy =
                 log.idle_from > client.high_watermark || leader.lingering.iter().any(|batch| !batch.is_idle());
             is_busy.then_some("has records to commit")

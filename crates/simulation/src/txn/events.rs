@@ -1,11 +1,12 @@
-//! Turns what processes report about transactions into events.
+//! Turns what processes report about transactions into `Change`s, the events that the page and a story's output show.
 
 use replication::base::id::NodeId;
 use replication::base::txn::{TxnCause, TxnError, TxnEvent};
 
 use crate::observe::Change;
 
-/// `actor` is the process that acted in the step. `None` for events that only the ground truth needs.
+/// The change for a report of `actor`, the process that acted in the step. Returns `None` for a report that only the
+/// invariants need.
 #[inline(never)]
 pub(crate) fn change(event: &TxnEvent, actor: Option<NodeId>) -> Option<Change> {
     Some(match event.clone() {

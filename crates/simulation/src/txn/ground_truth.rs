@@ -1,5 +1,5 @@
-//! The ground truth of transactions: which records belong together, which outcome their producer saw, and which batches
-//! consumers skipped.
+//! The ground truth (what the simulation records beyond what any process knows) of transactions: which records belong
+//! together, which outcome their producer saw, and which batches consumers skipped.
 //!
 //! An *exemption* is a period in which Kafka's guarantees do not hold for a partition; a *recovery* is its end
 //! (`exemption.rs`).
@@ -28,7 +28,7 @@ use crate::ground_truth::GroundTruth;
 pub struct TxnTruth {
     /// By the first record of each transaction: whether it committed, once its producer knows.
     outcomes: Map<RecordId, Option<bool>>,
-    /// The base offsets of the batches that a consumer skipped as aborted.
+    /// The consumer, partition and base offset of each batch that was skipped as aborted.
     skipped: Set<(ClientId, TopicPartition, Offset)>,
     /// Producer ids for which an operator has sent a marker. Kafka promises nothing about their transactions.
     pub ended_by_hand: Set<i64>,
@@ -74,6 +74,7 @@ impl TxnTruth {
 #[inline(never)]
 pub(crate) fn note_committed_marker(truth: &mut Arc<TxnTruth>, partition: TopicPartition, marker: &RecordBatch) {
     let key = (partition, marker.producer.map_or(-1, |producer| producer.id));
+    // It was open then, and this is its first marker since.
     if truth.open_at_recovery.get(&key) == Some(&None) {
         Arc::make_mut(truth).open_at_recovery.insert(key, Some(marker.base_offset));
     }

@@ -29,7 +29,7 @@ pub struct TxnDescription<'a> {
     /// Its partition of `__transaction_state`.
     pub state_partition: TopicPartition,
     pub metadata: &'a TxnMetadata,
-    /// A leader has refused a marker for its epoch, and this coordinator sends no more.
+    /// A leader has refused one of its markers because of an outdated epoch, and this coordinator sends no more.
     pub markers_cancelled: bool,
 }
 
@@ -109,7 +109,7 @@ pub fn state_partition(cluster: &Cluster, transactional_id: &str) -> Option<Topi
     internal_partition(cluster, CoordinatorType::Transaction, transactional_id)
 }
 
-/// The broker that leads the id's partition and has loaded it.
+/// The broker that leads the id's partition of `__transaction_state` and has loaded it.
 pub fn coordinator(cluster: &Cluster, transactional_id: &str) -> Option<BrokerId> {
     let partition = state_partition(cluster, transactional_id)?;
     let (leader, _) = cluster.acting_leader(partition)?;
@@ -171,6 +171,7 @@ pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) ->
     let (log, high_watermark) = (cluster.log(broker, partition)?, cluster.replica(broker, partition)?.high_watermark);
     let first_offset = log.producers.first_unstable_offset(high_watermark)?;
     let producer_id = log.producers.first_unstable_producer(high_watermark)?;
+    // The coordinator's view of the transaction, if it still owes this partition a marker.
     let known = owing_marker(cluster, producer_id, partition);
     let sender = log.batch_at(first_offset).map(|batch| batch.records[0].id.producer);
     let client = sender.filter(|client| cluster.slot(NodeId::Client(*client)).is_some());

@@ -10,6 +10,7 @@ use replication::base::offset::Offset;
 use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
+/// Adds to `pending` every reason why transactions have not settled.
 #[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     let running = cluster.slots.iter().filter(|(_, slot)| !slot.paused).filter_map(|(node, _)| node.client());
@@ -20,6 +21,7 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
         leading.is_some_and(|leading| !leading.under_min_isr)
     };
     for known in super::list(cluster) {
+        // The transaction is decided, and its coordinator has not given up sending markers.
         if known.metadata.prepared().is_some() && !known.markers_cancelled {
             // Once all markers are written, the record that completes the transaction remains.
             let completion = known.metadata.partitions.is_empty().then_some(known.state_partition);
@@ -29,7 +31,8 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     }
 }
 
-/// Whether a consumer has read all that its isolation level allows, although the high watermark is further on.
+/// Whether a read_committed consumer, whose next offset is `next`, has reached a transaction that holds back the last
+/// stable offset.
 #[inline(never)]
 pub(crate) fn is_at_last_stable_offset(
     cluster: &Cluster,

@@ -31,8 +31,8 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     };
     let mut text = String::new();
     for (id, broker) in image.brokers.iter().filter(|(_, broker)| !broker.fenced) {
-        let answers = cluster.slot(NodeId::Broker(*id)).is_some_and(|slot| slot.process.is_some() && !slot.paused);
-        let result = if answers { "(\n)" } else { "ERROR: org.apache.kafka.common.errors.DisconnectException" };
+        let is_answering = cluster.slot(NodeId::Broker(*id)).is_some_and(|slot| slot.process.is_some() && !slot.paused);
+        let result = if is_answering { "(\n)" } else { "ERROR: org.apache.kafka.common.errors.DisconnectException" };
         let rack = broker.rack.as_deref().unwrap_or("null");
         text += &format!("{} (id: {} rack: {rack} isFenced: false) -> {result}\n", metadata::address(*id), id.0);
     }

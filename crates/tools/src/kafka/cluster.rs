@@ -57,7 +57,7 @@ fn endpoints(cluster: &Cluster, includes_fenced: bool) -> String {
     let listed = image.brokers.iter().filter(|(_, broker)| includes_fenced || !broker.fenced).map(|(id, _)| *id);
     let listed = hash_order::broker_set(listed);
     let rack = |id: &BrokerId| image.brokers.get(id)?.rack.as_deref();
-    // A broker's host is its name, such as `b1`. The fallback widths apply to a column without values.
+    // A broker's host is its name, such as `b1`. The widths 100 and 10 apply only if the column has no values.
     let host_width = listed.iter().map(|id| id.to_string().len()).max().unwrap_or(100);
     let rack_width = listed.iter().filter_map(rack).map(|rack| rack.chars().count()).max().unwrap_or(10);
     let row = |[id, host, port, rack, state, kind]: [&str; 6]| {

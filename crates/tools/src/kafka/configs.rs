@@ -80,6 +80,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish(describe(context.cluster(), &entities, options.has("all"), &options.args.join(" ")))
 }
 
+/// The topics or brokers that the flags name. Kafka's other entity types are refused as not modelled.
 fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     let shorthands = options.among(SHORTHANDS);
     let mut types = Vec::from_iter(options.all("entity-type").into_iter().map(String::from));
@@ -126,6 +127,7 @@ fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     Ok(entities)
 }
 
+/// Runs `--alter` as a `config` line of the story, the text from which the run is replayed.
 fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let (target, settings) = match entities {
         Entities::Topics(Some(name)) if !name.is_empty() => {
@@ -140,7 +142,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
             );
         }
         Entities::Brokers(Some(id)) => {
-            let settings = cluster_settings(&parse_changes(options, context)?, options, context)?;
+            let settings = dynamic_settings(&parse_changes(options, context)?, options, context)?;
             if settings.0.iter().any(|(name, _)| !is_among(DynamicBrokerConfig::SETTINGS, name)) {
                 return Err(Failure::not_modelled(
                     "dynamic settings of a single broker other than its throttle rates (--entity-default sets them for all)",
@@ -149,7 +151,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
             (format!("broker b{id}"), settings)
         }
         Entities::BrokerDefaults => {
-            ("cluster".into(), cluster_settings(&parse_changes(options, context)?, options, context)?)
+            ("cluster".into(), dynamic_settings(&parse_changes(options, context)?, options, context)?)
         }
     };
     if settings.0.is_empty() {
@@ -158,7 +160,7 @@ fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) 
     }
 
     let text = context.request(&format!("config {target}{}", settings.story_words()))?;
-    // A failure's first line repeats the arguments. Replace those rebuilt from the story line by the typed ones.
+    // A failure's first line repeats the arguments, as rebuilt from the request. Show them as they were typed instead.
     let with_arguments =
         |failure: String| failure_heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);
     context.finish(text.map_err(with_arguments))
@@ -201,7 +203,7 @@ fn parse_changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Proper
     }
 }
 
-/// Brackets protect commas and equals signs in a value.
+/// Splits at each `separator` that is not between `[` and `]`, so that a value may hold commas and equals signs.
 fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
     let mut is_inside = false;
     let is_separator = |c: char| {
@@ -211,9 +213,9 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
     text.split(is_separator).collect()
 }
 
-/// Fails if a broker setting is not dynamic. Otherwise returns the modelled ones, with cluster-wide defaults renamed to
-/// their topic settings, because the engine knows them by those names.
-fn cluster_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+/// The modelled ones among the given broker settings. A default for topics, such as `log.retention.ms`, gets the name
+/// of its topic setting, by which the engine knows it. Fails if a value is given for a setting that is not dynamic.
+fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let is_static = |name: &str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
     let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
     let read_only = Vec::from_iter(read_only.map(|(name, _)| &**name));

@@ -1,4 +1,5 @@
-//! kafka-console-consumer: a consumer of the run. Without `--group` it joins none, and is assigned all partitions itself.
+//! kafka-console-consumer. It adds a consumer to the simulated cluster, through lines of the story (the text from which
+//! the run is replayed). Without a group id it joins no group, and assigns the partitions to itself.
 //!
 //! Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
 
@@ -64,9 +65,10 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 const FORMATTER_PROPERTIES: &str =
     "print.key print.offset print.partition print.timestamp print.headers print.epoch print.value key.separator";
-/// How often the tool waits for records to stop arriving before it returns to the prompt.
+/// The most times that `read_until_quiet` waits for a period without records.
 const MAX_WAITS: usize = 5;
-/// Longer than a first rebalance, and than two heartbeats of the consumer protocol.
+/// How long to wait for joining or leaving a group: longer than a first rebalance, and than two heartbeats of the
+/// consumer protocol.
 const JOIN_TIMEOUT: u64 = 12 * SECOND;
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -141,6 +143,7 @@ fn parse_settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<P
 fn parse_formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {
     let given = Properties::of("formatter", options, context)?;
     let given = given.modelled(&|name| is_listed(FORMATTER_PROPERTIES, name), context);
+    // By default only the value is printed.
     let prints = |field: &str| given.is_true(&format!("print.{field}"), field == "value");
     Ok(Formatter {
         timestamp: prints("timestamp"),
@@ -184,8 +187,9 @@ fn partitions_to_read(
 pub struct Consumer {
     name: String,
     formatter: Formatter,
-    /// It is in a group, and commits when it closes.
+    /// Whether it commits when it closes: it is in a group, and enable.auto.commit is on.
     commits: bool,
+    /// The number of steps that the run had taken when it started.
     started_at: Position,
 }
 
@@ -193,7 +197,7 @@ impl Consumer {
     fn start(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
         let (settings, formatter) = (parse_settings(options, context)?, parse_formatter(options, context)?);
         let filter = TopicFilter::new(options.get("include"))?;
-        // Reject a malformed number now, because a check ends at `announce`.
+        // Reject a malformed number now: a command line that is only being checked gets no further than `announce`.
         options.integer("partition")?;
         let name = context.free_name("console-consumer");
         let line = format!("consumer {name}{}", settings.story_words());
@@ -230,7 +234,8 @@ impl Consumer {
         context.wait_until(JOIN_TIMEOUT, &mut has_partitions).map(drop)
     }
 
-    /// Lets model time pass until no record has come for `quiet_micros`. Returns false if they keep coming.
+    /// Lets model time pass until no record has come for `quiet_micros`, or `--max-messages` is reached.
+    /// Returns false if records keep coming.
     fn read_until_quiet(&self, quiet_micros: u64, context: &mut Context<'_>) -> Outcome<bool> {
         for _ in 0..MAX_WAITS {
             let before = self.output(context.host).len();
@@ -253,7 +258,7 @@ impl Consumer {
         }
     }
 
-    /// It has printed `--max-messages` records, and only needs to be closed.
+    /// Whether it has printed `--max-messages` records, and only needs to be closed.
     pub fn is_done(&self, host: &mut dyn Host) -> bool {
         self.formatter.max_messages.is_some_and(|count| self.output(host).ends_with(&total(count)))
     }
@@ -264,6 +269,7 @@ impl Consumer {
         let printed = received.len().min(self.formatter.max_messages.map_or(usize::MAX, |count| count as usize));
         let (output, last_line) = (self.output(context.host), total(printed as u64));
         let is_done = self.formatter.max_messages == Some(printed as u64);
+        // After `--max-messages` the output already ends with the total, which belongs on standard error.
         context.stdout(output.strip_suffix(&last_line).filter(|_| is_done).unwrap_or(&output));
         context.stderr(&last_line);
         if self.commits && printed < received.len() {
@@ -277,7 +283,7 @@ impl Consumer {
         context.wait_until(JOIN_TIMEOUT, &mut has_left).map(drop)
     }
 
-    /// The records that its application was given, in order.
+    /// The partition and offset of each record that the consumer has handed to the tool, in order.
     fn received(&self, host: &mut dyn Host) -> Vec<(TopicPartition, Offset)> {
         let mut records = Vec::new();
         if let Some(history) = host.history() {
@@ -288,8 +294,9 @@ impl Consumer {
         records
     }
 
-    /// With `--max-messages` the consumer may have read more than the tool printed. Kafka's tool seeks back before it closes;
-    /// here it commits those offsets, and leaves without another commit. Source: ConsumerWrapper.resetUnconsumedOffsets.
+    /// Makes the group resume at the first record that was read but, because of `--max-messages`, not printed. Kafka's
+    /// tool seeks back before it closes; this one commits those offsets, and leaves the group without another commit.
+    /// Source: ConsumerWrapper.resetUnconsumedOffsets.
     fn commit_unprinted(&self, unprinted: &[(TopicPartition, Offset)], context: &mut Context<'_>) -> Outcome {
         // The arguments of each `commit` line. The first has none and commits all positions; the others then move each
         // partition back to its first unprinted record.

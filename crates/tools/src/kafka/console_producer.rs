@@ -1,4 +1,5 @@
-//! kafka-console-producer: a producer of the run, which sends each line of input as a record. Source: ConsoleProducer.
+//! kafka-console-producer. It adds a producer to the simulated cluster, and sends each line of input as a record,
+//! through `produce` lines of the story (the text from which the run is replayed). Source: ConsoleProducer.
 
 use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::id::NodeId;
@@ -13,7 +14,8 @@ use crate::printed::Tool;
 use crate::properties::{Properties, is_among, is_listed};
 use crate::text::{lines, quoted};
 
-/// The help of a flag that is another name for a producer setting begins with this. Such a flag wins over the setting.
+/// A flag whose help is "Sets NAME" sets the producer setting NAME: `Producer::start` reads the name from the help.
+/// Such a flag wins over `--command-property` and `--command-config`.
 const SETS: &str = "Sets ";
 
 pub static TOOL: KafkaTool = KafkaTool {
@@ -56,7 +58,7 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
-/// The limit on input lines in one call. Each becomes a line of the story, and so part of every link to it.
+/// The limit on `produce` lines from one call of `send`. Each becomes part of the story, and so of every link to it.
 const MAX_LINES: usize = 500;
 /// The defaults of max.block.ms and delivery.timeout.ms together: by then every record has its answer.
 const FLUSH_TIMEOUT: u64 = 180 * SECOND;
@@ -108,7 +110,7 @@ impl Producer {
         Ok(Producer { name, topic: topic.into(), reader, is_sync: options.has("sync") })
     }
 
-    /// Sends each line as a record. A series of lines that only count up becomes one `produce` line.
+    /// Sends each line as a record. Lines that differ only in a number that counts up become one `produce` line.
     pub fn send(&mut self, input: &[&str], context: &mut Context<'_>) -> Outcome {
         let may_join = !self.is_sync;
         let all_series = self.reader.series(input, may_join);
@@ -141,6 +143,7 @@ impl Producer {
         context.sleep(linger_ms.min(1_000) * 1_000)
     }
 
+    /// The value of one of this producer's settings; empty if the producer or the setting does not exist.
     fn setting(&self, name: &str, host: &dyn Host) -> String {
         let slot = host.cluster().client_named(&self.name).and_then(|id| host.cluster().slot(NodeId::Client(id)));
         match slot.map(|slot| &slot.config.process) {
@@ -149,7 +152,7 @@ impl Producer {
         }
     }
 
-    /// Lets model time pass, and returns whether every record has its answer.
+    /// Lets model time pass until every record has its answer. Returns false if `FLUSH_TIMEOUT` passes first.
     fn flush(&self, context: &mut Context<'_>) -> Outcome<bool> {
         context.wait_until(FLUSH_TIMEOUT, &mut |host| {
             let id = host.cluster().client_named(&self.name);

@@ -86,8 +86,9 @@ fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
     Ok(Set::from_iter(options.all("group")).into_iter().map(String::from).collect())
 }
 
-/// Announces the command's effect, and returns the groups to work on: those named, or else all. `effect` gets the group's
-/// name if exactly one is named, because a story command names at most one.
+/// Announces the command's effect (see `Context::announce`), and returns the groups to work on: those named, or else
+/// all. If no broker runs, it prints the tool's time-out and returns none. `effect` gets the group's name if exactly
+/// one is named, because the equivalent command in a story (a scenario as text) names at most one.
 fn announce(
     groups: Vec<String>,
     effect: &dyn Fn(Option<&str>) -> Effect,
@@ -119,7 +120,8 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     context.finish(Ok(output))
 }
 
-/// The values of `--state` or `--type` in Kafka's spelling.
+/// The values of `--state` or `--type`, spelled as in the blank-separated list `valid`. `what` names the list in the
+/// error message.
 fn parse_filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static str) -> Outcome<Vec<&'static str>> {
     let Some(given) = options.get(flag).filter(|given| !given.is_empty()) else { return Ok(Vec::new()) };
     let known = given.split(',').map(|word| valid.split(' ').find(|name| name.eq_ignore_ascii_case(word.trim())));
@@ -180,7 +182,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     let named = named_groups("reset-offsets", options)?;
     let (scope, to, execute) = (parse_scope(options)?, parse_target(options)?, options.has("execute"));
-    // A story line spells partition 1 of `t` like the topic `t-1`, and takes it for the topic.
+    // A story line writes partition 1 of topic `t` as `t-1`. If a topic has that name, the line would reset the topic.
     let mut partitions = scope.iter().filter_map(|(topic, number)| Some(format!("{topic}-{}", (*number)?)));
     if let Some(name) = partitions.find(|name| execute && context.host.partition_count(name) > 0) {
         return Err(Failure::not_modelled(&format!("resetting the partition {name} while a topic has that name")));
@@ -192,6 +194,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     };
     for group in announce(named, &effect, context)? {
         let reset = reset_of(&group);
+        // `plan` turns every error into output, so look for a usage error first: it has to fail the command.
         if let Err(ResetError::Usage(message)) = reset.new_offsets(context.cluster(), &mut String::new()) {
             return Err(options.usage_error(message.trim_end()));
         }
@@ -282,6 +285,7 @@ fn parse_duration_ms(text: &str) -> Option<i64> {
         let (amount, after) = split_while(rest, |c| c.is_ascii_digit() || c == '.');
         let Some(after) = after.strip_prefix(unit) else { continue };
         let (whole, fraction) = amount.split_once('.').filter(|_| unit == 'S').unwrap_or((amount, ""));
+        // Pad or cut the fraction to three digits.
         let fraction_ms: i64 = [fraction, "000"].concat()[..3].parse().ok()?;
         total = total.checked_add(whole.parse::<i64>().ok()?.checked_mul(unit_ms)?.checked_add(fraction_ms)?)?;
         rest = after;

@@ -49,6 +49,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     context.announce(Effect::Change(None))?;
 
+    // Look up every leader before the first request, so that a refusal deletes nothing.
     let (cluster, mut lines) = (context.cluster(), Vec::new());
     for (name, offset) in wanted {
         let registration = metadata::registration(cluster, &name).ok_or_else(|| metadata::no_partition(&name))?;

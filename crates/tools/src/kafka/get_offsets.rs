@@ -48,6 +48,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let rules = parse_rules(options)?;
     let time = parse_time(options.get("time").unwrap_or("latest"))?;
     let (topic, exclude_internal) = (options.get("topic"), options.has("exclude-internal-topics"));
+    // The command that does this in a story (a scenario as text) takes a topic's name, not a pattern or partitions.
     let has_story_equivalent = options.among("partitions topic-partitions").is_empty()
         && topic.is_none_or(|name| context.host.partition_count(name) > 0);
     let wanted = OffsetsQuery { topic: topic.map(String::from), partition: None, time, exclude_internal };
@@ -103,7 +104,8 @@ fn range_of_one(partition: i32) -> Range<i32> {
     partition..partition.saturating_add(1)
 }
 
-/// `topic`, `topic:1`, `topic:1-3`, `topic:1-` or `:-3`.
+/// Parses one item of `--topic-partitions`: `topic`, `topic:1`, `topic:1-3`, `topic:1-` or `:-3`.
+/// A range excludes its end, and an empty topic stands for all.
 fn parse_rule(text: &str) -> Outcome<Rule> {
     let (pattern, partitions) = text.split_once(':').unwrap_or((text, ""));
     let bound = |text: &str, if_omitted| {

@@ -16,7 +16,7 @@ pub const NOT_JSON: &str = "The input string is not a valid JSON";
 
 /// What differs between the tools' files: how to draft a missing one, and how to report an invalid one.
 pub struct Format {
-    /// The list that the file is about: `partitions` or `topics`.
+    /// The name of the file's top-level array: `partitions` or `topics`.
     pub list: &'static str,
     /// The fields of a draft's entry besides topic and partition, with a leading comma.
     pub more_fields: fn(&PartitionRegistration) -> String,
@@ -24,7 +24,8 @@ pub struct Format {
     pub invalid: &'static str,
 }
 
-/// Reads a file, standard input, or JSON that is written in place of the name. In the console a missing file opens in the editor.
+/// Reads the JSON in the file `path`, on standard input for `/dev/stdin`, or in `path` itself if that begins with a
+/// bracket. In the console a missing file opens in the editor.
 pub fn read(path: &str, format: &Format, context: &mut Context<'_>) -> Outcome<Json> {
     let text = match path {
         _ if path.trim_start().starts_with(['{', '[']) => Some(path),
@@ -53,6 +54,7 @@ fn offer_draft(path: &str, format: &Format, context: &mut Context<'_>) -> Failur
         ),
     });
     let mut rows = Vec::from_iter(rows);
+    // In a list of topics, the partitions of one topic give equal rows.
     rows.dedup();
     let text = format!("{{\"version\":1,\"{}\":[\n{}\n]}}", format.list, rows.join(",\n"));
     context.draft = Some(Draft { name: base_name(path).into(), text, is_awaited: true });

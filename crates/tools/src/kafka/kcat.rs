@@ -30,7 +30,8 @@ pub static TOOL: KafkaTool = KafkaTool {
     ..KafkaTool::DEFAULT
 };
 
-/// kcat reads its flags with getopt, so `-Lb host` and `-L -bhost` both mean `-L -b host`.
+/// Gives each flag and each value an argument of its own. kcat reads its flags with getopt, so `-Lb host` and
+/// `-L -bhost` both mean `-L -b host`.
 pub fn separate_flags(args: &[String]) -> Vec<String> {
     let mut separate = Vec::new();
     for arg in args {
@@ -49,8 +50,8 @@ pub fn separate_flags(args: &[String]) -> Vec<String> {
     separate
 }
 
-/// Refuses every mode but `-L` and help, before the flags are parsed.
-/// kcat has dozens of flags for producing and consuming, which `TOOL` does not list.
+/// Refuses every mode but `-L` and help, and JSON output (`-J`). This runs before the flags are parsed, because `TOOL`
+/// does not list kcat's dozens of flags for producing and consuming.
 pub fn check_mode(args: &[String]) -> Outcome {
     let has = |flag: &str| args.iter().any(|arg| arg == flag);
     match args.is_empty() || has("-h") || has("--help") || (has("-L") && !has("-J")) {

@@ -59,7 +59,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         return Err(cannot_parse("election-type", written, &cause));
     }
     let names = parse_partitions(options, context)?;
-    // `elect each` is the story command for a list of partitions.
+    // The request is made by a line of the story, the run's script. There, a list of partitions needs `elect each`.
     let command = if names.len() > 1 { "elect each" } else { "elect" };
     let names = String::from_iter(names.iter().map(|name| format!(" {}", quoted(name))));
     context.finish_with_request(&format!("{command} {election}{names}"))

@@ -1,4 +1,7 @@
-//! Turns the console producer's input into the arguments of `produce` lines. Source: LineMessageReader.
+//! Turns the console producer's input into the arguments of `produce` lines, which send records in a story (a scenario
+//! as text). Such a line can send many records, and replaces `{n}` by a number that counts up.
+//!
+//! Source: LineMessageReader.
 
 use crate::failure::{Failure, Outcome};
 use crate::properties::Properties;
@@ -37,6 +40,7 @@ impl Series<'_> {
 #[derive(Clone, Debug)]
 pub struct LineReader {
     properties: Properties,
+    /// The number of the next line of input, for error messages.
     line_number: u32,
 }
 
@@ -59,7 +63,8 @@ impl LineReader {
             match all.last_mut().filter(|last| may_join && last.count < MAX_COUNT) {
                 Some(last) if *line == last.numbered(&(last.first + last.count).to_string()) => last.count += 1,
                 _ => {
-                    let (digits, _) = split_while(split_while(line, |c| !c.is_ascii_digit()).1, |c| c.is_ascii_digit());
+                    let (_, from_first_digit) = split_while(line, |c| !c.is_ascii_digit());
+                    let (digits, _) = split_while(from_first_digit, |c| c.is_ascii_digit());
                     // Nine digits always fit a `u32`.
                     all.push(Series { line, first: digits[..digits.len().min(9)].parse().unwrap_or(0), count: 1 });
                 }
@@ -111,6 +116,7 @@ impl LineReader {
         }
     }
 
+    /// Rewrites headers from the reader's separators to those of a `produce` line: `a:1,b:2`.
     fn headers(&self, text: &str) -> Outcome<String> {
         let colon = self.properties.get("headers.key.separator").unwrap_or(":");
         let mut pairs = Vec::new();

@@ -31,17 +31,17 @@ pub fn named_broker(cluster: &Cluster, address: &str) -> Option<BrokerId> {
 /// The controller's metadata, or the tool's time-out if every broker is down.
 pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
     let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
-    // With every broker down, ask the first one, which gives the tool's time-out.
+    // `None` asks the controller. With every broker down, ask the first one instead, which gives the tool's time-out.
     let asked = cluster.brokers().next().filter(|_| all_down).map(|(id, _)| id.0);
     Ok(topics::metadata(cluster, asked)?)
 }
 
-/// Sorted by name.
+/// The names of all topics, sorted.
 pub fn topic_names(cluster: &Cluster) -> Vec<&str> {
     cluster.metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| &**name).collect()
 }
 
-/// Sorted by topic and number.
+/// All partitions with their metadata, sorted by topic and number.
 pub fn partitions(cluster: &Cluster) -> Vec<(PartitionName, &PartitionRegistration)> {
     let mut all = Vec::new();
     for topic in topic_names(cluster) {
@@ -89,7 +89,7 @@ impl TopicFilter {
     }
 }
 
-/// With Kafka's defaults, a client that asks for an unknown topic has it created.
+/// Creates the topic if it does not exist, as Kafka does by default when a client asks for it.
 pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
     if context.cluster().partition_named(topic, 0).is_some() {
         return Ok(());
@@ -101,7 +101,7 @@ pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
     Ok(())
 }
 
-/// Host names are the story's names, and every broker listens on Kafka's default port.
+/// A broker's address, such as `b1:9092`: its name as the host, and Kafka's default port.
 pub fn address(broker: BrokerId) -> String {
     format!("{broker}:9092")
 }

@@ -22,6 +22,7 @@ use crate::properties::is_listed;
 use crate::text::{duplicates, is_name_char, quoted, to_strings};
 use crate::{Effect, printed};
 
+// The names of the two flags that take a file.
 const PLAN_FILE: &str = "reassignment-json-file";
 const TOPICS_FILE: &str = "topics-to-move-json-file";
 
@@ -163,7 +164,7 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
             }
             has_log_dirs |= directories.iter().any(|path| *path != "any");
         }
-        // The name becomes part of a story line.
+        // The name goes unquoted into a line of the story (the run's script), so it must not hold blanks or quotes.
         if !name.topic.chars().all(is_name_char) {
             return Err(Failure::refusal(format!("No topic can be named {}. Nothing was done.", name.topic)));
         }
@@ -229,7 +230,8 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
             &format!("Unable to find partition: {missing}"),
         ));
     }
-    // If the tool would refuse the plan itself, fail without a story line: that line would take no step to undo.
+    // If the tool would refuse the plan without sending it, fail before a story line is added. That line would take no
+    // step of the simulation, so there would be nothing to undo.
     let targets = plan.iter().flat_map(|(_, brokers)| brokers).copied().map(BrokerId);
     if let Some(refusal) = reassignment::refused(cluster, targets, additional) {
         return Err(refusal.into());
@@ -247,7 +249,8 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     context.finish(text.map(without_heading).map_err(without_heading))
 }
 
-/// Fails after a minute if a source broker is down. The other changes stay in effect then, as in Kafka (KAFKA-13392).
+/// Sets the throttles of a plan on its topics and brokers. If one of these brokers is down, it fails after a minute,
+/// and the other changes stay in effect, as in Kafka (KAFKA-13392).
 fn set_throttle(plan: &Plan, rate: u64, context: &mut Context<'_>) -> Outcome {
     let requests = throttle::set_requests(context.cluster(), plan, rate);
     if alter_reachable(requests, context)? {
@@ -260,7 +263,7 @@ fn set_throttle(plan: &Plan, rate: u64, context: &mut Context<'_>) -> Outcome {
     Err(Failure::from(reassignment::UNREACHABLE.to_string()).with_note(note.into()))
 }
 
-/// Sends the config changes that can be delivered, and returns whether that was all of them.
+/// Sends the config changes that can be delivered, and returns whether all were delivered and succeeded.
 fn alter_reachable(requests: Vec<AlterConfigsRequest>, context: &mut Context<'_>) -> Outcome<bool> {
     let mut is_complete = true;
     for request in requests {
@@ -305,7 +308,7 @@ fn verify(plan: Vec<(PartitionName, Vec<i32>)>, clears_throttles: bool, context:
     Ok(())
 }
 
-/// Unlike `--verify`, this clears the brokers' throttles even while other reassignments are in progress.
+/// Cancels the plan's moves. Unlike `--verify`, it clears the throttles even while other moves are in progress.
 fn cancel(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
     let names = String::from_iter(plan.iter().map(|(name, _)| format!(" {name}")));
     context.finish_with_request(&format!("reassign cancel{names}"))?;

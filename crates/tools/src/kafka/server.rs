@@ -11,6 +11,7 @@ use crate::failure::{Failure, Outcome};
 use crate::host::SECOND;
 use crate::options::{HELP, KafkaTool, Options, flag, switch};
 
+/// How long kafka-server-start waits for a broker that is still shutting down.
 const SHUTDOWN_TIMEOUT: u64 = 60 * SECOND;
 
 pub static STOP: KafkaTool = KafkaTool {
@@ -77,7 +78,7 @@ fn choose_broker(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcom
     let choices = match (id, &Vec::from_iter(candidates.map(|(id, _)| id))[..]) {
         (Some(id), _) => return Ok(BrokerId(id)),
         (None, [only]) => return Ok(*only),
-        // A check has no cluster, so the hint can only give an example.
+        // A command line that is only being checked has no real cluster, so the hint can only give an example.
         (None, _) if context.mode == Mode::Check => format!("{action} b1"),
         (None, []) => return Err(Failure::refusal(format!("There is no broker to {action}."))),
         (None, several) => Vec::from_iter(several.iter().map(|broker| format!("{action} {broker}"))).join(", "),

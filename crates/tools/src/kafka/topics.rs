@@ -55,7 +55,7 @@ pub static TOOL: KafkaTool = KafkaTool {
 const PARTITION_FILTERS: &str =
     "under-replicated-partitions under-min-isr-partitions at-min-isr-partitions unavailable-partitions";
 
-/// Flags, and the actions that they may go with.
+/// Flags, and the actions that they may go with. Both are lists separated by blanks.
 const ACTIONS_BY_FLAG: [(&str, &str); 9] = [
     ("config", "create"),
     ("partitions", "create alter"),
@@ -115,6 +115,7 @@ fn matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Contex
     Ok(names.into_iter().map(String::from).collect())
 }
 
+/// Like `matching_topics`, but fails if `--topic` matches nothing, unless `--if-exists` is given.
 fn require_matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
     let names = matching_topics(filter, options, context)?;
     match options.get("topic") {
@@ -136,6 +137,7 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
     let filters =
         Vec::from_iter(DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
     let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
+    // The command that does this in a story (a scenario as text) takes one filter at most, and no pattern or topic id.
     let has_story_equivalent =
         filters.len() <= 1 && id.is_none() && topic.is_none_or(|name| context.host.partition_count(name) > 0);
     let described = DescribeOptions {
@@ -185,8 +187,8 @@ fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     context.announce_request(&line)?;
     let cluster = context.cluster();
-    let is_ignored = options.has("if-not-exists") && cluster.partition_named(topic, 0).is_some();
-    if is_ignored && forwarding::reaches_controller(cluster, None) {
+    let is_skipped = options.has("if-not-exists") && cluster.partition_named(topic, 0).is_some();
+    if is_skipped && forwarding::reaches_controller(cluster, None) {
         return context.finish(Ok(admin::collision_warning(topic).into()));
     }
     context.finish_with_request(&line)
@@ -210,7 +212,8 @@ fn parse_configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Pr
     Ok(properties.modelled(&is_modelled, context))
 }
 
-/// ` assignment=…` for a story line. The flag lists all partitions; the request has only the new ones.
+/// `--replica-assignment` as the ` assignment=…` of a story line; empty without that flag. The flag lists all
+/// partitions, and the line only those after the first `existing_partitions`.
 fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Outcome<String> {
     let Some(written) = options.get("replica-assignment").filter(|written| !written.is_empty()) else {
         return Ok(String::new());
@@ -229,7 +232,8 @@ fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Out
     Ok(format!(" assignment={}", Vec::from_iter(added).join("/")))
 }
 
-/// Kafka asks for all matching topics at once, so a refusal of one does not keep the others from changing.
+/// Sends a request for each matching topic, and reports the first that fails. It goes on after a failure, because
+/// Kafka's tool asks for all topics at once.
 fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let count = options.integer("partitions")?;
     let line = |topic: &str, context: &Context<'_>| -> Outcome<String> {

@@ -83,7 +83,7 @@ fn abort(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let start = options.long_argument("start-offset")?;
     let line = format!("kafka-transactions abort {} start-offset={start}", quoted(&partition.to_string()));
     context.announce_request(&line)?;
-    // Build the request only to fail early: if the tool would not send it, no line is added to the story.
+    // Build the request only to fail early: if the tool would not send it, `line` is not added to the run's script.
     abort_request(context.cluster(), &partition, start)?;
     context.finish_with_request(&line)
 }

@@ -26,7 +26,8 @@ pub enum Syntax {
     Fixed,
 }
 
-/// Jumps are relative, so that compiled fragments can be copied and joined as they are.
+/// One operation of a program. Offsets count operations from the one that holds them, so that compiled fragments can be
+/// copied and joined as they are. A slot is a variable in which a search stores a position in the text.
 #[derive(Clone, Copy, Debug)]
 enum Op {
     /// Consumes one character of the class with this index.
@@ -48,12 +49,12 @@ enum Op {
     /// Ends a group, which has three slots from this one on. The first holds where it began; this copies that to the
     /// second, and stores the current position in the third.
     Capture(Slot),
-    /// Consumes what that group captured.
+    /// Consumes the text that was captured by the group whose first slot is `group`.
     BackReference {
         group: Slot,
         ignores_case: bool,
     },
-    /// The next `length` operations are a program of their own, which is never backtracked into.
+    /// A look-around or atomic group. The next `length` operations are its own program, never backtracked into.
     Inner {
         kind: Inner,
         length: usize,
@@ -83,7 +84,7 @@ enum Assertion {
 
 #[derive(Debug)]
 struct Class {
-    /// Pairs of first and last character.
+    /// The first and last character of each range, in turn: `[0-9x]` is `['0', '9', 'x', 'x']`.
     ranges: Vec<char>,
     is_negated: bool,
     ignores_case: bool,
@@ -101,6 +102,7 @@ impl Class {
 pub struct Pattern {
     program: Vec<Op>,
     classes: Vec<Class>,
+    /// How many slots a search needs.
     slots: usize,
     has_back_references: bool,
     /// POSIX takes the longest match that begins at a position. Java takes the first that it finds.

@@ -1,4 +1,8 @@
-//! Runs the program of a pattern on one text.
+//! Runs the program of a pattern on one text, by backtracking.
+//!
+//! Positions are byte offsets in the text. A slot is a variable that holds one, such as the start of a group. An inner
+//! program is that of a look-around or atomic group. Work is paid for with `Fuel`: one unit for an operation, and one
+//! for several bytes or operations where they are only scanned or cleared.
 
 use std::ops::Range;
 
@@ -6,6 +10,7 @@ use super::{Assertion, Fuel, Inner, Op, Pattern, Slot, too_slow};
 use crate::failure::Outcome;
 use crate::text::is_word_char;
 
+/// The value of a slot that holds no position yet.
 const UNSET: usize = usize::MAX;
 
 /// Each of these bounds a search's memory to some tens of megabytes.
@@ -20,7 +25,8 @@ pub enum Goal {
     EndAt(usize),
 }
 
-/// An entry of the backtracking stack.
+/// An entry of the backtracking stack: an alternative to try (operation `index` at position `at`), or the earlier value
+/// of a slot.
 enum Pending {
     Try { index: usize, at: usize },
     Restore { slot: Slot, value: usize },
@@ -29,11 +35,12 @@ enum Pending {
 pub struct Search<'a> {
     pattern: &'a Pattern,
     text: &'a str,
+    /// No match starts before this position.
     from: usize,
     fuel: &'a mut Fuel,
     slots: Vec<usize>,
     pending: Vec<Pending>,
-    /// A bit for each position since `from` and each operation: this fork was tried there.
+    /// One bit for each pair of a position since `from` and an operation, set once that fork has been tried there.
     tried: Vec<u8>,
 }
 
@@ -60,7 +67,8 @@ impl<'a> Search<'a> {
             if self.pending.len() > MAX_PENDING {
                 return Err(too_slow());
             }
-            // An operation gives the next position in the text, or `None` if it fails. `step` is the distance to the next one.
+            // An operation gives the next position in the text, or `None` if it fails.
+            // `step` is the offset of the operation to run after it.
             let mut step = 1;
             let next_at = match pattern.program[index] {
                 Op::Class(class) => {
@@ -134,8 +142,9 @@ impl<'a> Search<'a> {
         self.pending.extend(newer.into_iter().filter(|pending| matches!(pending, Pending::Restore { .. })));
     }
 
-    /// Marks a fork as tried at a position. Without back-references, what follows does not depend on the way there, so a second
-    /// try can find nothing new. This makes such a search linear in the text, even for `(a*)*b`.
+    /// Marks a fork as tried at a position, and returns whether it already was. Without back-references, what follows
+    /// does not depend on the way there, so a second try can find nothing new. This makes such a search linear in the
+    /// text, even for `(a*)*b`.
     fn was_tried(&mut self, index: usize, at: usize) -> Outcome<bool> {
         let bit = (at - self.from).saturating_mul(self.pattern.program.len()).saturating_add(index);
         if self.pattern.has_back_references || bit >= MAX_TRIED_BITS {
@@ -151,7 +160,8 @@ impl<'a> Search<'a> {
         Ok(was_tried)
     }
 
-    /// In Java and in grep, a reference to a group that has captured nothing fails.
+    /// The position after the group's captured text, if that text comes again at `at`. As in Java and in grep, a
+    /// reference to a group that has not captured fails.
     fn after_back_reference(&mut self, group: Slot, ignores_case: bool, at: usize) -> Outcome<Option<usize>> {
         let Some(&[start, end]) = self.slots.get(group + 1..group + 3) else { return Ok(None) };
         let Some(captured) = self.text.get(start..end) else { return Ok(None) };
@@ -161,6 +171,7 @@ impl<'a> Search<'a> {
         Ok(self.text.get(at..at + captured.len()).filter(is_same).map(|candidate| at + candidate.len()))
     }
 
+    /// The position after a look-around or atomic group at `at`; `None` if it fails.
     fn after_inner(&mut self, kind: Inner, program: Range<usize>, at: usize) -> Outcome<Option<usize>> {
         let (matches, must_match) = match kind {
             Inner::Atomic => return self.run(program.start, at, Goal::First),
@@ -170,7 +181,7 @@ impl<'a> Search<'a> {
         Ok((matches == must_match).then_some(at))
     }
 
-    /// Whether an inner program matches some text that ends here.
+    /// Whether an inner program matches some text that ends at `at`.
     fn ends_at(&mut self, program: Range<usize>, at: usize) -> Outcome<bool> {
         self.fuel.spend(program.len() / 8)?;
         // Without loops and back-references each operation consumes at most one character, so the program's length

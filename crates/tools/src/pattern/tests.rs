@@ -102,6 +102,7 @@ fn a_search_that_would_take_too_long_runs_out_of_fuel() {
 fn the_work_of_an_ordinary_search_is_linear_in_the_text() {
     for source in ["(a*)*b", ".*a.*a.*b", "(a|aa)+b", "(?<=b)a"] {
         let pattern = Pattern::new(source, Syntax::Extended, false).unwrap();
+        // The fuel allows 40 operations for each character of the text.
         assert_eq!(pattern.find(&"a".repeat(10_000), 0, &mut Fuel(40 * 10_000)).unwrap(), None, "{source}");
     }
 }

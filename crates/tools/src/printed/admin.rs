@@ -1,7 +1,7 @@
 //! The output of admin tools: creating and altering topics, elections, reassignments, configs, unregistering brokers.
 //!
-//! The request and the state before it are read from the run's history. A request's *tag* is the position at which it
-//! was sent. Not printed: logger output and stack frames.
+//! The request and the state before it are read from the run's history. A request's *tag* is the position (the number
+//! of simulation steps so far) at which it was sent. Not printed: logger output and stack frames.
 //! Commands omit `--bootstrap-server`, even where a tool echoes its arguments.
 //!
 //! Source: TopicCommand, LeaderElectionCommand, ReassignPartitionsCommand, ConfigCommand, ClusterTool.
@@ -114,6 +114,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         Some(Answer::Response(response)) => Some(&**response),
         _ => None,
     };
+    // The `Caused by:` line of a request that was sent and got no response.
     let cause = match (answer, response) {
         (Some(_), None) if !is_for_fenced_broker => cancelled(request),
         _ => String::new(),
@@ -168,7 +169,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             }
             output
         }
-        // The tool lists the topics first.
+        // The tool lists the topics first, so it reports a missing one itself.
         Request::DeleteTopics(request) if before.partition_named(&request.topic, 0).is_none() => {
             failed = true;
             topic_failure(&format!("Topic '{}' does not exist as expected", request.topic))
@@ -226,6 +227,7 @@ pub(super) fn describe_timed_out() -> String {
 fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
     match &topic.placement {
         Placement::Assignment(assignment) => assignment_error(&assignment.iter().collect::<Vec<_>>()),
+        // -1 stands for the cluster's default.
         Placement::Automatic { partitions, .. } if *partitions != -1 && *partitions < 1 => {
             Some("The partitions must be greater than 0".into())
         }
@@ -233,6 +235,7 @@ fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
     }
 }
 
+/// The tool's complaint if a partition lists a broker twice, or has another number of replicas than the first.
 /// Source: TopicCommand.parseReplicaAssignment; observed on 4.3.1.
 pub(crate) fn assignment_error(assignment: &[&Vec<BrokerId>]) -> Option<String> {
     for (n, replicas) in assignment.iter().enumerate() {
@@ -293,11 +296,12 @@ fn call_name(request: &Request) -> &'static str {
     }
 }
 
+/// Whether the request comes from `--execute`. One from `--cancel` has no target replicas.
 fn is_execute(request: &AlterPartitionReassignmentsRequest) -> bool {
     request.partitions.iter().any(|entry| entry.replicas.is_some())
 }
 
-/// Printed before the request, whatever its result.
+/// The warning about a topic name with `.` or `_`, or else nothing. It is printed before the request is sent.
 /// Source: Topic.hasCollisionChars, TopicCommand.createTopic; observed on 4.3.1.
 pub(crate) fn collision_warning(topic: &str) -> &'static str {
     match topic.contains(['.', '_']) {
@@ -336,7 +340,7 @@ fn assignment_text(assignment: &[Vec<BrokerId>]) -> String {
     assignment.iter().map(one).collect::<Vec<_>>().join(",")
 }
 
-/// The assignment must list the existing partitions too.
+/// The `--alter` command. Its `--replica-assignment` must begin with the existing partitions, which are `assigned`.
 fn partitions_command(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> String {
     let CreatePartitionsRequest { topic, count, assignments } = request;
     let mut command = format!("kafka-topics.sh --alter --topic {topic} --partitions {count}");
@@ -486,7 +490,8 @@ pub fn current_assignment(partitions: impl Iterator<Item = NamedPartition>, befo
     )
 }
 
-/// The model never moves replicas between log directories. Kafka prints no line feed after this. Source: observed on 4.3.1.
+/// What `--cancel` says about moves between log directories, which the model never makes. Kafka prints no line feed
+/// after it. Source: observed on 4.3.1.
 const NO_MOVES: &str = "None of the specified partition moves are active.";
 
 /// Source: ReassignPartitionsCommand.executeAssignment, cancelAssignment.

@@ -18,6 +18,7 @@ use simulation::cluster::Cluster;
 use super::admin::execution_failure;
 use super::{Text, hash_order};
 
+// The levels at which a setting can have a value, from the strongest to the weakest.
 const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";
 const BROKER: &str = "DYNAMIC_BROKER_CONFIG";
 const CLUSTER: &str = "DYNAMIC_DEFAULT_BROKER_CONFIG";
@@ -26,7 +27,7 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 /// Kafka does not describe its internal settings. Source: ConfigDef.defineInternal.
 const HIDDEN_BROKER_SETTINGS: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
 
-/// Set on internal topics only, each with its name at the broker and its default.
+/// Settings that only internal topics have here: the name at the topic, the name at the broker, and the default.
 const INTERNAL_TOPIC_SETTINGS: [(&str, &str, &str); 2] =
     [("cleanup.policy", "log.cleanup.policy", "delete"), ("compression.type", "compression.type", "producer")];
 
@@ -109,7 +110,8 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
     let mut section = Section::default();
     for Setting { name, .. } in DynamicBrokerConfig::SETTINGS {
         let (own, default) = (stored(image, ConfigResource::Broker(id), name), cluster_wide(image, name));
-        if own.is_some() || (all && default.2.is_some()) {
+        let (_, _, default_value) = default;
+        if own.is_some() || (all && default_value.is_some()) {
             section.add(&[(BROKER, name, own), default]);
         }
     }
@@ -143,7 +145,8 @@ fn broker_levels<'a>(image: &'a MetadataImage, setting: &'a Setting) -> [Synonym
     let cluster_default = cluster_wide(image, setting.name);
     // retention.ms and segment.ms have their built-in default, 168 hours, under another name. Kafka lists it only if
     // there is a cluster-wide value.
-    let in_hours = |name| (DEFAULT, name, cluster_default.2.map(|_| "168"));
+    let (_, _, cluster_value) = cluster_default;
+    let in_hours = |name| (DEFAULT, name, cluster_value.map(|_| "168"));
     let built_in = match setting.name {
         "retention.ms" => in_hours("log.retention.hours"),
         "segment.ms" => in_hours("log.roll.hours"),
@@ -161,7 +164,7 @@ fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, name: &str) ->
     image.configs.get(&(resource, name.into())).map(|value| &**value)
 }
 
-/// The lines of one entity, by the setting's name.
+/// The output about one topic or broker: a map from each setting's name to its line.
 #[derive(Default)]
 struct Section(Map<String, String>);
 
@@ -170,7 +173,8 @@ impl Section {
         self.add_or(levels, "null");
     }
 
-    /// The first level gives the name. The first that has a value gives the value, which is otherwise `fallback`.
+    /// Adds a setting's line. The first level gives its name, and the first that has a value gives its value, which is
+    /// otherwise `fallback`.
     fn add_or(&mut self, levels: &[Synonym<'_>], fallback: &str) {
         let (_, name, _) = levels[0];
         let value = levels.iter().find_map(|(.., value)| *value).unwrap_or(fallback);

@@ -92,7 +92,7 @@ pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
     command
 }
 
-/// What the named consumer prints in one step.
+/// What the named consumer prints in one step of the simulation. `count` is carried from step to step.
 pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, count: &mut MessageCount) -> String {
     let mut out = String::new();
     for_each_record(step, world, name, &mut |partition, offset, record| {
@@ -128,6 +128,7 @@ pub(crate) fn for_each_record(
         let Completion::Received { partition, batches, left_out, from, next } = completion else {
             continue;
         };
+        // The application gets the offsets `from..next`, except those of the batches that start at a `left_out` offset.
         for batch in batches.iter().filter(|batch| !left_out.contains(&batch.base_offset)) {
             for (offset, record) in (batch.base_offset.0..).zip(batch.records.iter()) {
                 if (from.0..next.0).contains(&offset) {

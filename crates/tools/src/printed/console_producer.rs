@@ -28,7 +28,8 @@ pub fn command(world: &World, name: &str) -> String {
     format!("kafka-console-producer.sh --topic {topic}")
 }
 
-/// What the named producer prints in one step.
+/// What the named producer prints in one step of the simulation: a warning for each batch that it retries or splits,
+/// and an error for each record that fails.
 pub fn lines(step: &Step, world: &World, name: &str) -> String {
     let Some(id) = world.cluster.client_named(name) else {
         return String::new();
@@ -54,7 +55,7 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
     out
 }
 
-/// The Sender's warning about a batch that it retries or splits.
+/// The end of the Sender's warning, if `why` (a decision made in the step) is to retry or split a batch.
 fn warning(why: &Why, world: &World, config: &ProducerConfig) -> Option<String> {
     let (Why::BatchRetried { partition, attempts, correlation, .. }
     | Why::BatchSplit { partition, attempts, correlation }) = why
@@ -96,6 +97,7 @@ fn log_failure(
         bytes(record.key),
         bytes(record.value)
     );
+    // A record without a partition failed before it was put into a batch.
     let text = match (error, partition) {
         (SendError::Timeout { .. }, None) => {
             format!("Topic {topic} not present in metadata after {} ms.", config.max_block.0)

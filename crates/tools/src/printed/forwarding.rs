@@ -15,6 +15,8 @@ pub fn reaches_controller(cluster: &Cluster, through: Option<i32>) -> bool {
     if cluster.quorum.is_some() {
         return super::raft::answers_reads(cluster, through);
     }
+    // Without a modelled quorum, a running controller and an open link in both directions are enough. A link is not
+    // open if it is cut (nothing arrives) or held (messages stop just before delivery).
     let is_open = |from, to| {
         let condition = cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Forwarding) });
         !condition.cut && !condition.held

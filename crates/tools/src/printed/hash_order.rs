@@ -8,8 +8,9 @@ use replication::base::sort::sort_by_key;
 /// Buckets of a set that was made without a size.
 const DEFAULT_BUCKETS: usize = 16;
 
-/// Topics, given in alphabetical order, as `kafka-topics --describe` prints them. They pass through two maps: a copy, which
-/// leaves room for one more entry, and the result. Source: KafkaAdminClient.describeTopics, DescribeTopicsResult.all.
+/// Reorders alphabetically sorted topics as `kafka-topics --describe` prints them. In Kafka they pass through two maps,
+/// the first sized for one entry more than the second, so they are sorted by bucket twice.
+/// Source: KafkaAdminClient.describeTopics, DescribeTopicsResult.all.
 pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
     for size in [names.len() + 1, names.len()] {
         sort_by_key(&mut names, |name| bucket(string_hash(name), buckets(size)));
@@ -47,6 +48,7 @@ fn buckets(size: usize) -> usize {
     (size * 4).div_ceil(3).next_power_of_two()
 }
 
+/// The index of a hash code's bucket. Like `HashMap.hash`, it first mixes the high half into the low one.
 fn bucket(hash: u32, buckets: usize) -> usize {
     (hash ^ (hash >> 16)) as usize % buckets
 }

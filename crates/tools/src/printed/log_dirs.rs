@@ -1,6 +1,7 @@
 //! `kafka-log-dirs --describe`: the size of every replica, on each broker that is running and unfenced.
 //!
-//! `offsetLag` is a replica's own high watermark minus its own log end, never below 0, so it is 0 for a lagging follower too.
+//! `offsetLag` is always 0, even for a lagging follower: Kafka computes it as the replica's own high watermark minus
+//! its own log end, but at least 0.
 //!
 //! Source: LogDirsCommand, ReplicaManager.getLogEndOffsetLag; observed on 4.3.1.
 

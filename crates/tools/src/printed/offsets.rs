@@ -85,6 +85,7 @@ impl Time {
         }
     }
 
+    /// What to ask for in ListOffsets; `None` for the times that only tiered storage has an offset for.
     fn spec(self) -> Option<OffsetSpec> {
         Some(match self {
             Time::Latest => OffsetSpec::Latest,
@@ -117,14 +118,14 @@ pub fn command(query: &OffsetsQuery) -> String {
 /// The tool's output: the skipped partitions, then the offsets.
 pub fn get_offsets(cluster: &Cluster, query: &OffsetsQuery) -> Text {
     let is_wanted = |topic: &str, partition| {
-        query.topic.as_deref().is_none_or(|query| query == topic)
-            && query.partition.is_none_or(|query| query == partition)
+        query.topic.as_deref().is_none_or(|wanted| wanted == topic)
+            && query.partition.is_none_or(|wanted| wanted == partition)
             && !(query.exclude_internal && is_internal(topic))
     };
     select(cluster, query.time, &is_wanted).map(|(skipped, offsets)| skipped + &offsets)
 }
 
-/// Standard error and standard output for the wanted partitions.
+/// For the wanted partitions: standard error, which names those that were skipped, and standard output.
 /// Partitions are sorted by name as text, so that 10 comes before 2.
 pub(crate) fn select(
     cluster: &Cluster,
@@ -174,7 +175,7 @@ pub(crate) fn select(
     Ok((skipped, out))
 }
 
-/// The leader's answer to a read_uncommitted ListOffsets.
+/// The leader's answer to a read_uncommitted ListOffsets; `Ok(None)` if the log has no offset for this time.
 pub(super) fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Result<Option<i64>, ErrorCode> {
     let registration = cluster.registration(id).ok_or(ErrorCode::UnknownTopicOrPartition)?;
     let leader = registration.leader.ok_or(ErrorCode::LeaderNotAvailable)?;

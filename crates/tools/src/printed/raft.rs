@@ -86,7 +86,8 @@ impl Replica {
     }
 }
 
-/// The tool waits for an election that is under way. The election is run on a copy, so the run does not move.
+/// Like `describe`, but it first waits for an election that is under way, as the tool does. The election is simulated
+/// on a copy of the world, so the user's run does not move.
 #[inline(never)]
 pub(super) fn describe_after_election(world: &World, report: Report) -> Printout {
     let (mut ahead, deadline) = (world.clone(), world.cluster.now + API_TIMEOUT);
@@ -108,8 +109,9 @@ pub(super) fn describe(cluster: &Cluster, report: Report) -> Text {
     }
 }
 
-/// Whether a forwarded request that only reads gets an answer. The tool's time-out is longer than an election. A
-/// controller need not be active to answer, so the former leader answers as long as the broker still forwards to it.
+/// Whether a request that only reads is answered when the broker `through` (by default, one that can forward) forwards
+/// it to the quorum. Three controllers may answer: the active one; the one that the broker still forwards to, since a
+/// read needs no leadership; and one that can be elected, since the tool's time-out is longer than an election.
 /// Source: QuorumController.ControllerReadEvent; observed on 4.3.1.
 #[inline(never)]
 pub(super) fn answers_reads(cluster: &Cluster, through: Option<i32>) -> bool {
@@ -157,7 +159,8 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
     })
 }
 
-/// The default controller counts as a quorum of one, elected at each start. It keeps no record of fetches.
+/// Describes a cluster whose single controller is modelled without Raft, as a quorum of one that is elected at each
+/// start. That controller keeps no record of fetches, so every running broker appears to have fetched just now.
 fn of_single_controller(cluster: &Cluster) -> Option<Description> {
     let node = NodeId::Controller(cluster.controllers().next()?);
     let high_watermark = cluster.metadata()?.end_offset;
@@ -278,7 +281,8 @@ fn failure(error: ErrorCode, text: &str, cause: &str) -> String {
     format!("{}: {text}\n{}{cause}\n", error.exception(), execution_failure(error, text))
 }
 
-/// Kafka's node ids are unique across brokers and controllers, while a story may have both b1 and c1.
+/// The id that tools print for a node. Kafka's ids are unique across brokers and controllers, while here broker b1 and
+/// controller c1 may both exist. In that case all controllers' ids are shifted.
 pub fn node_id(cluster: &Cluster, node: NodeId) -> i32 {
     let clashes = |id: ControllerId| {
         let broker = NodeId::Broker(BrokerId(id.0));

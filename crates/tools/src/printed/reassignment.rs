@@ -67,6 +67,7 @@ pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, a
     Some(format!("Error: {text}\norg.apache.kafka.tools.AdminCommandFailedException: {text}\n\n"))
 }
 
+/// A plan as JSON, in which `directory` gives each replica's entry of `log_dirs`.
 fn json_with<'a>(
     partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>,
     directory: impl Fn(BrokerId) -> &'static str,
@@ -158,7 +159,8 @@ pub fn status(cluster: &Cluster, plan: &Plan) -> String {
     out + "\n"
 }
 
-/// The tool does not know which brokers were sources, so it clears all live brokers and those of the plan.
+/// The brokers whose throttles the tool clears: all live ones and those of the plan, because it does not know which
+/// brokers the replicas were moved from.
 pub(super) fn brokers_to_clear(cluster: &Cluster, plan: &Plan) -> Vec<BrokerId> {
     let mut brokers = Set::from_iter(plan.iter().flat_map(|(_, target)| target).copied().map(BrokerId));
     let registered = cluster.metadata().into_iter().flat_map(|image| &image.brokers);

@@ -31,10 +31,11 @@ pub fn confirmation(rate: u64) -> String {
     format!("The inter-broker throttle limit was set to {rate} B/s\n")
 }
 
-/// The config changes of `--execute --throttle`, topics first. They cover the moves in progress as well as those of the plan.
+/// The config changes of `--execute --throttle`, topics first. They cover the moves in progress as well as the plan's.
 pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfigsRequest> {
     let targets = Map::from_iter(plan.iter().map(|(name, target)| (name, target)));
-    // For each topic, the `partition:broker` entries of the sources and of the destinations.
+    // For each topic, the `partition:broker` entries of the sources (the replicas that exist already) and of the
+    // destinations (the new ones). They become the two `REPLICA_LISTS`, in that order.
     let mut lists: Map<String, [Set<String>; 2]> = Map::new();
     let mut brokers = Set::new();
     for (name, partition) in metadata::partitions(cluster) {
@@ -71,7 +72,8 @@ pub fn clear_requests(cluster: &Cluster, plan: &Plan) -> Vec<AlterConfigsRequest
     throttled.map(|(resource, names)| request(resource, names, [None, None])).collect()
 }
 
-/// The Admin client sends the settings of a single broker to that broker, and times out if it is fenced (KAFKA-13392).
+/// Whether the request can be delivered. The Admin client sends the settings of a single broker to that broker, and
+/// times out if it is fenced (KAFKA-13392).
 pub fn is_reachable(cluster: &Cluster, request: &AlterConfigsRequest) -> bool {
     !matches!(request.resource, ConfigResource::Broker(id) if !is_alive(cluster, id))
 }
@@ -80,6 +82,7 @@ fn topic_resource(name: &str) -> ConfigResource {
     ConfigResource::Topic(name.into())
 }
 
+/// A request that gives each of two settings its value, or deletes it for `None`.
 fn request(resource: ConfigResource, names: [&str; 2], values: [Option<String>; 2]) -> AlterConfigsRequest {
     let configs = names.into_iter().zip(values).map(|(name, value)| (name.into(), value.map(Into::into)));
     AlterConfigsRequest { resource, configs: configs.collect() }

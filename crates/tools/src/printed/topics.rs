@@ -89,7 +89,7 @@ pub fn command(options: &DescribeOptions) -> String {
     command
 }
 
-/// The metadata of the broker `from`, if it is up. Without `from`, the controller's metadata.
+/// The metadata of the broker `from`, if it is up. Without `from`, the controller's, if it or any broker is up.
 fn image(cluster: &Cluster, from: Option<i32>) -> Option<&MetadataImage> {
     let broker = |id: NodeId| match cluster.node(id) {
         Some(Node::Broker(broker)) => Some(&*broker.metadata.image),
@@ -185,7 +185,7 @@ fn replication_factor(partition: &PartitionRegistration) -> usize {
     partition.replicas.len() - partition.adding_replicas.len()
 }
 
-/// A broker reports no leader if it believes the leader is fenced.
+/// The leader as a Metadata response gives it: none if `image` has the leader as fenced.
 /// Source: KRaftMetadataCache.getAliveEndpoint.
 pub(crate) fn leader(image: &MetadataImage, partition: &PartitionRegistration) -> Option<BrokerId> {
     let alive = |id: &BrokerId| image.brokers.get(id).is_some_and(|registered| !registered.fenced);
@@ -244,6 +244,7 @@ pub(crate) fn ids(brokers: &[BrokerId]) -> String {
     ids.join(",")
 }
 
+/// A topic's id as Kafka would print it, made up from hashes of the model's number for the topic.
 pub(crate) fn uuid(id: TopicId) -> String {
     let bits = (u128::from(Digest::of(&("topic", id))) << 64) | u128::from(Digest::of(&("id", id)));
     // Kafka's ids never begin with a dash, so a leading one is replaced.
@@ -256,6 +257,7 @@ pub fn uuid_text(bits: u128) -> String {
     const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let letter = |n: u32| {
         // Each letter has 6 bits. The last has the remaining 2, followed by zeros.
+        // The first letter takes the top 6 of the 128 bits, hence the shift by 122.
         let group = if n == 21 { (bits << 4) & 0x3f } else { bits >> (122 - 6 * n) };
         LETTERS[(group & 0x3f) as usize] as char
     };

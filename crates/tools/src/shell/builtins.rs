@@ -1,4 +1,4 @@
-//! The few shell commands that Kafka's tools are usually combined with. Each refuses the flags it does not have.
+//! The few shell commands that Kafka's tools are usually combined with.
 
 use super::expand::{check_size, unescape};
 use super::filters;
@@ -32,6 +32,7 @@ pub static BUILTINS: [(&str, Builtin); 19] = [
     ("vim", edit),
     ("nano", edit),
     ("ls", |_, context| Ok(join_lines(&Vec::from_iter(context.files.keys().map(String::as_str))))),
+    // The console has no folders, so `cd` does nothing.
     ("cd", |_, _| Ok(String::new())),
 ];
 
@@ -42,18 +43,20 @@ pub fn find(name: &str) -> Option<Builtin> {
 fn echo(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
     let flags = args.first().and_then(|first| first.strip_prefix('-'));
     let flags = flags.filter(|flags| flags.chars().all(|flag| flag == 'e' || flag == 'n')).unwrap_or_default();
-    let text = args[usize::from(!flags.is_empty())..].join(" ");
+    let first_word = if flags.is_empty() { 0 } else { 1 };
+    let text = args[first_word..].join(" ");
     let text = if flags.contains('e') { unescape(&text, "") } else { text };
     Ok(if flags.contains('n') { text } else { text + "\n" })
 }
 
-/// The format is repeated until the values are used up.
+/// Prints the format, again and again until the values are used up. A format that takes no value is printed once.
 fn printf(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
     let mut values = args.iter();
     let (format, mut text) = (unescape(values.next().map_or("", String::as_str), ""), String::new());
     loop {
         let (unused_before, mut chars) = (values.len(), format.chars());
         while let Some(c) = chars.next() {
+            // `None` for an ordinary character; for `%`, the character after it, if there is one.
             match (c == '%').then(|| chars.next()) {
                 None | Some(Some('%')) => text.push(c),
                 Some(Some('s' | 'd')) => text += values.next().map_or("", String::as_str),

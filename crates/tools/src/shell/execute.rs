@@ -1,4 +1,5 @@
-//! Runs one parsed command line: variables, pipes and redirections, and the choice between a tool, a builtin and a story line.
+//! Runs one parsed command line: variables, pipes and redirections, and the choice between one of Kafka's tools, a
+//! builtin and a story line (a command of the scenario language, such as `crash b1`).
 
 use super::builtins::{self, sleep_duration};
 use super::expand::{self, Variables, check_size};
@@ -13,6 +14,7 @@ use crate::options::help_row;
 use crate::properties::is_listed;
 use crate::text::{base_name, is_name_char, is_word_char, nearest, quoted, split_while};
 
+/// The limit on scripts within scripts, as with `bash -c` or `<(…)`.
 const MAX_NESTING: usize = 8;
 /// The limit on the number of files, and on the number of variables.
 const MAX_NAMES: usize = 1_000;
@@ -43,6 +45,7 @@ pub struct Environment {
     pub is_piped: bool,
     /// No other command of the line comes after it.
     pub is_last: bool,
+    /// How many scripts it is nested in.
     pub nesting: usize,
 }
 
@@ -54,12 +57,13 @@ pub struct Execution<'a> {
     pub jobs: Vec<(Job, Sink)>,
     /// A file that a command wants opened in the editor.
     pub draft: Option<Draft>,
-    /// The line's last command, if it is left for the caller to run.
+    /// The line's last command, if that is `sleep` or a story line that acts. It may take long, so the caller runs it.
     pub deferred: Option<Deferred>,
 }
 
 impl Execution<'_> {
-    /// Runs commands in order, as their connectors (`|`, `&&`, `||`, `;`) say. The status is that of the last command that ran.
+    /// Runs commands in order, as their connectors (`|`, `&&`, `||`, `;`) say.
+    /// The status is that of the last command that ran.
     pub fn run(&mut self, commands: &[SimpleCommand<'_>], outer: &Environment) -> Output {
         let (mut output, mut pipe, mut is_skipped, mut size) = (Output::default(), String::new(), false, 0);
         for (index, command) in commands.iter().enumerate() {
@@ -93,7 +97,8 @@ impl Execution<'_> {
             size += printed.chunks.iter().map(|chunk| chunk.text.len()).sum::<usize>();
             output.status = printed.status;
             let routed = route(printed, &sinks, self.files, &mut pipe, &mut output);
-            // Allow eight times the usual size, because the same text may pass through several pipes.
+            // `size` adds up the output of all commands. It may reach eight times the usual limit, because the same
+            // text may pass through several pipes.
             if let Err(failure) = routed.and(check_size(size / 8)) {
                 output.end(Err(failure));
                 break;
@@ -139,7 +144,8 @@ impl Execution<'_> {
         Ok(())
     }
 
-    /// Sets leading `NAME=value` variables, expands the other words, strips wrappers such as `docker exec`, and runs the rest.
+    /// Sets leading `NAME=value` variables, expands the other words, strips wrappers such as `docker exec`, and runs
+    /// what is left.
     fn run_command(&mut self, written: &[&str], environment: Environment, output: &mut Output) -> Outcome {
         let mut written = written.strip_prefix(&["export"]).unwrap_or(written);
         while let Some((name, value)) = written.first().and_then(|word| assignment(word)) {
@@ -229,7 +235,7 @@ impl Execution<'_> {
         outcome
     }
 
-    /// `help`, a story line, or a mistake. Returns the output.
+    /// Runs what is neither a builtin nor a tool: `help` or a story line. Refuses anything else. Returns the output.
     fn run_other(&mut self, program: &str, name: &str, args: &[String], is_last: bool) -> Outcome<String> {
         if name == "help" {
             let tools = String::from_iter(TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)));
@@ -301,7 +307,7 @@ fn append(files: &mut Files, path: &str, text: &str) -> Outcome {
     Ok(())
 }
 
-/// `NAME=value`
+/// The name and the value, if the word has the form `NAME=value`.
 fn assignment(word: &str) -> Option<(&str, &str)> {
     let (name, rest) = split_while(word, is_word_char);
     rest.strip_prefix('=').filter(|_| name.starts_with(|c: char| !c.is_ascii_digit())).map(|value| (name, value))
@@ -311,6 +317,7 @@ fn assignment(word: &str) -> Option<(&str, &str)> {
 /// can read `acks = 1` as it does in a file.
 fn story_word(arg: &str) -> String {
     let (key, rest) = split_while(arg, is_name_char);
+    // From here on `key` includes its `=`, and is empty unless the argument has the form `key=value`.
     let (key, value) = arg.split_at(if !key.is_empty() && rest.starts_with('=') { key.len() + 1 } else { 0 });
     let is_bare = value.starts_with('=') && value[1..].chars().all(is_name_char);
     if is_bare { arg.into() } else { key.to_string() + &quoted(value) }

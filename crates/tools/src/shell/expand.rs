@@ -53,7 +53,7 @@ pub fn check_size(bytes: usize) -> Outcome {
     if bytes > MAX_BYTES { Err(Failure::too_large("bytes", MAX_BYTES)) } else { Ok(()) }
 }
 
-/// Such as `.\bin\windows\kafka-topics.bat`, whose backslashes are no escapes.
+/// Whether the word is a path such as `.\bin\windows\kafka-topics.bat`, in which backslashes do not escape.
 fn is_windows_path(word: &str) -> bool {
     let Some((start, path)) = word.split_once('\\') else { return false };
     start.chars().all(|c| is_name_char(c) || c == ':' || c == '%')
@@ -66,6 +66,7 @@ fn after_long_dash(word: &str) -> Option<&str> {
     Some(rest.strip_prefix('-').unwrap_or(rest)).filter(|name| name.starts_with(|c: char| c.is_ascii_lowercase()))
 }
 
+/// The text between the quotes. `$'…'` has escapes, double quotes have variables, and single quotes have neither.
 fn unquote(quoted: &str, variables: &Variables) -> Outcome<String> {
     let mut chars = quoted.strip_prefix('$').unwrap_or(quoted).chars();
     let opening = chars.next();
@@ -92,6 +93,7 @@ pub fn unescape(text: &str, literal: &str) -> String {
 }
 
 /// Replaces variables by their values, and drops a backslash before one of the `escapable` characters.
+/// An escaped line feed is dropped with its backslash.
 pub fn substitute(text: &str, variables: &Variables, escapable: &str) -> Outcome<String> {
     let (mut result, mut chars) = (String::new(), text.chars());
     loop {
@@ -111,8 +113,8 @@ pub fn substitute(text: &str, variables: &Variables, escapable: &str) -> Outcome
     }
 }
 
-/// The value of `$NAME`, `${NAME}` or `${NAME:-default}` at the start of a text, and the text after it. A variable that is
-/// not set stays as written, so that `--bootstrap-server $BROKERS` keeps its argument.
+/// The value of `$NAME`, `${NAME}` or `${NAME:-default}` at the start of a text, and the text after it. A variable with
+/// no value gives `None` and so stays as written, which lets `--bootstrap-server $BROKERS` keep its argument.
 fn variable<'a: 'b, 'b>(text: &'a str, variables: &'b Variables) -> Option<(&'b str, &'a str)> {
     let value = |name: &str| variables.get(name).map(String::as_str);
     let Some(braced) = text.strip_prefix("${") else {

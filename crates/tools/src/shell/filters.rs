@@ -22,12 +22,14 @@ pub struct Arguments<'a> {
 }
 
 impl<'a> Arguments<'a> {
-    /// `switches` and `with_value` are the letters that the command has.
+    /// `switches` are the letters of the flags without a value, and `with_value` those of the others. Any other letter
+    /// fails with `usage`.
     pub fn parse(args: &'a [String], switches: &str, with_value: &str, usage: &str) -> Outcome<Self> {
         let mut parsed = Arguments { flags: Vec::new(), operands: Vec::new() };
         let mut rest = args.iter().map(String::as_str);
         while let Some(arg) = rest.next() {
             let mut letters = match arg.strip_prefix('-') {
+                // `--` ends the flags.
                 Some("-") => break,
                 Some(letters) if !letters.is_empty() => letters.chars(),
                 _ => {
@@ -111,6 +113,7 @@ pub fn grep(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "nru", "", "sort [-nru] [FILE]")?;
     let text = input(&args.operands, context)?;
+    // Each line with its number, which is the first sort key. Without `-n` all numbers are 0.
     let mut keyed = Vec::from_iter(
         lines(&text).into_iter().map(|line| (if args.has('n') { leading_number(line) } else { 0 }, line)),
     );
@@ -144,13 +147,16 @@ pub fn uniq(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     Ok(output)
 }
 
+/// The limit on the items in the list of `cut -f` or `cut -c`.
+const MAX_CUT_RANGES: usize = 100;
+
 pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     const USAGE: &str = "cut [-s] [-d CHARACTER] -f LIST [FILE], or cut -c LIST [FILE]";
     let args = Arguments::parse(args, "s", "cdf", USAGE)?;
     let delimiter = args.value('d').unwrap_or("\t");
     let list = args.value('f').xor(args.value('c')).filter(|_| delimiter.chars().count() == 1);
     let ranges = list.and_then(|list| list.split(',').map(parse_range).collect::<Option<Vec<_>>>());
-    let ranges = ranges.filter(|ranges| ranges.len() <= 100).ok_or_else(|| Failure::usage(USAGE))?;
+    let ranges = ranges.filter(|ranges| ranges.len() <= MAX_CUT_RANGES).ok_or_else(|| Failure::usage(USAGE))?;
     let (text, mut output) = (input(&args.operands, context)?, String::new());
     for line in lines(&text) {
         let (mut parts, separator) = match args.has('f') {
@@ -196,7 +202,7 @@ pub fn tail(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     Ok(text.split_inclusive('\n').skip(skipped).collect())
 }
 
-/// The number of `-n 3` or `-3`, whether it has a plus sign, and the input.
+/// For head and tail: the count in `-n 3` or `-3` (10 by default), whether it is written as in `-n +3`, and the input.
 fn counted_input(args: &[String], usage: &str, context: &mut Context<'_>) -> Outcome<(usize, bool, String)> {
     let short = args.first().and_then(|first| first.strip_prefix('-')).filter(|count| is_digits(count));
     let args = Arguments::parse(&args[usize::from(short.is_some())..], "", "n", usage)?;

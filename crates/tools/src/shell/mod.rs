@@ -2,6 +2,8 @@
 //!
 //! The caller keeps the transcript and the history. It hands over what was typed or pasted, and gets back what to append.
 //! A *job* is a console producer or consumer that keeps running. The *host* is the simulated run that commands work on.
+//! Its *position* is the number of steps so far, which the user can move back. An *entry* is one item of the
+//! transcript: a command with its output.
 
 pub(crate) mod builtins;
 mod execute;
@@ -39,6 +41,7 @@ pub struct Shell {
 struct RunningJob {
     id: u32,
     job: Job,
+    /// The id of the entry that started it.
     entry: u32,
     command: String,
     /// Before this action, and in runs without it, the job does not exist.
@@ -53,6 +56,7 @@ pub struct Reply {
     pub editor: Option<Editor>,
     /// The caller does this next, for the last entry, and then passes `rest` to `resume`.
     pub deferred: Option<Deferred>,
+    /// The lines of the paste that have not run yet.
     pub rest: String,
 }
 
@@ -92,6 +96,7 @@ pub struct Editor {
 /// The last command of a line, if it may let much model time pass. The shell does not run it; the page does, in slices.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Deferred {
+    /// A command of the scenario language, such as `run 10s`.
     Line(String),
     /// In µs.
     Sleep(u64),
@@ -193,8 +198,8 @@ impl Shell {
         matches!(&self.jobs[job].job, Job::Consumer(consumer) if consumer.is_done(host))
     }
 
-    /// Runs lines until the text ends or one is deferred. Before each command but the first, brokers get time to learn of the
-    /// last change; with `waits_first`, before the first too.
+    /// Runs lines until the text ends or one is deferred. Before each command but the first, brokers get time to learn
+    /// of the last change; with `waits_first`, before the first too.
     fn run_paste(&mut self, host: &mut dyn ConsoleHost, text: &str, mut waits_first: bool, reply: &mut Reply) {
         let (has_prompts, mut rest) = (paste::after_prompt(text).is_some(), text);
         while !rest.is_empty() && reply.deferred.is_none() {
@@ -204,7 +209,8 @@ impl Shell {
                 rest = line.split_once('\n').map_or("", |(_, rest)| rest);
             } else {
                 // Ignore a failure to wait: at the limit of a run no time passes, but commands that only read still work.
-                let _ = std::mem::replace(&mut waits_first, true).then(|| wait_for_last_change(host));
+                let waits = std::mem::replace(&mut waits_first, true);
+                let _ = waits.then(|| wait_for_last_change(host));
                 rest = self.run_line(host, line, reply);
             }
             if has_prompts || self.foreground(host).is_some() {
@@ -214,8 +220,8 @@ impl Shell {
         reply.rest = rest.into();
     }
 
-    /// Up to the next command, the lines of a paste are a producer's input, or output that was copied along. Returns the text
-    /// after them.
+    /// Takes the lines of a paste up to the next command, and returns the text after them. If a producer is running,
+    /// they are its input, and it is stopped if more text follows. Otherwise they are copied output, and are skipped.
     fn take_lines_between_commands<'a>(
         &mut self,
         host: &mut dyn ConsoleHost,
@@ -261,6 +267,7 @@ impl Shell {
                 let Execution { jobs, draft, deferred, .. } = execution;
                 let action = host.last_action().filter(|action| Some(action) != before.as_ref());
                 (entry.action, entry.has_job) = (action.as_ref().map(|action| action.position), !jobs.is_empty());
+                // Every job of this line counts as started by the line's last action.
                 for ((job, stderr), start) in jobs.into_iter().zip(action.iter().cycle().cloned()) {
                     self.last_id += 1;
                     self.jobs.push(RunningJob {
@@ -301,7 +308,7 @@ impl Shell {
         }
     }
 
-    /// Returns whether the producer is still running: a malformed line ends it.
+    /// Gives lines to the producer at index `job` of `jobs`. Returns whether it still runs: a malformed line ends it.
     fn send_input(&mut self, host: &mut dyn ConsoleHost, job: usize, input: &[&str], reply: &mut Reply) -> bool {
         let entry = self.call_job(host, job, EntryKind::Input, &|job, context| {
             context.output.push(Stream::Input, &String::from_iter(input.iter().map(|line| format!(">{line}\n"))));

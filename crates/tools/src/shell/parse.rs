@@ -8,6 +8,7 @@ use crate::failure::{Failure, Outcome};
 use crate::properties::is_listed;
 use crate::text::{is_digits, is_name_char, is_word_char, split_while};
 
+// In both lists the first match wins, so an operator stands before those that are a prefix of it.
 const REDIRECTIONS: [&str; 13] = ["<<<", "<<-", "<<", "<", "2>&1", "1>>", "2>>", "&>>", "1>", "2>", "&>", ">>", ">"];
 const CONNECTORS: [&str; 5] = ["&&", "||", "|", ";", "&"];
 
@@ -26,7 +27,7 @@ pub struct SimpleCommand<'a> {
 #[derive(Debug)]
 pub struct Line<'a> {
     pub commands: Vec<SimpleCommand<'a>>,
-    /// Where its last word ends.
+    /// The byte offset in the parsed text at which its last word ends.
     pub end_of_words: usize,
     /// The text after this line and its here-documents.
     pub rest: &'a str,
@@ -80,6 +81,7 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
     let dangling_connector =
         (command.words.is_empty() && needs_command(command.connector)).then_some(command.connector);
     commands.push(command);
+    // The beginning of whatever stopped the loop before the end of the line, for the error message.
     let unread = String::from_iter(rest.chars().take_while(|c| *c != '\n').take(40));
     if unread.starts_with(['\'', '"']) {
         return Ok(Parsed::Incomplete(format!("A quote is not closed: {unread}")));
@@ -148,9 +150,8 @@ fn skip_blank(text: &str) -> Option<&str> {
     skip_continuation(text).or(text.strip_prefix(">&2")).or(text.strip_prefix("1>&2"))
 }
 
-/// A line continuation in sh, cmd or PowerShell. Pasting can lose the line break or the mark before it
-/// (backslash, caret or backtick), so a lone mark or line
-/// break also counts if a flag follows.
+/// A line continuation in sh, cmd or PowerShell: a mark (backslash, caret or backtick) and a line break. Pasting can
+/// lose one of the two, so a lone backslash or a lone line break also counts if a flag follows.
 fn skip_continuation(text: &str) -> Option<&str> {
     let after_mark = text.strip_prefix(['\\', '^', '`', '\n'])?;
     let rest = after_mark.trim_start_matches([' ', '\t']);
@@ -178,7 +179,8 @@ fn skip_word(text: &str) -> Option<&str> {
     (rest.len() < text.len()).then_some(rest)
 }
 
-/// A story's connection such as `b2>b1:fetch` is a word, and not a redirection.
+/// A network connection as Highwater's own commands name it, such as `b2>b1:fetch`. It is a word and not a redirection
+/// if one end is a broker (`b2`) or a controller (`c1`).
 fn skip_connection(text: &str) -> Option<&str> {
     let (from, rest) = split_while(text, |c| is_word_char(c) || c == '-');
     let (to, rest) = split_while(rest.strip_prefix('>')?, |c| is_word_char(c) || c == '-' || c == ':');

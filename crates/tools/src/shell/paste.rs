@@ -17,7 +17,7 @@ static PROMPT: LazyLock<Pattern> = LazyLock::new(|| {
 /// Programs that run another command somewhere else or in another way.
 const WRAPPERS: &str = "docker docker-compose podman nerdctl kubectl k oc sudo ssh env time watch winpty exec sh bash";
 
-/// The text after a prompt in its first line.
+/// The text after the prompt that it begins with; `None` if it has none.
 pub fn after_prompt(text: &str) -> Option<&str> {
     let line = text.split('\n').next().unwrap_or_default();
     PROMPT.prefix(line, &mut Fuel(100_000)).ok()?.map(|length| &text[length..])
@@ -27,7 +27,7 @@ pub fn strip_prompt(text: &str) -> &str {
     after_prompt(text).unwrap_or(text)
 }
 
-/// Whether a line begins with a word such as `bin/kafka-topics.sh`; returns the rest of it.
+/// The rest of the line, if its first word contains `kafka-`, as `bin/kafka-topics.sh` does.
 pub fn after_kafka_word(line: &str) -> Option<&str> {
     let (word, rest) = split_while(line, |c| !c.is_whitespace());
     word.contains("kafka-").then_some(rest)
@@ -73,6 +73,7 @@ pub fn unwrap(words: &[String]) -> Unwrapped<'_> {
     }
     // The words after `--`, or else after the wrapper's name.
     let inner = &words[words.iter().position(|word| word == "--").unwrap_or(0) + 1..];
+    // Whether the word at `index` comes right after one of these blank-separated flags.
     let follows = |index: usize, flags: &str| index > 0 && is_listed(flags, &inner[index - 1]);
     let has_blank = |index: usize| inner[index].contains(char::is_whitespace);
     if let Some(script) = (0..inner.len()).find(|index| follows(*index, "-c -lc") && has_blank(*index)) {
@@ -84,6 +85,7 @@ pub fn unwrap(words: &[String]) -> Unwrapped<'_> {
             && is_kafka_program(&program_name(&inner[*index]))
             && !follows(*index, "--topic --bootstrap-server --entity-name --group")
     });
+    // Failing that, one word may hold a whole command, as in `ssh host "kafka-topics --list"`.
     let calls_tool = |word: &&String| word.split_once("kafka-").is_some_and(|(_, rest)| rest.contains(" -"));
     match (tool, inner.iter().find(calls_tool)) {
         (Some(tool), _) => Unwrapped::Words(&inner[tool..]),

@@ -1,4 +1,5 @@
-//! Bandwidth, disk space and backlogs on the board. Amounts are in bytes, and rates in bytes per second.
+//! Bandwidth, disk space and backlogs on the board, the snapshot of the cluster that the page draws.
+//! Amounts are in bytes, rates in bytes per second, and times in µs since the story's `begin`.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! Consumer groups on the board.
+//! Consumer groups on the board, the snapshot of the cluster that the page draws.
 
 use serde::Serialize;
 

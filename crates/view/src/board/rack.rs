@@ -1,4 +1,7 @@
-//! Racks and network splits on the board.
+//! Racks and network splits on the board, the snapshot of the cluster that the page draws.
+//!
+//! A story line is a command of the scenario language, and an act is what it does to the cluster. A `RackControl`
+//! offers one act to the user, with the line that performs it.
 
 use serde::Serialize;
 

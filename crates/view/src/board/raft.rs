@@ -1,4 +1,4 @@
-//! The controller quorum on the board.
+//! The controller quorum on the board, the snapshot of the cluster that the page draws.
 
 use serde::Serialize;
 

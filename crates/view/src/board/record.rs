@@ -1,4 +1,7 @@
-//! The outcome of records, as the stage shows it at producers, consumers and logs.
+//! The outcome of records, as the stage (the page's picture of the cluster) shows it at producers, consumers and logs.
+//!
+//! A record's `name` is its key, or else a letter. A position is a number of simulation steps, and an act is something
+//! done to the cluster, such as a `produce` command.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! Transactions on the board.
+//! Transactions on the board, the snapshot of the cluster that the page draws.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! Adds rates, disk space, recovery and backlogs to a board. A cluster that has none of these gets no new field.
+//! Adds rates, disk space, recovery and backlogs to a board, the snapshot of the cluster that the page draws.
 
 use replication::base::id::{BrokerId, NodeId};
 use simulation::bandwidth::{Resource, TransferKind, TransferStatus};
@@ -14,6 +14,8 @@ use crate::time::Clock;
 /// How many of a producer's newest batches are searched for an acknowledged one.
 const SEARCHED_BATCHES: usize = 256;
 
+/// Fills in those optional fields that apply to this cluster, and how each broker that is down has ended. Followers get
+/// a backlog only with a `forecast`, which is a trial run ahead that measures how fast they copy.
 #[inline(never)]
 pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast>, clock: Clock) {
     let cluster = &world.cluster;
@@ -54,7 +56,7 @@ pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast
     }
 }
 
-/// The µs from `send()` to acknowledgement of the producer's newest acknowledged record.
+/// The µs from `send()` to acknowledgement of the producer's newest record that was acknowledged after `clock.begin`.
 fn latest_latency(world: &World, producer: &str, clock: Clock) -> Option<i64> {
     let sender = world.truth.senders.get(&world.cluster.client_named(producer)?)?;
     let count = sender.batches.len();

@@ -1,4 +1,5 @@
-//! Removes closed clients from the board. A client that crashed stays, so that the user can start it again.
+//! Removes closed clients from the board, the snapshot of the cluster that the page draws. A client that crashed stays,
+//! so that the user can start it again.
 
 use simulation::act::{Act, Operation};
 use simulation::history::History;
@@ -7,7 +8,7 @@ use crate::board::{Board, ProcessState};
 use crate::name;
 
 /// Removes the clients that are down, unless their last end was a crash. The cluster does not remember how a process
-/// ended, so this looks at the acts up to the board's position.
+/// ended, so this looks at the acts (what was done to the cluster) before the board's position.
 pub fn remove_closed_clients(board: &mut Board, history: &History) {
     let was_closed = |node: &str, state| {
         let acts = history.choices().iter().rev().filter(|(at, _)| **at < board.position);

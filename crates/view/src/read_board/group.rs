@@ -1,4 +1,4 @@
-//! Builds the board's consumer groups from their coordinators and members.
+//! Builds the consumer groups of the board (the snapshot that the page draws) from their coordinators and members.
 
 use replication::base::id::{ClientId, NodeId};
 use replication::base::set::Set;
@@ -12,7 +12,7 @@ use simulation::group::GroupSummary;
 use crate::board::{Board, GroupOffsetView, GroupView, MemberView};
 use crate::name;
 
-/// Adds the groups, and shows each group's committed offsets as the saved offsets of its members.
+/// Adds the groups, and sets the `saved` offsets of each member to its group's committed offsets.
 #[inline(never)]
 pub(super) fn add_groups(cluster: &Cluster, board: &mut Board) {
     let groups: Vec<_> = cluster.groups().iter().map(|summary| group(cluster, summary)).collect();
@@ -22,7 +22,7 @@ pub(super) fn add_groups(cluster: &Cluster, board: &mut Board) {
             continue;
         };
         for read in &mut consumer.partitions {
-            read.saved = group.offsets.iter().find(|of| of.partition == read.partition).and_then(|of| of.saved);
+            read.saved = group.offsets.iter().find(|row| row.partition == read.partition).and_then(|row| row.saved);
         }
     }
     board.groups = (!groups.is_empty()).then_some(groups);
@@ -52,7 +52,7 @@ fn group(cluster: &Cluster, summary: &GroupSummary) -> GroupView {
         coordinator: summary.coordinator.map(|broker| broker.0),
         loading: summary.loading,
         members: summary.consumers.iter().map(|client| member(cluster, summary, *client)).collect(),
-        lag: offsets.iter().filter_map(|of| of.lag).reduce(i64::saturating_add),
+        lag: offsets.iter().filter_map(|row| row.lag).reduce(i64::saturating_add),
         offsets,
     }
 }

@@ -1,4 +1,7 @@
-//! Adds racks and network splits to a board.
+//! Adds racks and network splits to a board, the snapshot of the cluster that the page draws.
+//!
+//! A rack's *controls* are the commands that the user can run on it. A *cut* link delivers nothing until it is
+//! *healed*, and a rack is *isolated* if all links between its brokers and the other brokers are cut.
 
 use scenario::language::command::Command;
 use scenario::language::token::in_quotes;
@@ -24,7 +27,8 @@ pub fn add_racks(board: &mut Board) {
     board.racks = (!racks.is_empty()).then_some(racks);
 }
 
-/// Whether a connection of the rack is cut. Cuts that belong to the isolation of another rack are healed there.
+/// Whether the rack is isolated, or has a cut link that does not lead to an isolated rack. Such a link does not count,
+/// because the isolated rack offers to heal it.
 fn has_own_cut(board: &Board, rack: &RackView, racks: &[RackView]) -> bool {
     let contains = |rack: &RackView, node: &String| {
         board.brokers.iter().any(|broker| broker.node == *node && rack.brokers.contains(&broker.id))

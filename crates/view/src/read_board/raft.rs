@@ -1,4 +1,4 @@
-//! Builds the board's controller quorum from its members' processes and disks.
+//! Builds the controller quorum of the board (the snapshot that the page draws) from its members' processes and disks.
 
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicId};
 use replication::base::raft::majority;
@@ -11,7 +11,7 @@ use simulation::raft::Quorum;
 use crate::board::{MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView};
 use crate::name;
 
-/// The stage has room for this many batches per controller.
+/// The page's picture has room for this many batches per controller.
 const NEWEST_BATCHES: usize = 6;
 
 #[inline(never)]
@@ -26,14 +26,16 @@ pub(super) fn quorum(cluster: &Cluster, quorum: &Quorum) -> QuorumView {
     }
 }
 
+/// One controller. `committed` is the log that the quorum has committed, with which the controller's is compared.
 fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<QuorumMemberView> {
     let node = NodeId::Controller(id);
     let node_name = |id| name::node(cluster, NodeId::Controller(id));
+    // `client` is its Raft client, which exists only while its process is up.
     let (disk, client) = (cluster.raft_disk(node)?, cluster.raft(node));
     let role = client.map(|client| &client.role);
     let high_watermark = client.map(|client| client.high_watermark).filter(|known| *known > 0);
     let common_end_offset = disk.log.common_end(committed);
-    // Idle batches hold only NoOp records, and are not shown.
+    // Idle batches hold only NoOp records, and are not shown. From `idle_from` on, the log has no others.
     let up_to_idle = disk.log.batches_from(0).take_while(|batch| batch.base_offset < disk.log.idle_from);
     let changes: Vec<_> = up_to_idle.filter(|batch| !batch.is_idle()).collect();
     let batches = changes.iter().zip(0..).skip(changes.len().saturating_sub(NEWEST_BATCHES)).map(|(batch, index)| {
@@ -69,7 +71,7 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
 }
 
 /// The change that describes a batch best. A batch holds a cause and its effects, such as a fencing and the resulting
-/// elections; the cause is chosen.
+/// elections; the cause is chosen. A batch for which `change` finds nothing counts as `Config`.
 fn main_change(cluster: &Cluster, batch: &RaftBatch) -> (MetadataChange, String) {
     let changes = batch.records.iter().filter_map(|record| change(cluster, record));
     // `MetadataChange` declares causes before their effects.

@@ -1,4 +1,4 @@
-//! Builds the board's transactions from producers, coordinators and logs.
+//! Builds the transactions of the board (the snapshot that the page draws) from producers, coordinators and logs.
 
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::txn::TxnState;
@@ -34,7 +34,7 @@ pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> Tran
 pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<HolderView> {
     let holder = txn::holder(cluster, broker, partition)?;
     // Finds the producer by its transactional id, because offsets that were committed in a transaction record no
-    // client. A story that sends raw requests has no such producer, and writes the markers itself.
+    // client. A scenario that sends hand-made requests has no such producer, and writes the markers itself.
     let has_holders_transactional_id = |client: &ClientId| {
         holder.transactional_id.as_deref().is_some_and(|id| txn::transactional_id(cluster, *client) == Some(id))
     };
@@ -47,6 +47,7 @@ pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartit
     Some(HolderView {
         producer_id: holder.producer_id,
         node: producer.map(|client| name::node(cluster, NodeId::Client(client))),
+        // Where the scenario writes the markers, no coordinator is expected to, so nothing counts as hanging.
         hanging: holder.hold == Hold::Hanging && cluster.uses_transactions(),
     })
 }

@@ -1,4 +1,5 @@
-//! The fields of FindCoordinator, and of the messages to and from a group coordinator.
+//! Lists the fields of FindCoordinator, and of the messages to and from a group coordinator, under Kafka's names.
+//! Each method appends fields to the list that the page shows for one message.
 
 use replication::base::coordinator::CoordinatorType;
 use replication::base::group::{Assignment, CommittedOffset};

@@ -1,4 +1,4 @@
-//! Which heartbeats of a group's members are routine.
+//! Which heartbeats of a group's members are routine ("idle"), so that the page may hide them.
 
 use replication::message::{Body, Envelope, Request, Response};
 use replication::node::Node;

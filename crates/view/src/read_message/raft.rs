@@ -6,8 +6,8 @@ use simulation::cluster::Cluster;
 
 use super::Fields;
 
-/// A fetch is routine unless it confirms a change that is not committed yet. A response is routine unless it carries a
-/// change or truncates the log.
+/// Whether a Raft fetch or its response is routine, so that the page may hide it. A fetch is unless it confirms a
+/// change that is not committed yet. A response is unless it carries a change or truncates the log.
 #[inline(never)]
 pub(super) fn is_idle_fetch(cluster: &Cluster, envelope: &Envelope) -> bool {
     match &envelope.body {

@@ -1,4 +1,5 @@
-//! The fields of the messages to and from a transaction coordinator.
+//! Lists the fields of the messages to and from a transaction coordinator, under Kafka's names.
+//! Each method appends fields to the list that the page shows for one message. As in the protocol, -1 means none.
 
 use replication::base::id::ProducerIdAndEpoch;
 use replication::log::record_batch::TransactionResult;

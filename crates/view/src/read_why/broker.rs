@@ -1,4 +1,6 @@
 //! Explains why a broker is or is not fenced, and why its metadata is or is not behind.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::time::SimTime;
@@ -51,7 +53,8 @@ impl WhyContext<'_> {
         chain
     }
 
-    /// Whether the registered incarnation has sent a heartbeat.
+    /// Whether the controller has had a heartbeat from the registered incarnation. Until then its metadata offset is
+    /// negative.
     fn was_heard(self, id: BrokerId) -> bool {
         let state = self.controller().and_then(|(controller, _)| controller.heartbeat_state(id));
         state.is_some_and(|state| state.metadata_offset >= 0)
@@ -73,7 +76,7 @@ impl WhyContext<'_> {
         let mut chain = Chain::new();
         let is_registered_by_previous_process = broker.lifecycle.broker_epoch != Some(registration.broker_epoch);
         if is_registered_by_previous_process {
-            // The registration belongs to the broker's previous process.
+            // The new process cannot register until the old one's session has expired.
             if let Some(ends) = self.session_expiry_time(id).filter(|ends| *ends >= self.now()) {
                 let ends_in = self.time_until(ends);
                 chain.push(Because::OldSession { broker: id.0, ends_in }.into());

@@ -1,4 +1,6 @@
-//! Explains slow copying by its bottleneck, a reassignment that has not finished, a full disk, log recovery and retention.
+//! Explains the bottleneck of slow copying, an unfinished reassignment, a full disk, log recovery and retention.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::why::DeletionCause;
@@ -28,7 +30,7 @@ fn fact(fact: CapacityFact) -> Chain {
 }
 
 /// The last time that `retention.bytes` or `retention.ms` deleted segments of a partition. Followers also delete
-/// segments when they learn their leader's log start offset, which is skipped.
+/// segments when they learn their leader's log start offset; those deletions do not count.
 #[inline(never)]
 pub(super) fn last_deletion(history: &mut History, id: TopicPartition) -> Option<CapacityFact> {
     let moments = history.track().moments_up_to(history.position()).rev();
@@ -72,6 +74,7 @@ impl WhyContext<'_> {
         if starts_with_backlog { fetching } else { [backlog, fetching].concat() }
     }
 
+    /// The fact of a follower's backlog, and its bottleneck if it has one. `None` if the follower is not behind.
     fn backlog_fact(
         self,
         id: TopicPartition,
@@ -177,7 +180,8 @@ impl WhyContext<'_> {
         fact(CapacityFact::Saturated { resource: limit, others: others.map(user).collect() })
     }
 
-    /// Counts the other followers whose traffic uses up a quota. Source: ReplicationQuotaManager; KIP-73.
+    /// The fact that a throttle is the limit, with the number of replicas besides `own` that use up its quota.
+    /// Source: ReplicationQuotaManager; KIP-73.
     fn throttle(self, throttle: Bottleneck, own: Option<(BrokerId, TopicPartition)>) -> Chain {
         let broker = BrokerId(throttle.broker);
         let side = if throttle.kind == BottleneckKind::LeaderThrottle { Side::Leader } else { Side::Follower };
@@ -188,7 +192,8 @@ impl WhyContext<'_> {
             for follower in registration.replicas.iter().filter(|it| **it != leader && own != Some((**it, *id))) {
                 let is_up = self.process_obstacle(NodeId::Broker(*follower)).is_none();
                 // A leader throttle counts the followers of `broker`; a follower throttle counts `broker` itself.
-                if is_up && broker == if side == Side::Leader { leader } else { *follower } {
+                let quota_owner = if side == Side::Leader { leader } else { *follower };
+                if is_up && broker == quota_owner {
                     *if registration.isr.contains(follower) { &mut in_sync } else { &mut out_of_sync } += 1;
                 }
             }

@@ -1,4 +1,6 @@
 //! Explains what a client waits for on its connections: metadata, a connection or a response.
+//!
+//! A chain is a list of facts in which each explains the one before it.
 
 use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
 use replication::base::timer::Timer;
@@ -14,7 +16,7 @@ pub(super) struct PendingRequests {
     client: ClientId,
     /// The unanswered Metadata request.
     metadata: Option<(BrokerId, CorrelationId)>,
-    /// Connections that are being opened, by their ApiVersions request.
+    /// The ApiVersions request of each connection that is being opened.
     connecting: Vec<(BrokerId, CorrelationId)>,
     /// The oldest unanswered request of each connection.
     oldest: Vec<(BrokerId, CorrelationId)>,
@@ -33,8 +35,8 @@ impl PendingRequests {
             if matches!(connection.state, ConnectionState::Connecting | ConnectionState::CheckingApiVersions) {
                 pending_requests.connecting.push(oldest);
             }
-            let metadata = |asked: &&_| matches!(asked, &&RequestKind::Metadata);
-            if let Some(request) = connection.in_flight.iter().find(|request| metadata(&&request.kind)) {
+            let is_metadata = |asked: &&_| matches!(asked, &&RequestKind::Metadata);
+            if let Some(request) = connection.in_flight.iter().find(|request| is_metadata(&&request.kind)) {
                 pending_requests.metadata = Some((*broker, request.correlation));
             }
         }

@@ -1,4 +1,6 @@
 //! What a consumer waits for, and whether it may read a record.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::config::{ConsumerConfig, Isolation, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
@@ -161,7 +163,7 @@ impl<'a> WhyContext<'a> {
                 offset,
                 last_stable_offset,
             };
-            // Without a transactional producer, the story itself plays the coordinator.
+            // Without a transactional producer the scenario writes the markers by hand, so there is no more to say.
             let holder = self.cluster.uses_transactions().then(|| self.stable_offset_held(id, leader));
             [one(head), holder.unwrap_or_default()].concat()
         })
@@ -185,6 +187,7 @@ impl<'a> WhyContext<'a> {
             let reads = self.truth.reads.get(&(client, id));
             let has_read =
                 reads.is_some_and(|reads| reads.iter().any(|range| range.from.0 <= offset && offset < range.next.0));
+            // A range that was read may include markers and aborted records, which the application never got.
             if has_read
                 && self.truth.txn.is_some()
                 && let Some(left_out) = self.left_out(client, id, offset)

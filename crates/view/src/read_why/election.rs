@@ -1,4 +1,7 @@
 //! Explains why a broker leads a partition, why the others do not, or why there is no leader.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
+//! A `record` is a partition's entry in the controller's metadata, and a term is one leader epoch.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::timer::Timer;
@@ -30,7 +33,7 @@ pub(super) fn leadership(history: &mut History, cache: &mut LookupCache, partiti
     Some(WhyContext::of(world, image).leadership(id, first_term.zip(ground)))
 }
 
-/// The term (one leader epoch) in which the current leader was first elected, and the previous leader.
+/// The first term of the current leader's unbroken series of terms, and the last leader before it.
 fn first_term_of_leader(truth: &GroundTruth, id: TopicPartition) -> Option<(Leadership, Option<BrokerId>)> {
     let terms = &truth.partitions.get(&id)?.leaderships;
     let leader = terms.last()?.leader?;
@@ -69,6 +72,7 @@ fn election_reason(history: &mut History, id: TopicPartition, term: &Leadership)
 }
 
 impl WhyContext<'_> {
+    /// Who leads, and why. `first_term` is the result of `first_term_of_leader`, with the reason for that election.
     fn leadership(
         self,
         id: TopicPartition,
@@ -216,7 +220,7 @@ impl WhyContext<'_> {
             });
             return chain;
         }
-        // The last known leader is the only member of the last known ELR.
+        // There is a last known leader only if the last known ELR has exactly one member.
         let last_known = match record.last_known_elr[..] {
             [last] => Some(last),
             _ => None,

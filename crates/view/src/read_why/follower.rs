@@ -1,5 +1,7 @@
 //! Explains why a follower is behind its leader (its process, its metadata, or its current fetch), and predicts when it
 //! will leave the ISR.
+//!
+//! A chain is a list of facts in which each explains the one before it.
 
 use std::mem::discriminant;
 
@@ -106,6 +108,7 @@ impl WhyContext<'_> {
         let Some((lag_ends, check_time)) = self.lag_end(id, (leader, slot), follower) else {
             return chain;
         };
+        // If the controller fences it before the leader's check, the end of its session is the whole prediction.
         if self.is_fenced_by(follower, check_time) {
             return chain;
         }
@@ -134,6 +137,7 @@ impl WhyContext<'_> {
 
     /// Whether a broker whose heartbeats cannot arrive will be fenced by `time`.
     fn is_fenced_by(self, broker: BrokerId, time: SimTime) -> bool {
+        // The controller checks sessions once in `every` µs, so it may notice the expiry that much later.
         let Some(Because::SessionEnds { ends_in, every, .. }) = self.session_end(broker) else {
             return false;
         };
@@ -148,7 +152,7 @@ impl WhyContext<'_> {
     }
 
     /// The high watermark after `follower` has left the ISR, along with any other stalled member that leaves before
-    /// `deadline`. Also returns whether the ISR is then under min ISR.
+    /// `deadline`; `None` if it would not advance. Also returns whether the ISR is then under min ISR.
     fn high_watermark_without(
         self,
         id: TopicPartition,

@@ -1,4 +1,6 @@
 //! Why a group lags or rebalances, why a commit failed, and what a member waits for.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
 use replication::base::group::{GroupState, MemberId};
@@ -183,6 +185,7 @@ impl WhyContext<'_> {
     /// The request that a rebalance needs from a member, and what delays it. `None` if it needs none.
     fn awaited_member(self, name: &str, group: &Group, id: MemberId) -> Option<Chain> {
         let (api, to_give_up) = match &group.membership {
+            // A member whose request already waits at the coordinator has done its part.
             Membership::Classic(group) if group.parked.contains_key(&id) => return None,
             Membership::Classic(group) if group.state == GroupState::PreparingRebalance => (Api::JoinGroup, Vec::new()),
             Membership::Classic(_) => (Api::SyncGroup, Vec::new()),
@@ -206,7 +209,8 @@ impl WhyContext<'_> {
         Some(fact_then(GroupFact::WaitsFor { consumer, api: api.name().into(), to_give_up }, rest))
     }
 
-    /// A member that the coordinator still counts, and that sends no heartbeats.
+    /// Why a member that the coordinator still counts sends no heartbeats, and when its session ends. `None` if its
+    /// consumer runs and still is this member.
     fn absent_member(self, group: &str, id: MemberId) -> Option<Chain> {
         let consumer = id.client.label(self.cluster);
         let abandoned =

@@ -1,4 +1,7 @@
 //! Explains why a replica is in the ISR, out of it, joining or leaving.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
+//! A `record` is a partition's entry in the controller's metadata, and a proposal is an AlterPartition request.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::timer::Timer;
@@ -118,6 +121,7 @@ impl<'a> WhyContext<'a> {
                 // A paused leader does not check its followers' lag.
                 return one(obstacle);
             }
+            // The member is at the leader's log end, so only the end of its session can remove it.
             let session = self.session_end(replica);
             return session.map_or_else(
                 || one(Because::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),

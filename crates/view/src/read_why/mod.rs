@@ -1,9 +1,9 @@
-//! Answers "why?" with a chain of facts.
+//! Answers a user's "why?" with a chain of facts, in which each explains the one before it.
 //!
 //! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
 //! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
 //! Elections, refusals and deletions by retention are looked up in past steps, and the rates of a backlog come from a
-//! `Forecast`. Everything else is read from the current state.
+//! `Forecast`, a trial run ahead. Everything else is read from the current state.
 
 mod broker;
 mod capacity;
@@ -83,6 +83,7 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
 }
 
 /// Adds retention's last deletion to an answer about retention, or about a record that retention has deleted.
+/// The result means nothing: it is an `Option` only for the sake of `?`.
 fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -> Option<()> {
     // `index` is where the deletion goes in the chain. The offset -1 is below every log start offset.
     let (partition, offset, index) = match (question, &chain.first()?.because) {
@@ -102,7 +103,9 @@ fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -
 #[derive(Clone, Copy)]
 struct WhyContext<'a> {
     cluster: &'a Cluster,
+    /// The simulation's record of what has happened, which no single process knows.
     truth: &'a GroundTruth,
+    /// The controller's metadata.
     image: &'a MetadataImage,
     forecast: Option<&'a Forecast>,
 }
@@ -268,7 +271,7 @@ fn one(because: Because) -> Chain {
     vec![because.into()]
 }
 
-/// The controller's leader if it acts as one, and otherwise any broker that still does.
+/// The leader in the controller's metadata if it acts as one, and otherwise any replica that still does.
 pub(crate) fn acting_leader(cluster: &Cluster, image: &MetadataImage, id: TopicPartition) -> Option<BrokerId> {
     let record = image.partitions.get(&id)?;
     let acts = |broker: &BrokerId| hosted_partition(cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());

@@ -1,4 +1,6 @@
 //! Explains what a producer waits for, from the application's `send()` to the broker's response.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::config::{ProcessConfig, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId, TopicPartition};
@@ -61,7 +63,7 @@ impl<'a> WhyContext<'a> {
         }
     }
 
-    /// For a client that sends raw requests: each of its unanswered requests.
+    /// What each unanswered request waits for, of a client that sends hand-made ("raw") requests without a producer.
     pub(super) fn raw_waits(self, client: ClientId) -> Option<Chain> {
         let node = NodeId::Client(client);
         let (process, _) = self.process(client)?;
@@ -165,7 +167,8 @@ impl<'a> WhyContext<'a> {
         chain
     }
 
-    /// A batch that waits for an earlier sequence number also blocks the other partitions' batches for the same broker.
+    /// Explains the batch of another partition that blocks this one, if any: a batch that waits for an earlier sequence
+    /// number also blocks the other partitions' batches for the same broker.
     /// Source: RecordAccumulator.shouldStopDrainBatchesForPartition.
     fn stopped_by_another(
         self,

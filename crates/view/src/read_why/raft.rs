@@ -1,4 +1,6 @@
 //! Why a controller quorum can or cannot decide, and what each of its members is doing.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::id::{BrokerId, ControllerId, CorrelationId, NodeId};
 use replication::base::raft::{RaftTimer, majority};
@@ -59,6 +61,7 @@ impl WhyContext<'_> {
         }
         let (client, stored, role) = (cluster.raft(member)?, cluster.raft_disk(member)?, cluster.raft_role(id)?);
         let (node, epoch, leader) = (id.to_string(), stored.election.epoch.0, stored.election.leader);
+        // A voter is known by its id and its disk, so a controller with a new disk is no longer one.
         let is_voter = stored.voters().iter().any(|voter| voter.id == id && cluster.has_its_disk(voter));
         let mut chain = fact(match &client.role {
             Role::Leader(_) => QuorumFact::Leads { node, epoch, is_active: cluster.member(id)?.is_active },
@@ -119,7 +122,8 @@ impl WhyContext<'_> {
         Some(chain)
     }
 
-    /// A request that the active controller has carried out, and whose answer waits for the commit.
+    /// Explains a request that the active controller has carried out, and whose answer waits for the quorum's commit.
+    /// `None` for any other request.
     #[inline(never)]
     pub(super) fn deferred_answer(self, connection: Connection, correlation: CorrelationId) -> Option<Chain> {
         let member = self.cluster.member(connection.to.controller()?)?;

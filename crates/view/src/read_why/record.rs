@@ -1,4 +1,7 @@
 //! Explains one record: whether it is committed, what result its producer got, which logs have it, and how it was lost.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
+//! The ledger is the simulation's account of what became of each record sent. A producer's records count from 0.
 
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
@@ -173,7 +176,7 @@ impl<'a> WhyContext<'a> {
         })
     }
 
-    /// Which leader appended a record, and which logs have it now.
+    /// Two facts: which leader appended a record, and which logs have it now. Or one: that no leader appended it.
     fn stored(self, ledger: &Ledger<'_>, id: RecordId, batch: Option<&'a BatchTruth>) -> Chain {
         let appended = batch.and_then(|batch| Some((batch, batch.append?, batch.partition?)));
         let Some((batch, append, partition)) = appended else {

@@ -1,5 +1,6 @@
 //! Explains why a request was refused. The step of the refusal is replayed, so the answer describes the state at that
-//! time.
+//! time. The answer is a chain: a list of facts in which each explains the one before it.
+//! A position is a number of simulation steps.
 
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -59,6 +60,7 @@ fn refusals(history: &History) -> impl Iterator<Item = Position> {
     refusals.map(|moment| moment.position)
 }
 
+/// Explains the newest refusal of a request from the process named `node`, or says that none was found.
 fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
     let positions: Vec<Position> = refusals(history).take(SEARCHED_REFUSALS).collect();
     for position in positions {
@@ -89,8 +91,8 @@ fn refusal_at(history: &mut History, position: Position, node: Option<&str>) -> 
     context.refused(&ledger, &observed, change, sent_epoch)
 }
 
-/// The leader epoch in the Fetch that `change` refuses, read from the state before the refusal. The sender's own epoch may
-/// have risen since it sent the request.
+/// The leader epoch in the Fetch that `change` refuses. It is read from the request, in the state before the refusal,
+/// because the sender's own epoch may have risen since it sent it.
 fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
     let Change::FetchAnswered { broker, reader, partition, .. } = change else { return None };
     let to = NodeId::Broker(*broker);
@@ -149,6 +151,7 @@ impl WhyContext<'_> {
         match change {
             Change::ProduceAnswered { broker, partition, base_offset, error, .. } => {
                 let mut chain = one(self.refusal_of("Produce", from, *broker, *partition, *error));
+                // The leader may have refused because the coordinator did not confirm the batch's transaction.
                 let unverified = observed.step.explained.iter().find_map(|why| match why {
                     Why::Txn(event) if !error.is_invalid_metadata() => super::txn::not_verified(event, *partition),
                     _ => None,
@@ -285,7 +288,7 @@ impl WhyContext<'_> {
         chain
     }
 
-    /// `sent` is the leader epoch in the request.
+    /// Explains a refusal for a wrong leader epoch, and who has to catch up. `sent` is the epoch in the request.
     fn epochs_differ(self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
         let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
         // The refusing broker's leader epoch.

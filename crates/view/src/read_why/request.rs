@@ -1,6 +1,7 @@
 //! Explains where an unanswered request is: in flight, unread at its receiver, parked in a purgatory, or answered with
 //! the response in flight.
-//! A link is a connection, and a lane is one direction of it.
+//! A link is a connection, and a lane is one direction of it. A chain is a list of facts in which each explains the one
+//! before it. The board is the snapshot of the cluster that the page draws.
 
 use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::time::SimTime;
@@ -286,7 +287,7 @@ impl WhyContext<'_> {
         Some(Because::LinkIs { from: self.node_name(path.from), to: self.node_name(path.to), state })
     }
 
-    /// When the sender's request times out. If the sender is down or paused, that fact instead.
+    /// The fact of when, and by which setting, a request times out. If its sender is down or paused, that fact instead.
     fn request_timeout(self, connection: Connection, correlation: CorrelationId) -> Option<Because> {
         if let Some(obstacle) = self.process_obstacle(connection.from) {
             return Some(obstacle);

@@ -1,5 +1,5 @@
-//! Checks that every question in a random state has an answer that ends in a root cause. `truth` uses the same random
-//! runs to check that the answers are true.
+//! Checks that every "why?" question in a random state has an answer, a chain of facts, that ends in a root cause.
+//! The module `truth` uses the same random runs to check that the answers are true.
 
 use replication::base::config::{Acks, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
@@ -112,6 +112,7 @@ const PARTITIONS: i32 = 3;
 pub(super) const FIRST_LIMITED_SEED: u64 = 21;
 /// Producers with acks=all, 1 and 0, and an idempotent one.
 const PRODUCERS: [ClientId; 4] = [ClientId(1), ClientId(3), ClientId(4), ClientId(5)];
+const CONSUMER: ClientId = ClientId(2);
 
 #[derive(Clone)]
 pub(super) struct Run {
@@ -182,7 +183,7 @@ impl Run {
     fn node(&mut self) -> NodeId {
         match self.dice.roll(20) {
             0 => NodeId::Client(PRODUCERS[0]),
-            1 => NodeId::Client(ClientId(2)),
+            1 => NodeId::Client(CONSUMER),
             2 => *self.history.world().cluster.slots.keys().find(|id| matches!(id, NodeId::Controller(_))).unwrap(),
             _ => NodeId::Broker(BrokerId(1 + self.dice.roll(BROKERS as u64) as i32)),
         }
@@ -217,6 +218,7 @@ impl Run {
             if self.dice.roll(3) == 0 {
                 self.inject_fault();
             }
+            // Most turns last up to 3 ms, which leaves requests under way. A few are long enough for timers to fire.
             let turn_micros = match self.dice.roll(6) {
                 0 => 4_000_000,
                 1 => 700_000,
@@ -289,6 +291,7 @@ impl Run {
 fn states() -> impl Iterator<Item = Run> {
     (1..FIRST_LIMITED_SEED + 4).map(|seed| {
         let mut run = Run::start(seed);
+        // Between 20 and 79 turns, depending on the seed.
         run.run_turns(20 + (seed as u32 * 7) % 60);
         run
     })

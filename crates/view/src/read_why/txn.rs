@@ -1,4 +1,6 @@
 //! What holds a last stable offset, and what a transactional producer or its request waits for.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId, TopicPartition};
@@ -30,7 +32,8 @@ fn fact_then(first: TxnFact, rest: Chain) -> Chain {
     [fact(first), rest].concat()
 }
 
-/// Why a leader refused a Produce before it tried to append.
+/// The fact that the leader refused a Produce to partition `id` because the coordinator did not confirm its
+/// transaction, if `event` says so.
 #[inline(never)]
 pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain> {
     match event {
@@ -124,7 +127,7 @@ impl WhyContext<'_> {
         fact_then(pending, self.write_obstacle(id).or_else(under_way).unwrap_or_default())
     }
 
-    /// Why a partition takes no acks=all write.
+    /// Why a partition takes no acks=all write; `None` if it does.
     fn write_obstacle(self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let isr = self.cluster.leading(leader, id).filter(|leading| leading.under_min_isr)?.isr;
@@ -138,7 +141,7 @@ impl WhyContext<'_> {
         Some(branch(head, missing.map(|replica| self.membership(id, *replica)).collect()))
     }
 
-    /// Why no coordinator can record anything for this key.
+    /// Why no coordinator can record anything for this key (a group id or a transactional id); `None` if it can.
     pub(super) fn coordinator_obstacle(self, kind: CoordinatorType, key: &str) -> Option<Chain> {
         let Some(id) = txn::internal_partition(self.cluster, kind, key) else {
             let config = self.cluster.brokers().next()?.1.config.broker();
@@ -209,7 +212,8 @@ impl WhyContext<'_> {
         found.unwrap_or_else(|| self.metadata_request(&PendingRequests::of(client, process.client())))
     }
 
-    /// A request that a broker holds for a verification, or for a write to `__transaction_state`.
+    /// Explains a request that the broker holds until a coordinator has verified its transaction, or until a write to
+    /// `__transaction_state` is committed. `None` for any other request.
     #[inline(never)]
     pub(super) fn held_for_transaction(
         self,
@@ -244,7 +248,8 @@ impl WhyContext<'_> {
         self.time_until_timer(connection.from, Timer::Txn(timer))
     }
 
-    /// An offset that a consumer went past without giving it to its application.
+    /// The fact that a consumer did not give its application this offset, if it has a marker or an aborted record that
+    /// the consumer skipped.
     #[inline(never)]
     pub(super) fn left_out(self, client: ClientId, id: TopicPartition, offset: i64) -> Option<Chain> {
         let batch = self.cluster.log(self.leader(id)?, id)?.batch_at(Offset(offset))?;

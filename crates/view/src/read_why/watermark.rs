@@ -1,5 +1,7 @@
 //! Explains a high watermark: the leader's by the followers that it waits for, and a follower's by its last fetch
 //! response.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -55,11 +57,12 @@ impl WhyContext<'_> {
             }
             Some(Why::HighWatermarkHeldBack { high_watermark, by, counted, .. }) => {
                 let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
-                let by = match offset {
+                // `by` are the followers with the lowest log end offset.
+                let blockers = match offset {
                     Some(offset) => counted.iter().copied().filter(|(_, at)| at.0 <= offset).collect(),
                     None => by,
                 };
-                self.held_back(id, (broker, slot), high_watermark, (counted, by), end)
+                self.held_back(id, (broker, slot), high_watermark, (counted, blockers), end)
             }
             // The broker does not lead.
             _ => self.membership(id, leader),
@@ -153,6 +156,7 @@ impl WhyContext<'_> {
         if leader == broker {
             return self.high_watermark_of(id, broker, None);
         }
+        // The leader's high watermark.
         let leaders = hosted_partition(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
         let (partition, high_watermark) = (self.partition_name(id), replica.high_watermark.0);
         if high_watermark >= leaders.0 {
@@ -165,6 +169,7 @@ impl WhyContext<'_> {
             leader: leader.0,
             leaders: leaders.0,
         });
+        // The follower has the records, but its fetch session will not send this high watermark again.
         if self.cluster.log(broker, id).is_some_and(|log| log.log_end_offset() >= leaders)
             && self.cluster.session_omits_watermarks(leader, broker, id)
         {

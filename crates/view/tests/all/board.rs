@@ -1,4 +1,5 @@
-//! The board: pagination of large clusters, and the state of brokers, replicas and consumers.
+//! The board, which is the snapshot of the cluster that the page draws: pagination of large clusters, and the state of
+//! brokers, replicas and consumers. Each test plays a story, a scenario as text (see docs/stories.md). Times are in µs.
 
 use view::board::{Board, PartitionView, ReplicaView, RoleStatus};
 use view::session_view::{SessionView, story_text};
@@ -15,12 +16,14 @@ crash b3
 run 15s
 ";
 
+/// Opens a story, and returns it with the position (the number of steps) at its end.
 fn at_end(story: &str) -> (SessionView, u64) {
     let mut session = SessionView::open(story).unwrap_or_else(|error| panic!("{}", error.message));
     let end = session.timeline(0).end.position;
     (session, end)
 }
 
+/// A viewport that shows the logs of this partition.
 fn open(partition: &str) -> Viewport {
     Viewport { open_partitions: vec![partition.into()], ..Viewport::default() }
 }
@@ -159,19 +162,19 @@ fn idle_messages_are_left_out_unless_asked_for_and_a_new_high_watermark_is_not_i
         let messages = session.board(position, &viewport).messages;
         messages.iter().filter(|message| message.idle).count()
     };
-    let mut asked_for = 0;
-    let mut news = false;
+    let mut idle_messages = 0;
+    let mut saw_new_watermark = false;
     for position in timeline.begin.position..=timeline.end.position {
-        asked_for += idle(&mut session, position, true);
+        idle_messages += idle(&mut session, position, true);
         assert_eq!(idle(&mut session, position, false), 0);
         let board = session.board(position, &Viewport { routine_messages: false, ..Viewport::default() });
-        news |= board.messages.iter().any(|message| {
+        saw_new_watermark |= board.messages.iter().any(|message| {
             message.api == "Fetch"
                 && message.parts.iter().any(|part| part.records == 0 && part.high_watermark == Some(45))
         });
     }
-    assert!(asked_for > 0);
-    assert!(news, "the followers hear of the high watermark 45 in an answer without records");
+    assert!(idle_messages > 0);
+    assert!(saw_new_watermark, "the followers hear of the high watermark 45 in an answer without records");
 }
 
 /// Broker 3 is cut off. The high watermark waits for it while it is in the ISR, and not afterwards.

@@ -1,5 +1,6 @@
 //! Bandwidth, backlogs, full disks, recovery and retention on the board and in the answers of "why?".
 //!
+//! Each test plays a story, a scenario as text (see docs/stories.md); the board is the cluster's snapshot at one time.
 //! The expected figures follow from the story's amounts. Each predicted time is compared with the rest of the run.
 
 use view::board::{BacklogView, Board, Bottleneck, BottleneckKind, MessageKind, Outlook};
@@ -67,7 +68,7 @@ fn a_run_without_limits_has_none_of_these_fields() {
     assert_eq!(board.partitions[0].replicas[0].records[0].size, Some(100_000));
 }
 
-/// The moves take longer than one forecast runs, so the early times are extrapolated.
+/// The time left comes from a trial run ahead. These moves take longer than that, so the early times are extrapolated.
 #[test]
 fn the_time_left_is_what_the_run_then_takes() {
     let writer = "produce t value=v size=100KB count=400 rate=2\n";
@@ -88,6 +89,7 @@ fn the_time_left_is_what_the_run_then_takes() {
         for time in [2 * SECOND, joined / 2, joined - 5 * SECOND] {
             let backlog = backlog_of_broker_3(&board_at(&mut session, time)).unwrap();
             let error = (backlog.ends_at.unwrap() - joined).abs();
+            // Near the end the prediction must be right within a second, and before that within 15 % of the time left.
             let allowed = if joined - time < 30 * SECOND { SECOND } else { (joined - time) * 15 / 100 };
             assert!(error <= allowed, "{lines}\nat {time}: {backlog:?}, but it joined at {joined}");
             assert_eq!(backlog.bottleneck, Some(Bottleneck { broker, kind, limit: MB / 2 }), "{lines}");

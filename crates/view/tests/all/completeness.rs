@@ -1,4 +1,5 @@
-//! Two omissions that the compilers cannot see: a timer without words on the page, and a custom event that the view drops.
+//! Checks for two omissions that the compilers cannot see: a timer that has no text in the page's messages, and an
+//! event that is marked `page custom` (to be built by hand in `read_event.rs`) but is not built there.
 
 #[test]
 fn every_timer_has_words_on_the_page() {

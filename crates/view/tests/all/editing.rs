@@ -1,4 +1,5 @@
-//! Completion, renaming and the other edits of a story's text.
+//! Completion, renaming and the other edits of a story, a scenario as text (see docs/stories.md).
+//! Renaming replaces the names that were pasted from a real cluster with neutral ones.
 
 use view::editing::{complete, has_pasted_names, summary, with_controllers, with_replaced_names};
 
@@ -31,8 +32,8 @@ fn completion_proposes_commands_keys_values_and_the_names_declared_above() {
     assert_eq!(complete("produce orders acks=a").typed, "a");
 }
 
-/// `texts` makes a story and a user's acts from the names of two topics, a rack and a group. Checks that `names` are
-/// replaced with neutral ones.
+/// Checks that `names` are replaced with neutral ones. `texts` makes a story, and the commands that a user adds to it,
+/// from the names of two topics, a rack and a group.
 fn assert_renamed(texts: impl Fn([&str; 4]) -> (String, String), names: [&str; 4]) {
     let (story, by_hand) = texts(names);
     let (renamed, renamed_by_hand) = with_replaced_names(&format!("# Missing: {}\n{story}", names[0]), &by_hand);

@@ -1,4 +1,4 @@
-//! Windows of the event log, and the order of events within a step.
+//! Windows of the event log (its last so many events), and the order of events within one step of the simulation.
 
 use view::event::Event;
 use view::session_view::SessionView;
@@ -18,13 +18,14 @@ produce t e
 run 200ms
 ";
 
+/// The run of `STORY`, and the position (the number of steps) at its end.
 fn open() -> (SessionView, u64) {
     let mut session = SessionView::open(STORY).unwrap_or_else(|error| panic!("{}", error.message));
     let end = session.timeline(0).end.position;
     (session, end)
 }
 
-/// Four records are handed over at one time: a window that has one of them has all four.
+/// The first four `produce` lines after `begin` all run at time 0: a window that has one of them has all four.
 #[test]
 fn a_window_of_the_log_keeps_simultaneous_events_together() {
     let (mut session, end) = open();
@@ -48,7 +49,7 @@ fn a_window_of_the_log_keeps_simultaneous_events_together() {
     assert_eq!(session.latest_events(end, 0).len(), 0);
 }
 
-/// A Fetch is listed before its effects on the leader.
+/// Each move of the leader's high watermark comes right after the Fetch that caused it, in the same step.
 #[test]
 fn a_fetch_is_listed_before_its_effects() {
     let (mut session, end) = open();

@@ -1,5 +1,8 @@
-//! The ledger: fixed values for shipped stories, agreement with the logs for all stories, and whether each setting that
-//! it suggests changes the outcome.
+//! The ledger, which says what became of each record sent: fixed values for some stories (scenarios as text, see
+//! docs/stories.md), agreement with the logs for all that Highwater ships, and whether each setting that it suggests
+//! changes the outcome.
+//!
+//! A record is "promised" if its producer reported success. `session.board` is also called just to seek to a position.
 
 use view::board::Board;
 use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, ProducerResult, RemovalCause, SettingValue};
@@ -228,8 +231,9 @@ fn is_lost_though_promised(row: &LedgerRow) -> bool {
 
 const WITHOUT_IDEMPOTENCE: &str = "acks=all enable.idempotence=false";
 
-/// Checks that `key` is lost for this cause with these suggestions, and that each variant, which applies one
-/// suggestion, either keeps the record or does not acknowledge it.
+/// Checks that the record `k1` is lost although promised, and that the ledger suggests `ways` to keep it; returns its
+/// row. `story` makes the story from the settings of the topic and of the producer, at first `topic` and `acks`. Each
+/// of `variants` is such a pair with one suggestion applied, and must keep the record or not acknowledge it.
 fn check_loss_and_suggestions(
     story: impl Fn(&str, &str) -> String,
     topic: &str,
@@ -406,6 +410,7 @@ fn the_ledger_agrees_with_the_logs_in_every_story() {
         let timeline = session.timeline(0);
         let viewport =
             Viewport { records: ALL_RECORDS, open_partitions: timeline.partitions.clone(), ..Viewport::default() };
+        // A moment (a step worth showing) is four numbers, of which the first is its position.
         let mut positions: Vec<u64> = timeline.moments.chunks(4).map(|moment| moment[0] as u64).collect();
         positions.dedup();
         for position in positions {
@@ -426,6 +431,7 @@ fn the_ledger_agrees_with_the_logs_in_every_story() {
             }
         }
     }
+    // The stories must have enough of each case for the checks to mean something.
     assert!(lost > 100 && undecided > 10 && twice > 1, "{lost} {undecided} {twice}");
 }
 

@@ -1,4 +1,4 @@
-//! The integration tests of this crate as one program: one link instead of one for each file.
+//! The integration tests of this crate as one program, so that the linker runs once and not for each file.
 
 mod board;
 mod capacity;

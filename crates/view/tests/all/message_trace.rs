@@ -1,10 +1,11 @@
-//! The messages of an interval: each once, with how it ended.
+//! The trace of the messages between two positions (numbers of steps) of a run: each once, with how it ended.
 
 use view::board::MessageKind;
 use view::message_trace::MessageTrace;
 use view::session_view::{SessionView, story_text};
 use view::viewport::Viewport;
 
+/// Opens one of the stories that come with Highwater, and returns it with the positions of its beginning and its end.
 fn open(name: &str) -> (SessionView, u64, u64) {
     let mut session = SessionView::open(&story_text(name).unwrap()).unwrap();
     let timeline = session.timeline(0);
@@ -18,6 +19,7 @@ fn of_kind(kind: MessageKind, list: &[MessageTrace]) -> Vec<&MessageTrace> {
 #[test]
 fn a_batch_is_sent_once_and_arrives() {
     let (mut session, begin, end) = open("the_life_of_a_batch");
+    // The first position at which broker 1 is down.
     let crash = 1
         + (begin..end)
             .find(|position| {

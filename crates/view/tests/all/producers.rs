@@ -4,7 +4,7 @@ use view::event::{Event, TimedEvent};
 use view::session_view::{SessionView, story_text};
 use view::why::{Because, ProducerFaultView, Question};
 
-/// A story at its end, with everything that happened in it.
+/// Opens one of the stories (scenarios) that come with Highwater, and returns it with its events.
 fn events_of_story(name: &str) -> (SessionView, Vec<TimedEvent>) {
     let mut session = SessionView::open(&story_text(name).unwrap()).unwrap();
     let end = session.timeline(0).end.position;
@@ -15,7 +15,7 @@ fn events_of_story(name: &str) -> (SessionView, Vec<TimedEvent>) {
 #[test]
 fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
     let (_, happened) = events_of_story("a_retry_after_a_lost_answer_is_recognised");
-    let copies: Vec<&TimedEvent> =
+    let duplicates: Vec<&TimedEvent> =
         happened.iter().filter(|one| matches!(one.event, Event::DuplicateRecognised { .. })).collect();
     let first = Event::DuplicateRecognised {
         broker: 1,
@@ -26,10 +26,10 @@ fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
         last_sequence: 1,
         base_offset: 1,
     };
-    assert_eq!(copies[0].event, first);
-    assert_eq!(copies[0].rule, "known-batch");
+    assert_eq!(duplicates[0].event, first);
+    assert_eq!(duplicates[0].rule, "known-batch");
     // After the election the new leader knows the numbers too.
-    assert!(matches!(copies[1].event, Event::DuplicateRecognised { broker: 2, sequence: 2, .. }));
+    assert!(matches!(duplicates[1].event, Event::DuplicateRecognised { broker: 2, sequence: 2, .. }));
 }
 
 #[test]

@@ -1,4 +1,7 @@
 //! Queries on a session: "why?", tool output and events, also after an act has changed the run.
+//!
+//! A session is an open story (a scenario as text), and an act is something done to its cluster. A position is a number
+//! of steps, and `session.board` seeks to one and returns the cluster's snapshot there.
 
 use simulation::observe::field::{Fields, Value};
 use view::board::{Board, ReplicaRole};
@@ -99,6 +102,7 @@ run 500ms
     let end = session.timeline(0).end.position;
     let acts: Vec<u64> = session.timeline(0).acts.iter().map(|act| act.position).collect();
     let begin = session.timeline(0).begin.position;
+    // What `line` prints at a position: for each command its command line, its output, and whether it has ended.
     let mut at = |position: u64, line: &str| {
         session.board(position, &Viewport::default());
         let printed = session.print(line).unwrap();
@@ -110,6 +114,7 @@ run 500ms
         assert_eq!(values(at(position, "print reporting")), expected, "at {position}");
     }
     let command_at = |n: usize, transcript: &[(String, String, bool)]| transcript[n].0.clone();
+    // An empty line prints all admin commands so far.
     let transcript = at(end, "");
     let commands: Vec<String> = (0..transcript.len()).map(|n| command_at(n, &transcript)).collect();
     assert_eq!(

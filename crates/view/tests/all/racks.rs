@@ -1,4 +1,5 @@
-//! Racks and splits on the board.
+//! Racks and network splits on the board, the snapshot of the cluster that the page draws.
+//! A rack's controls are the commands that the user can run on it. `heal` ends a cut of the network.
 
 use view::board::{Board, RackState};
 use view::ledger::ProcessEnd;

@@ -1,4 +1,5 @@
-//! Names of records, and their marks at producers, consumers and in logs.
+//! Names of records, and their marks (such as lost or duplicated) at producers, at consumers and in logs.
+//! Each test plays a story, a scenario as text (see docs/stories.md), and reads the board, the cluster's snapshot.
 
 use view::board::{Board, RecordMark, SendResult};
 use view::session_view::{SessionView, story_text};
@@ -17,6 +18,7 @@ fn at_end(text: &str) -> (SessionView, Board) {
     (view, board)
 }
 
+/// The board after `THREE_BROKERS` and these lines.
 fn after(lines: &str) -> Board {
     at_end(&format!("{THREE_BROKERS}{lines}")).1
 }
@@ -100,6 +102,7 @@ fn a_refused_record_is_retrying_from_its_refusal_on_and_its_attempts_are_counted
         let told = after(lines).producers[1].told.clone().unwrap().pop().unwrap();
         (told.result, told.attempts)
     };
+    // `hold` keeps the producer's messages to broker 1 back, `step` lets one through, and `release` ends the hold.
     let held = "producer till\nproduce orders a from=till\nsettle\nstop b2 b3\nsettle\nhold till>b1\n\
                 produce orders b from=till\nrun 20ms\n";
     assert_eq!(last(held), (SendResult::Waiting, 1));

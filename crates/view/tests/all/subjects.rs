@@ -1,4 +1,7 @@
-//! The subjects of captions, and the command and processes of each act.
+//! The subjects of captions, and the command and processes of each act (a line of a story that acts on the cluster).
+//!
+//! A `say` line is a caption. A `focus` line after it names what to look at, including signs: details of the page's
+//! picture, such as the ISR.
 
 use view::session_view::{SessionView, mistakes};
 use view::timeline::{Caption, TimelinePart};
@@ -23,6 +26,7 @@ fn focus_names_signs_in_any_language() {
 
 #[test]
 fn a_name_of_the_story_wins_over_a_sign() {
+    // `consume` creates a client named `consumer`, which is also the name of a sign.
     let Caption { focus, subjects, .. } = caption("", "consume orders-0\nsay a \"Fetches wait.\"\nfocus consumer");
     assert_eq!((focus, subjects.signs), (vec!["consumer".to_string()], vec!["fetches"]));
 }

@@ -1,4 +1,7 @@
 //! The time line: parts of it, lanes, client marks, violations, extending a run, and scheduled events.
+//!
+//! A lane is one partition's row, and its bands are the periods with the same leader and ISR. A client mark shows an
+//! activity such as sending, which its `sign` names. A position is a number of steps, and times are in µs.
 
 use view::lane::{ClientMark, Columns, Lanes};
 use view::read_timeline::moment_kinds;
@@ -34,6 +37,7 @@ fn marks(session: &mut SessionView, sign: &str) -> Vec<ClientMark> {
     marks.into_iter().filter(|mark| mark.sign == sign).collect()
 }
 
+/// The next scheduled event of this kind at a position. Also checks that the schedule is sorted by time.
 fn next(session: &mut SessionView, position: u64, kind: &str) -> ScheduledEvent {
     session.board(position, &Viewport::default());
     let scheduled = session.scheduled();
@@ -46,7 +50,7 @@ fn next(session: &mut SessionView, position: u64, kind: &str) -> ScheduledEvent 
 fn what_is_scheduled_next_names_the_timer_and_whose_it_is() {
     let mut session = open("run 1s\n");
     let end = session.timeline(0).end;
-    // leader.imbalance.check.interval.seconds is 300, counted from when the controller became active, before the story began.
+    // leader.imbalance.check.interval.seconds is 300, counted from when the controller became active, before `begin`.
     let check = next(&mut session, end.position, "preferred-leader-check");
     assert_eq!((check.node.as_str(), check.routine), ("c1", false));
     assert!((290_000_000..300_000_000).contains(&check.time), "{check:?}");
@@ -60,7 +64,8 @@ fn what_is_scheduled_next_names_the_timer_and_whose_it_is() {
 fn a_clients_retry_is_not_routine() {
     let mut session = open("crash b2\ncrash b3\nrun 40s\nproduce t k from=p\nrun 20ms\n");
     let end = session.timeline(0).end;
-    // The ISR is 1; min.insync.replicas is 2: the broker refuses, and the producer backs off for 100 ms, give or take 20 %.
+    // The ISR has one member and min.insync.replicas is 2, so the broker refuses. The producer backs off for 100 ms,
+    // give or take 20 %.
     let retry = next(&mut session, end.position, "retry-backoff");
     assert_eq!((retry.node.as_str(), retry.partition.as_deref(), retry.routine), ("p", Some("t-0"), false));
     let sent = marks(&mut session, "sent")[0].time;
@@ -120,6 +125,7 @@ fn marks_that_cannot_be_told_apart_are_one_with_a_count() {
     let mut session = open("produce t key={n} count=500 rate=100 from=p\nrun 6s\n");
     let end = session.timeline(0).end;
     let single: u32 = marks(&mut session, "acknowledged").iter().map(|mark| mark.count).sum();
+    // 640 pixel columns, with at most one mark of a kind in every 4, give at most 160 marks.
     let edges = (0..=640).map(|column| (end.time * column / 640, 0));
     let columns = Columns { edges: edges.collect(), per_mark: 4 };
     let lanes = session.lanes(&columns, &[0], &[]);

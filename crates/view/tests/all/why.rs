@@ -1,5 +1,8 @@
 //! Answers to "why?" in shipped stories. Their numbers follow from Kafka's rules, and the rest of each run must confirm
 //! their predictions.
+//!
+//! A story is a scenario as text, and an answer is a chain of facts in which each explains the one before it.
+//! Times are in µs.
 
 use view::board::{Board, LinkState, ProcessState};
 use view::event::Event;
@@ -61,7 +64,8 @@ fn record(offset: i64) -> Question {
     Question::Record { partition: PARTITION.into(), offset }
 }
 
-/// The numbers of recording a_follower_that_lags_leaves_and_returns: broker 3 is cut off after the high watermark was 1.
+/// Broker 3 is cut off when the high watermark is 1. The numbers are those of the recording of a real cluster,
+/// `a_follower_that_lags_leaves_and_returns`.
 #[test]
 fn a_record_waits_for_a_cut_off_member_which_leaves_the_isr_at_the_predicted_time() {
     let mut session = open("a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time");
@@ -90,7 +94,7 @@ fn a_record_waits_for_a_cut_off_member_which_leaves_the_isr_at_the_predicted_tim
     assert!((proposed..proposed + 5_000).contains(&moved));
 }
 
-/// Below min ISR the high watermark stands, whoever has the record.
+/// Below min ISR the high watermark does not move, whichever replicas have the record.
 #[test]
 fn a_frozen_high_watermark_has_a_branch_for_each_replica_outside_the_isr() {
     let mut session = open("min_isr_refuses_before_the_append");
@@ -108,7 +112,7 @@ fn a_frozen_high_watermark_has_a_branch_for_each_replica_outside_the_isr() {
     }
 }
 
-/// Refused before the append; the reason is that of the moment of the refusal.
+/// The question is asked later, but the answer gives the ISR at the time of the refusal.
 #[test]
 fn a_not_enough_replicas_refusal_names_the_isr_of_that_time() {
     let mut session = open("min_isr_refuses_before_the_append");
@@ -151,7 +155,7 @@ fn a_produce_to_a_follower_is_refused_because_another_leads() {
     assert!(matches!(facts[2], Because::AsksForMetadata { leader: Some(2), .. }), "{facts:?}");
 }
 
-/// KIP-966: with an empty ISR the ELR has to come back; who was out of it does not lead.
+/// KIP-966: with an empty ISR, a member of the ELR has to come back. A running replica outside the ELR is not elected.
 #[test]
 fn an_offline_partition_names_who_may_lead_and_what_keeps_each() {
     let mut session = open("every_replica_down_then_back");
@@ -250,7 +254,7 @@ fn a_paused_member_is_fenced_at_the_predicted_time() {
     assert!((ends..=ends + every).contains(&fenced), "{fenced} {ends}");
 }
 
-/// A deposed leader that has not heard so.
+/// Broker 1 is cut off, so it has not learnt that it was deposed.
 #[test]
 fn a_leader_that_was_deposed_still_acts_because_its_metadata_is_behind() {
     let mut session = open("isolated_leader_is_a_zombie_until_it_learns");
@@ -270,7 +274,7 @@ fn a_leader_that_was_deposed_still_acts_because_its_metadata_is_behind() {
     assert!(matches!(facts[0], Because::BrokerIsFenced { broker: 1, .. }), "{facts:?}");
 }
 
-/// The consumer of the first story reads up to the high watermark, 42, and not beyond.
+/// The story's consumer reads up to the high watermark, 42, and not beyond.
 #[test]
 fn a_consumer_may_not_read_what_is_not_committed() {
     let mut session = open("the_life_of_a_batch");

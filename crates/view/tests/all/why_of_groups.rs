@@ -1,15 +1,16 @@
-//! Chains about consumer groups lead to the cause that the story has set up.
+//! Answers to "why?" about consumer groups lead to the cause that the story (a scenario as text) has set up.
 
 use view::session_view::SessionView;
 use view::viewport::Viewport;
 use view::why::Question;
 
+/// Consumer `a` of group `g` reads `t-0`, and has committed offset 0. `b` has not subscribed. Broker 2 coordinates.
 const GROUP: &str = "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t assignment=1\n\
     topic __consumer_offsets assignment=2,3 min.insync.replicas=2\n\
     consumer a group.id=g max.poll.interval.ms=20000\nconsumer b group.id=g\nsubscribe t by=a\n\
     run until g.t-0 saved=0\nsettle\nbegin\n";
 
-/// The answer at the end of the story has these parts, in this order.
+/// Plays `GROUP` and then `lines`, and checks that the `Debug` text of the answer contains `parts`, in this order.
 fn check(lines: &str, question: &Question, parts: &[&str]) {
     let mut session = SessionView::open(&format!("{GROUP}{lines}")).unwrap();
     let end = session.timeline(0).end.position;

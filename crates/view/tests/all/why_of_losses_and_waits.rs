@@ -1,4 +1,5 @@
-//! Answers to "why?" in small stories: a batch that lingers, a record that is lost with its leader, a fetch that does not arrive.
+//! Answers to "why?" in small stories (scenarios as text, see docs/stories.md): a batch that lingers, a record that is
+//! lost with its leader, a fetch that does not arrive. `hold` keeps a connection's messages back. Times are in µs.
 
 use view::board::{LinkState, ProcessState};
 use view::event::Event;
@@ -25,7 +26,7 @@ fn high_watermark() -> Question {
     Question::HighWatermark { partition: "t-0".into(), broker: None }
 }
 
-/// linger.ms=1000, looked at after 300 ms. The batch has not been sent, so its acks are those that its producer is set to.
+/// linger.ms=1000, looked at after 300 ms. The batch has not been sent, so the answer gives its producer's `acks`.
 #[test]
 fn a_batch_that_lingers_says_what_it_will_wait_for_when_it_is_sent() {
     for acks in ["0", "1", "all"] {
@@ -82,7 +83,7 @@ fn the_setting_that_would_have_kept_a_record_keeps_it() {
     assert!(matches!(chain.last(), Some(Because::LiesOn { brokers, .. }) if brokers.contains(&2)), "{chain:?}");
 }
 
-/// acks=0 and a request that is gone with its connection: no leader ever had it, and nobody misses an answer.
+/// With acks=0, a request is lost with its connection: no leader ever had it, and the producer expects no answer.
 #[test]
 fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
     let mut session = at_end(
@@ -187,7 +188,7 @@ fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
     );
 }
 
-/// T1 and t2 belong to an open transaction that began at offset 1.
+/// A transaction has been open since offset 1. `careful` reads with read_committed, and `eager` with read_uncommitted.
 #[test]
 fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
     let text = story_text("read_committed_stops_at_the_last_stable_offset").unwrap();

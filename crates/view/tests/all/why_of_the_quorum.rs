@@ -5,6 +5,7 @@ use view::session_view::SessionView;
 use view::viewport::Viewport;
 use view::why::{Because, Cause, Question};
 
+/// Plays these lines of a story (see docs/stories.md) on three brokers and three controllers, and seeks to the end.
 fn at_the_end(lines: &str) -> SessionView {
     let mut session =
         SessionView::open(&format!("cluster brokers=3 controllers=3\ntopic t assignment=1,2,3/3,1,2\nbegin\n{lines}"))
@@ -56,6 +57,7 @@ fn whatever_waits_for_a_lost_quorum_says_so_once() {
 fn a_follower_asks_for_pre_votes_at_the_predicted_time() {
     let facts = quorum_facts(&at_the_end("crash c1\nrun 1s").why(&Question::Controller { node: "c2".into() }));
     let Some(QuorumFact::TimesOut { ends_in, .. }) = facts.last() else { panic!("{facts:?}") };
+    // The story's `expect` lines are the assertions: opening it fails if one does not hold.
     at_the_end(&format!(
         "crash c1\nrun 1s\nrun {}us\nexpect c2 role=follower\nrun 1us\nexpect c2 role=prospective",
         ends_in - 1

@@ -1,4 +1,5 @@
-//! "Why?" and the ledger in stories with transactions.
+//! Answers to "why?" and the ledger (what became of each record) in stories with transactions.
+//! A story is a scenario as text; see docs/stories.md. In one, `hold` keeps a connection's messages back.
 
 use view::session_view::SessionView;
 use view::txn_fact::TxnFact::{self, *};
@@ -19,6 +20,7 @@ produce t a partition=0 from=p
 settle
 ";
 
+/// Plays `OPEN`, these lines and one more second, and seeks to the end.
 fn after(lines: &str) -> SessionView {
     let mut session =
         SessionView::open(&format!("{OPEN}{lines}\nrun 1s")).unwrap_or_else(|error| panic!("{}", error.message));
@@ -27,7 +29,7 @@ fn after(lines: &str) -> SessionView {
     session
 }
 
-/// The facts about transactions in the answer, and whether other facts follow them.
+/// The facts about transactions in the answer, and whether it goes on: its last fact is not about transactions.
 fn why(lines: &str, question: &Question) -> (Vec<TxnFact>, bool) {
     let chain = after(lines).why(question);
     let goes_on = !matches!(chain.last().expect("there is an answer").because, Because::Transaction { .. });
@@ -38,6 +40,7 @@ fn why(lines: &str, question: &Question) -> (Vec<TxnFact>, bool) {
     (facts.collect(), goes_on)
 }
 
+/// Checks what `why` returns: the facts against a slice pattern, and whether the answer goes on.
 macro_rules! check {
     ($lines:expr, $question:expr, $facts:pat, goes_on: $goes_on:literal) => {
         let (facts, goes_on) = why($lines, &$question);

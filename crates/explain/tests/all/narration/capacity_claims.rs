@@ -1,4 +1,7 @@
 //! Checks the narration's sentences about limits, disks, retention, racks and splits against the cluster's state.
+//!
+//! A sentence's id is that of its Fluent message. The act is the last thing that the user did, and `self.line` is its
+//! command as a story writes it.
 
 use explain::{Arg, Message};
 use replication::base::id::{BrokerId, NodeId};
@@ -31,8 +34,11 @@ impl Checker<'_> {
         let cluster = self.cluster();
         let broker = || number(message, "broker").map(|id| BrokerId(id as i32));
         let brokers = Vec::from_iter(words(message, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
+        // The brokers that the act's line names.
         let named = || cluster.brokers().map(|(id, _)| id).filter(|id| self.names(&id.to_string()));
         let partition = || self.id_of(&word(message, "partition")?);
+        // Whether a change of this kind has happened since the act, in the message's partition and, if given, on this
+        // broker.
         let happened = |kind, broker: Option<BrokerId>| {
             let mut facts =
                 self.facts.iter().filter(|fact| fact.kind == kind && fact.partition == word(message, "partition"));

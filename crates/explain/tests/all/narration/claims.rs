@@ -1,4 +1,9 @@
 //! Checks each sentence of a narration against the cluster's state at its position.
+//!
+//! The act is the last thing that the user did, and a position is the number of steps so far. A `Fact` is a change
+//! since the act, found independently of the narration. The ledger tells what became of every record: a row's `places`
+//! are where leaders appended it, and `told` is its producer's result. The names `billing` (a group) and `writer` (a
+//! transactional id) come from the story in `random_acts.rs`.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +22,7 @@ use view::name;
 use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
-/// that `holds` does not list.
+/// that no `of_` method checks.
 const GENERAL_SENTENCES: [&str; 15] = [
     "wait-shortened",
     "leaderless-why",
@@ -43,7 +48,9 @@ pub struct Checker<'a> {
     /// Since the story's begin, in µs.
     pub time: i64,
     pub narration: &'a Narration,
+    /// The name of the act's command, such as `crash`.
     pub command: &'a str,
+    /// The whole act, as a story writes it.
     pub line: &'a str,
     pub facts: Vec<&'a Fact>,
     /// The act's own request has ended without a response.
@@ -59,7 +66,8 @@ pub fn short_id(message: &Message) -> &str {
     message.id.strip_prefix("narration-").unwrap_or(&message.id)
 }
 
-/// An argument as words: a list gives several, and `none` gives none.
+/// A message's argument as strings: a list gives several, a missing value gives none, and a nested message gives those
+/// of its first argument.
 pub fn words(message: &Message, name: &str) -> Vec<String> {
     fn of(arg: &Arg) -> Vec<String> {
         match arg {
@@ -74,6 +82,7 @@ pub fn words(message: &Message, name: &str) -> Vec<String> {
     message.arg(name).map_or_else(Vec::new, of)
 }
 
+/// The last of `words`, for an argument that has a single value.
 pub fn word(message: &Message, name: &str) -> Option<String> {
     words(message, name).pop()
 }
@@ -115,7 +124,9 @@ impl Checker<'_> {
         for fact in &self.facts {
             let names =
                 |message: &Message| fact.partition.as_ref().is_none_or(|it| words(message, "partitions").contains(it));
-            if !reported.iter().any(|message| reports(message, fact) && names(message)) && !self.is_unused(fact) {
+            if !reported.iter().any(|message| reports(message, fact) && names(message))
+                && !self.is_in_empty_internal_partition(fact)
+            {
                 problems.push(format!("untold: {fact:?}"));
             }
         }
@@ -129,7 +140,7 @@ impl Checker<'_> {
     }
 
     /// Whether the fact is about an empty partition of an internal topic, which the narration may leave out.
-    fn is_unused(&self, fact: &Fact) -> bool {
+    fn is_in_empty_internal_partition(&self, fact: &Fact) -> bool {
         let id = fact.partition.as_ref().filter(|name| name.starts_with("__")).and_then(|name| self.id_of(name));
         let is_empty = |id| self.cluster().logs(id).iter().all(|(_, log)| log.log_end_offset().0 == 0);
         id.is_some_and(is_empty)
@@ -139,6 +150,7 @@ impl Checker<'_> {
         name::find_partition(self.cluster().metadata()?, partition)
     }
 
+    /// The list of changes must tell of exactly as many lost records in each partition as there are.
     fn loss_problem(&self) -> Option<String> {
         let told = self.narration.changes.iter().filter(|message| short_id(message) == "change-lost");
         let mut told =
@@ -186,6 +198,7 @@ impl Checker<'_> {
         let rack = self.process(process).and_then(|node| self.cluster().rack_of(node.broker()?));
         self.line.split([' ', '-', '>', ':', '=', ',']).any(|word| word == process)
             || rack.is_some_and(|rack| self.line.contains(&format!("rack={rack}")))
+            // The split above would tear apart a name with a hyphen. A short name such as `b1` must be a whole word.
             || self.line.contains(process) && process.len() > 2
     }
 
@@ -194,6 +207,7 @@ impl Checker<'_> {
         self.facts.iter().filter(move |fact| fact.kind == kind && fact.partition == self.narration.partition)
     }
 
+    /// The caption's partition, and the controller's metadata about it.
     fn partition(&self) -> Option<(TopicPartition, &PartitionRegistration)> {
         let id = self.id_of(self.narration.partition.as_ref()?)?;
         Some((id, self.cluster().registration(id)?))
@@ -239,6 +253,7 @@ impl Checker<'_> {
         let cluster = self.cluster();
         let broker = || number(message, "broker").map(|id| BrokerId(id as i32));
         let brokers = Vec::from_iter(words(message, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
+        // `record` is the partition's metadata.
         let (id, record) = (|| Some(self.partition()?.0), || Some(self.partition()?.1));
         let leader = || record()?.leader;
         let happened =
@@ -252,6 +267,7 @@ impl Checker<'_> {
                 && !slot.paused
                 && (cluster.quorum.is_none() || cluster.active_controller() == Some(id))
         });
+        // The broker that the headline is about.
         let started =
             || headline(self.narration).first().and_then(|it| number(it, "broker")).map(|id| BrokerId(id as i32));
         let is_back =
@@ -335,12 +351,14 @@ impl Checker<'_> {
         differs.map(|batch| batch.base_offset.0.max(log.log_start_offset().0).max(other.log_start_offset().0))
     }
 
-    /// If the message says that the broker alone had what it truncated, checks that no other ever had the first such record.
+    /// If the message says that the broker alone had what it truncated, checks that no other ever had the first such
+    /// record.
     fn is_alone_if_said(&self, message: &Message, broker: BrokerId) -> bool {
         let first = self
             .facts_in_partition("truncated")
             .find(|fact| fact.node == Some(broker.to_string()))
             .and_then(|fact| fact.offsets);
+        // The rows of that first record.
         let mut cut = self.ledger.rows.iter().filter(|row| {
             row.partition == self.narration.partition
                 && row.places.len() == 1
@@ -470,6 +488,7 @@ impl Checker<'_> {
                     "paused" => slot.paused,
                     "slow-disk" => slot.slow_disk.0 > 0,
                     "held-back" => slot.disk.held_back.contains(&self.partition()?.0),
+                    // "late": the record was appended more than a second ago.
                     _ => self.row()?.places.last()?.at < self.time - 1_000_000,
                 }
             }
@@ -577,13 +596,16 @@ impl Checker<'_> {
 
     /// The caption of the act must be that of its command, and name what its line names.
     fn of_act(&self, message: &Message) -> Option<Verdict> {
+        // The commands that may get this caption. Empty if the caption's id is the command's own name.
         let commands: &[&str] = match short_id(message) {
             "request-refused" => {
                 return Some(Verdict::Is(self.facts.iter().any(|fact| fact.kind == "request-refused")));
             }
             "unanswered" | "unanswered-text" => return Some(Verdict::Is(self.is_unanswered)),
             "elect-in-vain" => {
-                return Some(Verdict::Is(self.facts.iter().all(|fact| fact.kind != "elected" || self.is_unused(fact))));
+                return Some(Verdict::Is(
+                    self.facts.iter().all(|fact| fact.kind != "elected" || self.is_in_empty_internal_partition(fact)),
+                ));
             }
             id if id == self.command => &[],
             "add-producer" => &["producer", "console-producer"],
@@ -604,6 +626,7 @@ impl Checker<'_> {
             "other" => return Some(Verdict::Is(false)),
             _ => return Some(Verdict::Unknown),
         };
+        // The caption of these commands may name something that their line leaves out.
         let is_implicit = matches!(self.command, "add-broker" | "add-controller" | "consume" | "commit");
         let named = ["node", "nodes", "side", "other", "topic", "name", "group"]
             .into_iter()
@@ -631,6 +654,7 @@ impl Checker<'_> {
     }
 }
 
+/// What one of the `of_` methods finds about a sentence.
 pub enum Verdict {
     /// This check does not cover the sentence; the next one is tried.
     Unknown,

@@ -1,6 +1,5 @@
 //! The narration and suggestions of the first minutes of free play (acting without a story to follow),
-//! and regression tests of single sentences. Leaders,
-//! ISRs and times follow from Kafka's defaults.
+//! and regression tests of single sentences. Leaders, ISRs and times follow from Kafka's defaults.
 
 use explain::narration::{Action, Audience, Narration, Suggestion, narrate, suggest};
 use view::session_view::SessionView;
@@ -12,6 +11,7 @@ const FREE_PLAY: &str = include_str!("../../../../../web/src/model/free_play.sto
 /// Plays free play as a user would. A caption is written as `headline | text`.
 struct User {
     view: SessionView,
+    /// The number of steps up to where the user is.
     position: u64,
     /// Headline and text of each caption since the last act.
     captions: Vec<String>,
@@ -23,7 +23,8 @@ impl User {
         User { position: view.session().begin().position, view, captions: Vec::new() }
     }
 
-    /// Runs story lines, then collects the captions for `seconds` of model time, or until playback would pause.
+    /// Runs story lines, then collects the captions for `seconds` of model time, or until the page would pause for an
+    /// urgent suggestion.
     fn acts(&mut self, line: &str, seconds: u64) -> &mut User {
         let from = self.view.act(self.position, line).unwrap().position;
         let to = self.view.run_on(seconds * 1_000_000).end.position;
@@ -252,6 +253,7 @@ fn the_narration_is_the_same_however_one_got_to_a_position() {
     let told = user.acts("crash b1", 12).narration();
     let end = user.position;
     user.position = before;
+    // Go back, try another act, go back again, and repeat the first.
     user.acts("stop b1", 12).position = before;
     user.acts("crash b1", 12);
     user.view.seek(before);

@@ -1,4 +1,7 @@
 //! Random lines for the commands that the page's menus offer, filled in as a user would fill in their forms.
+//!
+//! A line is a command as a story writes it, and the board is the view of the cluster that the page shows. The names
+//! `billing`, `writer` and `careful` come from the story in `random_acts.rs`.
 
 use simulation::chooser::draw;
 use view::board::{Board, ProcessState};
@@ -7,6 +10,7 @@ use view::command::{ArgKind, ArgListing, CommandListing, commands};
 /// Seeded random choices.
 pub struct Dice {
     pub seed: u64,
+    /// How many choices have been made.
     thrown: u64,
 }
 
@@ -34,7 +38,8 @@ pub fn offered() -> Vec<CommandListing> {
     commands().into_iter().filter(|command| !command.menus.is_empty() && command.chapter != "Checking").collect()
 }
 
-/// Half of all acts are drawn from these, which is what makes partitions fail and recover.
+/// Up to half of all acts are drawn from these, which is what makes partitions fail and recover. A repeated command is
+/// drawn more often.
 const FREQUENT: [&str; 12] = [
     "produce",
     "produce",
@@ -71,6 +76,8 @@ pub fn random_act(
     };
     let mut form =
         Form { dice, board, command: &command.name, takes_rack: command.menus.iter().any(|menu| menu.of == "rack") };
+    // `command.words` are the positional arguments and `command.keys` those written `name=value`. `must` marks the
+    // required ones.
     let mut words = vec![command.name.clone()];
     for arg in
         command.words.iter().filter(|arg| arg.must || matches!(arg.kind, ArgKind::Partition | ArgKind::Connection))
@@ -167,6 +174,7 @@ impl Form<'_> {
         all.filter(|(_, state)| *state == Some(wanted)).map(|(node, _)| node.clone()).collect()
     }
 
+    /// The `name=value` arguments to append to the required ones, if any.
     fn optional_fields(&mut self) -> Option<String> {
         let dice = &mut *self.dice;
         let consumer = dice.pick(&self.board.consumers).map(|consumer| consumer.node);

@@ -1,4 +1,4 @@
-//! Tests of the narration that a user gets in free play.
+//! Tests of the narration that a user gets in free play, that is, when acting without a story to follow.
 
 mod capacity_claims;
 mod claims;

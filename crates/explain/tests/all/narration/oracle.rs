@@ -1,4 +1,7 @@
 //! Finds what really happened without using the code under test, by comparing the cluster before and after every step.
+//!
+//! An act is one thing that the user does, and a position is the number of steps so far. A partition's registration is
+//! the controller's metadata about it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -107,6 +110,7 @@ impl Oracle {
         }
     }
 
+    /// Adds a fact at the cluster's position, and returns it so that the caller can fill in the rest.
     fn add(
         &mut self,
         cluster: &Cluster,
@@ -129,6 +133,7 @@ impl Oracle {
     /// Adds the facts that are taken from the step's own list of changes, such as refusals and deletions.
     fn add_reported_facts(&mut self, observed: &ObservedStep, after: &Cluster) {
         for change in &observed.changes {
+            // `error` becomes the fact's reason, and is empty if there is none.
             let (kind, node, partition, other, error) = match change {
                 Change::ProduceAnswered { broker, client, partition, error, .. } if error.is_error() => {
                     ("produce-refused", Some(NodeId::Client(*client)), Some(*partition), Some(broker.0), error.name())
@@ -198,6 +203,8 @@ impl Oracle {
                     None if is_disk_lost => 0,
                     None => continue,
                 };
+                // `log` is the log before the step and `end` its end after it, so the records from `first` on have
+                // gone.
                 let first = end.max(log.log_start_offset().0);
                 if first < log.log_end_offset().0 {
                     let reason = match observed.act {
@@ -214,6 +221,7 @@ impl Oracle {
             let known = |cluster: &Cluster| Some(cluster.metadata()?.brokers.get(&broker)?.clone());
             let (Some(old), Some(new)) = (known(before), known(after)) else { continue };
             if old.broker_epoch != new.broker_epoch {
+                // The broker has registered anew, so an earlier stop is over, unless it is shutting down right now.
                 self.told_to_stop.retain(|id| {
                     *id != broker || after.node(NodeId::Broker(broker)).is_some() && is_stopping(after, broker)
                 });
@@ -243,6 +251,7 @@ impl Oracle {
         let has_restarted = |broker| epoch(after, broker).is_some() && epoch(before, broker) != epoch(after, broker);
         let reasons_to_leave = |oracle: &Oracle, broker: BrokerId| {
             let known = after.metadata().unwrap().brokers.get(&broker);
+            // The time since the last heartbeat is checked only with a single controller.
             let is_silent = after.quorum.is_some()
                 || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= SESSION_TIMEOUT_MICROS;
             true_reasons([

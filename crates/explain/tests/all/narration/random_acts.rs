@@ -1,4 +1,5 @@
-//! Random acts from the page's menus. Whatever is told after them must be true, and no change may go untold.
+//! Random acts (things that a user does to the cluster) from the page's menus. Whatever is told after them must be
+//! true, and no change may go untold.
 //!
 //! `HIGHWATER_SEEDS=2000` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
 
@@ -20,11 +21,13 @@ use super::oracle::Oracle;
 use super::{english, narration_at};
 
 const ACTS_PER_SEED: usize = 7;
-/// How long the user watches after an act, in ms: within a round of replication, past it, past a session, past the lag time.
+/// How long the user watches after an act, in ms: within a round of replication, past it, past a session, past the lag
+/// time.
 const WAITS_MILLIS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_000];
 /// Kafka's default.api.timeout.ms. The user waits that much longer for a request that seems to be stuck.
 const API_TIMEOUT_MILLIS: u64 = 60_000;
-/// How many random positions are checked after an act, besides the ends of the act and of the wait.
+/// How many random positions are checked after an act, besides the ends of the act and of the wait. A position is a
+/// number of steps into the run.
 const SAMPLED_POSITIONS: usize = 16;
 
 /// Seeds that have found a false sentence or a useless suggestion always run.
@@ -71,6 +74,7 @@ fn random_story(dice: &mut Dice) -> String {
     lines.join("\n")
 }
 
+/// What the seeds have exercised: the commands done, the ids of the sentences checked, and two counts.
 #[derive(Default)]
 struct Coverage {
     commands: BTreeSet<String>,
@@ -96,6 +100,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
         failures.len(),
         failures[..failures.len().min(12)].join("\n\n")
     );
+    // The default 60 seeds must lead to these sentences. Only a run of 2,000 seeds must use every command.
     if seeds().count() >= 60 {
         for id in [
             "elected",
@@ -127,6 +132,7 @@ fn the_checks_catch_false_and_missing_sentences() {
         Message { id: id.into(), args: vec![(name, value)], subjects: Vec::new() }
     }
     fn broker_number(change: &Message) -> Option<Arg> {
+        // `b2` gives 2.
         Some(Arg::Number(words(change, "node").pop()?[1..].parse().ok()?))
     }
     let new_partition_as_failover: Fault = |narration| {
@@ -159,7 +165,8 @@ fn the_checks_catch_false_and_missing_sentences() {
 /// Changes a narration before it is checked.
 type Fault = fn(&mut Narration);
 
-/// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. Returns the first problem.
+/// Does `ACTS_PER_SEED` random acts, and checks the narration at sampled positions after each. `fault` may falsify each
+/// narration first. Returns the first problem.
 fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Fault) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = random_story(dice);
@@ -178,6 +185,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
         let wait = dice.pick(&WAITS_MILLIS).unwrap();
         let (mut end, before) = (view.run_on(1000 * wait).end.position, oracle.clone());
         oracle.watch(view.session().history(), position, end);
+        // A request that is still open after one of the long waits seems stuck: watch again, until it has timed out.
         if oracle.open_request.is_some() && wait > 10_000 {
             (end, oracle) = (view.run_on(1000 * API_TIMEOUT_MILLIS).end.position, before);
             oracle.watch(view.session().history(), position, end);
@@ -216,6 +224,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             if line.contains(' ') && narrated.contains(&line) {
                 problems.push("it shows the story line".into());
             }
+            // An urgent suggestion is always tried. The ordinary one is tried at the end of one wait in six.
             let is_tried = dice.index_below(6) == 0;
             let suggestion = narration.urgent.clone().or_else(|| (at == end && is_tried).then(|| suggest(view))?);
             if let Some(suggestion) = suggestion.filter(|_| at >= acted) {
@@ -240,7 +249,8 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
     Ok(())
 }
 
-/// What the ledger calls lost, unless the controller's leader has it or retention has deleted it after its commit.
+/// The producer and number of each record that the ledger (the account of every record sent) calls lost. A record is
+/// left out if the leader in the controller's metadata has it, or if retention deleted it after its commit.
 fn lost_records(view: &SessionView) -> BTreeSet<(String, u32)> {
     let world = view.session().history().world();
     let is_kept = |row: &LedgerRow| {
@@ -297,6 +307,7 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
         "try-commit" => {
             simulation::txn::describe(cluster, "writer").is_some_and(|it| it.metadata.state.name() == "CompleteCommit")
         }
+        // What remains is a suggestion to start processes: controllers, whose names begin with `c`, or else brokers.
         _ if words(&suggestion.words, "nodes")[0].starts_with('c') => cluster.has_majority(),
         // The first partition in trouble is the one that the suggestion is for.
         _ => {

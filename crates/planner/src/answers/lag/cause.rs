@@ -1,5 +1,5 @@
-//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows. The "saved offset" is
-//! the group's committed offset.
+//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows. The "saved offset"
+//! is the group's committed offset.
 
 use paste::group::{Group, Owner, Progress};
 
@@ -39,14 +39,15 @@ impl Cause {
     pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, context: PartitionContext) -> Cause {
         let lag = now.lag();
         let has_advanced = earlier.map(|earlier| now.committed > earlier.committed);
-        // A hanging transaction stops neither a consumer that has passed it nor one that has yet to reach it. The saved offset
-        // may stand one marker before it.
+        // A hanging transaction stops neither a consumer that has passed it nor one that has yet to reach it. The saved
+        // offset may stand one marker before it.
         let is_at_hanging = context
             .hangs_at
             .zip(now.committed)
             .is_some_and(|(start, at)| start == at || start.checked_sub(1) == Some(at));
         match lag {
             _ if context.is_offline || now.end.is_none() && now.committed.is_some() => Cause::NoLeader,
+            // A negative lag.
             Some(..=-1) => Cause::BeyondTheEnd,
             _ if lag == Some(0) || now.end == Some(0) => Cause::CaughtUp,
             _ if context.cannot_commit => Cause::CannotCommit,
@@ -55,6 +56,7 @@ impl Cause {
             // Consumers that assign partitions themselves commit without being members.
             _ if has_advanced == Some(true) => match earlier.and_then(|earlier| earlier.lag()) {
                 None => Cause::Behind,
+                // `before` is the lag in the earlier output.
                 before if lag < before => Cause::Falling,
                 _ => Cause::TooSlow,
             },
@@ -75,7 +77,7 @@ impl Cause {
         }
     }
 
-    /// The verdict without its full stop, and the explanation.
+    /// The answer's short verdict, without its full stop, and the explanation.
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
             Cause::CannotCommit => (

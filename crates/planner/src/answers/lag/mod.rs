@@ -1,5 +1,5 @@
-//! Why a consumer group's lag does not fall. A paste does not show what the application does, so the answer says what the
-//! numbers prove, what they leave open, and which command decides it.
+//! Why a consumer group's lag does not fall. A paste (the text that the user pasted) does not show what the application
+//! does, so the answer says what the numbers prove, what they leave open, and which command decides it.
 
 mod cause;
 mod play;
@@ -20,10 +20,12 @@ use crate::verdict::Draft;
 impl Planner {
     pub(crate) fn lag(&self, name: &str) -> Result<Draft<'_>, String> {
         let group = self.layout.groups.get(name).ok_or_else(|| format!("The text has no group {name}."))?;
+        // A partition in the most likely of the clusters that the paste could describe. `None` if the paste lacks it.
         let pasted_partition = |topic: &str, number| Some(self.likely().partition(self.index_of(topic, number)?));
-        let (broker, _) = crate::settings::process_configs(&self.layout);
+        let (broker_config, _) = crate::settings::process_configs(&self.layout);
         // The partition of __consumer_offsets that stores this group's commits, if the paste has it.
-        let offsets_partition = pasted_partition(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, &broker));
+        let offsets_partition =
+            pasted_partition(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, &broker_config));
         let offsets_partition = offsets_partition.as_ref();
         let mut causes: BTreeMap<Cause, Vec<&PartitionName>> = BTreeMap::new();
         for (partition, progress) in &group.partitions {
@@ -54,8 +56,8 @@ impl Planner {
                     format!("{verdict}."),
                     format!("{} {explanation}", describe_offsets(group, partitions)),
                 );
-                // To play the cause, the group's partition of __consumer_offsets must be writable. If the paste lacks
-                // that topic altogether, the story creates it.
+                // The scenes make up a story that shows the cause in the playground. For that, the group's partition of
+                // __consumer_offsets must be writable. If the paste lacks that topic altogether, the story creates it.
                 let can_coordinate =
                     offsets_partition.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |found| found.state.is_writable());
                 let playable_partition = pasted_partition(&partitions[0].0, partitions[0].1)
@@ -67,6 +69,7 @@ impl Planner {
                         lines,
                     ))
                 }));
+                // A single output cannot show whether the lag changes.
                 if *cause == Cause::Behind {
                     answer.outcome = crate::answer::Outcome::Unknown;
                 }
@@ -88,7 +91,8 @@ impl Planner {
         Ok(Draft { scenes, ..Draft::new(answer) })
     }
 
-    /// Adds what the user should check or do about one cause. `partition` is the one with the highest lag among those with it.
+    /// Adds what the user should check or do about one cause. `partition` is the one with the highest lag among those
+    /// with it.
     fn add_lag_steps(
         &self,
         answer: &mut Answer,

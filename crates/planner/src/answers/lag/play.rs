@@ -1,5 +1,5 @@
-//! Story lines that reproduce a cause of consumer lag on the pasted cluster. A paste has no records, so the story
-//! gives each partition a few.
+//! Lines of a story (a scenario that the playground plays) that reproduce a cause of consumer lag on the pasted
+//! cluster. A paste has no records, so the story gives each partition a few.
 
 use paste::group::PartitionName;
 
@@ -9,15 +9,18 @@ use crate::story::caption;
 /// A story line that waits longer than a group's first rebalance and an automatic commit together.
 const WAIT_LINE: &str = "run 12s\n";
 
-/// `end` is the log end offset in the story. `None` if the cause cannot be played, or the group name is not a plain word.
+/// `end` is the log end offset in the story. `None` if the cause cannot be played, or the group name is not a plain
+/// word of at most 60 characters.
 pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, cause: Cause) -> Option<String> {
     let partition = format!("{topic}-{number}");
+    // A caption, which highlights the partition.
     let say = |id, headline, text| format!("{}focus {partition}\n", caption(id, headline, text));
     let produce = |from| format!("produce {topic} partition={number} value=new count=2 from={from}\n");
     let transaction =
         format!("producer writer transactional.id=writer\ntransaction begin writer\n{}", produce("writer"));
     // `auto_commit` is the member's enable.auto.commit; `scene` is played after it has joined and read to the end.
     let (auto_commit, scene) = match cause {
+        // The transaction has two records, so `end + 2` is the offset of its marker.
         Cause::Marker => (
             false,
             format!(

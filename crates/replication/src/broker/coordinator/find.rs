@@ -1,4 +1,5 @@
-//! FindCoordinator. The first such request of a kind makes the broker create the internal topic.
+//! FindCoordinator. The first such request for a group, or for a transactional id, makes the broker create the internal
+//! topic.
 //!
 //! Source: KafkaApis.getCoordinator, DefaultAutoTopicCreationManager.
 
@@ -27,7 +28,8 @@ impl Broker {
         FindCoordinatorResponse { error, coordinator }
     }
 
-    /// If the controller refuses, as it does with too few brokers, the next FindCoordinator tries again.
+    /// Asks the controller to create the topic, unless an earlier request still awaits its answer. If the controller
+    /// refuses, as it does with too few brokers, the next FindCoordinator tries again.
     fn create_internal_topic(&mut self, context: &mut Context<'_>, kind: CoordinatorType) {
         let (at, config) = (context.at, context.config.broker());
         let creating = &mut self.active_coordinators(context).creating;

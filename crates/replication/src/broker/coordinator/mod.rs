@@ -47,7 +47,9 @@ pub struct Coordinators {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct LedPartition {
     pub kind: CoordinatorType,
+    /// The leader epoch in which this broker became the coordinator.
     epoch: LeaderEpoch,
+    /// The log has been replayed, so requests can be served.
     pub is_loaded: bool,
 }
 
@@ -78,7 +80,8 @@ impl Broker {
         Some(TopicPartition::new(*topic, kind.partition_for(key, context.config.broker())))
     }
 
-    /// Like `coordinators_mut`, but the first call also starts loading the partitions that this broker leads.
+    /// The coordinators' state. If there is none yet, creates it and starts loading the internal partitions that this
+    /// broker leads.
     fn active_coordinators(&mut self, context: &mut Context<'_>) -> &mut Coordinators {
         if self.coordinators.is_none() {
             self.update_coordinators(context);

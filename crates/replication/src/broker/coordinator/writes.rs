@@ -35,7 +35,7 @@ impl Broker {
         batch: &RecordBatch,
         acks: Acks,
     ) -> Result<Offset, ErrorCode> {
-        // Fetch sessions skip an idle partition, so mark it active before it changes.
+        // Fetch sessions skip a partition in which nothing has changed, so mark it active before it changes.
         self.wake(partition);
         let origin = AppendOrigin::Coordinator { transaction_version: 2 };
         let appended = self.append(context, partition, batch, origin, acks)?;

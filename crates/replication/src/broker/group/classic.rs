@@ -24,7 +24,8 @@ pub struct ClassicGroup {
     pub generation: i32,
     pub leader: Option<MemberId>,
     pub members: Map<MemberId, ClassicMember>,
-    /// Unanswered JoinGroup requests while it prepares a rebalance, SyncGroup requests while it completes one.
+    /// Unanswered (parked) JoinGroup requests while the group prepares a rebalance, SyncGroup requests while it
+    /// completes one.
     pub parked: Map<MemberId, Requester>,
     pub initial_delay: Option<InitialDelay>,
     /// Members that were given an id and have not joined with it yet.
@@ -72,6 +73,7 @@ impl ClassicGroup {
     ) -> Result<(), ErrorCode> {
         let Some(id) = request.member else {
             let client = from.connection.from.client().ok_or(ErrorCode::InvalidRequest)?;
+            // The current time tells this membership from the client's earlier ones.
             let id = MemberId { client, serial: context.at.0 };
             // The first request creates the group, which is written to the log while still empty.
             if !std::mem::replace(&mut context.exists, true) {
@@ -217,7 +219,8 @@ impl ClassicGroup {
         members
     }
 
-    /// Adds a record of the whole group, with these assignments, to the operation's batch.
+    /// Adds a record of the whole group, with these assignments, to the batch that will be appended to
+    /// `__consumer_offsets`.
     fn write(&self, context: &mut GroupContext<'_>, assignments: &Map<MemberId, Assignment>) {
         let metadata = ClassicMetadata {
             generation: self.generation,
@@ -262,7 +265,8 @@ impl ClassicGroup {
         });
     }
 
-    /// The heartbeat's response is how members learn of a rebalance.
+    /// The heartbeat's response is how members learn of a rebalance. `Ok` has the code for an accepted heartbeat, and
+    /// `Err` the reason for refusing one.
     pub(super) fn heartbeat(
         &self,
         context: &mut GroupContext<'_>,

@@ -28,7 +28,9 @@ pub struct ConsumerGroup {
     pub epoch: i32,
     /// The group epoch for which the targets were computed.
     pub assignment_epoch: i32,
+    /// When the targets were last computed.
     assigned_at: Option<SimTime>,
+    /// The subscribed topics as they were when the group epoch last rose.
     topics: SubscribedTopics,
     pub members: Map<MemberId, Member>,
 }
@@ -53,6 +55,7 @@ impl CurrentAssignment {
         self.assigned.get(partition).or(self.revoking.get(partition)).copied()
     }
 
+    /// Whether the member is in this epoch, has nothing left to give up, and waits for no other member's partition.
     pub fn has_reached(&self, assignment_epoch: i32) -> bool {
         self.epoch == assignment_epoch && self.revoking.is_empty() && !self.awaits_release
     }
@@ -71,7 +74,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Updates the group in memory from one record.
+    /// Updates the group in memory from one record. A value of `None` is a tombstone.
     pub(super) fn apply(&mut self, entry: &GroupEntry) {
         match entry.clone() {
             GroupEntry::Member(id, Some(metadata)) => {
@@ -99,7 +102,7 @@ impl ConsumerGroup {
         }
     }
 
-    /// Applies a record in memory, and adds it to the operation's batch.
+    /// Applies a record in memory, and adds it to the batch that will be appended to `__consumer_offsets`.
     pub(super) fn write(&mut self, context: &mut GroupContext<'_>, entry: GroupEntry) {
         self.apply(&entry);
         context.entries.push(entry);
@@ -234,6 +237,7 @@ impl ConsumerGroup {
             next.epoch = self.assignment_epoch;
             context.cancel(Deadline::Revocation(id));
             for partition in target.into_iter().filter(|partition| !current.assigned.contains_key(partition)) {
+                // A story can switch this rule off, to show two members reading one partition.
                 if self.is_held_by_another(id, &partition) && context.config.rules.on(Rule::RevocationComesFirst) {
                     next.awaits_release = true;
                 } else {

@@ -23,14 +23,16 @@ pub enum Deadline {
     Session(MemberId),
     /// Classic: the end of the join phase.
     Join,
-    /// Classic: every member has to have sent its SyncGroup.
+    /// Classic: by then every member must have sent its SyncGroup.
     Sync,
-    /// Consumer protocol: the member has to have given up its partitions. A classic one has to have joined again.
+    /// Consumer protocol: by then the member must have given up the partitions that it is to lose or, if it is a
+    /// classic member, have joined again.
     Revocation(MemberId),
-    /// A classic member of a group of the consumer protocol has to have sent its SyncGroup.
+    /// Consumer protocol: by then this classic member must have sent its SyncGroup.
     MemberSync(MemberId),
 }
 
+/// Why and when a rebalance began, and which member caused it, if one did.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Rebalance {
     pub cause: RebalanceCause,

@@ -29,7 +29,8 @@ fn policy_allows(context: &GroupContext<'_>, direction: MigrationPolicy) -> bool
 }
 
 impl Group {
-    /// Writes tombstones for the old membership, cancels its deadlines and installs `new`. The offsets are kept.
+    /// Writes tombstones for the old membership, cancels its deadlines and installs `new`. The offsets are kept. Clears
+    /// `context.exists`, which the caller sets again if the group lives on.
     pub(super) fn replace_membership(&mut self, context: &mut GroupContext<'_>, new: Membership) {
         if std::mem::take(&mut context.exists) {
             context.entries.extend(self.membership.tombstones());
@@ -62,6 +63,7 @@ impl Group {
         let Membership::Consumer(group) = &self.membership else { return false };
         let mut members = Map::new();
         for (id, Member { metadata, target, .. }) in group.members.iter().filter(|(id, _)| **id != leaving) {
+            // Only classic members have this time-out.
             let Some(session_timeout) = metadata.classic_session_timeout else { return false };
             let (subscription, assignment) = (metadata.subscription.clone(), target.clone().unwrap_or_default());
             members.insert(*id, ClassicMember { subscription, session_timeout, assignment });
@@ -135,7 +137,7 @@ impl ConsumerGroup {
         };
         let classic_session_timeout = Some(request.session_timeout);
         let metadata = MemberMetadata { subscription: request.subscription.clone(), classic_session_timeout };
-        // The range assignor is eager, so the member has given up everything before it joins.
+        // Classic members here use the range assignor, which is eager: the member owns nothing when it joins.
         self.update_member(context, id, metadata, &Assignment::new());
         context.cancel(Deadline::Revocation(id));
         context.schedule(Deadline::Session(id), request.session_timeout);

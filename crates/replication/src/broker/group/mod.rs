@@ -44,7 +44,8 @@ use crate::message::group::TxnOffsetCommitRequest;
 use crate::message::{Request, Response};
 use crate::outbox::Delay;
 
-/// The groups of one partition that this broker leads.
+/// The groups of one partition of `__consumer_offsets` that this broker leads. In this file `id` names such a
+/// partition.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct GroupShard {
     /// The state at the log end, which the coordinator uses for decisions.
@@ -58,12 +59,14 @@ pub struct GroupShard {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct PendingOperation {
     group: Arc<str>,
+    /// What to do then, usually to send a reply.
     deferred: Deferred,
     /// Where its records are in the log, if the operation is an offset commit outside a transaction.
     commit: Option<WrittenCommit>,
 }
 
 impl GroupShard {
+    /// The earliest time-out of any group: when it ends, the group's name, and which time-out it is.
     fn next_deadline(&self) -> Option<(SimTime, Arc<str>, Deadline)> {
         let all = self
             .latest
@@ -189,6 +192,7 @@ impl Broker {
     fn finish_when_replicated(&mut self, context: &mut Context<'_>, id: TopicPartition, waiting: PendingOperation) {
         let shard = self.shard_mut(id);
         let end = shard.latest.end;
+        // A story can switch this rule off, to show how an acknowledged commit is lost.
         let is_commit = matches!(waiting.deferred, Deferred::Reply(_, Response::OffsetCommit(_)));
         if shard.committed.end >= end || (is_commit && !context.config.rules.on(Rule::CommitWaitsForHighWatermark)) {
             return self.finish_group_operation(context, id, waiting, ErrorCode::None);
@@ -294,7 +298,8 @@ impl Broker {
         }
     }
 
-    /// Reads to the end of the log: a new leader's high watermark may be below commits that were acknowledged.
+    /// Loads the groups and restarts their members' sessions. Reads to the end of the log, because a new leader's high
+    /// watermark may be below commits that were acknowledged.
     pub(super) fn load_groups(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         let Some(log) = context.disk.log(id).filter(|log| log.last_batch().is_some()) else { return };
         let committed = GroupStore::of_log(log, self.partitions[&id].high_watermark);

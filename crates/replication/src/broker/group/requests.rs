@@ -81,6 +81,7 @@ impl Group {
                     Membership::Consumer(group) if !group.members.is_empty() => {
                         return group.classic_join(context, from, join);
                     }
+                    // An empty group of the consumer protocol becomes a classic one when a new classic member joins.
                     Membership::Consumer(_) if join.member.is_none() => {
                         self.replace_membership(context, Membership::default())
                     }
@@ -102,7 +103,10 @@ impl Group {
             Request::ConsumerGroupHeartbeat(heartbeat) => {
                 Response::ConsumerGroupHeartbeat(self.consumer_heartbeat(context, heartbeat)?)
             }
-            Request::OffsetCommit(commit) => Response::OffsetCommit(self.commit(context, commit, false)?),
+            Request::OffsetCommit(commit) => {
+                let is_transactional = false;
+                Response::OffsetCommit(self.commit(context, commit, is_transactional)?)
+            }
             Request::TxnOffsetCommit(request) => match self.commit(context, &request.commit, true) {
                 Err(ErrorCode::GroupIdNotFound | ErrorCode::StaleMemberEpoch) => {
                     return Err(ErrorCode::IllegalGeneration);
@@ -180,9 +184,9 @@ impl Group {
         self.remove_member(context, id, cause);
     }
 
-    /// Handles an offset commit. The offsets themselves are not checked:
-    /// one may go back, or lie beyond the end of its partition. If some
-    /// partitions are unknown, the others are committed all the same. Source: KafkaApis.handleOffsetCommitRequest.
+    /// Handles an offset commit. The offsets themselves are not checked: one may go back, or lie beyond the end of its
+    /// partition. If some partitions are unknown, the others are committed all the same.
+    /// Source: KafkaApis.handleOffsetCommitRequest.
     fn commit(
         &mut self,
         context: &mut GroupContext<'_>,
@@ -215,7 +219,8 @@ impl Group {
                 match group.state {
                     _ if is_transactional => {}
                     GroupState::CompletingRebalance => return Err(ErrorCode::RebalanceInProgress),
-                    // Also while a rebalance is prepared: that is when members commit before they rejoin.
+                    // A commit is accepted also while a rebalance is prepared: that is when members commit before they
+                    // rejoin.
                     _ => group.renew_session(context, member),
                 }
             }
@@ -243,6 +248,7 @@ impl Group {
         Response::OffsetFetch(OffsetFetchResponse { error: ErrorCode::None, offsets: offsets.collect() })
     }
 
+    /// Writes tombstones for the committed and pending offsets of the selected topics.
     pub(super) fn delete_offsets(&self, context: &mut GroupContext<'_>, is_deleted_topic: impl Fn(&str) -> bool) {
         let names = self.pending.values().chain([&self.offsets]).flat_map(|offsets| offsets.keys());
         let names: Assignment = names.filter(|name| is_deleted_topic(&name.topic)).cloned().collect();

@@ -97,7 +97,7 @@ impl Membership {
     }
 }
 
-/// Which records a replay applies.
+/// Which records a replay applies. Transaction markers are always applied.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Replay {
     All,
@@ -128,8 +128,14 @@ impl GroupStore {
         }
     }
 
-    /// Applies the record at offset `record`. `producer` is set if it is part of a transaction.
-    fn apply(&mut self, GroupRecord { group: name, entry }: &GroupRecord, record: Offset, producer: Option<i64>) {
+    /// Applies one record; a value of `None` in it is a tombstone. `producer` is the producer id if the record is part
+    /// of a transaction.
+    fn apply(
+        &mut self,
+        GroupRecord { group: name, entry }: &GroupRecord,
+        record_offset: Offset,
+        producer: Option<i64>,
+    ) {
         if let GroupEntry::Offset(partition, None) = entry {
             if let Some(group) = self.groups.get_mut(name) {
                 for offsets in group.pending.values_mut().chain([&mut group.offsets]) {
@@ -142,7 +148,7 @@ impl GroupStore {
         match (entry, &mut group.membership) {
             (GroupEntry::Offset(partition, Some(committed)), _) => {
                 let offsets = producer.map_or(&mut group.offsets, |id| group.pending.entry(id).or_default());
-                offsets.insert(partition.clone(), StoredOffset { committed: *committed, record });
+                offsets.insert(partition.clone(), StoredOffset { committed: *committed, record: record_offset });
             }
             (GroupEntry::Classic(Some(metadata)), membership) => *membership = Membership::Classic(metadata.into()),
             // Offsets outlive the tombstone of a group that changes its protocol.

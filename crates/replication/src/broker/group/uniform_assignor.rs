@@ -62,6 +62,7 @@ fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
                 members[to].1.insert(partition);
             }
         }
+        // A partition to take from its owner, with the owner's index. The next round hands it out again.
         let movable = members.iter().enumerate().find_map(|(from, (_, target))| {
             let evens_out = |partition: &&NamedPartition| {
                 least_loaded(members, partition).is_some_and(|to| members[to].1.len() + 1 < target.len())
@@ -76,7 +77,8 @@ fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
 
 /// The index of the member with the fewest partitions among those that subscribe to this partition's topic.
 fn least_loaded(members: &[Member<'_>], partition: &NamedPartition) -> Option<usize> {
-    (0..members.len()).filter(|n| members[*n].0.contains(&partition.topic)).min_by_key(|n| members[*n].1.len())
+    let subscribers = members.iter().enumerate().filter(|(_, (subscribed, _))| subscribed.contains(&partition.topic));
+    subscribers.min_by_key(|(_, (_, target))| target.len()).map(|(index, _)| index)
 }
 
 #[cfg(test)]

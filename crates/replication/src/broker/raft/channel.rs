@@ -38,14 +38,14 @@ struct Queued {
     purpose: Purpose,
     correlation: CorrelationId,
     request: Request,
-    /// Who gets the answer to a forwarded request.
+    /// For a forwarded request, the client's connection and correlation id. `None` for the broker's own requests.
     client: Option<(Connection, CorrelationId)>,
     /// From then on the request is dropped instead of being sent again.
     deadline: SimTime,
     in_flight_on: Option<Connection>,
     /// When the attempt in flight times out, or the next may begin.
     due: SimTime,
-    /// It has had `NOT_CONTROLLER` before. Only the first refusal is reported.
+    /// It has been answered with `NOT_CONTROLLER` before. Only the first refusal is shown to the user.
     was_refused: bool,
 }
 

@@ -26,7 +26,7 @@ use crate::quorum::raft::{RaftClient, RaftContext};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Observer {
-    /// `None` on a combined node, whose controller has the raft client.
+    /// `None` on a combined node (broker and controller in one process), whose controller has the raft client.
     pub client: Option<RaftClient>,
     pub channel: ControllerChannel,
 }
@@ -119,7 +119,8 @@ impl Broker {
         context.out.send(from, to, Purpose::Metadata, self.next_correlation(), Request::MetadataFetch(fetch));
     }
 
-    /// The records that this response may make the broker apply.
+    /// The records that this response may make the broker apply: those in its copy of the log that it has not applied
+    /// yet, and those in the response.
     #[inline(never)]
     pub(super) fn unapplied_records(&self, disk: &Disk, fetched: &RaftFetchResponse) -> Vec<Arc<MetadataRecord>> {
         let stored = disk.raft.iter().flat_map(|stored| stored.log.batches_from(self.metadata.image.end_offset));

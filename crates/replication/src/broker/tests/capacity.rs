@@ -39,7 +39,8 @@ fn write(harness: &mut BrokerHarness, batches: usize) {
     }
 }
 
-/// Leads partition 0, whose replicas are 1, 2 and 3.
+/// Leads partition 0, whose replicas are 1, 2 and 3. `topic` has the topic's settings. Retention is checked every 10 s,
+/// the first time after 30 s.
 fn leader(isr: &[i32], topic: &[(&str, &str)]) -> BrokerHarness {
     let mut harness = BrokerHarness::new(&[("log.retention.check.interval.ms", "10000")]);
     harness.partition(0, &[1, 2, 3], isr, Some(1), 0, 0);
@@ -117,6 +118,7 @@ fn a_throttle_needs_both_a_rate_and_the_local_replica_in_the_list() {
 #[test]
 fn a_brokers_own_rate_overrides_the_cluster_default() {
     let mut harness = leader(&[1], &[]);
+    // Whose rate is set or removed, the rate, and the limit of broker 1 afterwards.
     let steps = [
         (ConfigResource::Broker(BrokerId(2)), Some("1"), None),
         (ConfigResource::Cluster, Some("2"), Some(2)),
@@ -236,7 +238,7 @@ fn a_follower_keeps_the_batches_that_fit_and_halts() {
     assert_eq!(harness.asked_of(2).map(|(offset, ..)| offset), Some(0));
 }
 
-/// A registered broker that has just caught up with the metadata.
+/// A registered broker that has just caught up with the metadata, on a disk that scans one batch per second.
 fn restart(disk: Disk) -> BrokerHarness {
     let mut harness = BrokerHarness::starting(Disk { bytes_per_second: Some(BATCH_BYTES), ..disk }, &[]);
     harness.register(101);

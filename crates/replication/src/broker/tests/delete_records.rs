@@ -2,7 +2,9 @@
 //!
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
-//! log_end_offset)` builds a log. `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration record.
+//! log_end_offset)` builds a log. `harness.request` returns the request's number and its answer, if that comes at once;
+//! `answer_to(number)` gives a later one. `registered(broker, epoch, fenced, in_controlled_shutdown)` is a registration
+//! record.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;

@@ -12,7 +12,7 @@ use crate::message::Response;
 use crate::message::fetch::FetchResponse;
 use crate::message::fetch_session::{FetchMetadata, SessionId};
 
-/// Broker 1 leads with records of epochs 0 and 2, 3 of them committed.
+/// Broker 1 leads in epoch 2. It has two records of epoch 0 and one of epoch 2, and all three are committed.
 fn leader() -> BrokerHarness {
     let mut log = crate::log::log::Log::default();
     log.append(batch(0, 2, 0));
@@ -24,7 +24,7 @@ fn leader() -> BrokerHarness {
     harness
 }
 
-/// Sends a fetch in a session, which it advances as a reader would.
+/// Sends a fetch in a session, and updates the session's id and epoch as a follower would.
 fn exchange(harness: &mut BrokerHarness, session: &mut FetchMetadata, fetch: Fetch) -> FetchResponse {
     let (_, answer) = harness.send_fetch(Fetch { session: *session, epoch: Some(2), ..fetch });
     let Some(Response::Fetch(response)) = answer else { panic!("no answer") };
@@ -114,6 +114,7 @@ fn a_wrong_epoch_is_refused_and_forgetting_the_last_partition_closes_the_session
 #[test]
 fn a_full_cache_gives_up_a_session_only_after_two_unused_minutes() {
     let mut harness = leader();
+    // The cache has 1,000 slots by default.
     let mut sessions: Vec<_> = (0..1_000).map(|_| open_session(&mut harness, follower(2, 3))).collect();
     harness.at = harness.at + Millis(120_000);
     assert_eq!(open_session(&mut harness, follower(2, 3)).id, SessionId::NONE);

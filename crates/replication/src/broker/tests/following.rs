@@ -34,7 +34,8 @@ fn leader_with_epochs() -> BrokerHarness {
     harness
 }
 
-/// The leader's response to a follower that fetches at this offset with this last fetched epoch.
+/// The diverging epoch and its end offset, if any, in the leader's response to a follower that fetches at this offset
+/// with this last fetched epoch.
 fn diverging_epoch_for(
     harness: &mut BrokerHarness,
     last_epoch: i32,
@@ -144,6 +145,7 @@ fn refused(error: ErrorCode) -> FetchedPartition {
     FetchedPartition { error, ..answer(-1, Vec::new()) }
 }
 
+/// A leader's response that reports a divergence: `epoch` ends at `end` in its log.
 fn diverging(epoch: i32, end: i64, high_watermark: i64) -> FetchedPartition {
     FetchedPartition {
         diverging_epoch: Some(EpochEndOffset { epoch: LeaderEpoch(epoch), end_offset: Offset(end) }),
@@ -235,6 +237,7 @@ fn a_fenced_fetch_stops_replication_until_a_new_epoch() {
     assert_eq!(harness.asked_of(2), Some((0, 1, None)));
 }
 
+/// The correlation id of the last request to broker 2. It changes when another is sent.
 fn number_of_last_fetch(harness: &BrokerHarness) -> u64 {
     harness.last_requests[&(NodeId::Broker(BrokerId(2)), Purpose::Fetch)].0.0
 }
@@ -315,7 +318,7 @@ fn an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one_befor
     assert_eq!(targets, [140, 129]);
 }
 
-/// The log as message formats without leader epochs would have left it.
+/// Message formats from before leader epochs leave such a log.
 #[test]
 fn a_log_without_epochs_is_truncated_to_its_high_watermark() {
     let mut old = log(&[(0, 0)], 3);
@@ -398,6 +401,7 @@ fn a_corrupt_batch_is_not_written_and_fetched_again_later() {
 
 #[test]
 fn a_batch_below_the_log_start_is_taken_only_by_an_empty_log_that_it_straddles() {
+    // Appends a batch as a follower. Gives the log's start and end afterwards, or `None` if it is refused.
     let append = |log: Log, base, records| {
         let mut harness = following(0, log);
         let outcome = {

@@ -1,4 +1,4 @@
-//! Tests of the high watermark (HW), `min.insync.replicas` and acks. LEO is the log end offset, and L the leader.
+//! Tests of the high watermark (HW), `min.insync.replicas` and acks. LEO is the log end offset.
 //!
 //! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
 //! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
@@ -59,7 +59,8 @@ fn a_pending_expansion_does_not_satisfy_min_isr() {
     assert!(!harness.replica().is_under_min_isr(harness.led()));
 }
 
-/// A leader L and one follower: HW 10, LEO 20, then the ISR is {L}.
+/// A leader with HW 10 and LEO 20, whose only follower the controller has just taken out of the ISR. The arguments give
+/// the state of the follower's broker.
 fn shrunk_by_metadata(fenced: bool, in_controlled_shutdown: bool) -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 10));
     harness.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
@@ -236,7 +237,8 @@ fn below_min_isr_acks_all_is_refused_before_the_append_and_acks_1_is_not() {
     assert_eq!((harness.log_end_offset(), harness.high_watermark()), (1, 0));
 }
 
-/// Recording acks_all_waits_while_the_isr_falls_below_min. min ISR 2; the ISR falls to {L} while acks=all waits.
+/// Recording acks_all_waits_while_the_isr_falls_below_min. With min ISR 2, only the leader is left in the ISR while
+/// acks=all waits.
 #[test]
 fn appended_then_stuck_below_min_isr_times_out_with_its_offset_and_commits_later() {
     let mut harness = BrokerHarness::new(&[]);

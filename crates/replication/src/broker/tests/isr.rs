@@ -15,7 +15,7 @@ use crate::message::alter_partition::{AlterPartitionResponse, AlteredPartition};
 use crate::message::{Purpose, Request, Response};
 use crate::partition::isr::IsrState;
 
-/// Epoch 5, LEO 10, ISR {1}, 2 outside. HW 10.
+/// A leader in epoch 5 with LEO and HW 10. Its only follower, broker 2, is outside the ISR.
 fn leader_alone_in_isr() -> BrokerHarness {
     let mut harness = BrokerHarness::with_log(log(&[(4, 0)], 10));
     harness.partition(0, &[1, 2], &[1], Some(1), 5, 1);
@@ -111,6 +111,7 @@ fn a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
     assert_eq!((harness.proposed(), harness.remote(2).0), (None, 10));
     harness.metadata(vec![registered(2, 150, false, false)]);
     harness.fetch(follower(2, 10).broker_epoch(150));
+    // Each member with its broker epoch. That of 3 is unknown, because it has not fetched.
     assert_eq!(harness.proposed(), Some(vec![(1, 101), (2, 150), (3, -1)]));
 }
 

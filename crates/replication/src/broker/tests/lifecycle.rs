@@ -168,6 +168,7 @@ fn a_broker_that_does_not_run_yet_stops_at_once() {
 #[test]
 fn without_a_controller_metadata_fetches_back_off() {
     let mut harness = BrokerHarness::starting(Disk::default(), &[]);
+    // The wait doubles from 50 ms, up to 500 ms.
     for wait in [50, 100, 200, 400, 500, 500] {
         let (to, purpose) = BrokerHarness::controller(Purpose::Metadata);
         let before = harness.last_requests[&(to, purpose)].0;

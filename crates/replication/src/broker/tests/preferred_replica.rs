@@ -25,7 +25,8 @@ fn in_rack(broker: i32, rack: &str) -> MetadataRecord {
     }
 }
 
-/// Where a consumer of this rack that fetches at offset 1 is sent, and how many batches it gets.
+/// The broker to which a consumer of this rack that fetches at offset 1 is redirected, if any, and how many batches it
+/// gets.
 fn redirect_for(harness: &mut BrokerHarness, rack: &str, min_bytes: i32) -> (Option<i32>, usize) {
     let mut fetch = consumer(1).waits(min_bytes);
     fetch.reader = Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: Some(Arc::from(rack)) };

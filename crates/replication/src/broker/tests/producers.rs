@@ -140,7 +140,7 @@ fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
     assert_eq!(harness.append_batch(first), (ErrorCode::None, 1));
 }
 
-/// Batches that no client may send.
+/// No client may send a transaction marker, or a batch with a producer id but no sequence number.
 #[test]
 fn a_marker_from_a_client_and_a_producer_without_sequences_are_refused() {
     let mut harness = leader(&[]);
@@ -205,7 +205,7 @@ fn a_block_that_does_not_come_is_asked_for_again_when_a_producer_wants_an_id() {
     harness.run(30_000);
     assert!(!harness.timers.contains_key(&Timer::RequestTimeout(correlation)));
     take_block_request_count(&mut harness);
-    // The back-off lasts 50 ms.
+    // The request has timed out. The back-off lasts 50 ms, and only then does a producer cause another request.
     for (wait, asked) in [(0, 0), (49, 0), (1, 1)] {
         harness.wait(wait);
         init_producer_id(&mut harness);

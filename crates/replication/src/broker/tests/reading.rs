@@ -107,6 +107,7 @@ fn a_consumer_beyond_the_high_watermark_is_answered_at_once_and_empty() {
 fn a_parked_fetch_waits_for_min_bytes() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1], &[1], Some(1), 0, 0);
+    // More than one batch of one record, and no more than two.
     let parked = harness.park(consumer(0).waits(150));
     harness.append(1);
     assert_eq!(harness.fetched(parked), None);

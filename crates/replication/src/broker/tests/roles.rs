@@ -5,9 +5,10 @@
 //! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
 //! epoch, fenced, in_controlled_shutdown)` is a registration record.
 //!
-//! `harness.epochs()` lists (epoch, start offset). `harness.remote(broker)` is a follower's LEO (-1 if unknown) and the
-//! ms at which it last caught up. `harness.asked_of(broker)` is the offset, leader epoch and last fetched epoch of the
-//! last Fetch sent there.
+//! `batch(base_offset, record_count, epoch)` builds a batch. `registration(…)` is a partition's metadata record, with
+//! the arguments of `harness.partition`. `harness.epochs()` lists (epoch, start offset). `harness.remote(broker)` is a
+//! follower's LEO (-1 if unknown) and the ms at which it last caught up. `harness.asked_of(broker)` is the offset,
+//! leader epoch and last fetched epoch of the last Fetch sent there.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, NodeId};

@@ -165,7 +165,7 @@ fn answer_is_for_present_epoch() {
 
 #[test]
 fn answer_is_for_present_offset() {
-    // The log is cut between the request and its answer, which continues what was there before.
+    // The log is cut to 4 while a request for offset 10 is under way. Without the rule its answer is appended.
     assert_on_and_off(Rule::AnswerIsForPresentOffset, (4, 0), (11, 1), follower_of_2, |harness| {
         harness.answer_fetch(2, answer(3, Vec::new()));
         let log = harness.disk.log_mut(id(0)).expect("a log");

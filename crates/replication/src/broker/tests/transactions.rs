@@ -6,7 +6,8 @@
 //! a leader's Fetch response. `transactional(producer_id, epoch, base_sequence, record_count)` builds a batch.
 //!
 //! `harness.end_transaction(producer_id, epoch, result)` writes a marker; `harness.ended` is the answer, once it has
-//! come.
+//! come. `harness.append(record_count)` appends a batch outside any transaction. A parked fetch is one that the broker
+//! holds until it has data, and `waits(min_bytes)` asks for that.
 
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -30,6 +31,7 @@ fn last_stable_offset(harness: &BrokerHarness) -> i64 {
 #[test]
 fn read_committed_reads_up_to_the_first_open_or_uncommitted_transaction() {
     let mut harness = leader();
+    // Two producer ids. The transaction of `a` begins at offset 0, that of `b` at 8.
     let (a, b) = (1, 2);
     harness.append_batch(transactional(a, 0, 0, 5));
     harness.append(3);
@@ -105,12 +107,12 @@ fn only_read_committed_fetches_list_aborted_transactions() {
         let read = harness.fetch(reader);
         assert_eq!((read.records.len(), read.aborted_transactions), (3, expected_aborted));
     }
-    // A reader that starts after it gets an empty list.
+    // A reader that starts after the aborted transaction gets an empty list.
     let read = harness.fetch(read_committed(4));
     assert_eq!((read.records.len(), read.aborted_transactions), (0, vec![]));
 }
 
-/// For a parked read_committed fetch, it is the marker below the high watermark that wakes it.
+/// The fetch is not answered when the marker is written, but when the high watermark passes the marker.
 #[test]
 fn a_parked_read_committed_fetch_is_answered_when_the_transaction_is_over() {
     let mut harness = leader();
@@ -128,8 +130,8 @@ fn the_latest_offset_depends_on_the_isolation_level() {
     let mut harness = leader();
     harness.append_batch(transactional(1, 0, 0, 1));
     harness.append(2);
-    for (high_watermark, at) in [(0, 0), (1, 1)] {
-        harness.fetch(follower(2, at));
+    for high_watermark in [0, 1] {
+        harness.fetch(follower(2, high_watermark));
         for (reader, latest) in
             [(follower(2, 0).reader, 3), (consumer(0).reader, high_watermark), (read_committed(0).reader, 0)]
         {

@@ -1,6 +1,9 @@
 //! The second phase of a commit or abort: the coordinator has each partition's leader write a marker, however long that
 //! takes, and then records that the transaction is complete. The producer had its answer before this began.
 //!
+//! A `Key` names a `transactional.id` and its partition of `__transaction_state`. During this phase the transaction's
+//! `metadata.partitions` are those that still lack their marker.
+//!
 //! Differs: Kafka retries a failed marker without a pause. Here it waits 100 ms, so that an offline partition does not
 //! fill a run with retries.
 //!
@@ -21,7 +24,7 @@ use crate::message::{Envelope, Purpose, Request};
 
 const RETRY_BACKOFF: Millis = Millis(100);
 
-/// An unanswered WriteTxnMarkers request. There is at most one to a broker.
+/// An unanswered WriteTxnMarkers request. Each broker has at most one outstanding.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct SentMarkers {
     pub correlation: CorrelationId,
@@ -35,7 +38,8 @@ impl SentMarkers {
     }
 }
 
-/// Whether the result is decided, no write is pending, and this coordinator has not been fenced.
+/// Whether commit or abort is decided, no state record waits for replication, and no leader has refused a marker for
+/// an old epoch.
 fn is_sending_markers(entry: &TxnEntry) -> bool {
     entry.metadata.prepared().is_some() && !entry.is_writing && !entry.markers_cancelled
 }
@@ -45,7 +49,7 @@ impl Broker {
     pub(super) fn continue_markers(&mut self, context: &mut Context<'_>, keys: &[Key]) {
         let mut by_leader: Map<BrokerId, Vec<(Key, WritableTxnMarker)>> = Map::new();
         for key in keys {
-            self.resolve_partitions(key);
+            self.update_topic_ids(key);
             let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_sending_markers(entry)).cloned() else {
                 continue;
             };
@@ -83,9 +87,10 @@ impl Broker {
         }
     }
 
-    /// Kafka keeps a transaction's partitions by topic name. A deleted topic needs no marker, and one that was created
-    /// again gets it. Source: TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue.
-    fn resolve_partitions(&mut self, key: &Key) {
+    /// Looks the transaction's partitions up again by topic name, which is how Kafka keeps them. A deleted topic needs
+    /// no marker, and one that was created again gets it.
+    /// Source: TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue.
+    fn update_topic_ids(&mut self, key: &Key) {
         let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_sending_markers(entry)) else { return };
         let image = &self.metadata.image;
         let current = entry.metadata.partitions.iter().filter_map(|id| {
@@ -98,8 +103,8 @@ impl Broker {
         }
     }
 
-    /// Groups by leader the partitions whose marker can be sent now: it is not in flight, and the leader has no request
-    /// to answer. Schedules a retry if a partition has no leader.
+    /// Groups by leader the partitions whose marker can be sent now: it is not in flight, and neither is another
+    /// WriteTxnMarkers to that leader. Schedules a retry if a partition has no leader.
     fn sendable_by_leader(
         &mut self,
         context: &mut Context<'_>,

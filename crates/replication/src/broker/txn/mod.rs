@@ -42,7 +42,8 @@ pub struct Transactions {
     pub writes: Map<WriteId, Write>,
     /// The unanswered WriteTxnMarkers request to each broker.
     pub sent_markers: Map<BrokerId, SentMarkers>,
-    /// Requests that wait for verification by a coordinator, by the key of their timer.
+    /// Requests held until a coordinator confirms that their partitions belong to the transaction, by the number in
+    /// their `TxnTimer::Verification`.
     pub unverified: Map<u32, UnverifiedRequest>,
     /// `TxnTimer::AbortTimedOut` is running.
     checks_timeouts: bool,
@@ -83,20 +84,23 @@ impl Broker {
                 self.markers_lost(context, to);
             }
             TxnTimer::Verification(key) => self.verification_timer_fired(context, key),
+            // Only a producer sets these.
             TxnTimer::RequestRetry | TxnTimer::MaxBlock => {}
         }
     }
 
     #[inline(never)]
     pub(super) fn handle_txn_disconnect(&mut self, context: &mut Context<'_>, connection: Connection) {
-        // On a connection to itself, a broker is only notified of a close that it made and has already handled.
+        // The first two arms are for connections that this broker opened to another. If it leads to itself, the broker
+        // closed it and has already dealt with what it sent; only the receiving end is left to do.
         match (connection.to.broker().filter(|to| *to != self.id), connection.purpose) {
             (Some(to), Purpose::TxnMarkers) => self.markers_lost(context, to),
             (Some(to), Purpose::TxnVerification) => self.verifications_lost(context, to),
             _ => {
                 let txn = self.txn_mut();
                 // Requests that came over this connection can no longer be answered.
-                let writing = txn.writes.values_mut().filter_map(|write| Some(&mut write.asked.as_mut()?.0));
+                let writing =
+                    txn.writes.values_mut().filter_map(|write| write.asked.as_mut().map(|(requester, _)| requester));
                 for requester in writing.chain(txn.unverified.values_mut().map(|held| &mut held.requester)) {
                     requester.lost |= requester.connection == connection;
                 }
@@ -104,7 +108,7 @@ impl Broker {
         }
     }
 
-    /// As in Kafka, a broker reaches even itself over a connection.
+    /// This broker's connection to broker `to`. As in Kafka, a broker reaches even itself over a connection.
     pub fn to_broker(&self, to: BrokerId, purpose: Purpose) -> Connection {
         Connection { from: NodeId::Broker(self.id), to: NodeId::Broker(to), purpose }
     }

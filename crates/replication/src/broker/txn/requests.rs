@@ -95,6 +95,8 @@ impl Broker {
                 (RequestKind::AddOffsets, decided)
             }
             Request::EndTxn(end) => {
+                // A story can switch this safety rule off to show what it prevents; any producer then passes as the
+                // current one.
                 let checks_epoch = context.config.rules.on(Rule::CoordinatorFencesOldEpochs);
                 let decided = self.decide(context, &end.transactional_id, &|entry, inputs| {
                     entry.end(if checks_epoch { end.producer } else { entry.metadata.producer }, end.result, inputs)
@@ -110,6 +112,7 @@ impl Broker {
                 let cause = if fences_previous_producer { TxnCause::Fenced } else { TxnCause::Requested };
                 self.write_txn_state(context, Write { key, metadata, cause, asked: Some((requester, asked)) });
             }
+            // The request succeeds without a new record.
             Ok((key, None)) => requester.answer(context, asked.response(self.txn_entry(&key))),
             Err(error) => requester.answer(context, asked.response(Err(error))),
         }
@@ -129,7 +132,8 @@ impl Broker {
         given.producer.map(|producer| producer.id).ok_or(given.error)
     }
 
-    /// Applies a decision to the entry of an id, if this broker coordinates it.
+    /// Runs `decide` on the entry of a `transactional.id` that this broker coordinates. If it succeeds, its changes to
+    /// the entry are kept; the caller writes the record that it returns.
     fn decide(
         &mut self,
         context: &mut Context<'_>,
@@ -173,6 +177,7 @@ impl Broker {
         self.decide(context, id, &|entry, inputs| entry.add(producer, partitions, inputs.at))
     }
 
+    /// Answers a leader that only asks whether the partitions are already in the transaction.
     fn verify_partitions(&mut self, context: &mut Context<'_>, request: &AddPartitionsToTxnRequest) -> Response {
         let entry = self.txn_key(context, &request.transactional_id).and_then(|key| self.txn_entry(&key));
         let error = |partition| entry.and_then(|entry| entry.verify(request.producer, partition)).err();
@@ -198,5 +203,5 @@ impl Broker {
     }
 }
 
-/// A `Decision`, with the entry that it is about.
+/// The key of the entry that was decided on, and the record to write, if one is needed.
 type KeyedDecision = Result<(Key, Option<TxnMetadata>), ErrorCode>;

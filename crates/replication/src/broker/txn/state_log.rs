@@ -1,6 +1,8 @@
 //! The coordinator's memory is a cache of `__transaction_state`: every change is an acks=all write there, and a new
 //! leader of the partition rebuilds the cache from its log.
 //!
+//! A `Rule` is a safety rule of Kafka's. It is on unless a story switches it off to show what it prevents.
+//!
 //! Differs: the check for time-outs counts its interval from a broker's first load, Kafka's from the broker's start.
 //!
 //! Source: TransactionStateManager.appendTransactionToLog, loadTransactionsForTxnTopicPartition.
@@ -62,13 +64,15 @@ impl Broker {
         }
     }
 
+    /// The wait for replication has ended; `ErrorCode::None` means that the record is replicated.
     pub(in crate::broker) fn complete_txn_write(&mut self, context: &mut Context<'_>, id: WriteId, error: ErrorCode) {
         if let Some(write) = self.txn_mut().writes.remove(&id) {
             self.finish_txn_write(context, write, error);
         }
     }
 
-    /// After a failure the memory keeps the old state, although the record may be in the log and count for the next
+    /// Applies the change, answers its request, and goes on to the markers if commit or abort is decided. After a
+    /// failure the memory keeps the old state, although the record may be in the log and count for the next
     /// coordinator.
     fn finish_txn_write(&mut self, context: &mut Context<'_>, write: Write, error: ErrorCode) {
         let Write { key, metadata, cause, asked } = write;
@@ -95,7 +99,8 @@ impl Broker {
         }
     }
 
-    /// Reads to the log end, not only to the high watermark, and finishes what the last coordinator had decided.
+    /// Rebuilds the cache from the whole log, also above the high watermark, and sends the markers of the commits and
+    /// aborts that the last coordinator had decided. The first load also starts the check for time-outs.
     pub(in crate::broker) fn load_transactions(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         let txn = self.txn_mut();
         for batch in context.disk.log(partition).into_iter().flat_map(|log| log.batches()) {

@@ -35,7 +35,7 @@ pub struct TxnEntry {
 /// The inputs of a transition, besides the entry and the request.
 pub(super) struct TransitionContext<'a> {
     pub at: SimTime,
-    /// `transaction.version` 2: of the request, or of the cluster when the coordinator aborts by itself.
+    /// Whether a commit or abort bumps the producer epoch, as it does under `transaction.version` 2.
     pub bumps_epoch: bool,
     pub new_producer_id: &'a mut dyn FnMut() -> Result<i64, ErrorCode>,
 }
@@ -49,7 +49,8 @@ impl TxnEntry {
         TxnEntry { metadata, is_writing: false, markers_cancelled: false, is_fenced_in_memory: false }
     }
 
-    /// While markers are being written, Kafka has the transition to Complete pending.
+    /// Fails while a record waits for replication or markers are being written. Kafka counts the latter as a pending
+    /// transition to Complete.
     fn check_idle(&self) -> Result<(), ErrorCode> {
         require(!self.is_writing && self.metadata.prepared().is_none(), ErrorCode::ConcurrentTransactions)
     }
@@ -74,8 +75,9 @@ impl TxnEntry {
     ) -> Decision {
         self.check_idle()?;
         let stored_producer = self.metadata.producer;
-        // "Rotated": the epochs of the old producer id ran out, and a new id replaced it.
+        // No producer has been given an epoch under this `transactional.id` yet.
         let is_new = stored_producer.epoch < 0;
+        // "Rotated": the epochs of the old producer id ran out, and a new id replaced it.
         let was_rotated =
             |old: ProducerIdAndEpoch| Some(old.id) == self.metadata.previous_producer_id && old.epoch >= LAST_EPOCH;
         require(
@@ -103,6 +105,7 @@ impl TxnEntry {
     /// Source: prepareFenceProducerEpoch, endTransactionWithTV1.
     pub(super) fn fence(&mut self, inputs: TransitionContext<'_>) -> Decision {
         self.check_idle()?;
+        // Under version 2 `prepare` bumps the epoch. Before that it is bumped here, once however often this is tried.
         if !inputs.bumps_epoch && !std::mem::replace(&mut self.is_fenced_in_memory, true) {
             self.metadata.producer.epoch = self.metadata.producer.epoch.saturating_add(1);
             self.metadata.last_epoch = None;
@@ -110,7 +113,8 @@ impl TxnEntry {
         self.prepare(TransactionResult::Abort, inputs)
     }
 
-    /// The first partition starts the transaction's clock. Source: handleAddPartitionsToTransaction.
+    /// AddPartitionsToTxn. The transaction's time-out counts from its first partition.
+    /// Source: handleAddPartitionsToTransaction.
     pub fn add(&self, producer: ProducerIdAndEpoch, partitions: &[TopicPartition], at: SimTime) -> Decision {
         self.check_idle()?;
         self.check_producer(producer)?;
@@ -124,6 +128,7 @@ impl TxnEntry {
         Ok(Some(next))
     }
 
+    /// Checks that the partition is already in this producer's transaction.
     /// Source: handleVerifyPartitionsInTransaction.
     pub fn verify(&self, producer: ProducerIdAndEpoch, partition: TopicPartition) -> Result<(), ErrorCode> {
         self.check_producer(producer)?;

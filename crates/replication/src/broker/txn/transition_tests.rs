@@ -8,6 +8,7 @@ use crate::base::txn::TxnState::{self, *};
 use crate::log::record_batch::TransactionResult::{self, Abort, Commit};
 use crate::log::txn_metadata::TxnMetadata;
 
+/// The producer id, and the one that replaces it when its epochs run out.
 const ID: i64 = 10;
 const NEXT_ID: i64 = 11;
 const TIMEOUT: Millis = Millis(60_000);
@@ -38,10 +39,12 @@ fn apply(
     Ok((entry.metadata.state, entry.metadata.producer.epoch))
 }
 
+/// InitProducerId under version 2. `current` is `None` from a new producer, or what one that wants a new epoch has now.
 fn init(entry: &mut TxnEntry, current: impl Into<Option<ProducerIdAndEpoch>> + Copy) -> StateAndEpoch {
     apply(entry, 2, |entry, inputs| entry.init(current.into(), TIMEOUT, inputs))
 }
 
+/// EndTxn from the producer at `epoch`, under this `transaction.version`.
 fn end(entry: &mut TxnEntry, version: i16, epoch: i16, result: TransactionResult) -> StateAndEpoch {
     apply(entry, version, |entry, inputs| entry.end(producer_at(epoch), result, inputs))
 }
@@ -72,6 +75,7 @@ fn an_epoch_bump_from_an_old_epoch_or_another_id_is_fenced() {
 fn fencing_bumps_the_epoch_once_although_its_write_fails() {
     for version in [1, 2] {
         let mut entry = entry(Ongoing, 1);
+        // The added error stands for a failed write.
         assert!(apply(&mut entry, version, |entry, inputs| entry.fence(inputs).and(Err(NotEnoughReplicas))).is_err());
         assert_eq!(apply(&mut entry, version, TxnEntry::fence), Ok((PrepareAbort, 2)));
     }
@@ -109,6 +113,7 @@ fn end_txn_is_answered_by_state_result_and_epoch() {
 
 #[test]
 fn after_the_last_epoch_a_new_id_begins_when_the_transaction_is_complete() {
+    // `i16::MAX - 1` is the last epoch that a producer is given.
     let mut entry = entry(Ongoing, 32_766);
     let next = ProducerIdAndEpoch { id: NEXT_ID, epoch: 0 };
     let add = |entry: &mut TxnEntry| apply(entry, 2, |entry, inputs| entry.add(next, &[PARTITION], inputs.at));

@@ -1,6 +1,7 @@
 //! Before a leader lets a transaction write to a partition for the first time, it asks the coordinator. Under
-//! `transaction.version` 2 that request adds the partition; under earlier versions it checks that the producer added it.
-//! Without it a record could open a transaction of which no coordinator knows, and which would hang.
+//! `transaction.version` 2 (`bumps_epochs`) that request adds the partition; under earlier versions it checks that the
+//! producer added it. Without it a record could open a transaction of which no coordinator knows, and which would hang.
+//! A story can show that by switching `Rule::LeaderAsksTransactionCoordinator` off.
 //!
 //! Source: ReplicaManager.handleProduceAppend, maybeSendPartitionsToTransactionCoordinator, AddPartitionsToTxnManager;
 //! KIP-890.
@@ -28,7 +29,7 @@ use crate::message::{Purpose, Request, Response};
 pub struct UnverifiedRequest {
     pub requester: Requester,
     pub transactional_id: Arc<str>,
-    /// The unanswered AddPartitionsToTxn; `None` during the back-off.
+    /// Where the unanswered AddPartitionsToTxn went; `None` during the back-off before it is sent again.
     pub sent: Option<(BrokerId, CorrelationId)>,
     pub(super) request: Request,
     producer: ProducerIdAndEpoch,
@@ -40,10 +41,10 @@ pub struct UnverifiedRequest {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Part {
     partition: TopicPartition,
+    /// The batch's first sequence number; `NO_SEQUENCE` for a TxnOffsetCommit.
     sequence: i32,
-    /// The guard, a token that must still be valid at the append (see `log/txn_verification.rs`), or why the
-    /// partition is refused. `Ok(None)` if the transaction is
-    /// already open there and needs no verification.
+    /// `Ok(Some(_))` is a token that must still be valid at the append (see `log/txn_verification.rs`). `Ok(None)`: the
+    /// transaction is already open there and needs no verification. `Err`: why the partition is refused.
     guard: Result<Option<u64>, ErrorCode>,
 }
 
@@ -126,6 +127,7 @@ impl Broker {
         let partitions: Vec<_> = held.parts_to_verify().map(|part| part.partition).collect();
         let state_partition = self.coordinator_partition(context, CoordinatorType::Transaction, &held.transactional_id);
         let coordinator = state_partition.and_then(|id| self.metadata.image.partitions.get(&id)?.leader);
+        // Either there is nothing to ask, or nobody to ask; in the second case the partitions in question are refused.
         let Some(coordinator) = coordinator.filter(|_| !partitions.is_empty()) else {
             held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::CoordinatorNotAvailable));
             return self.write_verified(context, held);
@@ -143,7 +145,7 @@ impl Broker {
         self.txn_mut().unverified.insert(guard as u32, held);
     }
 
-    /// Source: Partition.maybeStartTransactionVerification.
+    /// Returns the value for `Part::guard`. Source: Partition.maybeStartTransactionVerification.
     fn start_verification(
         &self,
         context: &mut Context<'_>,
@@ -163,7 +165,7 @@ impl Broker {
         Ok(producers.needs_verification(producer)?.then(|| producers.start_verification(producer.id, new).guard))
     }
 
-    /// Removes the oldest held request whose AddPartitionsToTxn (coordinator, correlation id) `awaits` accepts.
+    /// Removes the oldest held request whose `sent` satisfies `awaits`, cancels its timer, and returns it with its key.
     fn take_unverified(
         &mut self,
         context: &mut Context<'_>,
@@ -183,7 +185,8 @@ impl Broker {
         response: &AddPartitionsToTxnResponse,
     ) {
         let Some((key, mut held)) = self.take_unverified(context, &|(_, sent)| sent == correlation) else { return };
-        // The markers of the transaction before usually take a moment, so the leader tries again by itself.
+        // ConcurrentTransactions usually means that the previous transaction's markers are still being written, so the
+        // leader tries again by itself.
         let config = context.config.broker();
         if response.partitions.iter().any(|(_, error)| *error == ErrorCode::ConcurrentTransactions)
             && self.bumps_epochs()

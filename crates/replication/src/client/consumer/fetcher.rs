@@ -1,6 +1,7 @@
 //! The consumer's fetcher: which broker each partition is fetched from, and how a response moves the position.
 //!
-//! Here a position is the next offset that the consumer will read in a partition.
+//! Here a position is the next offset that the consumer will read in a partition, and a node is a broker.
+//! `request_update(false)` asks for new metadata without resetting the back-off between metadata requests.
 //!
 //! Source: AbstractFetch.prepareFetchRequests, handleFetchSuccess; FetchCollector; CompletedFetch.
 
@@ -68,7 +69,8 @@ pub fn fetch_error_action(
 }
 
 impl Consumer {
-    /// The broker a partition is read from, or asked about: the preferred replica if there is one, else the leader.
+    /// The broker that gets the partition's next request: for a Fetch the preferred read replica if one is online, and
+    /// otherwise the leader.
     /// Source: AbstractFetch.selectReadReplica.
     pub(super) fn target(&self, name: &NamedPartition, partition: &AssignedPartition, at: SimTime) -> Option<BrokerId> {
         match partition.state {
@@ -97,8 +99,8 @@ impl Consumer {
             && entry.is_none_or(|entry| !entry.offline_replicas.contains(&replica))
     }
 
-    /// One Fetch, for all its partitions, to each broker that has none in flight. Source:
-    /// AbstractFetch.prepareFetchRequests.
+    /// Sends each broker that has no Fetch in flight one Fetch for all the partitions that are read from it.
+    /// Source: AbstractFetch.prepareFetchRequests.
     pub(super) fn send_fetches(
         &mut self,
         at: SimTime,
@@ -273,7 +275,7 @@ pub(super) fn requested_partition<Q>(name: &NamedPartition, id: TopicPartition, 
     RequestedPartition { name: name.clone(), id, requested }
 }
 
-/// Hands the records to the application and moves the position behind the last batch.
+/// Hands the records to the application and moves the position past the last batch.
 /// Source: FetchCollector.handleInitializeSuccess, fetchRecords; CompletedFetch.nextFetchedRecord.
 fn take_records(
     partition: &mut AssignedPartition,

@@ -1,4 +1,5 @@
-//! The Java consumer: it pulls records from the leaders and hands them to its application.
+//! The Java consumer: it pulls records from the leaders and hands them to its application. Here a position is the next
+//! offset that the consumer will read in a partition.
 //!
 //! Each poll checks the positions against new metadata, validates or resets those that need it, and sends one Fetch to
 //! each broker that has none in flight. The broker returns records up to the high watermark. The application takes them
@@ -8,8 +9,6 @@
 //! its own memory, and they end with the process.
 //!
 //! Simplified: `max.poll.records` is not modelled: an answer is handed over whole.
-//!
-//! Here a position is the next offset that the consumer will read in a partition.
 //!
 //! Source: AbstractFetch, FetchCollector, OffsetFetcher, SubscriptionState; KIP-320, KIP-392.
 
@@ -52,6 +51,7 @@ use crate::outbox::Outbox;
 pub enum SentRequest {
     Fetch(Vec<RequestedPartition<Offset>>),
     ListOffsets(Vec<RequestedPartition<ResetStrategy>>),
+    /// OffsetForLeaderEpoch, which checks that the leader's log still has each position.
     Validation(Vec<RequestedPartition<FetchPosition>>),
     Group(SentGroupRequest),
 }
@@ -62,7 +62,7 @@ impl SentRequest {
     }
 }
 
-/// A position in the consumer's own store.
+/// A position that `Command::Save` has kept in the consumer's own memory.
 pub type SavedOffset = CommittedOffset;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -103,7 +103,7 @@ impl Consumer {
             return;
         };
         let settings = ClientSettings::from(config);
-        let (was_steady, mut has_fetched) = (std::mem::take(&mut self.is_steady), false);
+        let (was_steady, mut got_fetch_response) = (std::mem::take(&mut self.is_steady), false);
         match input {
             Input::Message(envelope) => {
                 if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
@@ -114,7 +114,7 @@ impl Consumer {
                         if was_steady && self.stays_steady(response, at) {
                             return self.fetch_again(node, sent, response, at, config, out);
                         }
-                        has_fetched = true;
+                        got_fetch_response = true;
                     }
                 }
             }
@@ -141,12 +141,13 @@ impl Consumer {
                 }
             }
         }
+        // `run` returns false once the consumer has closed.
         if self.group.is_some() && !self.member(at, config, out).run() {
             return;
         }
         if !self.assigned.is_empty() {
             self.poll(at, config, &settings, out);
-            self.is_steady = has_fetched && self.is_fetching_everything(config);
+            self.is_steady = got_fetch_response && self.is_fetching_everything(config);
         }
     }
 

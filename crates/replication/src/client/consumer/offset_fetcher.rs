@@ -87,7 +87,8 @@ impl Consumer {
         }
     }
 
-    /// The partitions that need a request now, by leader. Requests a metadata update for those without a known leader.
+    /// The partitions that need a request now, by leader. `requested` gives what to ask in a state, or `None` if there
+    /// is nothing. Requests a metadata update if a leader is not known.
     fn partitions_to_request<Q>(&mut self, at: SimTime, requested: impl Fn(FetchState) -> Option<Q>) -> ByNode<Q> {
         let mut by_node = ByNode::new();
         let mut leader_missing = false;
@@ -157,7 +158,8 @@ impl Consumer {
                 continue;
             }
             if answer.offset == Offset::UNKNOWN {
-                // No record is recent enough. That is not an error, so the request is repeated only after its timeout.
+                // A reset by duration found no record recent enough. That is not an error, so the request is repeated
+                // only after its timeout.
                 // Source: OffsetFetcher.resetPositionsAsync (setNextAllowedRetry).
                 partition.offset_request = OffsetRequestState::NotBefore(at + config.request_timeout);
                 out.set_timer(Timer::RetryBackoff(entry.id), config.request_timeout);

@@ -1,8 +1,8 @@
 //! A consumer's position in each assigned partition, and how a leader change affects it.
 //!
-//! A position is the next offset to read. It is used only in the state `Fetching`. After a leader change it is first compared with the new leader's
-//! log, if the consumer knows the epoch of what it read last (KIP-320); a position set by hand or by a reset has no
-//! such epoch and is never compared.
+//! A position is the next offset to read. It is used only in the state `Fetching`. After a leader change it is first
+//! validated, that is, compared with the new leader's log, if the consumer knows the epoch of what it read last
+//! (KIP-320); a position set by hand or by a reset has no such epoch and is never compared.
 //!
 //! Differs: an exception that Kafka throws from every `poll()` until the application seeks is reported once, and the
 //! partition then waits in `Failed`.
@@ -71,7 +71,7 @@ pub enum OffsetRequestState {
         broker: BrokerId,
         since: SimTime,
     },
-    /// Not to be repeated before this time. `Timer::RetryBackoff`.
+    /// Not to be repeated before this time, at which `Timer::RetryBackoff` fires.
     NotBefore(SimTime),
 }
 
@@ -111,11 +111,11 @@ pub struct AssignedPartition {
 /// What the leader's OffsetForLeaderEpoch answer means for the position.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Validation {
-    /// The leader's log has it.
+    /// The leader's log has the position.
     Valid,
     /// The log was truncated: rewind to the divergence point.
     Truncated { to: Offset, epoch: LeaderEpoch },
-    /// The leader knows nothing of that epoch: start over as `auto.offset.reset` says.
+    /// The leader knows nothing of the position's epoch: start over as `auto.offset.reset` says.
     Reset(ResetStrategy),
     /// Truncation or an unknown epoch with `auto.offset.reset=none`: `poll()` throws.
     Failed(ReadError),
@@ -234,7 +234,7 @@ pub struct RequestedPartition<Q> {
 mod tests {
     use super::*;
 
-    /// A preference lasts until its expiry, and naming another replica starts a new period.
+    /// Naming the same replica again does not extend the preference; naming another starts a new period.
     #[test]
     fn a_preferred_replica_is_used_until_its_time_is_over() {
         let mut partition = AssignedPartition::new(FetchState::AwaitReset(ResetStrategy::Latest));

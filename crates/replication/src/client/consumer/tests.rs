@@ -1,5 +1,6 @@
 //! A consumer against scripted brokers: the applicable cases of Kafka's FetcherTest and OffsetFetcherTest, and further
-//! ones.
+//! ones. A position is the next offset that the consumer will read. `harness.advance` takes milliseconds, and
+//! `cluster` takes each partition's leader and leader epoch.
 
 use super::*;
 use crate::base::epoch::LeaderEpoch;
@@ -40,7 +41,7 @@ fn from_offset(offset: i64) -> StartPosition {
     StartPosition::Offset(Offset(offset))
 }
 
-/// A Fetch: the broker, and per partition the offset and the known leader epoch.
+/// A Fetch: the broker, and for each partition its index, the fetch offset and the known leader epoch.
 type FetchSummary = (i32, Vec<(i32, i64, Option<i32>)>);
 
 /// The Fetch requests that wait for an answer, oldest first.
@@ -62,6 +63,12 @@ fn fetches(harness: &ConsumerHarness) -> Vec<FetchSummary> {
     harness.requests.iter().map(fetch).collect()
 }
 
+/// The broker that the oldest unanswered Fetch went to.
+fn fetched_broker(harness: &ConsumerHarness) -> i32 {
+    fetches(harness)[0].0
+}
+
+/// The answer for partition `index`, without records or an error.
 fn empty(index: i32) -> FetchedPartition {
     FetchedPartition {
         partition: partition(index),
@@ -273,10 +280,11 @@ fn errors_of_a_wrong_leader_refresh_metadata() {
     ] {
         let mut harness = consumer_reading(&[("client.rack", "r")], from_offset(0), &[(1, 3)]);
         answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
-        assert_eq!(fetches(&harness)[0].0, 3);
+        assert_eq!(fetched_broker(&harness), 3);
         let asked = harness.metadata_requests;
         answer_fetch(&mut harness, vec![refused(0, error)]);
-        assert_eq!(fetches(&harness)[0].0, 1, "{error:?} goes back to the leader");
+        assert_eq!(fetched_broker(&harness), 1, "{error:?} goes back to the leader");
+        // The longest back-off before a metadata request: 100 ms and 20 % jitter.
         harness.advance(120);
         assert_eq!(harness.metadata_requests, asked + 1, "{error:?}");
     }
@@ -338,9 +346,9 @@ fn transient_errors_are_retried_and_others_fail_the_partition() {
 fn a_preferred_replica_must_be_known() {
     let mut harness = consumer_reading(&[], from_offset(0), &[(1, 0)]);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
-    assert_eq!(fetches(&harness)[0].0, 2);
+    assert_eq!(fetched_broker(&harness), 2);
     answer_fetch(&mut harness, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
-    assert_eq!(fetches(&harness)[0].0, 1);
+    assert_eq!(fetched_broker(&harness), 1);
     assert!(harness.client.client().metadata.update_requested());
 }
 
@@ -367,7 +375,7 @@ fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerHarness {
     harness
 }
 
-/// As Kafka's SubscriptionStateTest.testSeekUnvalidatedWithOffsetEpoch, SubscriptionStateTest.testMaybeCompleteValidation.
+/// As Kafka's SubscriptionStateTest.testSeekUnvalidatedWithOffsetEpoch and testMaybeCompleteValidation.
 #[test]
 fn the_position_is_validated_with_a_new_leader() {
     let mut harness = after_leader_change(&[]);
@@ -430,7 +438,7 @@ fn an_answer_about_another_position_is_ignored() {
     assert_eq!(position(&harness, 0), Some((10, Some(5))));
 }
 
-/// The leader changed again meanwhile.
+/// The leader changes again while the validation is in flight.
 #[test]
 fn an_answer_in_an_older_leader_epoch_is_ignored() {
     let mut harness = after_leader_change(&[]);
@@ -483,6 +491,7 @@ fn an_unanswered_fetch_closes_the_connection_and_the_next_follows() {
     harness.advance(30_000);
     assert_eq!(harness.closed, [crate::client::harness::to(1)]);
     harness.requests.clear();
+    // The longest back-off before reconnecting: 50 ms and 20 % jitter.
     harness.advance(60);
     assert_eq!(fetches(&harness), [(1, vec![(0, 0, Some(0))])]);
 }
@@ -495,8 +504,8 @@ fn a_consumer_without_an_assignment_contacts_nobody() {
     assert!(harness.timers.is_empty());
 }
 
-/// A transaction that was aborted, one that was committed, and a batch outside; the next read begins within the
-/// aborted one.
+/// The log has an aborted transaction, two committed ones and a plain batch. The read from offset 2 begins within the
+/// aborted transaction.
 #[test]
 fn markers_and_aborted_records_are_skipped() {
     let txn_batch = |base: i64, producer: i64, control: Option<TransactionResult>| {

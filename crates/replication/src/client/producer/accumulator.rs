@@ -1,9 +1,9 @@
 //! Where a producer's records wait: one queue of batches per partition.
 //!
 //! A record joins the last batch of its partition if that has room. The queue's first batch decides whether the
-//! partition is ready; a ready partition makes its leader's node ready, and then one batch of each of that node's
-//! partitions is drained into one request. Retried batches go back to the front; those of an idempotent producer in the order of
-//! their sequence numbers.
+//! partition is ready; a ready partition makes its leader (a *node*) ready, and then one batch of each of that node's
+//! partitions is drained, that is, taken out into one request. Retried batches go back to the front; those of an
+//! idempotent producer in the order of their sequence numbers.
 //!
 //! Not modelled: `buffer.memory`; `send()` never waits for it.
 //!
@@ -26,13 +26,13 @@ use crate::client::partitioner::{Candidates, StickyPartition};
 use crate::log::record::{BATCH_OVERHEAD, Record};
 use crate::outbox::{Delay, Outbox};
 
-/// The batches of one partition that are not in flight; never empty between two inputs.
+/// The batches of one partition that are not in flight. `set_timers` removes a queue that has become empty.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Queue {
     pub batches: VecDeque<ProducerBatch>,
     /// When the running `Timer::Linger` fires.
     linger_timer: Option<SimTime>,
-    /// The batch for which `Timer::RetryBackoff` runs.
+    /// The `number` of the batch for which `Timer::RetryBackoff` runs.
     backoff_timer: Option<u64>,
 }
 
@@ -42,10 +42,11 @@ pub struct RecordAccumulator {
     /// Partitions that were ever appended to. The sticky partitioner compares queue lengths only once all are.
     appended_to: Set<TopicPartition>,
     sticky: Map<TopicId, StickyPartition>,
-    /// With one request in flight per connection: partitions whose batch is in flight.
+    /// Partitions that may not send because their batch is in flight. Used only if `max_in_flight` is 1.
     muted: Set<TopicPartition>,
     /// Per node, the partition visited last; the next request begins there.
     drain_index: Map<BrokerId, TopicPartition>,
+    /// The `number` for the next new batch. It identifies the batch, and is not a sequence number.
     next_batch: u64,
 }
 
@@ -62,7 +63,7 @@ impl RecordAccumulator {
         &self.queues
     }
 
-    /// Re-keys all state with `moved`, which maps a partition to its new id.
+    /// Follows a topic that was created again under a new id; `moved` maps a partition's old id to its new one.
     pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
         for (old, mut queue) in std::mem::take(&mut self.queues) {
             let new = moved(old);
@@ -107,8 +108,8 @@ impl RecordAccumulator {
         BATCH_OVERHEAD + size
     }
 
-    /// The partition for the next record without a key; a postponed switch is made now if it is allowed. Source:
-    /// RecordAccumulator.partitionChanged; BuiltInPartitioner.peekCurrentPartitionInfo.
+    /// The partition for the next record without a key. A switch that had to wait for a batch to fill is made now if it
+    /// can be. Source: RecordAccumulator.partitionChanged; BuiltInPartitioner.peekCurrentPartitionInfo.
     pub fn sticky_partition(&mut self, topic: TopicId, snapshot: &Snapshot, config: &ProducerConfig) -> i32 {
         self.maybe_switch_sticky(topic, snapshot, config);
         match self.sticky.get(&topic) {
@@ -322,7 +323,7 @@ impl RecordAccumulator {
         batches.insert(index, batch);
     }
 
-    /// Gives the batch with this number a new producer epoch and sequence, if it is queued.
+    /// Gives the batch with this `number` a new producer epoch and sequence, if it is queued.
     pub fn renumber(&mut self, number: u64, state: ProducerState) {
         let queued = self.queues.values_mut().flat_map(|queue| &mut queue.batches);
         if let Some(batch) = queued.into_iter().find(|batch| batch.number == number) {
@@ -400,7 +401,7 @@ impl RecordAccumulator {
     }
 
     /// Sets a timer for the first batch of each queue that is lingering or backing off, and removes empty queues.
-    /// Returns whether a wait was already over.
+    /// Returns whether a back-off turned out to be over already.
     pub fn set_timers(&mut self, at: SimTime, config: &ProducerConfig, closing: bool, out: &mut Outbox) -> bool {
         let mut backoff_ended = false;
         self.queues.retain(|partition, queue| {

@@ -36,7 +36,7 @@ pub struct ProducerBatch {
     capacity: i64,
     /// When its first record was appended; `delivery.timeout.ms` counts from here.
     pub created: SimTime,
-    /// Times it was put back into the queue.
+    /// How often it was re-enqueued, that is, put back into its queue to be retried.
     pub attempts: u32,
     /// When it was last re-enqueued; initially its creation time.
     pub last_attempt: SimTime,
@@ -44,7 +44,7 @@ pub struct ProducerBatch {
     pub drained: Option<SimTime>,
     /// It was re-enqueued, and `retry.backoff.ms` is not over yet.
     pub backing_off: bool,
-    /// Its outcome was reported while its request was in flight; the answer changes nothing any more.
+    /// It has expired or was aborted while its request was in flight, so the application gets no second result.
     pub is_done: bool,
     /// Set when it is first sent, if its producer is idempotent.
     producer_state: Option<ProducerState>,
@@ -94,7 +94,7 @@ impl ProducerBatch {
         }
     }
 
-    /// No more records. Source: ProducerBatch.closeForRecordAppends.
+    /// Makes the batch refuse further records. Source: ProducerBatch.closeForRecordAppends.
     pub fn close(&mut self) {
         if let Records::Open(records) = &mut self.records {
             self.records = Records::Closed(std::mem::take(records).into());
@@ -240,10 +240,12 @@ mod tests {
         batch
     }
 
-    /// As Kafka's RecordAccumulatorTest.testReadyAndDrainWhenABatchIsBeingRetried, ProducerBatchTest.testWithLeaderChangesAcrossRetries.
+    /// As Kafka's RecordAccumulatorTest.testReadyAndDrainWhenABatchIsBeingRetried,
+    /// ProducerBatchTest.testWithLeaderChangesAcrossRetries.
     #[test]
     fn only_an_epoch_that_rose_during_this_retry_counts_as_a_new_leader() {
         let mut batch = batch_of(&["a"]);
+        // Re-enqueues the batch if `retry`, shows it this leader epoch, and returns whether it sees a new leader.
         let observe_epoch = |batch: &mut ProducerBatch, retry: bool, epoch: Option<i32>| {
             if retry {
                 batch.reenqueued(SimTime::ZERO);
@@ -263,7 +265,7 @@ mod tests {
         assert!(!observe_epoch(&mut batch, false, None));
     }
 
-    /// 61 bytes of header, 22 of each record.
+    /// A batch has 61 bytes of header and 22 for each of these records, so 105 bytes hold two.
     #[test]
     fn a_split_ends_even_if_the_parts_are_still_too_large() {
         let record_counts = |parts: &[ProducerBatch]| parts.iter().map(|part| part.records().len()).collect::<Vec<_>>();
@@ -271,7 +273,8 @@ mod tests {
         let parts = batch.split(105, 10);
         assert_eq!(record_counts(&parts), [2, 2]);
         assert_eq!(parts.iter().map(|part| part.number).collect::<Vec<_>>(), [10, 11]);
-        // With a batch size that would not split it, a batch from an earlier split is halved.
+        // With a batch size that would not split it, a batch from an earlier split is halved in bytes: 149 / 2
+        // leaves room for only one record beside the header.
         let unsplit = batch.split(16_384, 10);
         assert_eq!(record_counts(&unsplit), [4]);
         assert_eq!(record_counts(&unsplit[0].split(16_384, 20)), [1, 1, 1, 1]);

@@ -11,7 +11,7 @@ use std::fmt;
 use crate::base::config::{Acks, ProducerConfig};
 use crate::base::time::Millis;
 
-/// A `ConfigException`.
+/// Why the Java producer would refuse its settings with a `ConfigException`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ConfigException {
     /// `enable.idempotence=true` is set explicitly, with acks other than all.
@@ -55,7 +55,7 @@ ConfigException::DeliveryTimeoutTooShort => {
 const MAX_IN_FLIGHT_FOR_IDEMPOTENCE: i32 = 5;
 
 /// Resolves the settings that depend on each other. `is_written` tells whether a setting was given explicitly.
-/// Afterwards `enable_idempotence` is the effective value.
+/// Afterwards `config.enable_idempotence` tells whether the producer is idempotent.
 pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) -> Result<(), ConfigException> {
     if is_written("reconnect.backoff.ms") && !is_written("reconnect.backoff.max.ms") {
         config.reconnect_backoff_max = config.reconnect_backoff;
@@ -63,6 +63,7 @@ pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) ->
     config.enable_idempotence = effective_idempotence(config, is_written("enable.idempotence"))?;
     match config.transactional_id {
         Some(_) if !config.enable_idempotence => return Err(ConfigException::TransactionsNeedIdempotence),
+        // An empty value is read as `None`.
         None if is_written("transactional.id") => return Err(ConfigException::EmptyTransactionalId),
         _ => {}
     }
@@ -147,6 +148,7 @@ mod tests {
 
     #[test]
     fn a_short_delivery_timeout_is_refused_if_explicit_and_raised_if_default() {
+        // By default `linger.ms` is 5 and `request.timeout.ms` is 30,000.
         assert_eq!(settled(&[("request.timeout.ms", "200000")]).unwrap().delivery_timeout, Millis(200_005));
         assert_eq!(settled(&[("delivery.timeout.ms", "30004")]), Err(ConfigException::DeliveryTimeoutTooShort));
         assert_eq!(settled(&[("delivery.timeout.ms", "30005")]).unwrap().delivery_timeout, Millis(30_005));

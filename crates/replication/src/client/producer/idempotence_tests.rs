@@ -1,7 +1,9 @@
-//! An idempotent producer against scripted brokers: ids, sequences, epochs and retries. Source: SenderTest, TransactionManagerTest.
+//! An idempotent producer against scripted brokers: ids, sequences, epochs and retries.
+//! Source: SenderTest, TransactionManagerTest.
 //!
 //! `partitions` arguments list each partition's leader (0 for none) and leader epoch. `advance(120)` and `advance(240)`
-//! wait out the first and the second retry back-off. An offset of -1 is unknown.
+//! wait out the first and the second retry back-off. An offset of -1 is unknown. `index` is a partition of topic `t`.
+//! A sequence is *unresolved* when a retried batch has expired, and the producer cannot yet tell whether it was stored.
 
 use super::transaction_manager::{IdState, Numbering};
 use super::*;
@@ -18,7 +20,7 @@ type ProducerHarness = ClientHarness<Producer>;
 /// An arbitrary producer id, taken from Kafka's own tests.
 const ID: i64 = 343_434;
 
-/// A producer that knows topic `t` and has asked for its id. Everything is sent at once.
+/// A producer whose cluster has topic `t`, and which has asked for its producer id. Batches do not linger.
 fn producer_awaiting_id(settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> ProducerHarness {
     let mut all = vec![("enable.idempotence", "true"), ("linger.ms", "0")];
     all.extend(settings);
@@ -191,8 +193,8 @@ fn several_batches_may_be_in_flight() {
     assert_eq!(outcomes(&mut harness), [acknowledged(0), acknowledged(1)]);
 }
 
-/// In Kafka's test, batch 3 is sent only after 2 completes, because the test does not run the sender in between. The
-/// real loop does, so 3, which has no sequence yet, follows 2, the last batch that has one.
+/// In Kafka's test, `d` is sent only after `c` completes, because the test does not run the sender in between. The real
+/// loop does, so `d`, which is not a retry, leaves right after the last retry, `c`.
 #[test]
 fn failed_batches_are_retried_one_at_a_time_in_order() {
     let mut harness = producer_with_id(0, &[], &[(1, 0)]);
@@ -457,7 +459,8 @@ fn a_batch_that_expires_while_its_retry_is_on_the_wire_begins_a_new_epoch() {
     assert_eq!(in_flight(&harness).last(), Some(&numbered(0, "b", 1, 0)));
 }
 
-/// Sends three batches. Those marked `true` get REQUEST_TIMED_OUT and will expire in the queue; the others stay in flight.
+/// Sends three batches. Those marked `true` get REQUEST_TIMED_OUT and will expire in the queue, 1,500 ms after they
+/// were sent. The others stay in flight, and 200 ms pass before each of them is sent.
 fn three_of_which_expire(expiring: [bool; 3]) -> ProducerHarness {
     let mut harness = producer_with_id(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     for (value, expires) in ["a", "b", "c"].into_iter().zip(expiring) {
@@ -466,6 +469,7 @@ fn three_of_which_expire(expiring: [bool; 3]) -> ProducerHarness {
         }
         send(&mut harness, 0, value);
     }
+    // Takes the requests from the back: each is either refused, or moved to the front to stay unanswered.
     for expires in expiring.into_iter().rev() {
         if expires {
             let n = harness.requests.len() - 1;
@@ -550,7 +554,7 @@ fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
     assert_eq!(in_flight(&harness), [numbered(0, "b", 1, 0)]);
 }
 
-/// With its retries used up a batch may have been stored, so its number is not given again.
+/// With its retries used up a batch may have been stored, so its sequence number is not given again.
 #[test]
 fn a_batch_that_ran_out_of_retries_changes_no_epoch() {
     let mut harness = producer_with_id(0, &[("retries", "1")], &[(1, 0)]);

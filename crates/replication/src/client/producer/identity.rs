@@ -1,5 +1,6 @@
-//! The first part of an idempotent producer's sender loop: resolve the sequences of expired batches, bump the epoch if
-//! needed, and request a producer id if it has none.
+//! The first part of an idempotent producer's sender loop: work out whether expired batches were stored, bump the epoch
+//! if needed, and request a producer id if it has none. `self.transactions` is Kafka's TransactionManager, which keeps
+//! the id and the sequence numbers even without transactions.
 //!
 //! Without an id the loop does nothing else, so nothing is sent and nothing expires.
 //!
@@ -24,7 +25,8 @@ use crate::message::{Body, Envelope, Request, Response};
 use crate::outbox::Outbox;
 
 impl Producer {
-    /// Whether the sender loop may go on to send batches. Source: Sender.runOnce, maybeSendAndPollTransactionalRequest.
+    /// Runs this part of the loop, and returns whether the loop may go on to send batches.
+    /// Source: Sender.runOnce, maybeSendAndPollTransactionalRequest.
     pub(super) fn ensure_producer_id(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) -> bool {
         let Some(transactions) = &mut self.transactions else {
             return true;
@@ -101,7 +103,7 @@ impl Producer {
         }
     }
 
-    /// Source: Sender.maybeAbortBatches.
+    /// Fails every batch, queued or in flight, after a fatal error. Source: Sender.maybeAbortBatches.
     pub(super) fn abort_batches(&mut self, error: ErrorCode, at: SimTime, out: &mut Outbox) {
         let outcome = || failed(SendError::Broker(error), at);
         for batch in self.accumulator.abort() {

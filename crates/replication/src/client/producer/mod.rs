@@ -2,9 +2,9 @@
 //!
 //! A record waits for its topic's metadata (`max.block.ms`), is given a partition, joins a batch (`batch.size`,
 //! `linger.ms`), travels with one batch of each ready partition of the same leader, and is retried after retriable
-//! errors until `delivery.timeout.ms` is over. One input runs the application's thread as far as it gets and then as
-//! many passes of the sender's loop as find something to do. An idempotent producer first gets a producer id, and then
-//! gives its batches sequence numbers (`transaction_manager.rs`).
+//! errors until `delivery.timeout.ms` is over. After each input (a message, timer or command) the application's
+//! thread runs until it blocks, and then the sender's loop until it has nothing to do. An idempotent producer first
+//! gets a producer id, and then gives its batches sequence numbers (`transaction_manager.rs`).
 //!
 //! Simplified: one application thread, so a `send()` that waits holds back the calls after it; all records of one call
 //! are in the accumulator before the sender runs. Transactions are in `txn`.
@@ -85,9 +85,9 @@ impl SentRequest {
 pub struct Producer {
     pub(crate) client: NetworkClient<SentRequest>,
     accumulator: RecordAccumulator,
-    /// Every topic id it has seen in metadata.
+    /// The name of every topic id it has seen in metadata, deleted topics included.
     topic_names: Map<TopicId, Arc<str>>,
-    /// Sequence numbers and epochs. `None` without idempotence.
+    /// Sequence numbers and epochs, with or without transactions; the name is Kafka's. `None` without idempotence.
     transactions: Option<TransactionManager>,
     /// The transaction state. `None` without a `transactional.id`.
     txn: Option<Box<TxnSession>>,
@@ -173,6 +173,7 @@ impl Producer {
                         SentRequest::Txn => self.handle_txn_answer(Some(&envelope.body), config, out),
                     }
                 } else {
+                    // The network client has handled the message itself, so the metadata may have changed.
                     self.follow_recreated_topics();
                 }
             }
@@ -234,6 +235,7 @@ impl Producer {
         }
     }
 
+    /// Whether a batch is queued, or any request other than for metadata or API versions is unanswered.
     fn has_undone_batches(&self) -> bool {
         self.accumulator.has_undrained() || self.client.in_flight().next().is_some()
     }
@@ -366,6 +368,7 @@ fn fail_record(topic: Arc<str>, record: &Record, error: SendError, at: SimTime, 
     });
 }
 
+/// The details of a record that the message about its failure needs. `key` and `value` are lengths in bytes.
 fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> FailedRecord {
     let [key, value] = record.lengths().map(|length| length.map(|bytes| bytes as u32));
     FailedRecord { topic, key, value, serialized: record.batch_size_upper_bound(), created }
@@ -466,8 +469,8 @@ impl Producer {
     }
 }
 
-/// `Timer::DeliveryTimeout` runs exactly while a batch can expire.
 impl Producer {
+    /// Sets `Timer::DeliveryTimeout` for the next batch to expire, queued or in flight, or cancels it if there is none.
     fn set_delivery_timer(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         let undone = self.in_flight().flat_map(|(_, _, batches)| batches).filter(|batch| !batch.is_done);
         let in_flight = undone.map(|batch| batch.created + config.delivery_timeout).min();

@@ -1,8 +1,8 @@
 //! A producer whose topic was deleted and created again.
 //!
-//! The Java producer keeps batches and sequence numbers by topic name, and looks the id up for each request. So what it still
-//! holds for the old topic goes to the new one, with the same sequences. This model keeps them by id, and moves them when a name
-//! comes back with another id.
+//! The Java producer keeps batches and sequence numbers by topic name, and looks the id up for each request. So what it
+//! still holds for the old topic goes to the new one, with the same sequences. This model keeps them by id, and moves
+//! them when a name comes back with another id.
 //!
 //! Source: Sender.sendProduceRequest, handleProduceResponse; KIP-516.
 
@@ -32,8 +32,8 @@ impl Producer {
         }
     }
 
-    /// Compares by topic name, because a response has the topic id of its request, and the batch may have moved to a
-    /// new id since.
+    /// Whether both have the same topic name and partition number. A response has the topic id of its request, and the
+    /// batch may have moved to a new id since.
     pub(super) fn have_same_name(&self, a: TopicPartition, b: TopicPartition) -> bool {
         a.partition == b.partition && self.topic_names.get(&a.topic) == self.topic_names.get(&b.topic)
     }

@@ -1,8 +1,9 @@
 //! The sender's loop, and what becomes of batches whose request is answered or lost.
 //!
-//! One pass finds the nodes with ready batches, requests metadata for unknown leaders, drains, expires and sends, in
-//! that order. A batch that is drained in the pass in which it expires is reported as timed out and still sent. Before
-//! all that, an idempotent producer makes sure that it has an id (`identity.rs`).
+//! One pass finds the brokers (nodes) with ready batches, requests metadata for unknown leaders, takes batches from
+//! their queues (drains), expires and sends, in that order. A batch that is drained in the pass in which it expires is
+//! reported as timed out and still sent. Before all that, an idempotent producer makes sure that it has an id
+//! (`identity.rs`). Its sequence numbers are in `self.transactions`; only a transactional one also has `self.txn`.
 //!
 //! Source: Sender.runOnce, sendProducerData, handleProduceResponse, completeBatch.
 
@@ -61,8 +62,8 @@ impl Answer {
     }
 }
 
-/// Source: Sender.completeBatch, canRetry. `DUPLICATE_SEQUENCE_NUMBER` counts as success, at an offset that is not
-/// known.
+/// Decides what an answer means for its batch. `DUPLICATE_SEQUENCE_NUMBER` counts as success, at an offset that is not
+/// known. Source: Sender.completeBatch, canRetry.
 pub fn batch_action(
     batch: &ProducerBatch,
     answer: Answer,
@@ -153,9 +154,9 @@ impl Producer {
         sent
     }
 
-    /// Reports every batch that has waited for `delivery.timeout.ms`, queued, in flight or just drained. Only an answer
-    /// unmutes the partition of one in flight. Source: Sender.getExpiredInflightBatches;
-    /// RecordAccumulator.expiredBatches.
+    /// Reports every batch that has waited for `delivery.timeout.ms`, queued, in flight or just drained. With one
+    /// request in flight per connection, an expired batch in flight still blocks its partition until its request ends.
+    /// Source: Sender.getExpiredInflightBatches; RecordAccumulator.expiredBatches.
     fn expire_batches(
         &mut self,
         drained: &mut [(BrokerId, Vec<ProducerBatch>)],
@@ -346,6 +347,7 @@ impl Producer {
             BatchAction::Retry { bump_epoch: true } => transactions.request_epoch_bump(batch.partition),
             BatchAction::Retry { bump_epoch: false } => {}
             BatchAction::Fail(_) => {
+                // A batch that has used up its retries may have been stored by an earlier attempt.
                 let was_refused = !retries_used_up(batch, config);
                 transactions.failed(batch, Some(answer.error), was_refused);
                 if was_refused && self.txn.is_some() {

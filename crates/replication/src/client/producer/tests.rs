@@ -1,4 +1,8 @@
 //! A producer against scripted brokers: batching, retries and time-outs. Source: SenderTest, RecordAccumulatorTest.
+//!
+//! `harness.send(partition, values)` sends to topic `t`. `harness.advance` takes milliseconds and `SimTime` counts
+//! microseconds. Timers take their longest delay, so a back-off of 100 ms with 20 % jitter lasts 120 ms. By default a
+//! batch lingers for 5 ms. An offset of -1 is unknown.
 
 use super::*;
 use crate::base::epoch::LeaderEpoch;
@@ -68,7 +72,7 @@ fn answer(harness: &mut ProducerHarness, error: ErrorCode, base_offset: i64, hin
     harness.answer(&request, response);
 }
 
-/// The outcomes reported so far, in order, and forgets them.
+/// Takes the outcomes reported so far, in order.
 fn outcomes(harness: &mut ProducerHarness) -> Vec<SendOutcome> {
     let outcome = |completion| match completion {
         Completion::Sent { outcome, .. } => outcome,
@@ -110,7 +114,7 @@ fn send_gives_up_after_max_block() {
         assert_eq!(outcomes(&mut harness), []);
         harness.advance(1);
         assert_eq!(outcomes(&mut harness), [failed(SendError::Timeout { ever_sent: false }, 60_000)]);
-        // It requested metadata about every 100 ms (at most 120), so it noticed quickly.
+        // It requested metadata every 120 ms for 60 s: the back-off did not grow.
         assert!((500..=502).contains(&harness.metadata_requests), "{}", harness.metadata_requests);
     }
 }
@@ -144,7 +148,8 @@ fn a_batch_lingers() {
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)])]);
 }
 
-/// One batch of 61 + 2 × (21 + 1) bytes holds two records. At `batch.size` 106 it is full only when a third does not fit.
+/// A header of 61 bytes and two records of 22 make 105, so at `batch.size` 106 the batch is full only once a third
+/// record has failed to fit.
 #[test]
 fn a_full_batch_does_not_linger() {
     let mut harness = producer_with_topic(&[("linger.ms", "10"), ("batch.size", "106")], &[(1, 0)]);
@@ -186,7 +191,7 @@ fn a_ready_partition_drains_the_others_of_its_broker() {
     assert!(!harness.timers.contains_key(&Timer::Linger(partition(1))));
 }
 
-/// A request ends at `max.request.size`; the next begins where it ended. 83 bytes a batch.
+/// A request ends at `max.request.size`; the next begins where it ended. Each batch has 83 bytes, so two fit.
 #[test]
 fn a_request_stops_at_its_size_and_the_next_begins_there() {
     let mut harness =
@@ -218,7 +223,7 @@ fn with_one_in_flight_a_partition_is_muted_until_its_batch_completes() {
     assert_eq!(in_flight(&harness), [(2, vec![batch(0, "b", 0)])]);
 }
 
-/// Base 100, max 1000; the harness picks the longest wait.
+/// The back-off doubles from 100 ms up to 1,000 ms.
 #[test]
 fn retries_wait_longer_each_time() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
@@ -350,6 +355,7 @@ fn a_batch_too_large_for_the_broker_is_sent_in_parts() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 0)]);
     harness.send(0, &["a", "b"]);
     let ProcessConfig::Producer(config) = &mut harness.config.process else { panic!() };
+    // Room for one record: 61 bytes of header and 22 of record.
     config.batch_size = 83;
     answer(&mut harness, ErrorCode::MessageTooLarge, -1, None);
     assert_eq!(in_flight(&harness), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
@@ -398,7 +404,7 @@ fn a_new_leader_skips_the_back_off() {
     assert_eq!(outcomes(&mut harness), [acknowledged(999)]);
 }
 
-/// Without a leader hint, the epoch that rose ends the back-off when the answer comes.
+/// Without a leader hint, the back-off ends when a Metadata response brings a higher leader epoch.
 #[test]
 fn metadata_with_a_new_epoch_ends_the_back_off() {
     let mut harness = producer_with_topic(&[("linger.ms", "0")], &[(1, 100)]);
@@ -446,6 +452,7 @@ fn a_timeout_closes_the_connection_and_reverses_the_queue() {
     assert_eq!(harness.requests.len(), 3);
     let first = harness.requests[0].correlation;
     harness.cluster = None;
+    // 3 ms have passed, so this is 1 ms short of the first request's time-out of 30 s.
     harness.advance(29_996);
     assert_eq!(harness.closed, []);
     harness.advance(1);

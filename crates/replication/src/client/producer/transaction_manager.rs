@@ -1,9 +1,9 @@
 //! Sequence numbers and epochs of an idempotent producer.
 //!
-//! A batch gets its sequence when it is first drained and keeps it through retries, so a leader can recognise a
-//! duplicate and refuse a gap. Up to five may be in flight; after a failure they are resent one at a time, in order.
-//! When the producer cannot know whether a batch was stored, it bumps its epoch and restarts at sequence 0. That risks
-//! a duplicate rather than a loss.
+//! A batch gets its sequence when it is first drained (taken from its queue to be sent) and keeps it through retries,
+//! so a leader can recognise a duplicate and refuse a gap. Up to five may be in flight; after a failure they are resent
+//! one at a time, in order. When the producer cannot know whether a batch was stored, it bumps its epoch and *rewrites*
+//! the partition's unfinished batches with sequences from 0. That risks a duplicate rather than a loss.
 //!
 //! A transactional producer cannot bump its own epoch: it aborts instead, and its coordinator gives it the next one.
 //!
@@ -37,8 +37,9 @@ pub enum IdState {
 struct InFlight {
     producer: ProducerIdAndEpoch,
     base_sequence: i32,
-    /// The batch's `number`.
+    /// `ProducerBatch::number`, which identifies the batch and is not a sequence.
     number: u64,
+    /// How many records it has.
     records: i32,
 }
 
@@ -59,7 +60,7 @@ struct PartitionEntry {
 pub struct TransactionManager {
     id: IdState,
     partitions: Map<TopicPartition, PartitionEntry>,
-    /// Partitions where a retried batch has expired, with the sequence number that follows that batch.
+    /// Partitions where a retried batch has expired and may or may not be stored, with the sequence that follows it.
     unresolved: Map<TopicPartition, i32>,
     /// Partitions whose batches are to be numbered anew under the next epoch.
     to_rewrite: Set<TopicPartition>,
@@ -135,7 +136,7 @@ impl TransactionManager {
         }
     }
 
-    /// Stores a new producer id. Batches that waited for an epoch bump get their sequences under this id.
+    /// Stores a new producer id. Batches that waited for an epoch bump are rewritten under it, and returned.
     pub(super) fn id_received(&mut self, producer: ProducerIdAndEpoch) -> Vec<(u64, ProducerState)> {
         self.id = IdState::Known(producer);
         self.rewrite(producer)
@@ -185,9 +186,9 @@ impl TransactionManager {
             .map(|first| BatchWaits::EarlierSequenceInFlight { first })
     }
 
-    /// Numbers a batch that is about to be sent for the first time. Only here does a partition move to a new epoch, and
-    /// only if none of its batches is in flight. Source: RecordAccumulator.drainBatchesForOneNode,
-    /// TransactionManager.maybeUpdateProducerIdAndEpoch.
+    /// Gives a sequence to a batch that is about to be sent for the first time. A partition that did not ask for the
+    /// last epoch bump moves to the new epoch here, once none of its batches is in flight.
+    /// Source: RecordAccumulator.drainBatchesForOneNode, TransactionManager.maybeUpdateProducerIdAndEpoch.
     pub(super) fn number(&mut self, batch: &mut ProducerBatch) {
         let Some(producer) = self.producer() else { return };
         let entry = self.entry(batch.partition);
@@ -221,7 +222,8 @@ impl TransactionManager {
         }
     }
 
-    /// `sequence` directly follows what was acknowledged last. Source: TransactionManager.isNextSequence.
+    /// Whether `sequence` directly follows what was acknowledged last, or is 0 if nothing was.
+    /// Source: TransactionManager.isNextSequence.
     fn is_next_sequence(&self, partition: TopicPartition, sequence: i32) -> bool {
         let last = self.partitions.get(&partition).and_then(|entry| entry.last_acked_sequence);
         sequence.wrapping_sub(last.unwrap_or(-1)) == 1
@@ -240,7 +242,8 @@ impl TransactionManager {
         }
         match (error, self.unresolved.get(&partition)) {
             (ErrorCode::OutOfOrderSequenceNumber, None) => {
-                // Not the next one: an earlier batch has to be sent again first.
+                // The error is expected if the batch was rewritten since it was sent, or an earlier one has to be sent
+                // again first. Otherwise the gap is real.
                 match batch.sequence_has_been_reset || !self.is_next_sequence(partition, sequence) {
                     true => Retry::Yes,
                     false => Retry::YesAndBumpEpoch,
@@ -280,8 +283,9 @@ impl TransactionManager {
         self.remove_in_flight(batch);
     }
 
-    /// Records a failed batch. `was_refused` means that the broker rejected it, so later sequences must be shifted; a batch
-    /// that ran out of retries or time may have been stored. Source: TransactionManager.handleFailedBatch.
+    /// Records a failed batch; `error` is `None` if it expired. `was_refused` means that the broker rejected it, which
+    /// leaves a gap in the sequences; a batch that ran out of retries or time may have been stored.
+    /// Source: TransactionManager.handleFailedBatch.
     pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, was_refused: bool) {
         self.remove_in_flight(batch);
         if self.is_transactional {
@@ -333,7 +337,7 @@ impl TransactionManager {
         is_unknown
     }
 
-    /// Whether the next pass of the sender loop has sequences to resolve or an epoch to bump.
+    /// Whether the next pass of the sender loop has an epoch to bump, a failure to take or sequences to resolve.
     pub(super) fn has_pending_work(&self) -> bool {
         let needs_epoch_bump = !self.to_rewrite.is_empty() && self.producer().is_some();
         needs_epoch_bump
@@ -382,7 +386,8 @@ impl TransactionManager {
         *self = TransactionManager { id: IdState::Known(producer), ..TransactionManager::new(true) };
     }
 
-    /// The batches behind a refused one take over its sequences. Source: TxnPartitionEntry.adjustSequencesDueToFailedBatch.
+    /// The batches after a refused one take over its sequences. Returns each one's `number` and new state.
+    /// Source: TxnPartitionEntry.adjustSequencesDueToFailedBatch.
     pub(super) fn close_gap(&mut self, refused: &ProducerBatch) -> Vec<(u64, ProducerState)> {
         let Some(gap) = refused.producer_state() else { return Vec::new() };
         let (entry, records) = (self.entry(refused.partition), refused.records().len() as i32);
@@ -433,7 +438,7 @@ pub struct Numbering {
 }
 
 impl TransactionManager {
-    /// Re-keys all state with `moved`, which maps a partition to its new id.
+    /// Follows a topic that was created again under a new id; `moved` maps a partition's old id to its new one.
     pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
         self.partitions = self.partitions.iter().map(|(id, entry)| (moved(*id), entry.clone())).collect();
         self.unresolved = self.unresolved.iter().map(|(id, sequence)| (moved(*id), *sequence)).collect();

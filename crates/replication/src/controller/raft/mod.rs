@@ -1,11 +1,12 @@
 //! A controller as a member of a quorum: standby, or active.
 //!
-//! A standby applies committed records and refuses requests. The leader becomes active once the first record of its epoch is
-//! committed, for only then is it sure to have applied everything before. It applies what it writes at once, so that the next
-//! decision builds on it, but holds back every answer until all that it has applied is committed. When it stops leading, it fails
-//! those answers and goes back to the committed state.
+//! A standby applies committed records and refuses requests. The leader becomes active once the first record of its
+//! epoch is committed, for only then is it sure to have applied everything before. It applies what it writes at once,
+//! so that the next decision builds on it, but holds back every answer until all that it has applied is committed. When
+//! it stops leading, it fails those answers and goes back to the committed state.
 //!
-//! Simplified: a leader that resigns stops being active at once; in Kafka with its next write, at most half a second later.
+//! Simplified: a leader that resigns stops being active at once; in Kafka with its next write, at most half a second
+//! later.
 //!
 //! Source: QuorumController (claim, renounce, ControllerWriteEvent), OffsetControlManager.
 
@@ -34,7 +35,7 @@ pub struct Member {
     pub deferred: Vec<Arc<DeferredAnswer>>,
     /// Whether the request being served asks for an unclean election.
     serves_unclean_election: bool,
-    /// On a combined node: the broker's waiting fetch with its offset. A combined node is a broker and a controller in one process.
+    /// On a combined node (a broker and a controller in one process): the broker's waiting fetch, with its offset.
     local_fetch: Option<(Connection, CorrelationId, i64)>,
     /// The quorum's leader as last reported to that broker.
     told_leader: Option<ControllerId>,
@@ -54,6 +55,7 @@ impl ControllerContext<'_> {
         RaftContext { node: NodeId::Controller(id), disk, at: *at, config, rules, out }
     }
 
+    /// Sets the timer for the next NoOp record, which keeps an idle log moving (KIP-835).
     fn schedule_no_op(&mut self) {
         if self.config.max_idle_interval > Millis(0) {
             self.out.set_timer(Timer::Raft(RaftTimer::NoOp), self.config.max_idle_interval);
@@ -176,7 +178,8 @@ impl Controller {
         }
     }
 
-    /// Discards the applied state. The committed records are then replayed.
+    /// Stops being active: refuses the waiting answers, stops the periodic work and discards the applied state. The
+    /// caller then replays the committed records.
     fn renounce(&mut self, context: &mut ControllerContext<'_>) {
         for answer in self.member().deferred.drain(..) {
             refusal::not_controller(&answer.request, context.out);
@@ -194,7 +197,8 @@ impl Controller {
 }
 
 impl Member {
-    /// The broker of a combined node shares this raft client. Its fetch stands for Kafka's listener, and never times out.
+    /// Answers the fetch of a combined node's broker once there are new records or a new leader. In Kafka that broker
+    /// listens to the shared raft client; the fetch stands for that listener, and never times out.
     fn feed_local_broker(&mut self, context: &mut RaftContext<'_>) {
         let (high_watermark, leader) = (self.client.applicable_end(context), context.stored().election.leader);
         let has_update = |(_, _, offset): &mut (_, _, i64)| *offset < high_watermark || self.told_leader != leader;

@@ -4,6 +4,9 @@
 //! does it raise the epoch and become a candidate, so a voter that is cut off cannot unseat a healthy leader when it
 //! returns (KIP-996).
 //!
+//! One timer, `RaftTimer::Role`, is the time-out of the current role: a follower's fetch time-out, a leader's
+//! check-quorum time-out, or else the election time-out. A `Rule` is on unless a story switches it off.
+//!
 //! Source: QuorumState and its states; KafkaRaftClient.handleVoteRequest, maybeTransition.
 
 use super::{LeaderSearch, RaftClient, RaftContext, Role};
@@ -20,8 +23,8 @@ use crate::message::Request;
 use crate::message::raft::{BeginQuorumEpochRequest, EndQuorumEpochRequest, RaftStatus, VoteRequest, VoteResponse};
 use crate::outbox::Delay;
 
-/// Differs: Kafka's fetch time-out is exact, and threads and disks keep the followers some milliseconds apart. Without this spread
-/// they would time out in the same instant here, and split the vote every time.
+/// Differs: Kafka's fetch time-out is exact, and threads and disks keep the followers some milliseconds apart.
+/// Without this spread they would time out in the same instant here, and split the vote every time.
 const FETCH_TIMEOUT_SPREAD: Micros = Micros(10_000);
 
 /// The answers of one round. Source: EpochElection.
@@ -39,7 +42,8 @@ impl Votes {
 }
 
 impl RaftContext<'_> {
-    /// Only on controllers, like `restart_fetch_timeout`: brokers never become candidates.
+    /// Draws the time-out from the configured value up to just under twice that. Like `restart_fetch_timeout`, it does
+    /// nothing on a broker, which never becomes a candidate.
     fn restart_election_timeout(&mut self) {
         let least = self.config.quorum_election_timeout.micros();
         if self.node.controller().is_some() {
@@ -60,7 +64,8 @@ impl RaftClient {
     pub(super) fn take_stored_role(&mut self, context: &mut RaftContext<'_>) {
         let Election { leader, voted_for, .. } = context.stored().election;
         match leader {
-            // A restarted leader resigns: it may have lost the end of its log, and must not rewrite it in the same epoch.
+            // A restarted leader resigns: it may have lost the end of its log, and must not rewrite it in the same
+            // epoch.
             Some(leader) if NodeId::Controller(leader) == context.node => self.become_resigned(Vec::new(), context),
             _ if voted_for.is_some_and(|voted| context.is_me(&voted)) && context.is_voter() => {
                 context.store().election.leader = None;
@@ -74,7 +79,7 @@ impl RaftClient {
         }
     }
 
-    /// Changes the role, and drops the requests and the search for a leader of the old one.
+    /// Changes the role. The old role's unanswered requests and its search for a leader are dropped.
     pub(super) fn enter(&mut self, role: Role, context: &mut RaftContext<'_>) {
         self.stop_leading(context);
         self.role = role;
@@ -154,7 +159,7 @@ impl RaftClient {
         if !is_newer && (epoch < known.epoch || leader.is_none() || leader == known.leader) {
             return;
         }
-        // Halt if the epoch has two leaders, or if this node is named as a leader but has lost that state with its disk.
+        // Halt if the epoch has two leaders, or if this node is named as leader but lost that state with its disk.
         if (!is_newer && known.leader.is_some()) || leader.map(NodeId::Controller) == Some(context.node) {
             return self.halt(context);
         }
@@ -237,8 +242,9 @@ impl RaftClient {
     /// Source: canGrantVote of each state.
     fn verdict(&self, request: &VoteRequest, context: &RaftContext<'_>) -> Verdict {
         let Election { leader, voted_for, .. } = context.stored().election;
-        // A follower that has fetched from its leader knows it to be alive, and refuses even a pre-vote. One that has only
-        // heard of a leader grants pre-votes: otherwise two followers of a dead leader could refuse each other for ever.
+        // A follower that has fetched from its leader knows it to be alive, and refuses even a pre-vote. One that has
+        // only heard of a leader grants pre-votes: otherwise two followers of a dead leader could refuse each other for
+        // ever.
         let has_leader = match self.role {
             Role::Leader(_) | Role::Follower { has_fetched: true } => true,
             _ => leader.is_some() && !request.pre_vote,
@@ -255,7 +261,8 @@ impl RaftClient {
         }
     }
 
-    /// The checks that Vote, BeginQuorumEpoch and EndQuorumEpoch share.
+    /// Learns the epoch and leader from a Vote, BeginQuorumEpoch or EndQuorumEpoch request. The status has an error if
+    /// the epoch is old, or the request was meant for another voter.
     fn accept_epoch(
         &mut self,
         epoch: LeaderEpoch,
@@ -294,6 +301,7 @@ impl RaftClient {
             let wait = match successors.iter().position(|voter| context.is_me(voter)).unwrap_or(successors.len()) {
                 0 => Millis(0),
                 rank if rank == successors.len() => max_backoff,
+                // Doubles with each rank, up to half of `max_backoff` for the last.
                 rank => Millis((max_backoff.0 >> (successors.len() - 1)) << (rank - 1)),
             };
             context.set_timer(RaftTimer::Role, wait);

@@ -1,7 +1,7 @@
 //! Followers and observers: finding the leader, copying its log, and cutting off what it does not have.
 //!
-//! Differs: Kafka repeats a Fetch that found no leader at once, to a random controller. Here controllers are asked in turn, with a
-//! growing pause, so that minutes without a leader do not take millions of steps.
+//! Differs: Kafka repeats a Fetch that found no leader at once, to a random controller. Here controllers are asked in
+//! turn, with a growing pause, so that minutes without a leader do not take millions of steps.
 //!
 //! Source: KafkaRaftClient.maybeSendFetchToBestNode, handleFetchResponse.
 
@@ -13,6 +13,7 @@ use crate::base::time::Millis;
 use crate::message::Request;
 use crate::message::raft::{RaftFetchRequest, RaftFetchResponse};
 
+/// The cap on the pause between two fetches that look for a leader.
 const LONGEST_PAUSE: Millis = Millis(250);
 
 /// The state of asking the controllers in turn who leads.
@@ -116,6 +117,7 @@ impl RaftClient {
     fn truncate(&mut self, diverging: LogEnd, context: &mut RaftContext<'_>) {
         let log = &context.stored().log;
         let (from, to) = (log.end_offset(), log.end_of_epoch(diverging.epoch).offset.min(diverging.offset));
+        // Losing committed records would violate the protocol.
         if to < self.high_watermark {
             return self.halt(context);
         }

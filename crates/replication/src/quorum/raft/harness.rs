@@ -1,4 +1,4 @@
-//! One raft client, c1, whose peers are played by the test.
+//! A test harness for one raft client, controller 1 (c1), whose peers are played by the test.
 
 use std::sync::Arc;
 
@@ -67,7 +67,8 @@ impl RaftHarness {
         harness
     }
 
-    /// The leader of epoch 7, whose log has one record for each of `epochs` and then its LeaderChange record.
+    /// c1 as the leader of epoch 7; `voters` must begin with 1. Its log has one record for each of `epochs` and then
+    /// its LeaderChange record.
     pub fn leader(voters: &[i32], epochs: &[i32]) -> Self {
         let mut harness = RaftHarness::start(voters, election(7, None, Some(1)), epochs);
         voters[1..].iter().for_each(|id| harness.answer_vote(*id, true));
@@ -173,7 +174,7 @@ impl RaftHarness {
         response
     }
 
-    /// `None` if it is parked.
+    /// This peer sends c1 a Fetch. `None` if c1 parks it, that is, holds it until there is something new.
     pub fn fetch(&mut self, from: i32, log_end: LogEnd, high_watermark: i64) -> Option<RaftFetchResponse> {
         let request = RaftFetchRequest {
             epoch: self.stored().election.epoch,
@@ -192,6 +193,7 @@ impl RaftHarness {
         self.high_watermark()
     }
 
+    /// This peer answers c1's oldest request to it. `response` is given a status with c1's own epoch and leader.
     pub fn answer(&mut self, from: i32, response: impl FnOnce(RaftStatus) -> Response) {
         let asked =
             self.sent.remove(self.sent.iter().position(|sent| sent.connection.to == node(from)).expect("it was asked"));

@@ -1,4 +1,5 @@
-//! The leader of the quorum. It pushes no records: a Fetch at an offset tells it that the sender has everything below on disk.
+//! The leader of the quorum. It pushes no records: a Fetch at an offset tells it that the sender has everything
+//! below on disk.
 //!
 //! Source: LeaderState, BatchAccumulator; KafkaRaftClient.pollLeader, handleFetchRequest.
 
@@ -35,6 +36,7 @@ pub struct Leader {
     heard: Set<NodeId>,
     /// Voters that still need a BeginQuorumEpoch request.
     voters_to_notify: Vec<Voter>,
+    /// Fetches that are held until there are new records or a higher high watermark.
     parked: Map<NodeId, ParkedFetch>,
     pub(super) voter_change: Option<VoterChange>,
 }
@@ -78,6 +80,7 @@ impl Leader {
     fn note_fetch(&mut self, node: NodeId, request: &RaftFetchRequest, context: &mut RaftContext<'_>) {
         let (stored, directory, end_offset) = (context.stored(), request.directory, request.log_end.offset);
         let voter = stored.voters().iter().find(|voter| voter.is(node, directory));
+        // A voter of a static quorum has no directory id, so its node id alone identifies it.
         let ignores_directory = voter.is_some_and(|voter| voter.directory.is_none());
         let known =
             self.replicas.iter_mut().find(|old| old.node == node && (ignores_directory || old.directory == directory));
@@ -111,12 +114,14 @@ impl Leader {
     }
 
     /// The highest offset that a majority has reached, if that raises the high watermark.
-    /// Records of earlier epochs are committed only along with one of this epoch. Until then a voter whose log ends in a later epoch
-    /// than theirs could still be elected, and overwrite them. Source: LeaderState.maybeUpdateHighWatermark.
+    /// Records of earlier epochs are committed only along with one of this epoch. Until then a voter whose log ends in
+    /// a later epoch than theirs could still be elected, and overwrite them.
+    /// Source: LeaderState.maybeUpdateHighWatermark.
     fn next_high_watermark(&self, context: &RaftContext<'_>) -> Option<i64> {
         let stored = context.stored();
         let end_of = |voter| if context.is_me(voter) { stored.log.end_offset() } else { self.end_offset_of(voter) };
         let ends = || stored.voters().iter().map(end_of);
+        // A story can switch this safety rule off, to show what it prevents.
         let needed = if context.rules.on(Rule::CommitNeedsMajority) { majority(stored.voters().len()) } else { 1 };
         let candidates = ends().filter(|end| *end > self.high_watermark.unwrap_or(self.epoch_start_offset));
         candidates.filter(|end| ends().filter(|other| other >= end).count() >= needed).max()
@@ -174,6 +179,7 @@ impl RaftClient {
         context.cancel_timer(RaftTimer::Linger);
     }
 
+    /// Every half fetch time-out, notes the voters that have not fetched in that time, for `send_announcements`.
     /// Source: LeaderState.needToSendBeginQuorumRequests.
     pub(super) fn announce_leadership(&mut self, context: &mut RaftContext<'_>) {
         let Role::Leader(leader) = &mut self.role else { return };
@@ -253,6 +259,7 @@ impl RaftClient {
         leader.parked.remove(&connection.from);
         leader.note_fetch(connection.from, request, context);
         let mut response = leader.read(request, context);
+        // The response already carries the high watermark that `maybe_commit` sets below.
         response.high_watermark = leader.next_high_watermark(context).or(leader.high_watermark);
         if response.batches.is_empty() && response.high_watermark <= Some(request.high_watermark) {
             leader.parked.insert(connection.from, ParkedFetch { connection, correlation, request: *request });

@@ -1,7 +1,7 @@
 //! KRaft: how controllers elect a leader and copy the metadata log from it, and how brokers follow as observers.
 //!
-//! Every input is handled and then followed by `poll`, which sends whatever the current role still has to send. The owner of the
-//! client, a controller or a broker, then applies the records below `high_watermark`.
+//! Every input is handled and then followed by `poll`, which sends whatever the current role still has to send. The
+//! owner of the client, a controller or a broker, then applies the records below `high_watermark`.
 //!
 //! | file | job |
 //! | --- | --- |
@@ -55,7 +55,8 @@ pub struct RaftClient {
     pub is_stopping: bool,
     /// The client has detected a protocol violation. Kafka throws, and its fault handler ends the process.
     is_halted: bool,
-    /// The client has asked for pre-votes since it last heard of a leader or a new epoch. Further rounds are not reported.
+    /// The client has asked for pre-votes since it last heard of a leader or a new epoch. Further rounds are not
+    /// reported to the user.
     has_requested_pre_votes: bool,
     peers: Peers,
     search: LeaderSearch,
@@ -69,12 +70,15 @@ pub enum Role {
     Prospective(Votes),
     Candidate(Votes),
     Follower {
+        /// A Fetch has succeeded since it took this role, so it knows its leader to be alive.
         has_fetched: bool,
     },
     Leader(Leader),
     /// It led this epoch and has given up the leadership.
     Resigned {
+        /// The other voters, the most up to date first; empty after a restart.
         successors: Vec<Voter>,
+        /// Those that have not answered EndQuorumEpoch yet.
         voters_to_notify: Vec<Voter>,
     },
 }
@@ -178,7 +182,8 @@ impl RaftClient {
         if let Role::Leader(leader) = &self.role { Some(leader) } else { None }
     }
 
-    /// The offset up to which the controller or broker may apply the log. Source: KafkaRaftClient.updateListenersProgress.
+    /// The offset up to which the controller or broker may apply the log: the high watermark, unless a story has
+    /// switched that safety rule off. Source: KafkaRaftClient.updateListenersProgress.
     pub(crate) fn applicable_end(&self, context: &RaftContext<'_>) -> i64 {
         if context.rules.on(Rule::OnlyCommittedIsApplied) {
             self.high_watermark

@@ -1,4 +1,5 @@
-//! A member's connections to the controllers: one request at a time on each, a time-out for it, and a back-off after a failure.
+//! A member's connections to the controllers: one request at a time on each, a time-out for it, and a back-off after
+//! a failure.
 //!
 //! Source: RequestManager, KafkaRaftManager.buildNetworkClient.
 
@@ -40,7 +41,7 @@ enum State {
 }
 
 impl Peers {
-    /// Correlation ids start at the clock, so that they differ from those of the process before.
+    /// Correlation ids start at the current time in µs, so that they differ from those used before a restart.
     pub fn new(at: SimTime) -> Self {
         Peers { peers: Map::new(), next_correlation: at.0 }
     }
@@ -108,7 +109,8 @@ impl Peers {
         context.set_timer(RaftTimer::Peer(id), wait);
     }
 
-    /// Called on a change of role: responses to earlier requests are dropped. That keeps a late pre-vote from counting as a vote.
+    /// Called on a change of role: responses to earlier requests are dropped. That keeps a late pre-vote from counting
+    /// as a vote.
     pub fn ignore_outstanding(&mut self) {
         for peer in self.peers.values_mut() {
             if let State::Awaiting { is_wanted, .. } = &mut peer.state {

@@ -1,9 +1,12 @@
-//! Situations and values of Kafka's LeaderStateTest, KafkaRaftClientTest, KafkaRaftClientPreVoteTest, KafkaRaftClientFetchTest and
-//! KafkaRaftClientReconfigTest. Those that take a whole cluster are the stories `crates/scenario/cases/quorum_*`.
+//! Situations and values of Kafka's LeaderStateTest, KafkaRaftClientTest, KafkaRaftClientPreVoteTest,
+//! KafkaRaftClientFetchTest and KafkaRaftClientReconfigTest. Those that take a whole cluster are the stories
+//! `crates/scenario/cases/quorum_*`.
 //!
-//! The node under test is controller 1; ids 8 and 9 are not voters. `end` takes an epoch and an offset; `election` takes an
-//! epoch, its leader and the vote. Waits are in ms: the election time-out is 1,000, the fetch time-out 2,000, and a leader
-//! resigns after 3,000 without fetches from a majority.
+//! The node under test is controller 1; ids 8 and 9 are not voters. `end` takes an epoch and an offset; `election`
+//! takes an epoch, its leader and the vote. The last argument of `start` and `leader` has each record's epoch in the
+//! log; `leader` leads epoch 7 and adds a record of its own. `fetch_at(peer, offset)` returns the high watermark after
+//! that fetch. Waits are in ms: the election time-out is 1,000, the fetch time-out 2,000, and a leader resigns after
+//! 3,000 without fetches from a majority.
 
 use super::RaftClient;
 use super::harness::{RaftHarness, election, end, voter};
@@ -19,7 +22,7 @@ const THREE_VOTERS: &[i32] = &[1, 2, 3];
 const PRE_VOTE: bool = true;
 const VOTE: bool = false;
 
-/// Follows c2 in epoch 5, with three records of epoch 3.
+/// Follows controller 2 in epoch 5, with three records of epoch 3.
 fn follower() -> RaftHarness {
     RaftHarness::start(THREE_VOTERS, election(5, Some(2), None), &[3; 3])
 }

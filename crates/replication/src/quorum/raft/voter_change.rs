@@ -1,4 +1,5 @@
-//! Adding and removing a voter. One change at a time, so that any majority of the old set overlaps any majority of the new one.
+//! Adding and removing a voter. One change at a time, so that any majority of the old set overlaps any majority of the
+//! new one.
 //!
 //! Simplified: messages leave out directory ids.
 //!
@@ -134,6 +135,7 @@ impl RaftClient {
         self.flush(context);
     }
 
+    /// Answers the change once its Voters record is committed.
     /// A leader that removes itself leads on, without counting itself, until the change is committed.
     pub(super) fn maybe_complete_voter_change(&mut self, context: &mut RaftContext<'_>) {
         let is_written =

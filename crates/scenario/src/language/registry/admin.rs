@@ -1,4 +1,4 @@
-//! Elections, reassignments and unregistering a broker.
+//! The story commands for elections, reassignments and unregistering a broker.
 
 use replication::message::Request;
 use replication::message::admin::{ElectLeadersRequest, ElectionType, NamedPartition, UnregisterBrokerRequest};
@@ -59,6 +59,7 @@ fn elect(args: &mut Args<'_>) -> BuildResult {
         _ => ElectionType::Preferred,
     };
     let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named_partition)));
+    // `None` asks for an election in every partition.
     let partitions = (!partitions.is_empty()).then_some(partitions);
     ask_controller(args, "elect leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
 }

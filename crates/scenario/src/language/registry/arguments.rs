@@ -13,7 +13,7 @@ use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
 use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_duration, quoted};
 
-/// `as=`: the name under which later lines find a request's answer.
+/// `as=`: the name under which later lines find a request's answer. The story goes on if such a request is refused.
 pub const ANSWER_NAME: Arg = optional(
     "as",
     Kind::Name,
@@ -55,7 +55,8 @@ pub fn apply_settings(
     Ok(())
 }
 
-/// The command that sends `request` to the controller. `action` names it in error messages.
+/// The command that sends `request` to the controller. `action` names it in error messages, as in "cannot add
+/// partitions". Takes the line's `as=` and, for a reassignment, its `additional=` and `throttle=`.
 pub fn ask_controller(args: &mut Args<'_>, action: &'static str, request: Request) -> BuildResult {
     let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
     let additional = args.bool("additional").unwrap_or(true);
@@ -110,6 +111,7 @@ pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
 pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     let (key, size) = (args.text("key"), args.amount("size").flatten());
     let records = Records {
+        // The value defaults to the key. With `size=` alone, it is an empty text that counts as that many bytes.
         value: args.text("value").or_else(|| key.clone()).or_else(|| size.map(|_| String::new())),
         size,
         key,
@@ -131,7 +133,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     Ok(records)
 }
 
-/// All processes that a line names, in its order.
+/// Takes all processes of the repeated argument `name`, in the order of the line.
 pub fn nodes(args: &mut Args<'_>, name: &str) -> Vec<NodeName> {
     std::iter::from_fn(|| args.node(name)).collect()
 }
@@ -153,7 +155,7 @@ pub fn plan(args: &mut Args<'_>) -> Result<Vec<(PartitionName, Vec<i32>)>, Story
     Ok(plan)
 }
 
-/// A duration no longer than a run may last; the default wait if it is left out.
+/// Takes a duration, in µs; `limits::DEFAULT_WAIT` if it is left out. Fails if it is longer than a run may last.
 pub fn run_duration(args: &mut Args<'_>, name: &str) -> Result<u64, StoryError> {
     match args.take(name) {
         Some((Value::Duration(micros), _)) if micros <= limits::MODEL_TIME => Ok(micros),
@@ -197,6 +199,7 @@ fn setting_error(error: ConfigError, name: &str, text: &str, key_at: At, text_at
             let is_number = text.parse::<i64>().is_ok();
             let code = if is_number { Code::OutOfBounds } else { Code::BadValue };
             let mut expected = describe_setting_kind(kind);
+            // For a value such as `5MB`, say which plain number to write.
             if let (Code::BadValue, SettingKind::Int { .. }, Some(bytes)) = (code, kind, bytes_per_second(text))
                 && text.ends_with(char::is_alphabetic)
             {

@@ -1,4 +1,4 @@
-//! The bandwidth and the disk space of brokers.
+//! The story commands that limit the bandwidth and the disk space of brokers.
 
 use replication::base::id::BrokerId;
 

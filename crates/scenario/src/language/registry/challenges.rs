@@ -1,4 +1,7 @@
-//! Challenges: the moves that a player may make, and the goal by which the run is judged.
+//! The story commands of a challenge: the moves that a player may make, and the goal by which the run is judged.
+//!
+//! A line is *quoted* if it stands inside another, as `crash b1` does in `move "crash b1"`. `check`, in the help texts,
+//! is the command `highwater check`.
 
 use super::arguments::unwrap_required;
 use super::questions::misplaced;
@@ -12,7 +15,8 @@ use crate::language::value::Kind;
 pub static COMMANDS: &[Spec] =
     &[CHALLENGE, MOVE, GOAL, GOAL_ONCE, GOAL_NEVER, HINT, SOLUTION, TRAP, ENDING, CLOSING, FINISH];
 
-// What a line adds to the `(moves, goals)` of the challenge.
+// What a line adds to the challenge's counts of `(moves, goals)`. A line that adds nothing is still passed to
+// `count_challenge_parts`, which fails outside a challenge.
 const ONE_MOVE: (usize, usize) = (1, 0);
 const ONE_GOAL: (usize, usize) = (0, 1);
 const NO_MOVE_OR_GOAL: (usize, usize) = (0, 0);

@@ -1,4 +1,4 @@
-//! The `expect` commands, which check a run, and `trace all`.
+//! The `expect` commands, which check a run, and `trace all`. A *finding* is a violation of an invariant.
 
 use simulation::invariant::INVARIANTS;
 
@@ -63,6 +63,7 @@ const EXPECT_PRINTED: Spec = Spec {
 
 fn expect_printed(args: &mut Args<'_>) -> BuildResult {
     let mut lines: Vec<String> = std::iter::from_fn(|| args.text("line")).collect();
+    // `expect printed ""` means no output at all, not one empty line.
     if lines == [""] {
         lines.clear();
     }

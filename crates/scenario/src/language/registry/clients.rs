@@ -1,4 +1,7 @@
-//! Java producers and consumers, and what their applications ask of them.
+//! The story commands that start Java producers and consumers, and call them as their applications would.
+//!
+//! `declared.members` holds the consumers that have a group.id. A `ClientRef` is `new` if its line has to start the
+//! client.
 
 use replication::base::config::{Acks, ConsumerConfig, ProducerConfig};
 use replication::base::config_conflicts::check_consumer;
@@ -272,7 +275,7 @@ fn record_interval(rate: i64) -> u64 {
 }
 
 /// The producer that sends a `produce` line's records, and its settings. `acks` is fixed for a Java producer, so a line
-/// with a different value uses a second producer.
+/// with a different value uses a second producer: a copy of the one that it names (`base`), such as `shop-acks-1`.
 fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<ProducerConfig>), StoryError> {
     let (acks, idempotence) = (args.acks("acks"), args.bool("enable.idempotence"));
     let base = match args.take("from") {
@@ -298,7 +301,7 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
         }
         return Ok((ClientRef { name: base, new: false }, Box::new(config.clone())));
     }
-    // An undeclared producer keeps its name. A copy with other acks is named after them.
+    // If `base` does not exist yet, this line starts it. Otherwise it needs a copy, which is named after its acks.
     let name = match (&declared, wanted) {
         (None, _) => base,
         (Some(_), Acks::None) => format!("{base}-acks-0"),

@@ -1,4 +1,4 @@
-//! Starting a cluster, and adding brokers to it.
+//! The story commands that start a cluster and add brokers to it.
 
 use replication::base::config::{BrokerConfig, ConfigError, ControllerConfig};
 use replication::base::config_conflicts::check_broker;
@@ -68,6 +68,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     };
     let (mut broker, mut controller) = (BrokerConfig::default(), ControllerConfig::default());
     apply_settings(args, |name, text| match name {
+        // Each broker has its own rack, so the error points to `racks=`.
         "broker.rack" => Err(ConfigError::UnknownName { known: vec!["racks"] }),
         // Some settings concern both kinds of process, for example the broker session's time-out. A name is unknown only if
         // neither kind knows it.
@@ -75,7 +76,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
             (Err(ConfigError::UnknownName { .. }), outcome) | (outcome, Err(ConfigError::UnknownName { .. })) => {
                 outcome
             }
-            (outcome, also) => outcome.and(also),
+            (of_broker, of_controller) => of_broker.and(of_controller),
         },
     })?;
     let has_quorum = args.values.iter().any(|(key, ..)| raft::KEYS.contains(key));
@@ -83,6 +84,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
     args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
     check_broker(&broker).map_err(|found| conflict(args, found))?;
     let with_rack = brokers.iter().copied().zip(racks.iter().cloned());
+    // An empty name, as in `racks=a,,c`, leaves that broker without a rack.
     args.declared.racks = with_rack.filter(|(_, rack)| !rack.is_empty()).collect();
     let num_partitions = controller.num_partitions;
     args.declared.cluster = Some(DeclaredCluster { brokers: brokers.clone(), broker: broker.clone(), num_partitions });
@@ -142,6 +144,7 @@ fn add_broker(args: &mut Args<'_>) -> BuildResult {
         _ => None,
     };
     let cluster = args.declared.cluster.as_mut().expect("a story begins with its cluster");
+    // With combined roles, brokers and controllers share one range of ids.
     let is_controller =
         args.declared.quorum.as_ref().is_some_and(|quorum| quorum.combined && quorum.controllers.contains(&id));
     if cluster.brokers.contains(&id) || is_controller {

@@ -1,4 +1,6 @@
-//! Network faults.
+//! The story commands for network faults.
+//!
+//! A connection is written `b3-b1` (both directions), `b2>b1` (one direction) or `b2>b1:fetch` (one kind of traffic).
 
 use super::arguments::{SERVERS, nodes, run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
@@ -29,6 +31,7 @@ fn isolate(args: &mut Args<'_>) -> BuildResult {
     if !args.names_rack {
         return Ok(Command::Isolate(isolated));
     }
+    // The brokers of a rack keep reaching each other, so this is a split between them and all other servers.
     let brokers = args.declared.brokers().iter().map(|id| NodeName::Broker(*id));
     let servers = brokers.chain(args.declared.controllers().iter().map(|id| NodeName::Controller(*id)));
     let others = servers.filter(|name| !isolated.contains(name)).collect();

@@ -1,4 +1,7 @@
-//! A cluster that begins in a given state, as `highwater import` writes it, and followers that are kept from fetching.
+//! The story commands that describe an existing cluster, as `highwater import` writes them, and those that keep a
+//! follower from fetching.
+//!
+//! The parser collects the `given` lines in `declared.given`, and `restore` turns them into one command.
 
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
@@ -32,6 +35,7 @@ const GIVEN_TOPIC: Spec = Spec {
 
 fn given_topic(args: &mut Args<'_>) -> BuildResult {
     let (name, at) = take_word(args, "name");
+    // This only checks the settings. They are kept as text.
     apply_settings(args, |name, text| TopicConfig::default().set(name, text))?;
     let configs = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone()));
     let configs: Vec<_> = configs.collect();
@@ -112,7 +116,7 @@ fn find_or_declare_topic<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Resu
     Ok(&mut declared.given[place])
 }
 
-/// A list of ids, each of which has to be one of `allowed`.
+/// Takes the list of ids under `key`, if the line has it. Fails unless each is one of `allowed`.
 fn take_ids_among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Result<Option<Vec<BrokerId>>, StoryError> {
     let Some((Value::Replicas(ids), at)) = args.take(key) else { return Ok(None) };
     let Some(invalid) = ids.iter().find(|id| !allowed.contains(&BrokerId(**id))) else {
@@ -154,6 +158,7 @@ fn restore(args: &mut Args<'_>) -> BuildResult {
         let expected = "a given topic needs at least one given partition";
         return Err(StoryError::new(Code::MissingArgument, args.at, quoted(&empty.name), expected));
     }
+    // Restoring starts a client of this name, which writes the records of each partition.
     args.declared.clients.insert(WRITER.into(), Client::Admin);
     Ok(Command::Restore { topics, down: broker_ids(&args.replicas("down").unwrap_or_default()) })
 }

@@ -1,4 +1,4 @@
-//! Members of consumer groups, and kafka-consumer-groups.
+//! The story commands for members of consumer groups, and those that stand for kafka-consumer-groups.
 
 use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};
@@ -15,6 +15,7 @@ pub static COMMANDS: &[Spec] =
 const BY: Arg = required("by", Kind::Consumer, "a consumer with a group.id");
 const GROUP: Arg = required("group", Kind::Text, "its group.id");
 
+/// The Java client's error for a consumer without a group.id.
 /// Source: ClassicKafkaConsumer.throwIfGroupIdNotDefined.
 pub(super) fn no_group_id(consumer: &str, at: At) -> StoryError {
     let message = "To use the group management or offset commit APIs, you must provide a valid group.id in the consumer configuration.";
@@ -207,7 +208,7 @@ fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
             }
         },
         (None, Some(records), None) => ResetTo::ShiftBy(records),
-        (None, None, Some(age)) => ResetTo::Age((age / 1_000) as i64),
+        (None, None, Some(micros)) => ResetTo::Age((micros / 1_000) as i64),
         _ => {
             return Err(StoryError::new(
                 Code::MissingArgument,

@@ -1,4 +1,5 @@
-//! How the page presents a story: where it begins, its captions, where playback stops for each, and its pace.
+//! The commands that say how the page presents a story: where it begins, its captions, where playback stops for each,
+//! and its pace.
 
 use super::arguments::{run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab, Pace};
@@ -83,6 +84,8 @@ fn require_caption(args: &Args<'_>, command: &str) -> Result<(), StoryError> {
 
 fn focus(args: &mut Args<'_>) -> BuildResult {
     require_caption(args, "focus")?;
+    // An entity is a process, topic, partition, group or record. A sign is another element of the picture, such as the
+    // ISR.
     let mut focus = Focus::default();
     while let Some((value, _)) = args.take("target") {
         match value {

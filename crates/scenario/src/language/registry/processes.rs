@@ -1,4 +1,4 @@
-//! Stopping, starting and disturbing processes and their disks.
+//! The story commands that stop, start and disturb processes and their disks.
 
 use super::arguments::{PARTITION_ARG, SERVERS, WAIT, nodes, run_duration, unwrap_required};
 use crate::language::command::{Command, Group, Lab, RollWait};

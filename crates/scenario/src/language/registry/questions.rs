@@ -1,4 +1,6 @@
-//! Questions that ask for a prediction before the story shows the outcome.
+//! The story commands of a question, which asks for a prediction before the story shows the outcome.
+//!
+//! A question is *open* from its `ask` to its `reveal`. `check`, in the help texts, is the command `highwater check`.
 
 use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};

@@ -141,6 +141,7 @@ const ADD_CONTROLLER: Spec = Spec {
 };
 
 fn add_controller(args: &mut Args<'_>) -> BuildResult {
+    // Errors point at the id if the line has one, else at the command.
     let (requested_id, at, brokers) = (take_controller_id(args, "id")?, args.at, args.declared.brokers().to_vec());
     let quorum = require_quorum(args)?;
     // With combined roles, brokers and controllers share one range of ids.

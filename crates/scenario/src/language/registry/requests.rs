@@ -1,4 +1,6 @@
-//! Raw requests: one request to one broker, one answer, no retry.
+//! The story commands for raw requests: one request to one broker, one answer, no retry.
+//!
+//! A line's durations are read in µs, and Kafka's requests carry ms.
 
 use replication::base::config::{Acks, Isolation};
 use replication::base::id::ProducerIdAndEpoch;
@@ -246,6 +248,7 @@ fn request_epoch_end(args: &mut Args<'_>) -> BuildResult {
     request_command(args, question)
 }
 
+/// The command that sends `request` to the line's broker and partition. Declares the name of its answer.
 fn request_command(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
     let name = args.text("as").unwrap_or_else(|| "answer".into());
     let name = request_name(args, name)?;
@@ -257,7 +260,8 @@ fn request_command(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
     })
 }
 
-/// A raw batch's producer id, epoch, sequence and transactional flag. All require the producer id.
+/// Takes a batch's producer id, epoch and sequence (`None` without an id), and whether it is transactional. Fails if
+/// one of the others comes without the id.
 fn take_producer_fields(args: &mut Args<'_>) -> Result<(Option<ProducerSequence>, bool), StoryError> {
     let id = args.number("producer-id");
     let (epoch, base_sequence) = (args.number("producer-epoch"), args.number("sequence"));

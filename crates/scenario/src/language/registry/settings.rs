@@ -1,4 +1,5 @@
-//! Changing settings and safety rules while the cluster runs.
+//! The story commands that change settings while the cluster runs, and `rule`, which switches one of Kafka's safety
+//! rules off to show what it prevents.
 
 use replication::base::config::{
     BrokerConfig, ConfigError, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig,
@@ -94,6 +95,7 @@ const CONFIG_PROCESS: Spec = Spec {
 
 fn config_process(args: &mut Args<'_>) -> BuildResult {
     let process = unwrap_required(args.node("process"));
+    // This only checks the settings, on a configuration that is thrown away.
     apply_settings(args, |name, text| match process {
         NodeName::Controller(_) | NodeName::Role(_) => ControllerConfig::default().set(name, text),
         _ => BrokerConfig::default().set(name, text),
@@ -114,7 +116,8 @@ const CONFIG_PRODUCER: Spec = Spec {
     build: config_producer,
 };
 
-/// Idempotence cannot change at run time, because sequence numbers count from the producer's start.
+/// Refuses changes to the transaction settings, and to idempotence, whose sequence numbers count from the producer's
+/// start.
 fn config_producer(args: &mut Args<'_>) -> BuildResult {
     let name = unwrap_required(args.text("producer"));
     let before = args.declared.producer(&name, args.at)?.clone();
@@ -220,6 +223,7 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
 
 /// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
+    // This only checks each value: as a broker's setting, or else as a topic's.
     apply_settings(args, |name, text| match DynamicBrokerConfig::default().set(name, text) {
         _ if text.is_empty() => Ok(()),
         Err(ConfigError::UnknownName { .. }) => TopicConfig::default().set(name, text),

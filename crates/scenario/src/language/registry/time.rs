@@ -1,4 +1,4 @@
-//! Letting model time pass.
+//! The story commands that let model time (the simulated clock) pass.
 
 use super::arguments::{WAIT, run_duration};
 use crate::language::command::{Command, Group, Lab};

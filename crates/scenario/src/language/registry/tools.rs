@@ -1,4 +1,4 @@
-//! Printing what Kafka's command-line tools print.
+//! The story commands that print what Kafka's command-line tools print.
 
 use super::arguments::{plan, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
@@ -222,7 +222,7 @@ const REASSIGN_VERIFY: Spec = Spec {
 };
 
 fn reassign_verify(args: &mut Args<'_>) -> BuildResult {
-    // The tool reports on partitions and brokers that do not exist, too.
+    // The tool reports on partitions and brokers that do not exist, too. This flag makes `plan` accept them.
     args.may_be_refused = true;
     let preserve_throttles = args.bool("preserve-throttles") == Some(true);
     let partition = args.partition("partition");

@@ -1,4 +1,4 @@
-//! Creating, growing and deleting topics.
+//! The story commands that create, grow and delete topics.
 
 use replication::base::config::TopicConfig;
 use replication::message::Request;
@@ -36,6 +36,7 @@ const TOPIC: Spec = Spec {
 
 fn topic(args: &mut Args<'_>) -> BuildResult {
     let name = unwrap_required(args.text("name"));
+    // A deleted topic stays declared until its name is used again. Then its partitions are forgotten.
     if args.declared.deleted_topics.remove(&name) {
         args.declared.topics.remove(&name);
     }
@@ -52,6 +53,7 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
             Placement::Assignment(assignment.iter().map(|ids| broker_ids(ids)).collect())
         }
         _ => {
+            // A line with `as=` (`may_be_refused`) leaves too high a factor for the controller to refuse.
             let factor = match replication_factor {
                 Some((Value::Number(factor), at))
                     if !args.may_be_refused && factor as usize > args.declared.brokers().len() =>

@@ -1,4 +1,4 @@
-//! The calls of a transactional producer, and kafka-transactions.
+//! The story commands for the calls of a transactional producer, and those that stand for kafka-transactions.
 
 use replication::message::txn::TxnCall;
 
@@ -219,6 +219,7 @@ fn print(query: Query) -> BuildResult {
     Ok(Command::Print(Tool::Transactions(query)))
 }
 
+/// Takes and declares the name under which later lines find the tool's answer.
 fn answer_name(args: &mut Args<'_>) -> Result<String, StoryError> {
     let name = args.text("as").unwrap_or_else(|| "answer".into());
     request_name(args, name)

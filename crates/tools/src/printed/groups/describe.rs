@@ -103,6 +103,7 @@ fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
 }
 
 fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
+    // "Upgraded" is the tool's word for a member that uses the consumer protocol, not the classic one.
     let is_upgraded = |member: &MemberSummary| member.protocol == GroupProtocol::Consumer;
     let has_both_protocols = group.members.iter().any(is_upgraded) && !group.members.iter().all(is_upgraded);
     let rows = group.members.iter().map(|member| {
@@ -125,7 +126,7 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("CONSUMER-ID", 15, true),
         ("HOST", 15, true),
         ("CLIENT-ID", 15, true),
-        // Kafka prints a blank after this column even if it is the last, hence one more without `--verbose`.
+        // Kafka prints a blank after this column even if it is the last, so it is one wider without `--verbose`.
         ("#PARTITIONS", if verbose { 15 } else { 16 }, true),
         ("CURRENT-EPOCH", 15, verbose),
         ("CURRENT-ASSIGNMENT", 20, verbose),

@@ -121,13 +121,15 @@ pub(crate) fn type_name(group: &GroupSummary) -> &'static str {
     if group.protocol == GroupProtocol::Classic { "Classic" } else { "Consumer" }
 }
 
-/// The Admin client collects the groups in a hash map. Source: KafkaAdminClient.ListGroupsResults; observed on 4.3.1.
+/// What `--list` prints; `state` and `protocol` add those columns. The order is that of the Admin client's hash map.
+/// Source: KafkaAdminClient.ListGroupsResults; observed on 4.3.1.
 pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> String {
     let names = hash_order::string_set(groups.iter().map(|group| &*group.name));
     let groups = Vec::from_iter(names.iter().filter_map(|name| groups.iter().find(|group| *group.name == **name)));
     if !state && !protocol {
         return groups.iter().map(|group| format!("{}\n", group.name)).collect();
     }
+    // The first column is 10 wider than the longest name, which counts as at least 15 characters.
     let width = groups.iter().map(|group| group.name.chars().count()).fold(15, usize::max) + 10;
     let rows = groups
         .iter()
@@ -136,14 +138,16 @@ pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> Stri
     table([("GROUP", width, true), ("TYPE", 20, protocol), ("STATE", 20, state)], rows.collect())[1..].into()
 }
 
-/// An empty line, the header and the rows. A column is its title, its least width (0: not padded), and whether it is shown.
+/// An empty line, the header and the rows.
+/// Each column is given as its title, its least width (0: not padded), and whether it is shown.
 fn table<const N: usize>(columns: [(&str, usize, bool); N], rows: Vec<[String; N]>) -> String {
     let widths: [usize; N] = std::array::from_fn(|n| match columns[n].1 {
         0 => 0,
         min => rows.iter().map(|row| row[n].chars().count()).fold(min, usize::max),
     });
+    let is_shown = columns.map(|(_, _, is_shown)| is_shown);
     let line = |row: &[String; N]| {
-        let cells = (0..N).filter(|n| columns[*n].2).map(|n| format!("{:1$}", row[n], widths[n]));
+        let cells = (0..N).filter(|n| is_shown[*n]).map(|n| format!("{:1$}", row[n], widths[n]));
         Vec::from_iter(cells).join(" ") + "\n"
     };
     format!("\n{}{}", line(&columns.map(|(title, ..)| title.into())), String::from_iter(rows.iter().map(line)))
@@ -153,6 +157,7 @@ fn offset_at(cluster: &Cluster, name: &NamedPartition, time: Time) -> Option<i64
     offsets::offset(cluster, cluster.partition_named(&name.topic, name.partition)?, time).ok()?
 }
 
+/// How the output begins when the command fails with an exception.
 pub(crate) const FAILED: &str = "\nError: Executing consumer group command failed due to";
 
 fn execution_failed(error: ErrorCode, text: &str) -> String {

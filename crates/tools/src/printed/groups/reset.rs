@@ -14,7 +14,7 @@ use crate::printed::offsets::Time;
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reset {
     pub group: String,
-    /// Topics, or single partitions of them. Empty for `--all-topics`.
+    /// Topics, each with a partition's number or `None` for all its partitions. Empty for `--all-topics`.
     pub scope: Vec<(String, Option<i32>)>,
     pub to: ResetTo,
     /// False for a dry run.
@@ -67,7 +67,8 @@ impl Reset {
         format!("kafka-consumer-groups.sh --reset-offsets --group {}{scope} {to} {mode}", self.group)
     }
 
-    /// The offsets to commit, and what the tool prints if that succeeds.
+    /// The offsets to commit, and what the tool prints if the commit succeeds. If they cannot be worked out: no
+    /// offsets, and the error that the tool prints.
     pub fn plan(&self, cluster: &Cluster) -> (NewOffsets, String) {
         let mut notices = String::new();
         match self.new_offsets(cluster, &mut notices) {
@@ -144,6 +145,7 @@ impl Reset {
         Ok(names.into_iter().collect())
     }
 
+    /// The new offset of one partition, whose committed offset is `current`. Warnings are added to `notices`.
     fn new_offset(
         &self,
         cluster: &Cluster,

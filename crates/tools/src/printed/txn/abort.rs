@@ -74,7 +74,8 @@ fn not_terminated(id: &str, cause: &str) -> String {
     failure(&format!("force terminate transactionalId `{id}`"), cause)
 }
 
-/// The tool's command line and output for a request and its answer. `None` for a request that the tool cannot have made.
+/// The tool's command line and output, given the cluster before the request and the answer, if any yet.
+/// `None` for a request that the tool cannot have made.
 #[inline(never)]
 pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) -> Option<Printout> {
     let error = match answer {
@@ -100,7 +101,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
 
 /// The command line that sends this marker, and the message that the tool prints if it fails.
 fn abort_texts(sent: &WritableTxnMarker, before: &Cluster, error: ErrorCode) -> Option<(String, String)> {
-    // The tool sends only abort markers of transaction version 0.
+    // The tool sends only abort markers of transaction version 0, so any other marker is not its own and gives `None`.
     let partition = *sent
         .partitions
         .first()

@@ -78,7 +78,7 @@ impl Query {
     }
 }
 
-/// Every cell is padded to its column and followed by a tab.
+/// A table with these blank-separated headers. Every cell is padded to its column and followed by a tab.
 fn table(headers: &str, mut rows: Vec<Vec<String>>) -> String {
     rows.insert(0, headers.split(' ').map(String::from).collect());
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
@@ -164,7 +164,8 @@ pub fn partition_names(cluster: &Cluster, metadata: &TxnMetadata) -> Vec<String>
     names
 }
 
-/// DescribeProducers, of the leader unless a broker is named. The error is the message of the admin client's exception.
+/// A partition's producers by producer id, as DescribeProducers gets them from `broker`, or else from the leader.
+/// `partition` is `None` if it does not exist. The error is the message of the Admin client's exception.
 fn producers(
     cluster: &Cluster,
     partition: Option<TopicPartition>,
@@ -224,9 +225,11 @@ fn searched_partitions(cluster: &Cluster, search: &HangingSearch) -> Result<Vec<
     Ok(partitions)
 }
 
+/// Lists the open transactions that have been idle for too long, and for which no coordinator will write a marker.
 fn find_hanging(cluster: &Cluster, search: &HangingSearch) -> Text {
     let partitions = searched_partitions(cluster, search)?;
     let failed = |cause: String| {
+        // Kafka prints the broker as a Java `Optional`.
         let on = search.broker.map_or_else(|| "Optional.empty".into(), |broker| format!("Optional[{}]", broker.0));
         failure(&format!("describe producers for {} partitions on broker {on}", partitions.len()), &cause)
     };

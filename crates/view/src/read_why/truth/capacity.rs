@@ -1,4 +1,4 @@
-//! Checks the facts about bandwidth and disks against the logs, the limits and the messages in flight.
+//! Checks what answers to "why?" say about bandwidth and disks against the logs, the limits and the messages in flight.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
@@ -7,7 +7,7 @@ use super::snapshot::Snapshot;
 use crate::board::BottleneckKind;
 use crate::capacity_fact::CapacityFact;
 
-/// `None` for the kinds of fact that `tests/all/capacity.rs` checks with stories.
+/// Whether a fact is true. `None` if it is not checked here; `tests/all/capacity.rs` tests further kinds of fact.
 pub fn holds(snapshot: Snapshot<'_>, fact: &CapacityFact) -> Option<bool> {
     let cluster = snapshot.cluster;
     let disk = |broker: i32| &cluster.slots[&NodeId::Broker(BrokerId(broker))].disk;
@@ -19,7 +19,7 @@ pub fn holds(snapshot: Snapshot<'_>, fact: &CapacityFact) -> Option<bool> {
         }
         CapacityFact::Transfer { api, from, to, bytes, bytes_left, rate, ends_in, .. } => {
             let is_in_flight = snapshot.in_flight(from, to).iter().any(|(name, _)| name == api);
-            // Both the bytes and the time are rounded.
+            // The time left (µs) at this rate must give the bytes left, within 2 bytes, because both are rounded.
             is_in_flight && bytes_left <= bytes && (*ends_in as u64 * rate / 1_000_000).abs_diff(*bytes_left) <= 2
         }
         CapacityFact::Saturated { resource, others } => {

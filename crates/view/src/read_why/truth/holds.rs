@@ -1,4 +1,8 @@
 //! Checks each fact in the answer to a "why?" against the cluster's state.
+//!
+//! An acting leader is a broker that behaves as a partition's leader, even if it has been deposed, so there may be
+//! several. `snapshot.record` is a partition's entry in the controller's metadata, and `end` a log end offset.
+//! A fact that names no partition counts as true if it fits any.
 
 use std::collections::BTreeSet;
 
@@ -110,11 +114,14 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
         }
         FollowerHighWatermark { broker, partition, high_watermark, leader, leaders } => {
             let id = snapshot.partition(partition);
-            let of = |broker| snapshot.hosted_partition(broker, id).map(|held| held.high_watermark.0);
-            of(*broker) == Some(*high_watermark) && of(*leader) == Some(*leaders) && high_watermark < leaders
+            let watermark_of = |broker| snapshot.hosted_partition(broker, id).map(|held| held.high_watermark.0);
+            watermark_of(*broker) == Some(*high_watermark)
+                && watermark_of(*leader) == Some(*leaders)
+                && high_watermark < leaders
         }
         ToldWithDivergence { broker, partition, high_watermark, .. } => {
             let acting_leader = snapshot.leader(snapshot.partition(partition)).unwrap();
+            // What the leader last sent for this partition in the follower's fetch session.
             let told = acting_leader
                 .process
                 .fetch_sessions
@@ -293,6 +300,7 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
                         })
                 })
         }
+        // No fetch of the follower, parked at the leader or in flight, names the partition.
         FetchWithoutIt { broker, leader, partition } => {
             let (id, from) = (snapshot.partition(partition), NodeId::Broker(BrokerId(*broker)));
             let to = NodeId::Broker(BrokerId(*leader));

@@ -1,5 +1,5 @@
-//! Checks that answers are true. In states of random runs, every fact is compared with an independent reading of the
-//! state, and the run is continued to see that every prediction comes true.
+//! Checks that the answers to "why?" are true. In states of random runs, their facts are compared with an independent
+//! reading of the state, and the run is continued to see that their predictions come true.
 //!
 //! The independent reading uses none of the engine's decision functions. It inspects logs, roles, registrations, links
 //! and timers, and applies Kafka's definitions.
@@ -32,6 +32,7 @@ fn facts(chain: &[Cause]) -> Vec<&Because> {
     all
 }
 
+/// One run for each seed. The last four have limited bandwidth and a small disk.
 const SEEDS: std::ops::RangeInclusive<u64> = 1..=FIRST_LIMITED_SEED + 3;
 /// The number of states that are checked per run.
 const STATES: u32 = 8;
@@ -70,6 +71,7 @@ const REQUIRED_KINDS: [&str; 30] = [
     "WillLeaveIsr comes",
 ];
 
+/// `STATES` states of one run, each with the seed. They are 3 to 13 turns (of sending, faults and waiting) apart.
 fn several_states(seed: u64) -> Vec<(u64, Run)> {
     let mut run = Run::start(seed);
     let mut states = Vec::new();
@@ -82,6 +84,7 @@ fn several_states(seed: u64) -> Vec<(u64, Run)> {
 
 #[test]
 fn facts_in_random_states_are_true_and_predictions_come_true() {
+    // How often each kind of fact or prediction was checked.
     let mut judged = BTreeMap::new();
     let mut wrong = Vec::new();
     for (seed, mut run) in SEEDS.flat_map(several_states) {
@@ -96,6 +99,7 @@ fn facts_in_random_states_are_true_and_predictions_come_true() {
                 if !seen.insert(format!("{because:?}")) {
                     continue;
                 }
+                // The variant's name, cut from the `Debug` text. For a capacity fact it is that of the inner variant.
                 let kind = format!("{because:?}")
                     .trim_start_matches("Capacity { fact: ")
                     .split([' ', '{'])

@@ -1,4 +1,4 @@
-//! Checks predictions: without further faults, what an answer predicts must happen.
+//! Checks predictions: without further faults, what an answer to "why?" predicts must happen. Times are in µs.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::time::SimTime;
@@ -11,6 +11,8 @@ use super::super::tests::BROKERS;
 use super::snapshot::{ActingLeader, Snapshot};
 use crate::board::ProcessState;
 use crate::why::Because;
+
+const SECOND: i64 = 1_000_000;
 
 /// A prediction, with a check to run at the predicted time.
 pub struct Prediction {
@@ -39,6 +41,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
                 }),
             )
         }
+        // By then the parked request is gone: any that waits has a later deadline. The same holds for a Produce.
         FetchParked { broker, leader, ends_in, .. } => {
             let at = after(ends_in);
             predict(
@@ -71,7 +74,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
         // changed.
         WillLeaveIsr { broker, partition, checked_in, to, under_min_isr, .. } => {
             // Allow one second for the controller's answer.
-            let (at, id) = (after(checked_in + 1_000_000), snapshot.partition(&partition));
+            let (at, id) = (after(checked_in + SECOND), snapshot.partition(&partition));
             let leader = snapshot.leader(id)?;
             let (leader_id, epoch) = (leader.broker, leader.held.leader_epoch);
             let caught_up_before = leader.known(broker)?.last_caught_up;
@@ -108,7 +111,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
             let (leader_id, epoch) = (leader.broker, leader.held.leader_epoch);
             let last_contact = leader.known(broker)?.last_fetch_time;
             predict(
-                after(1_000_000),
+                after(SECOND),
                 Box::new(move |later| {
                     let Some(acting_leader) =
                         later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == leader_id)
@@ -135,7 +138,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
             };
             let before = fetched(&leader);
             predict(
-                after(1_000_000),
+                after(SECOND),
                 Box::new(move |later| {
                     let acting = later.acting(id).into_iter().find(|acting_leader| acting_leader.broker == leader_id);
                     acting.is_none_or(|acting_leader| {
@@ -170,7 +173,7 @@ pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Predic
                 }),
             )
         }
-        // The heartbeat has been sent.
+        // The heartbeat has been sent: its timer is no longer due, or it awaits an answer, unless the broker is down.
         NextHeartbeat { broker, ends_in } => {
             let at = after(ends_in);
             let node = NodeId::Broker(BrokerId(broker));

@@ -1,4 +1,5 @@
-//! Checks that an answer about one record names the right brokers as having or lacking it.
+//! Checks that an answer to "why?" about one record names the right brokers as having or lacking it.
+//! The answer is a chain of facts. Both checks return a message for each error, and none for other kinds of question.
 
 use std::collections::BTreeSet;
 
@@ -43,7 +44,7 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
     });
     if let (Some((brokers, flushed)), Some(leader)) = (claimed_holders, snapshot.leader(id)) {
         // The identity of the record at the offset in a broker's log, and whether it is flushed there.
-        let at = |broker: BrokerId| {
+        let record_on = |broker: BrokerId| {
             let log = snapshot.cluster.log(broker, id)?;
             let batches = log.batches_from(log.log_start_offset());
             let record = batches.into_iter().find_map(|batch| {
@@ -52,12 +53,12 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
             })?;
             Some((record, log.recovery_point().0 > *offset))
         };
-        let sought = at(leader.broker).map(|(record, _)| record);
+        let sought = record_on(leader.broker).map(|(record, _)| record);
         let ids: Vec<BrokerId> = snapshot.cluster.brokers().map(|(broker, _)| broker).collect();
         let actual_holders: Vec<(i32, bool)> = ids
             .into_iter()
             .filter_map(|broker| {
-                let (record, flushed) = at(broker)?;
+                let (record, flushed) = record_on(broker)?;
                 (sought.is_none() || sought == Some(record)).then_some((broker.0, flushed))
             })
             .collect();
@@ -65,7 +66,8 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
             let actual_holders = actual_holders.iter().filter(|(_, flushed)| *flushed || !flushed_only);
             actual_holders.map(|(broker, _)| *broker).collect()
         };
-        if (names(false), names(true)) != (brokers.clone(), flushed) {
+        let (all_holders, flushed_holders) = (names(false), names(true));
+        if (all_holders, flushed_holders) != (brokers.clone(), flushed) {
             wrong.push(format!("lies on {brokers:?}, and it is {actual_holders:?}"));
         }
     }
@@ -93,6 +95,7 @@ pub fn loss_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause])
         let is_true = match because {
             Because::LiesOn { brokers, .. } => actual_holders == brokers.iter().copied().collect(),
             Because::LiesNowhere { .. } | Because::NeverStored { .. } => actual_holders.is_empty(),
+            // No leader of the current epoch has it. A deposed leader still may.
             Because::Lost { .. } => snapshot.ids().into_iter().all(|id| {
                 let leader = snapshot.leader(id).filter(|acting_leader| {
                     let record = snapshot.record(id);

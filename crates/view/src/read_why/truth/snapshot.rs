@@ -1,4 +1,5 @@
-//! An independent reading of a state: acting leaders, their knowledge of followers, logs and messages in flight.
+//! A reading of a state for the tests of "why?", independent of the code that finds the answers: acting leaders, their
+//! knowledge of followers, logs and messages in flight.
 
 use std::collections::BTreeSet;
 
@@ -48,6 +49,7 @@ impl<'a> Snapshot<'a> {
         PartitionRegistration::clone(&image.partitions[&id])
     }
 
+    /// All partitions.
     pub fn ids(self) -> Vec<TopicPartition> {
         self.cluster.metadata().unwrap().partitions.keys().copied().collect()
     }
@@ -133,6 +135,7 @@ impl<'a> Snapshot<'a> {
     pub fn in_flight(self, from: &str, to: &str) -> Vec<(&'static str, SimTime)> {
         let (from, to) = (self.node(from), self.node(to));
         let mut all = Vec::new();
+        // A link carries requests from the process that opened it, and responses back.
         let mut take = |link: &Link, requests: bool| {
             let lane = if requests { &link.requests } else { &link.responses };
             for packet in &lane.packets {
@@ -210,6 +213,7 @@ impl ActingLeader<'_> {
         let lately = known.last_caught_up.is_some_and(|at| snapshot.cluster.now.0.saturating_sub(at.0) <= limit);
         let registered = self.process.metadata.image.brokers.get(&BrokerId(broker));
         let alive = registered.is_some_and(|registration| {
+            // A negative epoch means that the fetch gave none.
             let is_same_incarnation =
                 known.broker_epoch.is_some_and(|epoch| epoch.0 < 0 || epoch == registration.broker_epoch);
             !registration.fenced && !registration.in_controlled_shutdown && is_same_incarnation
@@ -229,6 +233,7 @@ impl ActingLeader<'_> {
         replicas.map(|replica| (replica.broker.0, replica.log_end_offset.0)).collect()
     }
 
+    /// `min.insync.replicas`, capped at the number of replicas, which are the followers and the leader.
     pub fn min_isr(&self) -> i32 {
         let assigned = self.leader.remote_replicas.len() as i32 + 1;
         self.held.topic_config.min_insync_replicas.min(assigned)

@@ -17,13 +17,15 @@ pub(super) struct ClassicState {
     pub needs_rejoin: bool,
     /// When the coordinator was found or last answered; the session time-out counts from here.
     pub last_heard: SimTime,
-    /// Only on the group's leader: each member's subscription, and each topic's partition count at the last assignment.
+    /// Each member's subscription. Empty unless this member is the group's leader.
     members: Map<MemberId, Topics>,
+    /// The partition count of each of those topics at the last assignment.
     sizes: Map<Arc<str>, i32>,
 }
 
 impl Member<'_> {
-    /// The coordinator does not watch a classic group's topics, so the group's leader compares partition counts.
+    /// Whether a rejoin was asked for, or a topic's partition count has changed since the assignment. The coordinator
+    /// does not watch a classic group's topics, so the group's leader has to.
     pub(super) fn must_rejoin(&self) -> bool {
         let classic = &self.group.classic;
         classic.needs_rejoin
@@ -43,7 +45,7 @@ impl Member<'_> {
             && classic.sizes.values().any(|size| *size > 0);
     }
 
-    /// The topic's partition count, or `None` if it is not in the metadata yet.
+    /// The topic's partition count: 0 if the metadata has an error for it, `None` if it does not mention it yet.
     fn partition_count(&self, topic: &str) -> Option<i32> {
         let metadata = &self.client.metadata;
         match metadata.snapshot().topics.get(topic) {
@@ -68,6 +70,7 @@ impl Member<'_> {
         })
     }
 
+    /// The JoinGroup, SyncGroup or Heartbeat that is due, if any. The caller must send it.
     pub(super) fn classic_request(&mut self) -> Option<Request> {
         match self.group.phase {
             Phase::Joining if self.group.polls() && !self.awaits(Api::JoinGroup) => {

@@ -62,8 +62,9 @@ impl Member<'_> {
         }
     }
 
-    /// A classic member watches its connection. With the consumer protocol only a failed request shows that the
-    /// coordinator is gone. Source: CoordinatorRequestManager.handleCoordinatorDisconnect.
+    /// Whether the connection to the coordinator must be open now. A classic member always keeps it open. With the
+    /// consumer protocol (KIP-848) it is needed only when a request is due, so only then is its loss noticed.
+    /// Source: CoordinatorRequestManager.handleCoordinatorDisconnect.
     fn needs_connection(&self) -> bool {
         self.is_classic()
             || self.group.pending_leave.is_some()
@@ -72,8 +73,8 @@ impl Member<'_> {
             || self.offset_fetch_request().is_some()
     }
 
-    /// Whether a commit is queued in the background thread. It fails if the connection is lost. Source:
-    /// NetworkClientDelegate.checkDisconnects.
+    /// Whether a commit waits in the background thread, which only the consumer protocol uses for commits. It fails if
+    /// the connection is lost. Source: NetworkClientDelegate.checkDisconnects.
     fn has_unsent_background_commit(&self) -> bool {
         !self.is_classic() && self.group.is_committing() && !self.awaits(Api::OffsetCommit)
     }
@@ -150,6 +151,7 @@ impl Member<'_> {
             Response::FindCoordinator(found) => self.handle_lookup_result(found.coordinator),
             Response::JoinGroup(joined) if error == ErrorCode::MemberIdRequired => self.group.member = joined.member,
             _ if error.is_error() => self.handle_error(sent, error),
+            // An unchanged `commit_count` means that the commit which was sent is still the first in the queue.
             Response::OffsetCommit(_) if sent.commit_count == self.group.commit_count => self.commit_ended(error),
             Response::OffsetFetch(fetched) => self.start_from_committed(&fetched.offsets),
             // The member has left or was fenced since it sent the request.

@@ -1,6 +1,8 @@
-//! Joining, leaving and changing partitions in both protocols, and the heartbeat of the consumer protocol.
+//! Joining, leaving and changing partitions in both group protocols, classic and consumer (KIP-848), and the heartbeat
+//! of the latter. `group.target` is an assignment that the coordinator has sent and `poll()` has not applied yet.
 //!
-//! Source: ConsumerCoordinator.onJoinPrepare, onJoinComplete; AbstractMembershipManager, AbstractHeartbeatRequestManager.
+//! Source: ConsumerCoordinator.onJoinPrepare, onJoinComplete; AbstractMembershipManager,
+//! AbstractHeartbeatRequestManager.
 
 use super::offsets::CommitKind;
 use super::{Member, Phase};
@@ -44,8 +46,8 @@ impl Member<'_> {
         }
     }
 
-    /// Sends one request to leave, if the coordinator is known. Otherwise the coordinator waits for the session to
-    /// expire.
+    /// Ends the membership and enters `phase`. If the coordinator is known, one request to leave is queued; otherwise
+    /// the coordinator waits for the session to expire.
     fn leave(&mut self, phase: Phase) {
         if self.group.coordinator.is_some()
             && !matches!(self.group.phase, Phase::Unsubscribed | Phase::Fenced | Phase::Failed)
@@ -58,7 +60,8 @@ impl Member<'_> {
         self.end_membership(phase);
     }
 
-    /// A classic member needs a new id. With the consumer protocol a process keeps its id, and drops its partitions at once.
+    /// Enters `phase` without telling the coordinator. A classic member loses its id. With the consumer protocol a
+    /// process keeps its id, and drops its partitions at once.
     /// Source: AbstractMembershipManager.transitionToStale, transitionToFenced.
     fn end_membership(&mut self, phase: Phase) {
         (self.group.phase, self.group.generation, self.group.target) = (phase, NO_GENERATION, None);
@@ -89,7 +92,8 @@ impl Member<'_> {
             self.begin_joining();
         }
         self.notice_rebootstrap();
-        // A classic member finds its coordinator before it gives up anything. Source: AbstractCoordinator.joinGroupIfNeeded.
+        // A classic member finds its coordinator before it gives up anything.
+        // Source: AbstractCoordinator.joinGroupIfNeeded.
         let rejoins = self.must_rejoin() && self.group.coordinator.is_some();
         if self.group.phase == Phase::Stable && (self.group.target.is_some() || rejoins) {
             self.group.phase = Phase::Revoking;
@@ -111,6 +115,7 @@ impl Member<'_> {
         }
     }
 
+    /// Records the member id and generation that `groupMetadata()` returns.
     /// Source: ConsumerCoordinator.onJoinComplete, AsyncKafkaConsumer.updateGroupMetadata.
     fn update_group_metadata(&mut self) {
         if self.group.generation > JOIN_EPOCH {

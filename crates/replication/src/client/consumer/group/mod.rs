@@ -64,8 +64,8 @@ pub struct GroupClient {
     pub member: Option<MemberId>,
     /// The generation in the classic protocol; the member epoch in the consumer protocol (KIP-848).
     pub generation: i32,
-    /// Id and generation of its latest membership, which outlast that membership: `groupMetadata()`. A producer sends
-    /// them with its offsets, so the coordinator can refuse a member that it has replaced (KIP-447).
+    /// What `groupMetadata()` returns: the id and generation of the latest membership, even if that has ended. A
+    /// producer sends them with its offsets, so the coordinator can refuse a member that it has replaced (KIP-447).
     metadata: Option<(MemberId, i32)>,
     /// False between a story's `stop-polling` and `resume-polling`.
     pub polling: bool,
@@ -74,10 +74,11 @@ pub struct GroupClient {
     /// The exception that `poll()` throws.
     pub error: Option<Arc<str>>,
     pub next_auto_commit: SimTime,
-    /// The result of the application's last explicit commit, and of the last commit of any kind.
+    /// The result of the application's last `commitSync()` or `commitAsync()`.
     pub last_manual_commit: Option<Result<(), CommitFailure>>,
+    /// The result of the last commit of any kind.
     pub last_commit: Option<Result<(), CommitFailure>>,
-    /// Oldest first; only the first is sent.
+    /// The queue of unfinished commits, oldest first; only the first is sent.
     commits: Vec<Commit>,
     /// Rises whenever the first commit leaves the queue, so that a late response to it is ignored.
     commit_count: u32,
@@ -92,6 +93,7 @@ pub struct GroupClient {
     close_by: Option<SimTime>,
     /// Nothing is sent before this time.
     retry_at: SimTime,
+    /// FindCoordinator requests in a row that named no coordinator.
     failed_lookups: u32,
     /// When the running `Timer::GroupPoll` fires.
     wakes_at: Option<SimTime>,
@@ -207,7 +209,7 @@ impl Member<'_> {
         self.out.explain(Why::Group(self.group.name.clone(), Box::new(event)));
     }
 
-    /// Makes `poll()` throw this exception. It is reported only if no other is already set.
+    /// Makes `poll()` throw this exception instead of any earlier one. Only the first is reported to the user.
     fn throw(&mut self, exception: &str) {
         if self.group.error.replace(exception.into()).is_none() {
             self.report(GroupEvent::PollFailed(exception.into()));

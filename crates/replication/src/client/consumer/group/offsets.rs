@@ -1,4 +1,7 @@
-//! Committing positions, and starting from what was committed.
+//! Committing positions (the next offset to read in each partition), and starting from what was committed.
+//!
+//! Commits wait in a queue, and only the first is sent. A member that is not classic uses the consumer protocol
+//! (KIP-848), in which a background thread sends them.
 //!
 //! Source: ConsumerCoordinator.commitOffsetsSync, commitOffsetsAsync, initWithCommittedOffsetsIfNeeded;
 //! CommitRequestManager.
@@ -24,6 +27,7 @@ pub(super) enum CommitKind {
     Sync,
     /// Never retried.
     Async,
+    /// Made every `auto.commit.interval.ms`.
     Auto,
     /// Before partitions are revoked, and before closing. Retried until the rebalance time-out.
     BeforeRevocation,
@@ -35,10 +39,11 @@ pub(super) enum CommitKind {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Commit {
     pub kind: CommitKind,
-    /// `None` for asynchronous commits of the consumer protocol, which never time out.
+    /// `None` for `Async`, `Auto` and `TimedOut` commits of the consumer protocol, which never time out.
     pub deadline: Option<SimTime>,
     has_failed_before: bool,
     offsets: Offsets,
+    /// The cause to report if the commit times out.
     last_error: ErrorCode,
 }
 
@@ -147,6 +152,7 @@ impl Member<'_> {
             let commit = &mut self.group.commits[index];
             (commit.kind, commit.deadline) = (CommitKind::TimedOut, None);
         }
+        // Whether the application is waiting for the result.
         let is_awaited = matches!(kind, CommitKind::Sync | CommitKind::BeforeRevocation);
         let exception = if is_awaited { "TimeoutException" } else { "RetriableCommitFailedException" };
         self.report_commit(kind, Err(CommitFailure { exception, error: last_error }));
@@ -192,7 +198,8 @@ impl Member<'_> {
         })))
     }
 
-    /// An attempt of the first commit has ended. If the commit stays in the queue, it is sent again.
+    /// An attempt of the first commit has ended, with `ErrorCode::None` if it succeeded. If the commit stays in the
+    /// queue, it is sent again.
     pub(super) fn commit_ended(&mut self, error: ErrorCode) {
         let is_classic = self.is_classic();
         let Some(commit) = self.group.commits.first_mut() else { return };
@@ -234,12 +241,13 @@ impl Member<'_> {
     }
 
     fn remove_commit(&mut self, index: usize) -> Commit {
-        // An answer to the first commit no longer applies.
+        // Removing the first commit raises the count, so that a late answer to it is ignored.
         self.group.commit_count += u32::from(index == 0);
         self.group.commits.remove(index)
     }
 
     fn report_commit(&mut self, kind: CommitKind, result: Result<(), CommitFailure>) {
+        // Its result was reported when it timed out.
         if kind == CommitKind::TimedOut {
             return;
         }

@@ -1,4 +1,7 @@
-//! What the application may call in which state, and how a blocked call returns.
+//! Which transactional methods the application may call in which state, and how a blocked call returns.
+//!
+//! `awaited` is the call that has no result for the application yet, and `pending` the queue of requests to
+//! coordinators. `bumps_epoch` means `transaction.version` 2.
 //!
 //! Source: TransactionManager.beginTransaction, beginCommit, beginAbort, sendOffsetsToTransaction, maybeAddPartition.
 
@@ -25,7 +28,8 @@ impl TxnSession {
                     self.pending.push_back(request);
                     self.awaited = Some(PendingCall { call, blocks: true, result: None });
                 }
-                returned => return self.end_call(&call, returned.err(), out),
+                Ok(None) => return self.end_call(&call, None, out),
+                Err(thrown) => return self.end_call(&call, Some(thrown), out),
             },
         }
         out.set_timer(Timer::Txn(TxnTimer::MaxBlock), config.max_block);
@@ -88,8 +92,7 @@ impl TxnSession {
     }
 
     /// Takes a record into the transaction. Under `transaction.version` 2 the leader adds the partition at the
-    /// coordinator;
-    /// under earlier versions the producer does, before it sends.
+    /// coordinator; under earlier versions the producer does, before it sends.
     #[inline(never)]
     pub(in crate::client::producer) fn add_record(
         &mut self,

@@ -95,7 +95,8 @@ pub struct TxnSession {
     group_coordinator: Option<BrokerId>,
     /// The cluster has `transaction.version` 2.
     bumps_epoch: bool,
-    /// Calls not made yet, each with the number of `send()`s before it.
+    /// Transactional calls not made yet, each with the value of `sends` when it was asked for. That keeps them in
+    /// order with the `send()`s, which wait in `Producer::calls`.
     calls: VecDeque<(u64, TxnCall)>,
     /// `send()`s that the application has asked for so far.
     sends: u64,
@@ -108,7 +109,7 @@ pub struct TxnSession {
     backs_off: bool,
     /// The coordinator may know of the transaction, so ending it takes a request.
     is_started: bool,
-    /// Under `transaction.version` 1, sequences are in doubt after a failed record: the abort is followed by a new epoch.
+    /// Below `transaction.version` 2, sequences are in doubt after a failed record, so a new epoch follows the abort.
     needs_new_epoch: bool,
     /// `needs_new_epoch` as it was when the application ended the transaction.
     asked_for_new_epoch: bool,
@@ -152,7 +153,7 @@ impl TxnSession {
         self.awaited.as_ref().filter(|awaited| !awaited.blocks).map(|awaited| &awaited.call)
     }
 
-    /// Whether the sender waits for a coordinator. It sends no batches meanwhile.
+    /// Whether a request to a coordinator holds batches back. EndTxn does not, since it waits for them itself.
     pub fn awaits_coordinator(&self) -> bool {
         self.pending.front().is_some_and(|request| !matches!(request, TxnRequest::End(_)))
     }
@@ -162,12 +163,13 @@ impl TxnSession {
         self.blocked_in().is_some() || !self.calls.is_empty()
     }
 
+    /// A record has failed, so the transaction can only be aborted.
     /// Source: TransactionManager.maybeTransitionToErrorState.
     #[inline(never)]
     pub(super) fn record_failed(&mut self, code: ErrorCode) {
-        let becomes_abortable = code.is_retriable() || code == ErrorCode::InvalidTxnState;
+        let is_reported_as_abortable = code.is_retriable() || code == ErrorCode::InvalidTxnState;
         self.needs_new_epoch |= !self.bumps_epoch && self.state == SessionState::InTransaction;
-        self.transition_to_abortable_error(TxnError::Broker(if becomes_abortable {
+        self.transition_to_abortable_error(TxnError::Broker(if is_reported_as_abortable {
             ErrorCode::TransactionAbortable
         } else {
             code

@@ -24,8 +24,9 @@ use crate::message::txn::{AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, End
 use crate::message::{Body, Request, Response};
 use crate::outbox::Outbox;
 
-/// A short back-off, because the previous transaction usually completes within `retry.backoff.ms`. Source:
-/// TransactionManager.ADD_PARTITIONS_RETRY_BACKOFF_MS.
+/// The longest back-off when a transaction's first partition cannot be added because the previous transaction is still
+/// completing, which usually takes less than `retry.backoff.ms`.
+/// Source: TransactionManager.ADD_PARTITIONS_RETRY_BACKOFF_MS.
 const FIRST_PARTITION_BACKOFF: Millis = Millis(20);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -38,7 +39,7 @@ pub(super) enum TxnRequest {
 }
 
 impl TxnSession {
-    /// The coordinator to which the next request goes, and its key.
+    /// The kind of coordinator to which the next request goes, and the group or `transactional.id` to find it by.
     pub fn next_coordinator_key(&self) -> (CoordinatorType, &Arc<str>) {
         match self.pending.front() {
             Some(TxnRequest::CommitOffsets(commit)) => (CoordinatorType::Group, &commit.group),
@@ -53,6 +54,7 @@ impl TxnSession {
         }
     }
 
+    /// The protocol request for the first of `pending`. `timeout` is `transaction.timeout.ms`.
     fn next_request(&self, producer: Option<ProducerIdAndEpoch>, timeout: Millis) -> Option<Request> {
         let transactional_id = self.transactional_id.clone();
         Some(match self.pending.front()?.clone() {
@@ -78,7 +80,8 @@ impl TxnSession {
         })
     }
 
-    /// Completes leading requests that need not be sent. Returns whether a request is due.
+    /// Completes the requests at the front of `pending` that need not be sent: all after an error, and EndTxn if the
+    /// coordinator knows of no transaction. Returns whether a request is due.
     fn advance_to_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
         while let Some(request) = self.pending.front() {
             match (request, self.state.error()) {
@@ -124,7 +127,8 @@ impl TxnSession {
                 (self.state, self.partitions, self.is_started) = (SessionState::Ready, Set::new(), false);
                 if std::mem::take(&mut self.needs_new_epoch) {
                     self.state = SessionState::Initializing;
-                    // If the need arose during the abort, nobody requests the epoch and the producer stays in this state.
+                    // If the need for a new epoch arose only during the abort, nobody requests it, and the producer
+                    // stays `Initializing`.
                     // Source: TransactionManager.beginCompletingTransaction, resetTransactionState.
                     if self.asked_for_new_epoch {
                         *request = TxnRequest::Init;

@@ -23,7 +23,7 @@ const ABORTABLE: SessionState = SessionState::AbortableError(TxnError::Broker(Tr
 /// A producer under test, with the test playing its coordinator and its partition's leader.
 struct Script {
     harness: ClientHarness<Producer>,
-    /// What the coordinator hands out next.
+    /// The producer id and epoch that the coordinator hands out next.
     producer: ProducerIdAndEpoch,
 }
 
@@ -45,6 +45,7 @@ impl Script {
         script
     }
 
+    /// Makes the call, and returns what the last finished call threw: this one, unless it blocks.
     fn call(&mut self, call: TxnCall) -> Option<TxnError> {
         self.harness.input(Input::Command(&Command::Txn(call)));
         self.session().last_thrown
@@ -89,6 +90,7 @@ impl Script {
         self.harness.answer(&request, response);
     }
 
+    /// The producer id, epoch and first sequence of the first batch in the oldest unanswered request.
     fn numbering_in_flight(&self) -> (Option<ProducerIdAndEpoch>, i32) {
         let Body::Request(Request::Produce(produce)) = &self.harness.requests[0].body else { panic!("no Produce") };
         (produce.batches[0].1.producer, produce.batches[0].1.base_sequence)
@@ -176,6 +178,7 @@ fn an_expired_batch_fails_the_transaction_and_its_commit_is_never_sent() {
 #[test]
 fn an_unresolved_sequence_is_not_fatal() {
     let mut script = Script::sending(2, 1, &[("delivery.timeout.ms", "1500")]);
+    // `a` expires at 1,500 ms while it waits for its retry, and `b` is still in flight then.
     script.harness.advance(1_450);
     script.harness.send(0, &["b"]);
     script.answer(Api::Produce, NotEnoughReplicas);
