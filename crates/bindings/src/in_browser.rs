@@ -22,8 +22,10 @@ fn object(json: &str) -> JsValue {
 }
 
 fn session_at_its_end() -> (crate::Session, f64) {
-    let mut session = crate::open(STORY, None, None, None, None).expect("a valid story");
-    let end = property(&property(&session.timeline(0.0), "end"), "position").as_f64().expect("a number");
+    let (user_actions, until, work_limit, is_shipped) = (None, None, None, None);
+    let mut session = crate::open(STORY, user_actions, until, work_limit, is_shipped).expect("a valid story");
+    let from_position = 0.0;
+    let end = property(&property(&session.timeline(from_position), "end"), "position").as_f64().expect("a number");
     (session, end)
 }
 
@@ -39,8 +41,8 @@ enum Shape {
     Numbers(Vec<i64>, Option<u16>),
 }
 
-/// The numbers that `crates/simulation/src/digest.rs` asserts natively: lengths and variants are hashed alike on 32
-/// bits.
+/// `crates/simulation/src/digest.rs` asserts the same numbers natively. Lengths and enum variants are hashed as `usize`
+/// and `isize`, which have only 32 bits in wasm, so the digest must widen them to 64.
 #[wasm_bindgen_test]
 fn digests_in_wasm_equal_the_native_ones() {
     let found = [
@@ -69,9 +71,9 @@ fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
     let mut partitions = |viewport: &str| {
         session.board(end, object(viewport)).map(|board| Array::from(&property(&board, "partitions")).length())
     };
-    // `whole` is the size up to which all partitions are returned, and `1e999` parses as Infinity. Without it, `count`
-    // rows are returned of those that match `find`.
+    // A cluster with at most `whole` partitions is returned in full. JSON has no Infinity, but `1e999` parses as that.
     assert_eq!(partitions(r#"{"whole": 1e999, "message": null}"#), Ok(1));
+    // Otherwise the board has at most `count` rows, of the partitions whose name contains `find`.
     assert_eq!(partitions(r#"{"count": 5, "find": "orders"}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "find": "payments"}"#), Ok(0));
     // `open` must be a list of names.
@@ -81,6 +83,7 @@ fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
 #[wasm_bindgen_test]
 fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
     let (mut session, end) = session_at_its_end();
+    // Called only to seek to the end: `why` answers for the position at which the session stands.
     session.board(end, object("{}")).expect("every field has a default");
     let mut causes = |question: &str| Array::from(&session.why(object(question))).length();
     assert!(causes(r#"{"kind": "record", "partition": "orders-0", "offset": 0}"#) > 0);
@@ -93,7 +96,8 @@ fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
 fn opening_in_slices_stops_at_the_deadline_and_gives_the_same_run() {
     let story = format!("{STORY}\nrun 60s");
     let mut opening = crate::start_opening(&story, None, None, None, None).expect("a valid story");
-    assert_eq!(opening.advance_until(0.0), Ok(false));
+    let past_deadline = 0.0;
+    assert_eq!(opening.advance_until(past_deadline), Ok(false));
     assert_eq!(opening.advance_until(f64::INFINITY), Ok(true));
     let at_once = crate::open(&story, None, None, None, None).expect("a valid story");
     assert_eq!(opening.finish().expect("it was played").digest(), at_once.digest());

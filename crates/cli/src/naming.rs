@@ -7,19 +7,20 @@ const MAX_SUGGESTIONS: usize = 3;
 /// Without a similar name, all known names are listed if there are at most this many.
 const MAX_LISTED: usize = 20;
 
-/// The error for an unknown name, with the nearest known ones.
-pub fn unknown_name_error(what: &str, name: &str, known: &[String]) -> String {
+/// The error for an unknown name, with the nearest known ones. `noun` says what was looked for, such as "story".
+pub fn unknown_name_error(noun: &str, name: &str, known: &[String]) -> String {
     let similar = similar_names(name, known);
-    let kind = match Path::new(name).extension() {
-        Some(_) => format!("no file and no {what}"),
-        None => format!("no {what}"),
+    // A name with an extension may have been meant as a file.
+    let no_such_thing = match Path::new(name).extension() {
+        Some(_) => format!("no file and no {noun}"),
+        None => format!("no {noun}"),
     };
     match similar.is_empty() {
         true if known.len() > MAX_LISTED => {
-            format!("there is {kind} {name}, and none of the {} known names is similar", known.len())
+            format!("there is {no_such_thing} {name}, and none of the {} known names is similar", known.len())
         }
-        true => format!("there is {kind} {name}; the known names are {}", known.join(", ")),
-        false => format!("there is {kind} {name}; did you mean {}?", similar.join(" or ")),
+        true => format!("there is {no_such_thing} {name}; the known names are {}", known.join(", ")),
+        false => format!("there is {no_such_thing} {name}; did you mean {}?", similar.join(" or ")),
     }
 }
 
@@ -27,6 +28,7 @@ pub fn unknown_name_error(what: &str, name: &str, known: &[String]) -> String {
 fn similar_names<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
     let name = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".story");
     let name = name.to_lowercase().replace(['-', ' '], "_");
+    // Words of one or two letters, such as "a" and "of", do not count as shared or missing.
     let words: Vec<&str> = name.split('_').filter(|word| word.len() > 2).collect();
     // For each similar name: the number of typed words that it lacks, its edit distance, and the name.
     let mut found: Vec<(usize, usize, &str)> = Vec::new();

@@ -17,7 +17,7 @@ import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner 
 
 const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
 
-/** By "scope name", the settings that are never collapsed, with values to suggest. None are needed if the choices are fixed. */
+/** The settings that are never collapsed, keyed by scope and name, with values to suggest. With `[]`, its own choices are offered. */
 const COMMON_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   'topic min.insync.replicas': ['1', '2', '3'],
   'topic unclean.leader.election.enable': [],
@@ -34,6 +34,7 @@ const COMMON_SETTINGS: Readonly<Record<string, readonly string[]>> = {
 /** One setting of one owner, with what the user has done to it. */
 interface Row {
   setting: ConfigListing;
+  /** '' is the whole cluster. */
   owner: string;
   unappliedInput: string | null;
   /** Why the value was rejected. `source` is the changed story, if running that is what failed. */
@@ -128,9 +129,11 @@ export function createSettingsTab(
     const isReadOnly = setting.name === 'broker.rack' && owner !== '';
     const presets = COMMON_SETTINGS[`${setting.scope} ${setting.name}`] ?? [];
     const choices = presets.length > 0 ? [] : setting.choices;
+    // `fallback` is shown while the field is empty (''), as it is when brokers differ. The default would be misleading then.
     const field = { label: setting.name, presets, choices, fallback: doBrokersDiffer ? '' : setting.default };
     const defaultNote = `${words.defaultIs(setting.default)} ${setting.unit}`.trim();
     const defaultAndRange = [defaultNote, rangeLabel(setting)].filter(Boolean).join(', ');
+    // Applying '' restores the default.
     const resetButton = isExplicit && setting.dynamic ? button(words.resetToDefault, () => applyNow(row, '')) : nothing;
     return html`<form class="edit-setting" autocomplete="off" @submit=${submit}>
       <div><code class="edit-name">${setting.name}</code> ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
@@ -144,7 +147,8 @@ export function createSettingsTab(
   /** Unlike Kafka, the model can also change some static settings while it runs. A second button offers that. */
   function applyButtons(row: Row, value: string): TemplateResult {
     const { setting, owner } = row;
-    const offersApplyFromHere = !setting.dynamic && configLine(setting, owner, value) !== null;
+    const canChangeMidRun = configLine(setting, owner, value) !== null;
+    const offersApplyFromHere = !setting.dynamic && canChangeMidRun;
     return html`<button type="submit" class="primary">${setting.dynamic ? words.apply : words.applyAndRerun}</button>
       ${offersApplyFromHere ? button(words.applyFromHere, () => applyNow(row, value), words.applyFromHereHint) : nothing}`;
   }
@@ -190,6 +194,7 @@ export function createSettingsTab(
 
   /** Runs the changed story and stays at the current point ('here'). If its `expect` lines fail, runs it again without them. */
   async function rerun(row: Row, source: RunSource): Promise<void> {
+    // The name and title for the rerun. Once changed, a shipped story counts as the user's own.
     const storyHeading = headOfChangedStory(store.state.story);
     let error = await store.rerun(source, storyHeading, 'here');
     const keepsExpectations = error?.code !== 'expectation-failed';

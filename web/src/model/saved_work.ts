@@ -1,6 +1,6 @@
 // All that the user has done on the page, as plain data that outlives a reload. The page's URL cannot serve for that: it has
 // only the run on screen, and is written with a delay. The names of the fields are a stored format.
-// A branch is one version of the run that the user can return to.
+// A branch is one version of the run that the user can return to. A `Mark` is a position (a step of the run) with its time.
 
 import type { ActMark, Mark } from '../engine/view';
 import { type Branch, lastUserAct, type StoryHead } from './branch';
@@ -10,7 +10,7 @@ import type { State } from './state';
 
 /** What a branch has besides its story, its fork point and its run. */
 export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
-  /** What the user had done after the fork point when they left the branch. */
+  /** The user's acts on this branch since it forked from its parent, kept up to date until they leave it. */
   acts: readonly ActMark[];
   /** `at` is where the user left the branch, and `seen` the furthest position that was shown. */
   at: Mark;
@@ -40,6 +40,7 @@ export interface SavedBranches {
 export interface SavedWork {
   format: 1;
   branches: SavedBranches;
+  /** How the page was set. `draft` is the record in the produce form, not yet sent. */
   view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft' | 'whatIf'>;
   /** The user's requests (intents) that were still waiting for the engine, with their `kind` under the name `want`. */
   waiting: { want: Intent['kind'] }[];
@@ -48,6 +49,7 @@ export interface SavedWork {
 /** Whether the page holds more than a shipped story or untouched free play. */
 export function hasWork({ shownRun, story, branches, queuedActCount }: State): boolean {
   if (shownRun === null) return false;
+  // Only shipped stories have a name.
   const isOwnStory = story?.name === null && !shownRun.isFreePlay;
   return isOwnStory || branches.length > 1 || queuedActCount > 0 || lastUserAct(shownRun.timeline) !== undefined;
 }

@@ -20,10 +20,12 @@ const caption = {
 
 const ALLOWED_ELEMENTS = ['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'];
 
-/** `hasOverview` adds the grid of brokers by partitions. A frame is a board with the view options for drawing it. */
+/** How `svgOf` draws a board (the cluster's state at one moment). */
 interface Options extends Partial<Pick<Shot, 'caption' | 'story'>> {
   theme?: Theme;
+  /** Adds the overview: a grid of brokers by partitions with a tile (a small box) for each replica. */
   hasOverview?: boolean;
+  /** View options. `diskLayer`, for example, shows how much of each log is flushed to disk. */
   frameOptions?: Partial<Frame>;
 }
 
@@ -49,6 +51,7 @@ function allElements(element: XmlElement): XmlElement[] {
 describe('a picture of a moment', () => {
   it.each(storyBoards.map((board) => [board]))('is well formed: board %# of the story', (board) => {
     for (const theme of ['light', 'dark'] as const) {
+      // Drawn 500 µs after the board's own time, as when playback is between two steps.
       const svg = svgOf(board, { theme, frameOptions: { time: board.time + 500 } });
       const root = parseXml(svg);
       expect(root.name).toBe('svg');
@@ -134,10 +137,11 @@ describe('a picture of a moment', () => {
       frameOptions: { openPartition: 'big-4' },
     });
     const texts = textsOf(parseXml(svg));
+    // '31' heads the column of the last partition.
     for (const words of ['big', '31', 'broker 32', 'big-4']) expect(texts).toContain(words);
     // Each of the 32 partitions has a leader, marked with a star, and two followers that are behind.
     expect(texts.filter((words) => words === '★')).toHaveLength(32);
-    // The bar of a follower that is behind has this opacity.
+    // A bar fills a tile as far as its replica has caught up. That of a follower that is behind has this opacity.
     const bars = allElements(parseXml(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
     // The first 32 broker names belong to the overview. The rest are on the stage: the three that hold big-4.
@@ -157,7 +161,7 @@ describe('a picture of a moment', () => {
     for (const topic of ['audit', 'orders', 'payments', 'shipments']) expect(texts).toContain(topic);
     // In each topic, the partitions 7, 57, 107, 157 and 207 lack a member of their ISR.
     expect(texts).toContain('256 partitions · 5 under-replicated');
-    // The healthy cells of a topic are one path with this opacity.
+    // A topic's map has a small square, a cell, for each partition. The healthy ones are one path with this opacity.
     const cells = allElements(root)
       .filter(({ attributes }) => attributes.get('fill-opacity') === '0.3')
       .map(({ attributes }) => attributes.get('d')?.split('z').length);

@@ -1,5 +1,6 @@
 // Tests pictures of runs of the real engine. A camera turns a place in a run into a shot, the data from which one picture is
 // drawn. A storyboard has a shot for each caption of an interval, and an animation has a shot for each frame.
+// A shot has one pane (a run at one moment), or two in a comparison.
 
 import { GifReader } from 'omggif';
 import { describe, expect, it } from 'vitest';
@@ -21,6 +22,7 @@ await loadMessages();
 const engine: Engine = startEngine();
 
 const cameraOf = (text: string, userActs = '') => new RunCamera(engine, new Run(engine, text, userActs), 'A story');
+/** `endOfPlay` is where the page's playback ends, before any idle time at the end of the run. */
 const wholeRun = (camera: RunCamera) => ({ from: camera.run.timeline.begin, to: camera.endOfPlay });
 const textsOf = (element: XmlElement): string[] =>
   element.name === 'text' ? [element.text] : element.children.flatMap(textsOf);
@@ -33,6 +35,7 @@ it('draws every story where its last caption stops, with the whole text of that 
     const camera = cameraOf(engine.storyText(name));
     const caption = camera.run.timeline.captions.at(-1);
     if (caption === undefined) continue;
+    // `captionStop` is where playback stops for the caption, so that what it describes is visible.
     const { svg } = renderPicture([camera.shot(captionStop(caption))], 'dark');
     // The pattern's last alternative matches a rectangle with a negative height.
     expect(svg, name).not.toMatch(/NaN|Infinity|undefined|="-[\d.]+" rx/);
@@ -57,6 +60,7 @@ describe('a storyboard', () => {
   });
 
   it('of free play narrates what follows an act, and draws its three producers (one per acks value) as one', () => {
+    // The user's acts: crash the leader, broker 1, 50 ms into the run, and wait until another broker has taken over.
     const camera = cameraOf(FREE_PLAY, 'run to 50000us\ncrash b1\nrun 12s');
     const texts = textsOf(parseXml(renderPicture(captureStoryboard(camera, wholeRun(camera)), 'light').svg));
     expect(texts).toContain('Broker 2 leads now.');

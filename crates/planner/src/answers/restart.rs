@@ -1,7 +1,11 @@
 //! Whether brokers may be restarted, and what starting one that is down brings back.
 //!
-//! An `Impact` is the harm that a stop does, a `Plan` holds the advised steps, and a `Draft` is the answer for one of
-//! the clusters that the pasted text could describe. Partitions are indexes.
+//! The text that the user pasted from their cluster leaves some facts open, so it could describe several clusters. A
+//! `Draft` is the answer for one of them. An `Impact` is the harm that a stop does. A partition is given by its index
+//! among all partitions of the `Cluster`.
+//!
+//! A `Plan` holds the advised steps. `plan.then(…)` tries more steps on a copy and returns that, leaving `plan` as it
+//! was. `heal` starts lagging brokers and waits for their replicas; `recover` also forces elections where needed.
 
 use paste::words::{self, count};
 
@@ -27,6 +31,7 @@ pub(super) fn mitigate<'a>(plan: &Plan<'a>, stopped: &[i32], impact: &Impact) ->
     if impact.loses_quorum {
         lagging = lagging.with_voters(plan.cluster());
     }
+    // `.0` maps each lagging broker to the partitions in which it is out of sync.
     lagging.0.retain(|id, _| !stopped.contains(id));
     if lagging.0.is_empty() {
         return None;
@@ -77,8 +82,10 @@ impl Planner {
             answer.tone = Tone::Warning;
         }
         let plan = plan.then(|plan| {
+            // The operator first checks that no partition would fall below its min ISR without these brokers.
             plan.run(Action::Check(Check::SpareReplicas(brokers.to_vec())))?;
-            plan.restart(brokers, None)
+            let action_while_down = None;
+            plan.restart(brokers, action_while_down)
         });
         // The operator may accept an outage, but steps that lose records are never offered for a restart.
         let plan = plan.ok().filter(|plan| plan.steps().iter().all(|step| step.impact.lost.is_empty()));

@@ -103,6 +103,7 @@ enum Health {
 pub(super) struct Signature {
     case: usize,
     is_acknowledged: bool,
+    /// How many more faults that damage a disk the search may inject; `None` if they have no limit of their own.
     disk_faults_left: Option<usize>,
     /// The `replica_state` bits of each replica, sorted.
     replicas: Vec<u32>,
@@ -192,6 +193,7 @@ impl Trial {
     }
 
     pub fn is_acknowledged(&self) -> bool {
+        // A `Track` is the index of a run for the time line. Trials record none, so the ledger gets an empty one.
         self.batch().is_some_and(|batch| Ledger::new(&self.world, &Track::default()).is_acknowledged(&batch))
     }
 
@@ -248,11 +250,13 @@ impl Trial {
         let (cluster, partition, node) = (&self.world.cluster, self.case.partition, NodeId::Broker(broker));
         let Some(registration) = cluster.registration(partition) else { return 0 };
         let health = self.health(broker);
+        // `truth.ends` lists every end of a process, oldest first. The last one tells how a broker went down.
         let ended = self.world.truth.ends.iter().rev().find(|ended| ended.node == node && health == Health::Down);
         let log = cluster.log(broker, partition);
         let copy = log.and_then(|log| {
             log.batches().rev().find(|batch| batch.records.iter().any(|record| record.id == self.case.record))
         });
+        // On a combined node, `other_half` is the controller that shares the broker's process.
         let controller = cluster.quorum.as_ref().and_then(|_| cluster.other_half(node)?.controller());
         let facts = [
             ended.is_some_and(|ended| ended.end == End::Stopped),
@@ -264,6 +268,7 @@ impl Trial {
             registration.elr.contains(&broker),
             registration.last_known_elr.contains(&broker),
             cluster.replica(broker, partition).is_some_and(|replica| replica.role == Role::Leader),
+            // Whether the planner keeps the replica from fetching, so that it stays out of sync.
             cluster.is_held_back(broker, partition),
             copy.is_some(),
             copy.zip(log).is_some_and(|(copy, log)| copy.base_offset < log.recovery_point()),
@@ -286,7 +291,8 @@ impl Trial {
         match cluster.slot(node) {
             Some(slot) if slot.paused => Health::Paused,
             Some(slot) if slot.process.is_some() => {
-                let mut servers = self.links_of(broker).into_iter().filter(|links| links.to.client().is_none());
+                let leads_to_server = |links: &Links| links.to.client().is_none();
+                let mut servers = self.links_of(broker).into_iter().filter(leads_to_server);
                 if servers.all(|links| is_cut(links.to)) { Health::Isolated } else { Health::Healthy }
             }
             _ => Health::Down,
@@ -304,8 +310,10 @@ impl Trial {
         followers.find(|id| registration.isr.contains(id))
     }
 
+    /// The history of the record's batch; `None` until the producer has put the record into one.
     fn batch(&self) -> Option<BatchTruth> {
-        Some(self.world.truth.record(self.case.record)?.1?.into_owned())
+        let (_record, batch) = self.world.truth.record(self.case.record)?;
+        Some(batch?.into_owned())
     }
 
     fn is_lost(&self) -> bool {
@@ -352,6 +360,7 @@ impl Trial {
         self.events.push(Event::Fault(kind, broker));
         match kind {
             FaultKind::Isolate => {
+                // Only the links to brokers and controllers are cut. Clients still reach the broker.
                 for links in self.links_of(broker).into_iter().filter(|links| links.to.client().is_none()) {
                     self.operate(Operation::Cut(links));
                 }
@@ -388,6 +397,7 @@ impl Trial {
                 let other_half = cluster.quorum.as_ref().and_then(|_| cluster.other_half(node));
                 isolated.contains(&node) || other_half.is_some_and(|half| isolated.contains(&half))
             };
+            // Links to clients were never cut.
             healed.retain(|links| links.to.client().is_none() && !stays_cut(links.to));
         }
         healed.iter().for_each(|links| self.operate(Operation::Heal(*links)));
@@ -447,6 +457,7 @@ impl Trial {
     fn run_for(&mut self, time: Micros) {
         let end = self.world.cluster.now + time;
         self.run_until(end, |_| false);
+        // The clock stands at the last event that was due. This moves it on to `end`.
         self.world.act(&Act::Wait(end));
     }
 

@@ -40,8 +40,10 @@ impl Cluster {
         if client.will_crash {
             client.own_host = Some(JavaHost::start(&kafka).await?);
         }
+        // A consumer calls `poll()` from its start, until the story tells it to stop.
         (client.is_running, client.is_polling) = (true, true);
         client.config.extend([("bootstrap.servers".into(), servers), ("client.id".into(), name.into())]);
+        // `rank` is the client's place among the story's clients. A consumer uses it to choose its member id.
         let create = json!({"do": client.kind, "config": client.config, "rank": client.rank});
         let calls = client.start_calls.clone();
         self.ask_client(name, create).await?;
@@ -66,7 +68,9 @@ impl Cluster {
     pub(crate) async fn end_client(&mut self, name: &str) -> LabResult<()> {
         let status = self.client_status(name).await?;
         let client = self.java_client(name)?;
-        client.earlier_counts = COUNTERS.iter().filter_map(|of| Some((*of, status["facts"][of].as_i64()?))).collect();
+        client.earlier_counts =
+            COUNTERS.iter().filter_map(|fact| Some((*fact, status["facts"][fact].as_i64()?))).collect();
+        // Dropping `own_host` is what kills the JVM (`kill_on_drop`).
         (client.is_running, client.own_host) = (false, None);
         Ok(())
     }
@@ -88,10 +92,11 @@ impl Cluster {
         let mut facts = Facts::new();
         for name in Vec::from_iter(running.map(|(name, _)| name.clone())) {
             let status = self.client_status(&name).await?;
-            let fields = |of: &str| status[of].as_object().into_iter().flatten();
+            let fields = |section: &str| status[section].as_object().into_iter().flatten();
             let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), String::from);
-            for (partition, position) in fields("positions") {
-                facts.insert(format!("{name}.{partition}"), [("position".into(), text(&position[0]))].into());
+            for (partition, offset_and_epoch) in fields("positions") {
+                let offset = &offset_and_epoch[0];
+                facts.insert(format!("{name}.{partition}"), [("position".into(), text(offset))].into());
             }
             facts.insert(name, fields("facts").map(|(fact, value)| (fact.clone(), text(value))).collect());
         }

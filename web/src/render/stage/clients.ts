@@ -19,7 +19,7 @@ type SendScene = NonNullable<ClientsScene['sendForm']>;
 type SendResults = NonNullable<ClientsScene['sendResults']>;
 
 export function clients(scene: StageScene, context: RenderContext): TemplateResult {
-  return html`${sender(scene, context)}
+  return html`${guardedSendForm(scene, context)}
     ${scene.sendResults === null ? nothing : sendResults(scene.sendResults, context)}
     ${repeat(scene.clients, ({ node }) => node, client)}`;
 }
@@ -32,16 +32,18 @@ function client({ kind, node, name, lines, recordLines = [], rect, isHighlighted
   </div>`;
 }
 
-/** The send button with its choice of acks. It sends to the partition that the user opened, else to the caption's, else to the first. */
-function sender({ sendForm: form, headings }: StageScene, context: RenderContext): unknown {
+/** Picks the partition for `sendForm`, and redraws that only if its inputs change. */
+function guardedSendForm({ sendForm: form, headings }: StageScene, context: RenderContext): unknown {
   const { frame } = context;
   const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
+  // The one that the user opened, else one that the caption or the user's last act is about (`focus`), else the first.
   const partition = [frame.openPartition, ...frame.focus].find((name) => names.includes(name ?? '')) ?? names[0];
   if (form === null || partition === undefined) return nothing;
   const redrawInputs = [rectStyle(form.rect), form.hasAcks, partition, frame.acks, frame.isFreePlay, names.length];
   return guard(redrawInputs, () => sendForm(form, partition, names.length > 1, context));
 }
 
+/** The send button with its choice of acks. `send` passes any request of the user to the page's model, not only a record. */
 function sendForm(form: SendScene, partition: string, hasSeveralPartitions: boolean, { frame, send }: RenderContext) {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ kind: 'draft', change: { acks } })} />
@@ -51,6 +53,7 @@ function sendForm(form: SendScene, partition: string, hasSeveralPartitions: bool
   const expectsResponse =
     frame.acks !== '0' && frame.board.partitions.some(({ name, leader }) => name === partition && leader !== null);
   const sendAndLoseResponse = () => expectsResponse && send({ kind: 'send-record', partition, losesAnswer: true });
+  // `data-live` makes the form prominent in free play (see clients.css). It is unrelated to Lit's `live`.
   return html`<div class="st-sender" ?data-live=${frame.isFreePlay} ${styled(rectStyle(form.rect))}>
     <span class="st-sender-name">${hasSeveralPartitions ? text.producerTo(partition) : text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ kind: 'send-record', partition })}>${text.send}</button>
@@ -63,7 +66,8 @@ function sendForm(form: SendScene, partition: string, hasSeveralPartitions: bool
 
 /** The results of the records sent with the send button. "Why?" asks about the newest one. */
 function sendResults({ rect, recordLines }: SendResults, { frame, send }: RenderContext): unknown {
-  // `told` has a producer's result for each record. `act` is the position at which it was sent, and `n` its number at that producer.
+  // `told` lists what a producer was told about each record. In an entry, `act` is the position in the run at which the
+  // record was sent, and `n` is the record's number among those of its producer.
   const results = frame.board.producers.flatMap(({ node, told = [] }) => told.map((result) => ({ ...result, node })));
   const last = results.sort((a, b) => a.act - b.act).at(-1);
   if (recordLines.length === 0 || last === undefined) return nothing;
@@ -75,6 +79,7 @@ function sendResults({ rect, recordLines }: SendResults, { frame, send }: Render
 }
 
 function recordLine({ records, label, isWarning, ellipsis }: RecordLine): TemplateResult {
+  // `mark` flags a fate such as 'lost' or 'duplicate'. `isDone` fills the chip: the record was written or, by a consumer, read.
   const chip = ({ name, shortName, epochColor, mark, isDone }: ListedRecord) =>
     html`<i class="st-chip epoch-${epochColor ?? 'none'}" data-record-mark=${mark ?? nothing} data-name=${name} ?data-done=${isDone}>${shortName}</i> `;
   return html`<p class="st-list" ?data-warns=${isWarning}>${ellipsis === 'before' ? '…' : ''}${records.map(chip)}${label}${ellipsis === 'after' ? '…' : ''} </p>`;

@@ -1,14 +1,23 @@
 //! Tests of becoming leader or follower, and of leader epochs. LEO is the log end offset, HW the high watermark.
 //!
-//! The broker under test is 1. `harness.partition(index, replicas, isr, leader, leader_epoch, partition_epoch)`
-//! publishes metadata for a partition. `follower(broker, offset)` builds a Fetch. `log(&[(epoch, start_offset)],
-//! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
-//! epoch, fenced, in_controlled_shutdown)` is a registration record.
+//! The broker under test is 1. These helpers build values:
 //!
-//! `batch(base_offset, record_count, epoch)` builds a batch. `registration(…)` is a partition's metadata record, with
-//! the arguments of `harness.partition`. `harness.epochs()` lists (epoch, start offset). `harness.remote(broker)` is a
-//! follower's LEO (-1 if unknown) and the ms at which it last caught up. `harness.asked_of(broker)` is the offset,
-//! leader epoch and last fetched epoch of the last Fetch sent there.
+//! - `log(&[(epoch, start_offset)], log_end_offset)` and `batch(base_offset, record_count, epoch)`.
+//! - `follower(broker, offset)`: a Fetch. With `.waits(min_bytes)` the leader parks it until it has that many bytes.
+//! - `answer(high_watermark, batches)`: a leader's Fetch response.
+//! - `registered(broker, epoch, fenced, in_controlled_shutdown)`: a broker's registration record.
+//! - `registration(…)`: a partition's metadata record, with the arguments of `partition` below.
+//!
+//! These belong to the harness:
+//!
+//! - `new(settings)`: a running broker with an empty disk; `&[]` keeps the default settings.
+//! - `partition(index, replicas, isr, leader, leader_epoch, partition_epoch)` publishes a partition's metadata.
+//! - `produce(partition, record_count, acks)` sends a Produce.
+//! - `wait(ms)` only moves the clock; `run(ms)` also fires the timers that fall due.
+//! - `led()`: the broker's state as the leader of partition 0.
+//! - `epochs()`: a list of (epoch, start offset).
+//! - `remote(broker)`: a follower's LEO (-1 if unknown) and the ms at which it last caught up.
+//! - `asked_of(broker)`: the offset, leader epoch and last fetched epoch of the last Fetch sent there.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, NodeId};

@@ -43,8 +43,11 @@ struct Part {
     partition: TopicPartition,
     /// The batch's first sequence number; `NO_SEQUENCE` for a TxnOffsetCommit.
     sequence: i32,
-    /// `Ok(Some(_))` is a token that must still be valid at the append (see `log/txn_verification.rs`). `Ok(None)`: the
-    /// transaction is already open there and needs no verification. `Err`: why the partition is refused.
+    /// Where the partition's verification stands:
+    ///
+    /// - `Ok(Some(_))`: the guard, a token that must still be valid at the append (see `log/txn_verification.rs`).
+    /// - `Ok(None)`: the transaction is already open there and needs no verification. Also the initial value.
+    /// - `Err`: why the partition is refused.
     guard: Result<Option<u64>, ErrorCode>,
 }
 
@@ -112,6 +115,7 @@ impl Broker {
         if is_enabled && context.config.rules.on(Rule::LeaderAsksTransactionCoordinator) {
             self.ask_txn_coordinator(context, held);
         } else {
+            // `write_verified` checks only what is in `parts`, so with none the whole request is written unverified.
             self.write_verified(context, UnverifiedRequest { parts: Vec::new(), ..held });
         }
     }
@@ -120,9 +124,9 @@ impl Broker {
     /// comes.
     fn ask_txn_coordinator(&mut self, context: &mut Context<'_>, mut held: UnverifiedRequest) {
         // Correlation ids are never used twice, so one serves as the guard and as the timer's key.
-        let guard = self.next_correlation().0;
+        let token = self.next_correlation().0;
         for part in &mut held.parts {
-            part.guard = self.start_verification(context, part, held.producer, guard);
+            part.guard = self.start_verification(context, part, held.producer, token);
         }
         let partitions: Vec<_> = held.parts_to_verify().map(|part| part.partition).collect();
         let state_partition = self.coordinator_partition(context, CoordinatorType::Transaction, &held.transactional_id);
@@ -141,8 +145,8 @@ impl Broker {
         held.sent = Some((coordinator, self.send_to_broker(context, coordinator, Purpose::TxnVerification, request)));
         context
             .out
-            .set_timer(Timer::Txn(TxnTimer::Verification(guard as u32)), context.config.broker().request_timeout);
-        self.txn_mut().unverified.insert(guard as u32, held);
+            .set_timer(Timer::Txn(TxnTimer::Verification(token as u32)), context.config.broker().request_timeout);
+        self.txn_mut().unverified.insert(token as u32, held);
     }
 
     /// Returns the value for `Part::guard`. Source: Partition.maybeStartTransactionVerification.
@@ -151,17 +155,18 @@ impl Broker {
         context: &mut Context<'_>,
         part: &Part,
         producer: ProducerIdAndEpoch,
-        guard: u64,
+        token: u64,
     ) -> Result<Option<u64>, ErrorCode> {
         self.check_known(part.partition)?;
         self.hosted(part.partition)?.as_leader().ok_or(ErrorCode::NotLeaderOrFollower)?;
         let producers = &mut context.disk.log_or_new(part.partition).producers;
         let new = Verification {
-            guard,
+            guard: token,
             epoch: producer.epoch,
             lowest_sequence: part.sequence,
             bumps_epoch: self.bumps_epochs(),
         };
+        // If the producer is already being verified there, the earlier guard is returned instead of `token`.
         Ok(producers.needs_verification(producer)?.then(|| producers.start_verification(producer.id, new).guard))
     }
 
@@ -177,6 +182,7 @@ impl Broker {
         Some((key, unverified.remove(&key)?))
     }
 
+    /// Writes or refuses the held request, or schedules another try. `inline(never)` affects only size and speed.
     #[inline(never)]
     pub(in crate::broker) fn handle_verification_response(
         &mut self,
@@ -218,6 +224,7 @@ impl Broker {
         }
     }
 
+    /// The connection to `coordinator` closed or timed out. Refuses the partitions that still awaited its answer.
     pub(super) fn verifications_lost(&mut self, context: &mut Context<'_>, coordinator: BrokerId) {
         while let Some((_, mut held)) = self.take_unverified(context, &|(to, _)| to == coordinator) {
             held.parts_to_verify().for_each(|part| part.guard = Err(ErrorCode::NetworkException));
@@ -254,11 +261,13 @@ impl Broker {
         part: &Part,
         producer: ProducerIdAndEpoch,
     ) -> Result<(), ErrorCode> {
-        let guard = part.guard?;
+        let token = part.guard?;
         self.hosted(part.partition)?.as_leader().ok_or(ErrorCode::NotLeaderOrFollower)?;
         let producers = &context.disk.log(part.partition).ok_or(ErrorCode::NotLeaderOrFollower)?.producers;
+        // As in Kafka (UnifiedLog.batchMissingRequiredVerification), only the setting decides here. With it off,
+        // `bumps_epochs()` still makes the leader ask, because that request is what adds the partition.
         if context.config.broker().transaction_verification {
-            producers.check_guard(producer, guard)?;
+            producers.check_guard(producer, token)?;
         }
         if part.sequence == NO_SEQUENCE { Ok(()) } else { producers.check_first_sequence(producer.id, part.sequence) }
     }

@@ -1,4 +1,8 @@
 //! The story commands that create, grow and delete topics.
+//!
+//! In a `Spec`, `words` are the positional arguments, `keys` the `key=value` ones, and `extra` says which other keys
+//! are accepted. `ANSWER_NAME` is the key `as=`, which names the controller's answer for later lines. `Lab::Runs` means
+//! that the lab, which plays stories on a real Kafka cluster, supports the command.
 
 use replication::base::config::TopicConfig;
 use replication::message::Request;
@@ -36,7 +40,8 @@ const TOPIC: Spec = Spec {
 
 fn topic(args: &mut Args<'_>) -> BuildResult {
     let name = unwrap_required(args.text("name"));
-    // A deleted topic stays declared until its name is used again. Then its partitions are forgotten.
+    // `declared` has the names that later lines may use. A deleted topic stays in it, since a client may still ask for
+    // it. Only when the name is used for a new topic is the old number of partitions forgotten.
     if args.declared.deleted_topics.remove(&name) {
         args.declared.topics.remove(&name);
     }
@@ -53,7 +58,8 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
             Placement::Assignment(assignment.iter().map(|ids| broker_ids(ids)).collect())
         }
         _ => {
-            // A line with `as=` (`may_be_refused`) leaves too high a factor for the controller to refuse.
+            // More replicas than brokers is a mistake in the story, unless the line has `as=` (`may_be_refused`).
+            // Then the request is sent anyway, so that the story can show the controller's refusal.
             let factor = match replication_factor {
                 Some((Value::Number(factor), at))
                     if !args.may_be_refused && factor as usize > args.declared.brokers().len() =>
