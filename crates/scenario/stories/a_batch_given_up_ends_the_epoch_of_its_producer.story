@@ -38,7 +38,7 @@ expect orders.placed-0@2 key=k2 producer-epoch=1 sequence=0
 run 300ms
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=3 max=20s
-say resent "The application sends k1 again, and now it is there twice." "A second send() is a new record, with the next number. Only the application could have known that it is the same order."
+say resent "The application sends k1 again, and now it is there twice." "A second send() is a new record: its #1 follows the #0 of k2, in the new count. Only the application could have known that it is the same order."
 focus orders.placed-0@1 orders.placed-0@3 sequences
 expect orders.placed-0@3 key=k1 producer-epoch=1 sequence=1
 expect order-service sent=4 acknowledged=3 failed=1

@@ -35,11 +35,11 @@ run 11s
 label unclean
 start b3
 run until b3 disk=recovering
-say recovering "Broker 3 runs again, and checks its log record by record." "This is log recovery. It reads every log file that was not completely flushed, here all 8 MB."
+say recovering "Broker 3 runs again, and checks its log record by record." "This is log recovery. It reads every log file that was not completely flushed. Of its 8 MB, 6 MB are still to be read."
 focus orders-0 b3
 show for 5s
 run 12s
-say waiting "Broker 3 is still recovering, and serves nobody." "Its port is closed, and the partition has one replica fewer in sync. Another crash now would start the recovery over."
+say waiting "Broker 3 is still recovering, and serves nobody." "It stays fenced, and the partition has one replica fewer in sync. Another crash now would start the recovery over."
 focus orders-0 b3 isr
 expect b3 disk=recovering state=fenced
 expect orders-0 isr=1,2

@@ -37,7 +37,7 @@ expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
 run until part error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say part "J and K are refused as out of order." "They have numbers 3 and 4, like E and F, but nothing matches the 2 of D. Only a whole batch counts as a retry."
+say part "J and K are refused as out of order." "They repeat #3 and #4, like E and F. Only a whole batch counts as a retry, so they would have to start at #2, like D."
 focus orders.placed-0@3 orders.placed-0@4 sequences
 expect orders.placed-0 leo=5
 run 300ms

@@ -28,7 +28,7 @@ settle
 consume orders-0 by=app
 produce orders o1 from=shop
 run until shop acknowledged=1
-say reopened "Broker 2 is elected uncleanly. Its log has no marker." "For this leader the transaction is open, and read_committed stops at offset 0."
+say reopened "Broker 2 leads now, and its log has no marker." "The election was unclean, so broker 1's marker will be cut. For this leader the transaction is open, and read_committed stops at offset 0."
 expect orders-0 leader=2 log=p1,o1 last-stable-offset=0
 run 25s
 say hanging "The transaction hangs, and app is stuck at offset 0." "pay has no transaction, and a coordinator times out only those that it knows to be open. kafka-transactions find-hanging finds such cases."
@@ -37,7 +37,7 @@ kafka-transactions find-hanging topic=orders max-transaction-timeout=0
 run 20ms
 kafka-transactions abort orders-0 start-offset=0
 run until app.orders-0 position=3
-say aborted "An operator writes an abort marker, and app goes on." "The tool can only abort. So p1 is left out, although its producer was told that it had committed."
+say aborted "An abort marker ends the transaction, and app goes on." "An operator's tool can only abort. So app gets o1 but never p1, although pay had committed it: broker 1 still has that marker."
 expect orders-0 log=p1,o1,abort read-committed=o1
 run 20ms
 ---
@@ -95,7 +95,7 @@ run 20ms
   11.524218  b2 (leader) orders-0: hw 1 → 2
   11.524218  b2 answers the produce of shop to orders-0: NONE
   11.524498  shop is told: 1 record acknowledged, from 1 of orders-0
-  11.524498    -- Broker 2 is elected uncleanly. Its log has no marker.
+  11.524498    -- Broker 2 leads now, and its log has no marker.
   11.755547  c1 fences b1
   36.524498    -- The transaction hangs, and app is stuck at offset 0.
   36.524498  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
@@ -106,4 +106,4 @@ orders	0        	1000      	0            	-1              	0          	120      
   36.544751  b2 (leader) orders-0: hw 2 → 3
   36.544954  admin has the answer to WriteTxnMarkers
   36.545044  app reads orders-0 from 0, position 3
-  36.545044    -- An operator writes an abort marker, and app goes on.
+  36.545044    -- An abort marker ends the transaction, and app goes on.

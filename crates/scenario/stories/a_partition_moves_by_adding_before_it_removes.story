@@ -56,7 +56,7 @@ run 1s
 expect orders.placed-0 leader=2 epoch=3 isr=1,2
 reassign cancel orders.placed-0
 run until orders.placed-0 partition-epoch=7
-say cancelled "Only brokers 1 and 2 have a replica." "The move to broker 3 was cancelled. The partition has the replicas that it had before."
+say cancelled "Only brokers 1 and 2 have a replica." "The move to broker 3 was cancelled, so the replicas are as before. That starts a new epoch, but brokers 1 and 2 are still in epoch 3."
 expect orders.placed-0 leader=2 epoch=4 isr=1,2
 describe orders.placed
 ---

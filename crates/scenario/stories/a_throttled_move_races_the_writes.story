@@ -22,7 +22,7 @@ show until b2.clicks-0 leo=1
 expect clicks-0 reassigning=true adding=2
 expect b2 follower-throttle=500KB
 run 3500ms
-say behind "Broker 2 is copying, and yet it falls behind." "It gets one record every two seconds, while the leader gets two. The throttle counts the new records too."
+say behind "Broker 2 is copying, and yet it falls behind." "It has copied one more record while the leader got three, so it is now four behind. The throttle counts the new records too."
 focus clicks-0 b2
 expect b2.clicks-0 leo=2 backlog=4MB..4.1MB
 run 4s

@@ -25,7 +25,7 @@ start second
 say returns "Controller 2 returns, with a shorter log." "So it cannot win an election. It can only vote for controller 1."
 run until quorum state=active
 settle
-say exists "The topic refunds exists." "The old leader was elected again, and its whole log was committed. A time-out says that the outcome is unknown."
+say exists "The topic refunds exists." "Controller 1 was elected again, and its whole log is committed. A time-out says that the outcome is unknown."
 show for 500ms
 focus refunds-0
 expect old role=leader uncommitted-topics=none

@@ -21,7 +21,7 @@ produce metrics r1 from=sensor
 run until sensor acknowledged=2
 # linger 5 ms, and the socket takes it
 expect time since=sent at=5ms..5.1ms
-say fast "r1 counts as done before any broker has it." "It waited 5 ms for more records (linger.ms) and is now on its way. The producer will never know its offset."
+say fast "r1 counts as done before any broker has it." "It is still on its way to broker 2, and the producer already lists it as sent. The producer will never know its offset."
 focus metrics-0 sensor
 show for 150us
 expect metrics-0 leo=1
@@ -45,7 +45,7 @@ say sent-wrong "r2 counts as done, and is on its way to a follower." "Broker 2 w
 focus metrics-0 sensor
 show for 150us
 run 20ms
-say closed "No log has r2, and the producer takes it for sent." "With acks=0 a broker can only close the connection, not say why. The application has three successes, and two records exist."
+say closed "No log has r2, and the producer takes it for sent." "Three records were sent, and two exist. You can see the loss, but the producer cannot: with acks=0 a broker can only close the connection."
 focus metrics-0 sensor
 expect metrics-0 leo=2
 expect b2.metrics-0 leo=2

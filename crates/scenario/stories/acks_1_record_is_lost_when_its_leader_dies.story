@@ -77,7 +77,7 @@ expect b2.orders.placed-0 leo=2 hw=2
 expect b3.orders.placed-0 leo=2 hw=2
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 expect order-service acknowledged=2 failed=0
-say end "The producer was told that m1 is written. It is lost." "The producer never hears of it. With acks=all it would have waited until the followers had the record."
+say end "The producer was told that m1 is written. It is lost." "You can see the loss, but the producer only ever heard that m1 was written. With acks=all it would have waited until the followers had the record."
 focus order-service orders.placed-0
 run 20ms
 ---

@@ -11,7 +11,7 @@ produce orders o1 from=shop
 run until app.orders-0 position=1
 settle
 begin
-say start "Two producers share a partition. One uses transactions." "app reads with isolation.level=read_committed: it is given a record only when every transaction up to it is decided."
+say start "Two producers share a partition. pay has not begun its transaction yet." "app reads with isolation.level=read_committed: it is given a record only when every transaction up to it is decided."
 focus orders-0 pay app
 run 20ms
 transaction begin pay
@@ -31,7 +31,7 @@ run 2s
 say waiting "pay is gone, and its transaction stays open." "__transaction_state still says open. A lost connection does not end a transaction, but transaction.timeout.ms does (60 s by default)."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
-say timed-out "__transaction_state says abort, and a marker is on its way." "The time is over: broker 2, the coordinator, checks every 10 s. It has replicated its decision to abort, and now sends the partition the marker."
+say timed-out "__transaction_state says abort, and a marker is on its way." "A coordinator aborts what outlasts its timeout, 15 s for pay. Broker 2 has replicated that decision, and now sends orders-0 the marker."
 expect time at=15s..26s
 run until app.orders-0 position=5
 say freed "The marker is replicated, and app goes on." "It is given o2 and o3. p1 stays in the log, and the consumer leaves it out."
@@ -41,7 +41,7 @@ expect orders-0 log=o1,p1,o2,o3,abort read-committed=o1,o2,o3 last-stable-offset
 expect app received=3
 run 20ms
 ---
-   0.000000    -- Two producers share a partition. One uses transactions.
+   0.000000    -- Two producers share a partition. pay has not begun its transaction yet.
    0.020000  > transaction begin pay
    0.020000  pay beginTransaction(): ok
    0.020000  > produce orders p1 from=pay

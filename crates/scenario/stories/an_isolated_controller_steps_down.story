@@ -26,7 +26,7 @@ say heals "Controller 1 has six records that nobody else has." "The network is a
 heal all
 run until old role=follower
 settle
-say follows "Controller 1 follows, with the same log as the others." "It has cut the six records that only it had. Its return caused no election, and the partition never noticed."
+say follows "Controller 1 follows, with the same log as the others." "The new leader's record stands where its six empty ones were. Its return caused no election, and the partition never noticed."
 show for 10ms
 expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2

@@ -30,7 +30,7 @@ expect answer error=waiting
 run until answer error=REQUEST_TIMED_OUT max=20s
 # Parked for 10 s from the append; there 0.25 to 0.5 ms, back 0.2 to 0.4 ms.
 expect time since=sent at=10.00045s..10.0009s
-say timed-out "The request times out after 10 s. The record is there." "Its sender, admin, sees only the error, and cannot know what becomes of record A. It may be committed later."
+say timed-out "The request times out, but the record is there." "You can see that record A is stored, but its sender, admin, was told only REQUEST_TIMED_OUT. The record may be committed later."
 focus orders.placed-0@1
 expect answer base-offset=1
 expect b1.orders.placed-0 leo=2 hw=1
@@ -60,7 +60,7 @@ run 20ms
    3.990701    -- The leader is alone in the ISR. The high watermark stands still.
   10.020319  b1 answers the produce of admin to orders.placed-0: REQUEST_TIMED_OUT
   10.020574  admin has the answer to Produce
-  10.020574    -- The request times out after 10 s. The record is there.
+  10.020574    -- The request times out, but the record is there.
   10.020574  > heal all
   10.020574  b1>b2 is whole
   10.020574  b2>b1 is whole

@@ -13,7 +13,7 @@ say start "Three controllers run, and two are about to crash." "One of three is 
 run 1s
 crash second third
 run until old role=prospective
-say none "No controller is active." "The leader resigned after 3 seconds without a majority, and cannot be elected again alone."
+say none "No controller is active." "Controller 1 stepped down after 3 seconds without a majority. It seeks votes, but cannot be elected alone."
 expect quorum state=no-majority
 produce orders b from=shop
 run until shop acknowledged=2

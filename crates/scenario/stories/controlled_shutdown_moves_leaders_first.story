@@ -16,7 +16,7 @@ stop b1
 run until orders.placed-0 leader=2
 # One heartbeat there: 0.25 to 0.5 ms.
 expect time since=stopped at=0.2ms..1ms
-say moved "Broker 1 is shutting down, and broker 2 already leads." "A heartbeat said that broker 1 wants to stop. Within a millisecond the controller took it out of the ISR and elected broker 2, in epoch 1."
+say moved "Broker 1 is shutting down, and broker 2 already leads." "A broker that is stopped asks the controller first. So broker 1 is already out of the ISR, and broker 2 leads in epoch 1."
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect b1 state=stopping

@@ -56,7 +56,7 @@ run 5ms
 expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
-say before-itself "High watermark 3 at the leader, still 2 at broker 3." "Broker 3's last fetch, at 4, moved it. But that fetch found b4, so its answer was made at once, with the high watermark from before."
+say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The leader knows broker 3 at 4 and broker 2 at 3. The fetch that moved the high watermark was answered at once, with b4 and the old value."
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
 release b2>b1:fetch

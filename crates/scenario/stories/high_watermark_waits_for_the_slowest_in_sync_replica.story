@@ -36,7 +36,7 @@ run until orders.placed-0 hw=2
 # answer 200.2 to 200.4 ms, next fetch 200.25 to 200.5 ms
 expect time since=appended at=400.45ms..400.9ms
 reveal
-say committed "The slowest asked for 2: the high watermark is 2." "The two slow trips took 400 ms. Without broker 3 in the ISR, k1 would have been committed within a millisecond."
+say committed "The slowest asked for 2: the high watermark is 2." "k1 had to wait for broker 3's slow link, 200 ms each way. Without broker 3 in the ISR, it would have been committed within a millisecond."
 run until order-service acknowledged=2
 expect b1.orders.placed-0 isr=1,2,3
 run 1s

@@ -40,7 +40,7 @@ focus orders.placed-0@1 b2
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
 run until b3.orders.placed-0 leo=2
-say shorter "Broker 3 had more, and cuts it." "The leader's log ends at offset 2, and so does its epoch 0. x2, x3 and x4 go, though two brokers had them."
+say shorter "Broker 3 had more, and cuts it." "The new leader's log ends at offset 2, so broker 3 fetches from there. x2, x3 and x4 go, though two brokers had them."
 focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=2 hw=2 epoch=1
 run until orders.placed-0 hw=2

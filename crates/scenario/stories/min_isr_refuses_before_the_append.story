@@ -22,7 +22,7 @@ run 20ms
 produce orders.placed k2 from=careful
 run until careful failed=1
 reveal
-say refused "k2 with acks=all is refused, and nothing was written." "The leader counts its ISR before the append, and answers NOT_ENOUGH_REPLICAS. A retry would be safe, but this producer has retries=0."
+say refused "k2 with acks=all is refused, and nothing was written." "The leader counts its ISR before the append, and answers NOT_ENOUGH_REPLICAS. k2 is in no log, so a retry would be safe."
 focus orders.placed-0 careful
 expect careful error=NOT_ENOUGH_REPLICAS acknowledged=1
 expect b1.orders.placed-0 leo=2

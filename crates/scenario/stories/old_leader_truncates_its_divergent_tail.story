@@ -21,7 +21,7 @@ produce orders.placed b{n} first=2 count=4 acks=all
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 leo=6 hw=6
 begin
-say start "Two histories from offset 2 on." "Broker 1 is down, with x2 to x4 from epoch 0. Broker 2 leads in epoch 1, and has committed b2 to b5 at those offsets."
+say start "Two histories from offset 2 on." "Broker 1 is down, with x2 to x4, which nobody copied. Broker 2 leads in epoch 1, and has committed b2 to b5 in their place."
 focus orders.placed-0@2 b1 b2
 ask merge "Broker 1 is about to start again. What becomes of x2 to x4?"
 answer wrong "They are kept, together with b2 to b5" "b1.orders.placed-0 contains=x2 and b1.orders.placed-0 contains=b2" "Broker 2 would have had to fetch them before it was elected. Kafka never merges two logs."

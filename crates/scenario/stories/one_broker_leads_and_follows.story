@@ -18,7 +18,7 @@ produce orders.placed key=a{n} count=3 partition=0 from=order-service
 produce orders.placed key=b{n} count=5 partition=1 from=order-service
 produce orders.placed key=c0 partition=2 from=order-service
 run until order-service acknowledged=9
-say produced "Nine records are written, in three logs." "Each partition's leader took its own records, and the others copied them. Offsets count per partition: the logs end at 3, 5 and 1."
+say produced "Each partition has its own records and its own offsets." "Each leader took its records, and the others copied them. The logs end at different offsets, so the followers now fetch 3, 5 and 1."
 expect orders.placed-0 leader=1 leo=3 hw=3
 expect orders.placed-1 leader=2 leo=5 hw=5
 expect orders.placed-2 leader=3 leo=1 hw=1
@@ -63,7 +63,7 @@ run 20ms
    0.027687  b3 (leader) orders.placed-2: hw 0 → 1
    0.027687  b3 answers the produce of order-service to orders.placed-2: NONE
    0.028070  order-service is told: 1 record acknowledged, from 0 of orders.placed-2
-   0.028070    -- Nine records are written, in three logs.
+   0.028070    -- Each partition has its own records and its own offsets.
    0.526706  b3 (follower) orders.placed-0: hw 0 → 3
    0.527133  b2 (follower) orders.placed-0: hw 0 → 3
    0.527371  b3 (follower) orders.placed-1: hw 0 → 5

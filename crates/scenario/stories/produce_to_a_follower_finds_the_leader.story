@@ -33,7 +33,7 @@ run until b2.orders.placed-0 role=follower
 label sent
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=2
-say found "k1 is written at broker 1, on the second try." "Broker 2 refused it and named the new leader, so the producer sent the same batch there at once."
+say found "k1 is written at broker 1, on the second try." "Only the leader takes records. A broker that no longer leads refuses and names the new leader, so a producer can try again at once."
 focus orders.placed-0@1 order-service
 show for 10ms
 # linger 5 ms; to broker 2 and back 0.45 to 0.9 ms, to broker 1 and back 0.45 to 0.9 ms: no back-off of 100 ms.

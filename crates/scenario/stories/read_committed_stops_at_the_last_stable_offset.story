@@ -13,7 +13,7 @@ run 700ms
 expect careful.orders.placed-0 position=1
 expect eager.orders.placed-0 position=1
 begin
-say start "Two consumers, at the end of the log." "One has isolation.level=read_committed, the other read_uncommitted, the default. So far they see the same."
+say start "Two consumers, at the end of the log." "careful has isolation.level=read_committed. eager sets nothing, and the default is read_uncommitted. So far both have read m0."
 focus orders.placed-0 careful eager
 ask open "A transaction writes two records and stays open. Then another producer writes m3. What does the read_committed consumer get?"
 answer wrong "Only m3, which is in no transaction" "careful received=2" "It would once the transaction was aborted. Until it ends, the consumer cannot skip its records." replace="run until opened error=NONE" with="run 1s; request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=abort; run 1s"
@@ -26,7 +26,7 @@ produce orders.placed m3 from=order-service
 run until order-service acknowledged=2
 run until eager.orders.placed-0 position=4
 reveal
-say open "Four records are committed. careful has read only the first." "Records A and B belong to an open transaction, and read_committed stops at its start: the last stable offset. m3 waits behind it."
+say open "Four records are committed. careful has read only the first." "A and B are in an open transaction of admin (producer 900). read_committed stops at its start: the last stable offset. m3 waits behind it."
 focus orders.placed-0@1 orders.placed-0@2 careful
 expect orders.placed-0 leo=4 hw=4 last-stable-offset=1
 expect careful.orders.placed-0 position=1
@@ -54,7 +54,7 @@ run until second error=NONE
 run until eager.orders.placed-0 position=6
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=2 result=abort as=aborted
 run until careful.orders.placed-0 position=7 max=5s
-say aborted "A second transaction is aborted. Its record C stays in the log." "careful is told of the abort, and leaves C out. eager had read it before."
+say aborted "A second transaction is aborted. Its record C stays in the log." "The cross at offset 6 is the abort marker. careful leaves C out, but eager had read it before."
 focus orders.placed-0@5
 expect orders.placed-0@5 value=u5 producer-id=900 producer-epoch=1 sequence=0
 expect orders.placed-0@6 control=abort

@@ -21,7 +21,7 @@ expect orders.placed-0 isr=1,2 partition-epoch=1 elr= hw=2
 cut b3-b1:fetch                         # a firewall rule forgotten: it will register, but not fetch
 start b3
 run until b3 state=running max=20s
-say healthy "Broker 3 is up again, but not in sync." "Its process runs and its heartbeats come, so to a script all is well. It cannot fetch from broker 1."
+say healthy "Broker 3 is up again, but not in sync." "Its process runs, so to a script all is well. But it cannot fetch from broker 1, and still lacks m1."
 focus orders.placed-0 b3
 show for 500ms
 run 1s

@@ -48,7 +48,7 @@ expect order-service acknowledged=2
 expect orders.placed-0 hw=4
 crash b1
 run until orders.placed-0 leader=3 max=20s
-say elected "Broker 3 leads. Broker 2 lacks k2, and is not in sync." "The assignment's order is 1, 2, 3, but only ISR members count: broker 2 was passed over. k2 is committed, though broker 3 does not know that yet."
+say elected "Broker 3 leads. Broker 2 lacks k2, and is not in sync." "Only ISR members count, so broker 2 was passed over. billing was told that k2 is written, but broker 3's high watermark has not passed it yet."
 focus orders.placed-0@3 b2 b3
 show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=2 isr=3 elr=1

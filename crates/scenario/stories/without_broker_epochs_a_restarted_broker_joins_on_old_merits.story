@@ -37,7 +37,7 @@ expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-13 I-09 I-10 I-11
 stop b1
 run 5s
-say lost "Broker 1 hands over to broker 3: k0 and k1 are lost." "Broker 3 was in the ISR and next in the assignment, without a single record."
+say lost "Broker 1 hands over to broker 3: k0 and k1 are lost." "Broker 3 was in the ISR, so it could be elected without a single record. Broker 2 follows it, and is now empty too."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -29,7 +29,7 @@ expect b1.orders.placed-0 leo=3
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run 100ms
-say cut "Broker 3 leads again, and broker 2 has cut k1." "It ends at 1 now, as its leader does."
+say cut "Broker 3 leads again, and broker 2 has cut k1." "Broker 2 ends at 1 now, as its leader does. The old answer from broker 1, with k2, is still held."
 expect b2.orders.placed-0 leo=1
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s

@@ -26,7 +26,7 @@ say out "Broker 2 keeps fetching, and is out of the ISR." "It asks for offset 1 
 expect orders.placed-0 isr=1,3
 expect b2.orders.placed-0 leo=1 epochs=0@0,1@1
 run 7s
-say for-ever "Broker 2 still lacks k1, and stays out of the ISR." "It has fetched thousands of times, and would go on for ever. A real follower forgets the empty epoch when it truncates, and its next fetch goes through."
+say for-ever "Broker 2 still lacks k1, and stays out of the ISR." "Its log still ends in epoch 1, so it would ask for offset 1 for ever. A real follower forgets the empty epoch when it truncates, and then gets k1."
 expect orders.placed-0 isr=1,3
 run 20ms
 ---

@@ -17,7 +17,7 @@ lose b1>app
 say lost "k1 is at offset 1, and the producer is waiting." "The answer will be lost. The producer is idempotent: it will send the same number again."
 focus orders.placed-0@1 sequences
 run until app acknowledged=2 max=20s
-say twice "k1 stands in the log twice, with the same number." "Every consumer reads it two times."
+say twice "k1 stands in the log twice, with the same number." "Offsets 1 and 2 both carry sequence number 1. A consumer would read k1 two times."
 focus orders.placed-0@1 orders.placed-0@2 sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 expect orders.placed-0@2 key=k1 producer-epoch=0 sequence=1

@@ -30,7 +30,7 @@ expect finding I-13 I-17
 crash b2
 run until orders.placed-0 epoch=2 max=20s
 run 100ms
-say lost "Broker 4 leads, without k1." "It came first in the assignment among those in the ISR."
+say lost "Broker 4 leads, without k1." "Any member of the ISR may be elected. Broker 3 cuts k1 to match its new leader, and an acknowledged record is lost."
 expect orders.placed-0 leader=4
 expect finding I-12 I-16 I-20
 release all
