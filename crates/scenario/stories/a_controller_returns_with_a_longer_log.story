@@ -22,7 +22,7 @@ crash old
 start second third
 run until quorum state=active
 settle
-say returns "The new leader's log goes on without the topic." "Controller 1 is about to return with the longest log. But its last 13 records, with drafts among them, were never committed."
+say returns "The new leader's log goes on without the topic." "Controller 1 is about to return with 13 records that were never committed, drafts among them. No other log has that topic."
 expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none

@@ -16,7 +16,7 @@ run 1s
 delete-topic orders as=deletion
 settle
 print deletion
-say deleted "The cluster has no topic now, though broker 3 is down." "A deletion waits for no broker. One that runs renames its log and removes it a minute later. One that is down keeps its files."
+say deleted "The cluster has no topic now, though broker 3 is down." "Its three records are lost, on purpose. A deletion waits for no broker, and only running brokers will remove their files, a minute later."
 expect b1 renamed-logs=orders-0-delete
 expect b2 renamed-logs=orders-0-delete
 expect b3 renamed-logs=none
@@ -27,7 +27,7 @@ say again "A new topic has the same name, and is empty." "Its offsets begin at 0
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 is still down, and has no copy of it. Next it starts, and will find the old topic's log on its disk."
+say returns "The new topic has one record, new-0." "Broker 3 has no copy of it, and has been down since before the deletion. Will the old records come back when it starts?"
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3

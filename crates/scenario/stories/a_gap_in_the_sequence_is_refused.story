@@ -5,8 +5,8 @@ topic orders.placed assignment=1,2,3
 run 1s
 expect orders.placed-0 leader=1 isr=1,2,3 leo=0
 begin
-say start "The log is empty, and knows no producer yet." "This story sends bare requests to broker 1. Each has a producer id, a producer epoch and a sequence number."
-focus orders.placed-0
+say start "The log is empty: no producer has written yet." "This story sends bare requests to broker 1. Each has a producer id, a producer epoch and a sequence number."
+focus orders.placed-0 sequences
 run 20ms
 request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 sequence=0 as=first
 run until first error=NONE
@@ -55,7 +55,7 @@ focus orders.placed-0 sequences
 show for 10ms
 run 20ms
 ---
-   0.000000    -- The log is empty, and knows no producer yet.
+   0.000000    -- The log is empty: no producer has written yet.
    0.020000  > request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 sequence=0 as=first
    0.020000  admin sends 1 record of orders.placed-0 to b1
    0.020319  b1 appends 0 of orders.placed-0: leo 1, hw 0, epoch 0

@@ -28,7 +28,7 @@ expect orders.placed-0 leader=1 epoch=1 partition-epoch=2 isr=1,2,4
 describe orders.placed
 settle
 expect b4.orders.placed-0 role=follower epoch=1 leo=20 hw=20
-say order "A second reassignment makes broker 4 the preferred leader." "The first replica in the list is preferred, so a new order is enough. Broker 1 leads until an election, which comes next."
+say order "A second reassignment makes broker 4 the preferred leader." "Kafka prefers whichever replica an assignment names first. Broker 1 still leads: it takes an election, which comes next, to hand over to broker 4."
 focus orders.placed-0 b4 preferred
 show until orders.placed-0 partition-epoch=3
 reassign orders.placed-0 replicas=4,2,1
@@ -37,7 +37,7 @@ expect orders.placed-0 leader=1 epoch=1 isr=1,2,4
 elect preferred orders.placed-0
 run until orders.placed-0 leader=4
 expect orders.placed-0 epoch=2 partition-epoch=4
-say away "A third one removes broker 4, and names broker 2 leader." "When a move removes the leader, the first in-sync replica of the new list takes over. Brokers 1 and 2 have every record, so nothing is copied."
+say away "A third reassignment removes broker 4, and names broker 2 leader." "A move can remove even a newly elected leader: the first in-sync replica of the new list takes over. Brokers 1 and 2 already have every record."
 focus orders.placed-0 b2 b4
 show for 1200us
 reassign orders.placed-0 replicas=2,1
@@ -93,7 +93,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.023183  > elect preferred orders.placed-0
    0.023552  admin has the answer to AlterPartitionReassignments
    0.023644  c1 orders.placed-0: leader b1 → b4 in epoch 2, partition epoch 4
-   0.023644    -- A third one removes broker 4, and names broker 2 leader.
+   0.023644    -- A third reassignment removes broker 4, and names broker 2 leader.
    0.023644  > reassign orders.placed-0 replicas=2,1
    0.024002  b4 is leader of orders.placed-0 in epoch 2: leo 20, hw 20
    0.024013  admin has the answer to ElectLeaders

@@ -36,7 +36,7 @@ run 20ms
 reassign clicks-0 replicas=2 throttle=3MB/s
 say raised "The throttle is raised to 3 MB a second." "The same reassignment is submitted again with the new rate. Broker 2 now copies faster than the producer writes."
 focus clicks-0 b2
-show until b2.clicks-0 backlog=0..3.1MB
+show for 1750ms
 expect b2 follower-throttle=3MB
 run until clicks-0 leader=2 max=15s
 rate web 0

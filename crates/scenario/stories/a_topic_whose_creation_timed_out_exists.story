@@ -18,7 +18,7 @@ say written "The topic refunds is written, and not committed." "Only controller 
 show for 10ms
 run 100s
 print creation
-say timed-out "Controller 1 keeps refunds in its log, without a majority." "After 100 seconds it is still not committed, and no broker has the topic. A tool does not wait that long: it reports a time-out."
+say timed-out "Controller 1 keeps refunds in its log, without a majority." "After 100 seconds it is still not committed, and no broker has the topic. Admin tools time out sooner, but a time-out undoes nothing."
 expect quorum state=no-majority topics=orders
 run 1s
 start second

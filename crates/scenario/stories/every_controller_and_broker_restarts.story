@@ -21,7 +21,7 @@ expect quorum state=no-majority
 run 2s
 start second
 run until quorum state=active
-say majority "A controller is active again. The brokers are still starting." "By its log, the old brokers still lead and are in the ISR. So the new processes must wait until the old sessions end, in 9 seconds."
+say majority "A controller is active again. The brokers are still starting." "By its log, the old brokers still lead and are in the ISR. A new process cannot register until the session of the old one has run out."
 show for 10ms
 expect quorum topics=orders
 start third

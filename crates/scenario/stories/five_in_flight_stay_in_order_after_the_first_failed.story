@@ -33,7 +33,7 @@ expect orders.placed-0 leo=2
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
-say healed "The controller has changed the ISR to brokers 1, 2, 3." "Both followers have caught up. The retry of p1 is held behind p2 to p5. Without sequence numbers, broker 1 would write them in that order."
+say healed "The controller has changed the ISR to brokers 1, 2, 3." "Broker 2 joined last, and the leader has yet to hear. p1 to p5 are held. Without sequence numbers, p1's retry would be written last."
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3

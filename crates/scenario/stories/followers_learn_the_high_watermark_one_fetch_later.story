@@ -21,7 +21,7 @@ say first "Broker 2 has a0 and a1. Every high watermark is 0." "The leader still
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
-say second "Broker 2 asks for offset 2, and its fetch waits." "Now the leader knows that broker 2 is at 2. The fetch found nothing to read, so it is parked. Broker 3 still holds the high watermark at 0."
+say second "Broker 2 asks for offset 2, and its fetch waits." "It is parked at the leader; the pause mark will stop the next one. Broker 3's fetch is held on the long arrow, and the high watermark stays at 0."
 expect b2.orders.placed-0 leader-knows=2 hw=0
 expect b1.orders.placed-0 hw=0
 step b3>b1:fetch

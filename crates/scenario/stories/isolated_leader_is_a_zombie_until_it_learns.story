@@ -61,7 +61,7 @@ settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2
 expect b1.orders.placed-0@2 value=b2 epoch=1
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=3 hw=3
-say end "One history again, without record A." "It was acknowledged with acks=1, and is lost. Everything that was acknowledged with acks=all is there."
+say end "One history again, without record A." "It was acknowledged with acks=1, and is lost. C was acknowledged with acks=all, and is in every log."
 run 20ms
 ---
    0.000000    -- Broker 1 leads, and is about to be cut off.

@@ -17,7 +17,7 @@ say start "Broker 2 leads. Brokers 1 and 3 follow." "The producer knows who lead
 focus orders.placed-0 order-service
 request produce b3 orders.placed-0 value=wrong-door acks=1
 run until answer error=NOT_LEADER_OR_FOLLOWER
-say refused "Record A is refused, and is in no log." "Broker 3 is a follower, and a follower takes no records. It answers NOT_LEADER_OR_FOLLOWER: only broker 2, the leader, could have taken A."
+say refused "Record A is refused, and is in no log." "The client admin did not ask who leads, and got NOT_LEADER_OR_FOLLOWER. A follower such as broker 3 takes no records: only broker 2, the leader, does."
 focus orders.placed-0 b3
 expect answer base-offset=-1 leader=2
 expect orders.placed-0 leo=1

@@ -16,7 +16,7 @@ begin
 say start "Three copies, one leader." "Broker 1 leads partition 0 of orders.placed. Brokers 2 and 3 follow: they copy its log, in its order, with its offsets. Partition 1 has its own leader, broker 2."
 focus orders.placed-0
 run 20ms
-say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Both requests for partition 0, at offset 42, are parked on broker 1 for up to half a second."
+say waiting "Two fetches are already waiting." "Followers ask before there is anything to get. Each leader parks two requests, the rings, for up to half a second. Those on broker 1 ask for 42."
 expect b2.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 expect b3.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 run 20ms
@@ -128,7 +128,7 @@ expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say fenced "Fetches that still name epoch 1 are refused." "The red crosses are broker 2's answers to those who waited there (FENCED_LEADER_EPOCH). The new fetch arrows go to broker 1."
+say fenced "In epoch 2, the old leader refuses the fetches that waited." "The red crosses at broker 2 say that their epoch is over (FENCED_LEADER_EPOCH). New fetches go to broker 1."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46
@@ -214,7 +214,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	Replicati
   11.396213    -- A preferred election: broker 1 leads again, in epoch 2.
   11.396256  b3 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
   11.396260  b2 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.396260    -- Fetches that still name epoch 1 are refused.
+  11.396260    -- In epoch 2, the old leader refuses the fetches that waited.
   11.396260  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 

@@ -22,7 +22,7 @@ heal b3-c1:metadata
 run until b3.orders.placed-0 epoch=2 max=20s
 produce orders.placed k1 acks=1
 run 60s
-say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2, and still lacks k1. Without a fresh start, a follower keeps fetching in its old epoch, which every leader refuses."
+say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2, yet a minute later it still lacks k1. The reason: without a fresh start, fetches keep their old epoch, and leaders refuse those."
 expect orders.placed-0 isr=1,2
 run 120s
 say for-ever "Two minutes later it is still out." "It would stay so for ever. A real follower starts afresh in each epoch, and would be back within a second."

@@ -22,7 +22,7 @@ show for 50ms
 run 100ms
 produce orders.placed k1 acks=1
 run 7s
-say out "Broker 2 keeps fetching, and is out of the ISR." "It asks for offset 1 and never gets k1. Because it keeps its empty epoch 1, each answer only tells it to cut at 1, where it ends anyway."
+say out "Broker 2 keeps fetching, and is out of the ISR." "Its log still ends in the empty epoch 1, so it asks for offset 1 in vain. Leaders send a diverging log no records, only the offset at which to cut."
 expect orders.placed-0 isr=1,3
 expect b2.orders.placed-0 leo=1 epochs=0@0,1@1
 run 7s

@@ -21,7 +21,7 @@ produce orders.placed p2 from=app
 run 20ms
 step app>b1
 run 20ms
-say refused "p1 has to be sent again. p2 is still on its way." "Broker 1 has refused p1, because too few replicas are in sync (NOT_ENOUGH_REPLICAS)."
+say refused "p1 has to be sent again. p2 is still on its way." "Only broker 1 is in sync, and two copies are needed. Leaders refuse writes with acks=all then, so p1 is not in the log and the producer tries again."
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s

@@ -63,6 +63,7 @@ export const stageText = {
   membership: { in: 'in sync', out: 'not in sync', joining: 'joining the ISR', leaving: 'leaving the ISR' },
   joined: 'joined the ISR',
   leaderUnaware: 'leader unaware',
+  beingWritten: 'being written',
   stillInIsr: 'still in the ISR',
   notAwaited: 'the leader does not wait for it',
   lastEpoch: (epoch: number) => `log ends in epoch ${epoch}`,

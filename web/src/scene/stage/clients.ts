@@ -134,7 +134,9 @@ function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
   let y = column.y;
   return clients.flatMap((client) => {
     const wantedLines = Math.max(2, lists.arrangeRecords(client.records ?? [], space).length);
-    const recordsHeight = Math.min(spareHeight, wantedLines * lists.RECORD_LINE_HEIGHT * fontSize);
+    // The last client may also use what the others have left over.
+    const leftOver = client === clients.at(-1) ? bottom(column) - y - textHeightOf(client, em) : spareHeight;
+    const recordsHeight = Math.min(Math.max(spareHeight, leftOver), wantedLines * lists.RECORD_LINE_HEIGHT * fontSize);
     const height = Math.max(2 * em, textHeightOf(client, em) + recordsHeight);
     const rect = { ...column, y, height: height - CLIENT_GAP * em };
     y += height;
@@ -225,7 +227,12 @@ function rawProducerOf(client: RawClientView, { frame, layout }: Surroundings): 
   // A record's `act` is the position before the act that sent it; the time line lists that act at the position after.
   const optionOf = (name: string, act = 0) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
-  const acksOf = ({ act }: SentRecordView) => optionOf('acks', act);
+  // A marked record's label is long, and could push others out of the list. It gets only acks that the caption names.
+  const acksOf = ({ act, mark, result }: SentRecordView) => {
+    const acks = optionOf('acks', act);
+    const isWorthTheRoom = layout.shape === 'wide' && result === 'written' && namesSetting(frame, `acks=${acks}`);
+    return mark === null || isWorthTheRoom ? acks : undefined;
+  };
   const sent = sentSinceBegin(client);
   const records = lists.sentRecords(sent, namesSetting(frame, 'acks=') ? acksOf : undefined);
   const lastAct = sent.at(-1)?.act;

@@ -21,7 +21,10 @@ const MIN_CELLS = 4;
 export function shortName(name: string, maxLength: number): string {
   const chars = [...name];
   if (chars.length <= maxLength) return name;
-  return /\d$/.test(name) ? `…${chars.slice(1 - maxLength).join('')}` : `${chars.slice(0, maxLength - 1).join('')}…`;
+  if (/\d$/.test(name)) return `…${chars.slice(1 - maxLength).join('')}`;
+  // A first word that just fits says more than its start with an ellipsis: "web" for web-first, not "we…".
+  if (chars.indexOf('-') === maxLength) return chars.slice(0, maxLength).join('');
+  return `${chars.slice(0, maxLength - 1).join('')}…`;
 }
 
 export interface Grid {

@@ -75,11 +75,18 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
     ({ follower, leader, phase }) =>
       follower.broker.node === requester && leader.broker.node === responder && phase !== 'resting',
   );
-  const onArrows = arrows.flatMap(({ follower, leader, route, recordRoute, linkFault }): MessageScene[] => {
+  const onArrows = arrows.flatMap(({ follower, leader, route, recordRoute, linkFault, labelRect }): MessageScene[] => {
     // A message held on a cut connection is hidden, because it would look as if it were getting through.
     if (linkFault === 'cut' && message.held && !scene.frame.idleMessages) return [];
     const part = message.parts.find(({ partition }) => partition === follower.partition.name) ?? null;
     const drawn = { ...messageScene(scene, message, part, leader, trimRoute(route, em, 1.5 * em)), hasTrail: false };
+    // The engine adds a slow disk's delay to the response's travel time. The records spend that time at the follower.
+    const isAtSlowDisk = follower.broker.slowDisk > 0 && !linkFault && !message.held && !message.transfer;
+    if (drawn.recordLabels.length > 0 && isAtSlowDisk) {
+      const [x, y] = [right(labelRect) + drawn.cell.width / 2 + em / 2, middle(labelRect).y];
+      const besideLog = [x, x + em].map((x) => ({ x, y }));
+      return [{ ...drawn, route: roundedRoute(besideLog, 0), label: text.beingWritten }];
+    }
     if (drawn.recordLabels.length > 0) return [{ ...drawn, route: recordRoute }];
     // An empty response borrows the `question` glyph, which is a hollow dot.
     return [isResponse(message) && (message.idle || part === null) ? { ...drawn, glyph: 'question' } : drawn];

@@ -41,8 +41,7 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
   const oldestFirst = sent.toSorted((a, b) => a.sentAt - b.sentAt || a.act - b.act);
   return oldestFirst.map((record): ListedRecord => {
     const { name, epoch, result, error, mark } = record;
-    // A marked record omits its acks, because so long a label would push other records out of the list.
-    const acks = mark === null && acksOf?.(record);
+    const acks = acksOf?.(record);
     const label = resultLabel(record) + (acks ? ` (${boardText.acks(acks)})` : '');
     const [isWarning, isDone] = [mark !== null || result === 'failed', result === 'written'];
     return { name, epochColor: epoch === null ? null : epochColorOf(epoch), mark, label, error, isWarning, isDone };

@@ -91,9 +91,13 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   const hasTextBelow = warning !== null || spans.some(({ kind }) => kind === 'behind');
 
   const role = roleOf(placed);
-  // Fetch arrows pass just after the end of the log. "In sync" is left out where they would cross it.
+  // Fetch arrows pass just after the end of the log. "In sync" is left out where they would cross it, and then for
+  // all followers, because one without it would seem to be out of the ISR.
   const logWidth = grid.xOf(logEndOffset) - grid.xOf(grid.firstOffset);
-  const arrowCrossesDetail = logWidth < labelWidth(`${role} · ${text.membership.in}`, em);
+  const inSyncFollowers = partition.replicas.filter((peer) => peer.role === 'follower' && peer.membership === 'in');
+  const shortestEnd = Math.min(logEndOffset, ...inSyncFollowers.map((peer) => peer.logEndOffset));
+  const shortestWidth = grid.xOf(shortestEnd) - grid.xOf(grid.firstOffset);
+  const arrowCrossesDetail = shortestWidth < labelWidth(`${role} · ${text.membership.in}`, em);
   const isFlagUnlabelled = replica.role === 'leader' && note === null && replica.records.length > 0;
   const isCaptionAboutFlag = !frame.isFreePlay && hasSign(frame, 'high-watermark') && replica.role === 'follower';
   // Labels that found no place of their own follow the role too.

@@ -24,13 +24,15 @@ export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
   return neededWidth < rect.width ? role : role.replace(/,.*/, '');
 }
 
-function membershipDetails({ partition, replica }: PlacedReplica): string[] {
+function membershipDetails({ partition, replica, broker: { fenced } }: PlacedReplica): string[] {
   const { inElr, named, role, membership, broker } = replica;
   if (inElr) return [text.eligible];
   if (named) return [];
   if (membership === 'in' && role === 'offline') return [text.stillInIsr];
   // The controller has added the follower to the ISR, but the leader treats it as joining until the controller's answer arrives.
   if (membership === 'joining' && partition.isr.includes(broker)) return [text.joined, text.leaderUnaware];
+  // The controller has removed a fenced follower from the ISR, but the leader waits for it until the news arrives.
+  if (membership === 'out' && fenced && replica.counts) return [text.membership.out, text.leaderUnaware];
   return [text.membership[membership]];
 }
 

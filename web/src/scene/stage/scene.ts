@@ -6,7 +6,7 @@ import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
 import { MAX_STAGE_BROKERS } from '../../model/picture';
 import { boardText } from '../../text/board';
-import { nodeName } from '../../text/quantity';
+import { formatDuration, nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
@@ -146,7 +146,7 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
   const { em } = layout;
   const { leader, isr, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
   const isWarning = leader === null || underMinIsr;
-  const requirement = namesSetting(frame, 'min.insync.replicas') ? [text.needs(needed)] : [];
+  const requirement = namesSetting(frame, 'min.insync.replicas') ? [text.needs(needed), text.needs(needed)] : [];
   const remarks = underMinIsr ? text.tooFew(needed) : requirement;
   // The wordings of the ISR and the remarks both run from the longest to the shortest, and are paired by index.
   const wordings = text.isr(isr.toSorted((a, b) => a - b)).map((members, index, [, wordingIfEmpty]) => {
@@ -180,11 +180,16 @@ function brokerHeader(frame: Frame, broker: BrokerView, place: Rect, layout: Sta
   const withState = (labels: string[]) => [brokerStateLabel(broker), ...labels].filter(Boolean).join(', ');
   const long = withState(faults.map(({ state, peers }) => `${text.links[state]} ${peers.map(nodeName).join(', ')}`));
   const brief = withState(faults.map(({ state }) => text.linksBriefly[state]));
+  // A broker's only fault is shown with its delay, if it is a slow link.
+  const ownLinks = board.links.filter(({ from, to }) => [from, to].includes(broker.node));
+  const [delay, ...otherDelays] = new Set(ownLinks.map((link) => link.delay));
+  const hasOneDelay = delay !== undefined && otherDelays.length === 0 && faults.at(-1)?.state === 'slow';
+  const longest = hasOneDelay ? `${long} (+${formatDuration(delay)})` : long;
   // From the longest to the shortest. The last is shown even if it does not fit.
   const wordings =
     broker.state === 'down'
       ? [text.downBy[broker.ended ?? 'halted'], text.down]
-      : [long, brief, withState([]) || brief];
+      : [longest, long, brief, withState([]) || brief];
   return {
     stateLabel: wordings.find((label) => fitsBelowName(label, place, canAct, layout)) ?? wordings.at(-1) ?? '',
     hidesState: layout.shape === 'narrow' && canAct && place.height < MIN_BUTTON_PX + 2.5 * layout.em,

@@ -49,6 +49,8 @@ function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, p
   // A leader holds the fetch of a follower that has gone down until it expires, but nobody waits for the answer.
   const awaited = board.parked.filter(({ from }) => board.brokers.find(({ node }) => node === from)?.state !== 'down');
   const requests = awaited.flatMap((parked) => {
+    // The same goes for a follower whose replica has been moved away.
+    if (parked.kind === 'fetch' && !partition.assigned.some((id) => `b${id}` === parked.from)) return [];
     const part = parked.parts.find((part) => part.partition === partition.name);
     return part && parked.broker === broker.id && parked.kind !== 'consumer-fetch' ? { ...parked, ...part } : [];
   });

@@ -222,9 +222,12 @@ function placeCells(board: Board, member: QuorumMemberView, log: Rect, em: numbe
   const lastIndex = Math.max(0, ...voters.map((voter) => cellsOf(board, voter).at(-1)?.index ?? 0));
   // As in a partition's log, the window advances by several cells at once, so that it seldom has to move.
   const stride = Math.max(1, count - 2);
-  const first = Math.max(0, Math.ceil((lastIndex + 1 - count) / stride) * stride);
+  const windowStart = Math.max(0, Math.ceil((lastIndex + 1 - count) / stride) * stride);
+  // A log that ends before the window keeps its last cell in the first column, so that it does not look empty.
+  const cells = cellsOf(board, member);
+  const first = Math.min(windowStart, cells.at(-1)?.index ?? 0);
   const y = log.y + (log.height - height) / 2;
-  return cellsOf(board, member)
+  return cells
     .filter(({ index }) => index >= first)
     .map((cell) => ({ ...cell, rect: { x: log.x + (cell.index - first) * step, y, width: step - gap, height } }));
 }
