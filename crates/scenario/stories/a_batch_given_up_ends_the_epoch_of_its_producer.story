@@ -27,7 +27,7 @@ expect orders.placed-0 leo=2 hw=2
 expect order-service producer-epoch=1
 heal b1>order-service
 run 200ms
-say new-epoch "The producer sends k2, and counts from 0 again." "k2 has #0, not #2. A producer that gives up cannot know whether its number was taken, so it counts afresh in a new producer epoch."
+say new-epoch "k2 is stored, and the producer counts from 0 again." "k2 has #0, not #2. A producer that gives up cannot know whether its number was taken, so it counts afresh in a new producer epoch."
 focus orders.placed-0@2 order-service sequences
 show until orders.placed-0 hw=3
 produce orders.placed k2 from=order-service
@@ -68,7 +68,7 @@ run 20ms
    5.020000    -- After 5 s the producer gives up. k1 is there.
    5.020000  > heal b1>order-service
    5.020000  b1>order-service is whole
-   5.220000    -- The producer sends k2, and counts from 0 again.
+   5.220000    -- k2 is stored, and the producer counts from 0 again.
    5.220000  > produce orders.placed k2 from=order-service
    5.220000  order-service sends 1 record of orders.placed-0 to b1
    5.220374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0

@@ -27,7 +27,7 @@ expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none
 settle
-say cut "Controller 1 follows, and no log has the new topic." "The new leader's record stands where drafts was: the later epoch wins, whatever the length. A topic that was never committed never existed."
+say cut "Controller 1 follows, and no log has the new topic." "The new leader's record has replaced the topic's: the later epoch wins, whatever the length. A topic that was never committed never existed."
 expect old role=follower
 expect quorum topics=orders
 run 1s

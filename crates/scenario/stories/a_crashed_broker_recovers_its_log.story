@@ -35,7 +35,7 @@ run 11s
 label unclean
 start b3
 run until b3 disk=recovering
-say recovering "Broker 3 runs again, and checks its log record by record." "This is log recovery. It reads every log file that was not completely flushed. Of its 8 MB, 6 MB are still to be read."
+say recovering "Broker 3 is starting, and must read its log back first." "This is log recovery. It reads every log file that was not completely flushed. Of its 8 MB, 6 MB are still to be read."
 focus orders-0 b3
 show for 5s
 run 12s
@@ -75,7 +75,7 @@ run 20ms
   22.535043  b3 starts
   22.535459  c1 registers b3, broker epoch 22
   22.547290  b3 recovers its logs: 8.000672MB to scan
-  22.547290    -- Broker 3 runs again, and checks its log record by record.
+  22.547290    -- Broker 3 is starting, and must read its log back first.
   34.547290    -- Broker 3 is still recovering, and serves nobody.
   42.548970  b3 is follower of orders-0 in epoch 0: leo 8, hw 8
   42.548970  b3 (follower) orders-0: hw 0 → 8

@@ -54,7 +54,7 @@ run until b3.orders-0 log-start=3
 run until b1 disk-used=0..3.001MB
 run until b2 disk-used=0..3.001MB
 run until b3 disk-used=0..3.001MB
-say retention "The oldest records are deleted, and 3 MB are left." "The topic now has retention.bytes set to 3 MB. Kafka deletes whole files of a log, and by default checks only every five minutes. The disk needs room for what arrives meanwhile."
+say retention "The oldest records are deleted, and 3 MB are left." "Setting retention.bytes limits a log's size. Kafka deletes whole files, and by default checks only every five minutes. The disk needs room for what arrives meanwhile."
 focus orders-0
 expect orders-0 log=o3,o4,o5
 run 20ms

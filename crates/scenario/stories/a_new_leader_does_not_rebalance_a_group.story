@@ -25,7 +25,7 @@ crash b1
 run 200ms
 say crash "The leader of orders-0 is gone. app-1 keeps the partition." "Membership depends on heartbeats to the group's coordinator. That is broker 3, which is still up."
 run until orders-0 leader=2
-say elected "Broker 2 leads orders-0 now." "That is a matter between the controller and the brokers. app-1 finds it in its next metadata."
+say elected "Broker 2 leads orders-0 now." "That is a matter between the controller and the brokers. app-1 still points at broker 1, and will find the new leader in its next metadata."
 focus orders-0
 show until b2.orders-0 role=leader
 produce orders a2 partition=0 from=shop
@@ -39,7 +39,7 @@ run until billing.orders-0 saved=3
 settle
 crash b3
 run 200ms
-say coordinator "Broker 1 is back, and now the coordinator is gone." "Both members keep their partitions and read on. Only commits have to wait."
+say coordinator "Broker 1 is back, and now the coordinator is gone." "Both members keep their partitions, and ask who coordinates now. Commits need a coordinator, but reading does not."
 focus orders-0 __consumer_offsets-0
 run until billing coordinator=2 state=Stable
 say loaded "Broker 2 coordinates, and the generation is still 1." "It leads __consumer_offsets now, and has loaded the group from its copy. Both members keep their partitions."

@@ -22,7 +22,7 @@ run until orders.placed-0 hw=2
 say committed "k1 is committed, and the answer sets out." "That answer will be lost. The leader remembers the numbers and offsets of each producer's last five batches."
 focus orders.placed-0@1 sequences
 run until order-service acknowledged=2
-say recognised "k1 is acknowledged, and stored once." "The producer sent it again. The leader saw number 1 a second time, wrote nothing, and answered with the offset of the first copy."
+say recognised "k1 is acknowledged, and stored once." "The producer sent it again, and got its answer on try 2. The leader already had #1 in its log, so it wrote nothing new."
 focus orders.placed-0@1 order-service sequences
 expect orders.placed-0 leo=2 hw=2
 expect order-service sent=2 acknowledged=2 failed=0 producer-epoch=0

@@ -24,7 +24,7 @@ expect orders.placed-0 hw=1
 run until order-service acknowledged=2
 # there 0.25 to 0.5 ms, to broker 3 200 to 400 us and 500 ms, its next fetch 0.25 to 0.5 ms, back 0.2 to 0.4 ms
 expect time since=sent at=500.9ms..501.8ms
-say slow "o1 is acknowledged when broker 3 has it too." "That took half a second. acks=all is as slow as the slowest in-sync replica."
+say slow "o1 is acknowledged when broker 3 has it too." "Broker 3 needs 500 ms per write, and acks=all is as slow as the slowest in-sync replica."
 focus orders.placed-0@1 b3 order-service
 show for 10ms
 run 600ms

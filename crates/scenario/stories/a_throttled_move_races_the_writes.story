@@ -22,7 +22,7 @@ show until b2.clicks-0 leo=1
 expect clicks-0 reassigning=true adding=2
 expect b2 follower-throttle=500KB
 run 3500ms
-say behind "Broker 2 is copying, and yet it falls behind." "It has copied one more record while the leader got three, so it is now four behind. The throttle counts the new records too."
+say behind "Broker 2 has copied c1, and yet it falls further behind." "The leader got three records meanwhile, so broker 2 is now four behind. The throttle makes it pause, and counts the new records too."
 focus clicks-0 b2
 expect b2.clicks-0 leo=2 backlog=4MB..4.1MB
 run 4s
@@ -96,7 +96,7 @@ run 20ms
    3.025266  b1 (leader) clicks-0: hw 5 → 6
    3.025266  b1 answers the produce of web to clicks-0: NONE
    3.025565  web is told: 1 record acknowledged, from 5 of clicks-0
-   3.524892    -- Broker 2 is copying, and yet it falls behind.
+   3.524892    -- Broker 2 has copied c1, and yet it falls further behind.
    4.024892  web sends 1 record of clicks-0 to b1
    4.025266  b1 appends 6 of clicks-0: leo 7, hw 7, epoch 0
    4.025266  b1 (leader) clicks-0: hw 6 → 7

@@ -14,7 +14,7 @@ begin
 say start "Three copies, and a producer that waits for one." "acks=1: broker 1 answers as soon as its own log has the record. The followers fetch it a moment later, as a rule."
 focus orders.placed-0 order-service
 run 20ms
-say slow-network "The network between broker 1 and its followers stalls." "Clients still reach broker 1. Nobody has noticed anything yet."
+say slow-network "The network between broker 1 and its followers stalls." "Only its answers to their fetches are held. Nobody has noticed yet: broker 1 still leads, and all three count as in sync."
 show for 550ms
 hold b1>b2:fetch
 hold b1>b3:fetch
@@ -53,7 +53,7 @@ run until b3.orders.placed-0 role=follower epoch=1
 run 1s
 produce orders.placed m2 from=careful
 run until careful acknowledged=1
-say reused "Offset 1 is another record now: m2." "To brokers 2 and 3 nothing is missing. The consumer reads m2 and never sees m1."
+say reused "Offset 1 is another record now: m2." "Only you see the red mark for m1: the logs of brokers 2 and 3 have no gap. The consumer reads m2 and never sees m1."
 focus orders.placed-0@1
 show for 10ms
 expect orders.placed-0@1 key=m2 epoch=1 producer=careful

@@ -30,7 +30,7 @@ describe orders.placed
 run 1s
 start b3
 run until b3 state=running
-say three "Broker 3 is back, and may not lead." "It was neither in the ISR nor in the ELR."
+say three "Broker 3 is starting, but is not eligible to lead." "It was neither in the ISR nor in the ELR."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 elr=1
@@ -89,7 +89,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   31.634688  b3 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   31.634688  b3 (follower) orders.placed-0: hw 0 → 2
   31.635104  c1 unfences b3
-  31.635104    -- Broker 3 is back, and may not lead.
+  31.635104    -- Broker 3 is starting, but is not eligible to lead.
   31.635104  > start b2
   31.635104  b2 starts
   31.635579  c1 orders.placed-0: elr 1,2 → 1

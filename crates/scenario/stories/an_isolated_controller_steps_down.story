@@ -12,7 +12,7 @@ run 1s
 isolate old
 label cut
 run 1s
-say alone "Controller 1 still takes itself for the leader." "It goes on writing an empty record every half second. No other controller fetches them, so none is committed."
+say alone "Controller 1 still takes itself for the leader." "An idle leader keeps writing empty records, and it has two new ones. No other controller can fetch them, so neither is committed."
 run until quorum state=active
 say two "The other two have elected a leader of their own." "For a moment two controllers believe that they lead. Only the one with a majority can commit anything."
 run until old role=prospective

@@ -16,7 +16,7 @@ run 1s
 say down "Everything is down." "The brokers and one controller start first."
 start old b1 b2 b3
 run until old role=prospective
-say one "One controller is not enough." "It led before, but has to be elected again. The brokers cannot register, and would exit after 60 seconds."
+say one "One controller is not enough." "It led before, but must seek votes again. The brokers are stuck starting. A broker that cannot register exits after 60 seconds."
 expect quorum state=no-majority
 run 2s
 start second

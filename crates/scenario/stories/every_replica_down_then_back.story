@@ -44,7 +44,7 @@ start b3
 run until b3 state=running
 run 1s
 reveal
-say three "Broker 3 is up, and may not lead." "It left while the others went on. For all the controller knows it misses committed records."
+say three "Broker 3 is up, and may not lead." "It is neither in sync nor eligible. It lacks only B, which was never committed, but the controller cannot know that."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 leader=2

@@ -17,7 +17,7 @@ focus orders-0 invoices-0 reader writer
 run 20ms
 transaction copy writer of=reader to=invoices
 run until writer acknowledged=1
-say both "The invoice is written, and offset 1 is pending." "Both are in one transaction. The offset is a record too, in one of Kafka's own topics. Neither counts until its partition has a commit marker."
+say both "The invoice is written, and offset 1 is pending." "The invoice is the o1 in invoices-0. It and the offset are in one open transaction, so nothing is saved yet. Each needs a commit marker to count."
 focus invoices-0 orders-0
 expect writer transaction-partitions=__consumer_offsets-0,invoices-0
 expect billing.orders-0 saved=-1 pending=1
@@ -39,7 +39,7 @@ run 20ms
 transaction copy writer of=reader to=invoices
 transaction commit writer
 run until writer transaction-state=CompleteCommit
-say once "The log has the invoice twice. One copy counts." "A read_committed consumer is given only offset 2. One with read_uncommitted, the default, is given both."
+say once "The log has the invoice twice. One copy counts." "Offset 0 is aborted, and offset 2 is committed. A read_committed consumer of invoices-0 would get only 2; read_uncommitted, the default, gets both."
 focus invoices-0 orders-0
 expect invoices-0 log=o1,abort,o1,commit read-committed=o1
 expect billing.orders-0 saved=1

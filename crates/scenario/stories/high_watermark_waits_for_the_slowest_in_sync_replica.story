@@ -36,7 +36,7 @@ run until orders.placed-0 hw=2
 # answer 200.2 to 200.4 ms, next fetch 200.25 to 200.5 ms
 expect time since=appended at=400.45ms..400.9ms
 reveal
-say committed "The slowest asked for 2: the high watermark is 2." "k1 had to wait for broker 3's slow link, 200 ms each way. Without broker 3 in the ISR, it would have been committed within a millisecond."
+say committed "The slowest asked for 2: the leader's high watermark passes k1." "k1 had to wait for broker 3's slow link, 200 ms each way. Without broker 3 in the ISR, it would have been committed within a millisecond."
 run until order-service acknowledged=2
 expect b1.orders.placed-0 isr=1,2,3
 run 1s
@@ -53,7 +53,7 @@ run 1s
    0.425830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.425830  b1 (leader) orders.placed-0: hw 1 → 2
    0.425830  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.425830    -- The slowest asked for 2: the high watermark is 2.
+   0.425830    -- The slowest asked for 2: the leader's high watermark passes k1.
    0.426129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    1.126033  b3 (follower) orders.placed-0: hw 1 → 2

@@ -30,7 +30,7 @@ expect b1.orders.placed-0 leo=3 hw=2
 request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
 request produce b2 orders.placed-0 value=b2 acks=all as=real
 run until real error=NONE
-say real "C is committed at broker 2. B waits at broker 1." "Both came with acks=all. Broker 1 can commit nothing without followers. Its high watermark stays at 2, so no consumer reads records A and B."
+say real "C is committed at broker 2. B waits at broker 1." "acks=all waits for a commit, and broker 1 cannot commit without followers. Its high watermark stays at 2, so no consumer reads records A and B."
 focus orders.placed-0@2
 expect real base-offset=2
 expect b2.orders.placed-0 leo=3 hw=3

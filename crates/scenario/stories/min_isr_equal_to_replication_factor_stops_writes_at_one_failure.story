@@ -49,7 +49,7 @@ show until orders.placed-0 hw=2
 run until order-service acknowledged=2
 expect time since=sent at=3s..14s
 expect orders.placed-0@2 key=m2
-say end "m2 is written at last, after the restart." "One broker away was enough to stop writes. With min.insync.replicas=2 they go on, and acks=all still survives the loss of one broker."
+say end "m2 is written at last, after the restart." "One broker away was enough to stop writes. With min.insync.replicas=2 they would go on, and acks=all would still survive the loss of one broker."
 focus orders.placed-0@2 order-service
 settle
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 elr= leo=3 hw=3

@@ -18,7 +18,7 @@ expect b3.orders.placed-0 leo=3 flushed=2
 run 20ms
 isolate b2
 run until orders.placed-0 isr=1,3 max=20s
-say two "Broker 2 is cut off, fenced and out of the ISR." "The other two can commit records without it, so it may not lead later."
+say two "Broker 2 is cut off, fenced and out of the ISR." "Once the leader hears of this, the other two can commit records without broker 2. So it may not lead later."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 isolate b3
 run until orders.placed-0 isr=1 max=20s

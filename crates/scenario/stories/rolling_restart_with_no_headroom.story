@@ -31,7 +31,7 @@ describe orders.placed
 stop b2
 run until b2 state=down max=20s
 label down
-say too-early "Broker 2 is stopped, too early." "The ISR is broker 1 alone. There was no headroom left, and nothing in the process list shows it."
+say too-early "Broker 2 is stopped, too early." "The ISR is broker 1 alone, which is too few. There was no headroom left: broker 3 is running, but only replicas in sync count."
 expect orders.placed-0 leader=1 isr=1 elr=2 partition-epoch=2
 request produce b1 orders.placed-0 value=refused acks=all
 run until answer error=NOT_ENOUGH_REPLICAS

@@ -30,7 +30,7 @@ run 10s
 produce orders.placed k2 from=billing
 run until b2.orders.placed-0 leo=3
 run until orders.placed-0 hw=3
-say slowly "k1 is committed. k2 still waits." "k1 took 25 s, and broker 2 needs another 25 s for k2. It has not reached the end of the leader's log since its disk slowed down."
+say slowly "k1 is committed. k2 still waits." "Broker 2 has k1 at last, and needs another 25 s for k2. It has not caught up since its disk slowed down, and its lag limit is near."
 focus orders.placed-0@2 orders.placed-0@3 b2
 show for 2s
 expect b2.orders.placed-0 leo=3 leader-knows=3

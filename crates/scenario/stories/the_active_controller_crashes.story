@@ -12,7 +12,7 @@ expect quorum state=active
 run 1s
 crash old
 label crash
-say crashed "The active controller is gone." "The others wait out controller.quorum.fetch.timeout.ms, 2 seconds. Watch the producer meanwhile."
+say crashed "The active controller is gone." "The other two still follow it. An election comes only after controller.quorum.fetch.timeout.ms, 2 seconds. Watch the producer meanwhile."
 produce orders b from=shop
 run until shop acknowledged=2
 say served "Record b is written without an active controller." "Broker 1 leads and its ISR is complete, so acks=all succeeds. Next the two standbys ask each other for votes."

@@ -27,7 +27,7 @@ run 5ms
 produce orders.placed app-second partition=0 from=app
 produce orders.placed app-second partition=1 from=app
 run until app acknowledged=4
-say app-in "app-second is in both logs, web-first only in partition 1." "web sent first, but its record for partition 0 is still on its way."
+say app-in "app's record is in both partitions, web's only in partition 1." "web sent first, but its record for partition 0 is still on its way."
 focus orders.placed-0@2 orders.placed-1@2
 expect orders.placed-0@2 key=app-second
 expect orders.placed-1@2 key=web-first
@@ -79,7 +79,7 @@ run 20ms
    0.026095  b1 answers the produce of app to orders.placed-0: NONE
    0.026353  app is told: 1 record acknowledged, from 3 of orders.placed-1
    0.026369  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.026369    -- app-second is in both logs, web-first only in partition 1.
+   0.026369    -- app's record is in both partitions, web's only in partition 1.
    0.040374  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 (follower) orders.placed-0: hw 2 → 3

@@ -34,7 +34,7 @@ run 2s
 expect app acknowledged=2
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
-say fits "k2 is committed, and broker 1 leads once more." "Broker 2 ends at 2, as when it asked in epoch 1. Now it is in epoch 3, and the old answer is still held."
+say fits "k2 is committed, and broker 1 leads once more." "k2 has the offset of the lost k1, so broker 2 asks for offset 2 again, now in epoch 3. The old answer is still held."
 expect b2.orders.placed-0 leo=2
 step b1>b2:fetch
 run 10ms
@@ -45,7 +45,7 @@ expect finding I-10 I-09 I-11 I-13
 crash b1
 run until orders.placed-0 epoch=4 max=20s
 run 100ms
-say lost "Broker 2 leads, without k2." "It was acknowledged with acks=all by three brokers."
+say lost "Broker 2 leads, without k2." "k2 was acknowledged with acks=all, and is lost. Brokers 1 and 3 still have it, but neither is in the ISR."
 expect orders.placed-0 leader=2
 expect finding I-12 I-16 I-20
 release all

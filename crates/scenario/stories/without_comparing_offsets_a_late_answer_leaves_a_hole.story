@@ -35,7 +35,7 @@ stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
 step b1>b2:fetch
 run 10ms
-say hole "The old answer puts k2 at offset 2. Offset 1 is empty." "Broker 2 has a hole in its log. A real follower drops an answer that does not fit the end of its log."
+say hole "The old answer puts k2 at offset 2. Offset 1 is empty." "Broker 1 leads again and still has k1, but broker 2 has a hole there. A real follower drops an answer that does not fit the end of its log."
 expect b2.orders.placed-0@2 key=k2
 expect finding I-01 I-07 I-09 I-10
 release all

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Three replicas are in sync." "Brokers 3 and 2 will stop, and broker 3 will come back. Broker 2 is eligible to lead while too few are in sync."
+say start "Three replicas are in sync." "Brokers 3 and 2 will stop, and broker 3 will come back. Broker 2 should then stay eligible to lead only while too few are in sync."
 focus orders.placed-0
 stop b3
 run until b3 state=down max=20s
