@@ -113,7 +113,8 @@ function placeTimer(panel: PanelScene, label: string): Pick<WaitScene, 'x' | 'y'
   if (fitsAt(widestLabel, afterLog.x + em, panel)) return { ...afterLog, label };
   const roleWidth = labelWidth(panel.role + panel.roleDetails, em, { bold: true });
   const afterRole = { x: rect.x + panel.roleIndent + roleWidth + 2 * em, y: rect.y + em, radius: 0.5 * em };
-  if (afterRole.x + labelWidth(widestLabel, em) + em < cell.x) return { ...afterRole, label };
+  // `roleWidth` is an estimate, which is too small for a wide font. Where the label fits, there is space for a margin.
+  if (afterRole.x + labelWidth(widestLabel, em) + em < cell.x) return { ...afterRole, x: afterRole.x + em, label };
   if (fitsAt(WIDEST_SECONDS, afterLog.x + em, panel)) return { ...afterLog, label: '' };
   // The last choice is a corner left of where arrows pass: the upper one, or the lower one if the role is in the way.
   const fitsBeforeArrows = replica.role === 'follower' && grid.detourX > afterRole.x + MIN_ROOM_BEFORE_ARROWS * em;
