@@ -11,7 +11,7 @@ export const laneWords = {
   clients: 'clients',
   acts: 'actions',
   actsAndViolations: 'actions, alerts',
-  legend: 'Lane signs',
+  legend: 'Lane symbols',
   legendTitle: 'What the lanes show',
   bandLane: {
     leader: (partition: string) => `Who leads ${partition}`,

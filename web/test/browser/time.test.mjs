@@ -209,7 +209,7 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     assert.ok((await of(page, 'position')) < told);
     await page.keyboard.press('[');
     assert.equal(await page.getByLabel('Pace').inputValue(), 'event 0.5');
-    await tabTo(/^Lane signs$/);
+    await tabTo(/^Lane symbols$/);
     await page.keyboard.press('Enter');
     await page.getByText('acknowledged to the producer').waitFor();
     await page.keyboard.press('Escape');
