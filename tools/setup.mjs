@@ -22,6 +22,7 @@ export function setup({ tests = false } = {}) {
     installWasmTarget();
     if (tests) installRustComponents();
     checkWasmBindgenVersions();
+    useHugePages();
   } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }
@@ -78,6 +79,11 @@ function checkWasmBindgenVersions() {
   throw new Stop(
     `Cargo.lock has wasm-bindgen ${crate}, tools/wasm/Cargo.lock has wasm-bindgen-cli ${tool}: give both the same version, in Cargo.toml and in tools/wasm/Cargo.toml.`,
   );
+}
+
+/** On Linux rustc allocates with jemalloc, and compiles about a tenth faster if that asks for transparent huge pages. */
+function useHugePages() {
+  if (process.platform === 'linux') process.env.MALLOC_CONF ??= 'thp:always,metadata_thp:always';
 }
 
 function installNpmPackages() {

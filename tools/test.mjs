@@ -39,8 +39,9 @@ const checks = [
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),
   compile,
-  { part: 'rust', name: 'Rust tests', lane: 'cargo', command: 'node tools/rust.mjs test' },
+  // This compiles one crate after another, and would leave a core idle if it came last.
   bindings,
+  { part: 'rust', name: 'Rust tests', lane: 'cargo', command: 'node tools/rust.mjs test' },
   types('Web types', 'web'),
   types('Browser test types', 'web/test/browser'),
   types('Package types', 'web/cli'),

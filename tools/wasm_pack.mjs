@@ -15,5 +15,7 @@ await script(() => {
   must('wasm-pack', ['test', '--headless', ...process.argv.slice(2), '--mode', 'no-install', 'crates/bindings'], {
     PATH,
     RUSTC_WORKSPACE_WRAPPER: join(root, 'tools/rustc_for_tests.sh'),
+    // The folder of tools/rust.mjs, which has compiled the same procedural macros.
+    CARGO_TARGET_DIR: join(root, 'target/tests'),
   });
 });

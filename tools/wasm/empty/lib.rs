@@ -1,0 +1,1 @@
+//! Stands in for dependencies that are never called. See `[patch]` in ../Cargo.toml.
