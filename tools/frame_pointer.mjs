@@ -174,8 +174,8 @@ class Reader {
   }
 }
 
-/** @param {number} value @returns {number[]} */
-function leb128(value) {
+/** Encodes an unsigned integer with seven bits in each byte, the lowest first. @param {number} value @returns {number[]} */
+export function leb128(value) {
   return value < 128 ? [value] : [(value & 127) | 128, ...leb128(value >>> 7)];
 }
 

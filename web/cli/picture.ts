@@ -1,14 +1,14 @@
 // `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the same code as in the page.
 // A camera plays the run and takes shots; a shot is the stage with its caption at one moment.
-// A place is a point in the run as the user types it (see `PICTURE_HELP`); a `Mark` is such a point's position and time.
+// The user names a point in the run by a time or a caption (see `PICTURE_HELP`). A `Place` is that point's position and time.
 
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Engine, isStoryError } from '../src/engine/engine';
 import { captionStop } from '../src/engine/timeline';
-import type { Mark } from '../src/engine/view';
-import { firstPlace } from '../src/model/first_place';
+import type { Place } from '../src/engine/view';
+import { openingPlace } from '../src/model/opening_place';
 import { Run } from '../src/model/run';
 import { RunCamera } from '../src/share/picture/camera';
 import { captureAnimation, captureStoryboard } from '../src/share/picture/interval';
@@ -95,12 +95,12 @@ function loadStory(engine: Engine, story: string): { text: string; title: string
 }
 
 /** A caption's id resolves to the point at which playback pauses for that caption. A time counts from the story's begin. */
-function resolvePlace(run: Run, typed: string): Mark {
+function resolvePlace(run: Run, typed: string): Place {
   const { begin, end, captions } = run.timeline;
   const wanted = typed.trim().toLowerCase();
   const caption = captions.find(({ id }) => id === typed) ?? captions.find(({ id }) => id.toLowerCase() === wanted);
   if (caption !== undefined) return captionStop(caption);
-  if (wanted === 'begin') return firstPlace(run);
+  if (wanted === 'begin') return openingPlace(run);
   if (wanted === 'end') return end;
   const [, number, unit = ''] = wanted.match(/^(\d*\.?\d+) ?(µs|us|ms|s)$/) ?? [];
   const microsPerUnit = { ms: 1e3, s: 1e6 }[unit] ?? 1;
@@ -135,7 +135,7 @@ export async function pictureCommand(args: string[]): Promise<number> {
 async function drawFile(camera: RunCamera, request: ReturnType<typeof parseRequest>): Promise<Uint8Array> {
   const { at, theme, width, format } = request;
   const { run } = camera;
-  const from = request.from === undefined ? firstPlace(run) : resolvePlace(run, request.from);
+  const from = request.from === undefined ? openingPlace(run) : resolvePlace(run, request.from);
   const to = request.to === undefined ? camera.endOfPlay : resolvePlace(run, request.to);
   if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
   const frames = format === '.gif' ? captureAnimation(camera, { from, to }, request.speed) : null;
@@ -143,7 +143,7 @@ async function drawFile(camera: RunCamera, request: ReturnType<typeof parseReque
     const atCaptionStop = true;
     const shots = request.isInterval
       ? captureStoryboard(camera, { from, to })
-      : [camera.shot(at === undefined ? firstPlace(run, atCaptionStop) : resolvePlace(run, at))];
+      : [camera.shot(at === undefined ? openingPlace(run, atCaptionStop) : resolvePlace(run, at))];
     return renderPicture(shots, theme, commonSizes(shots, width));
   };
   if (format === '.svg') return Buffer.from(renderStill().svg);

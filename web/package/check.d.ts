@@ -1,7 +1,7 @@
 // Types of `highwater-playground/check`.
 
 export interface CheckOptions {
-  /** Write the recorded output instead of comparing it. */
+  /** A story may end with a `---` line and the output expected of its run. With `update` that output is rewritten, not compared. */
   update?: boolean;
   /** What patterns and reported paths are relative to. The working directory by default. */
   cwd?: string;
@@ -23,7 +23,7 @@ export interface CheckResult {
   /** How many stories were checked. */
   stories: number;
   problems: Problem[];
-  /** Elements that could not be checked, because their story is remote or computed. */
+  /** The `<highwater-playground>` tags that were not checked: their story is on another server, or is filled in by a template. */
   skipped: Problem[];
   /** The files that `update` changed. */
   updated: string[];

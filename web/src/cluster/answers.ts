@@ -1,7 +1,6 @@
 // The results on the page "Your cluster": the answer as a headline, the question buttons, the recommended steps and the grid of
-// replicas. The planner analyses a pasted cluster. An `Analysis` has its `input` (the paste, and the user's corrections as `choices`),
-// an `overview` of the cluster (brokers, racks and groups) and two story texts: `setup` builds that cluster, and `play`, which
-// may be empty, acts out the answer. A `tone` is a CSS class that says how bad something is.
+// replicas. All come from one `Analysis` of a pasted cluster. It includes two story texts that the stage can play: `setup` builds
+// that cluster, and `play`, which may be empty, demonstrates the answer. A `tone` is a CSS class that says how bad something is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
@@ -20,28 +19,28 @@ export interface PageActions {
   findLoss(): void;
 }
 
-export function resultView(model: ClusterModel, result: Analysis, actions: PageActions): TemplateResult {
-  const { answer, setup, play } = result;
+export function analysisView(model: ClusterModel, analysis: Analysis, actions: PageActions): TemplateResult {
+  const { answer, setup, play } = analysis;
   const { error, builderOpen } = model.state;
   return html`<div class="headline">
       <div aria-live="polite">
         <h2 tabindex="-1">${answer.question} <span class=${answer.tone}>${answer.verdict}</span></h2>
-        <p class="reason">${answer.reason}</p>
+        <p class="subtitle">${answer.reason}</p>
       </div>
-      <div class="ways">
+      <div class="actions">
       ${button(play === '' ? words.openOnStage : words.play, () => actions.openOnStage(setup + play), { variant: 'primary' })}
-      ${faultButtons(model, result)}
+      ${faultButtons(model, analysis)}
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
-    <div class="row questions" role="group" aria-label=${words.questions}>${questionButtons(model, result)} ${button(pageWords.findLoss, actions.findLoss)}</div>
-    ${clusterSummary(model, result, actions)}
-    <div class="body">${answerDetails(model, result)} ${result.question.kind === 'lag' ? lagTable(model, result, result.question.group) : replicaGrid(model, result)}</div>`;
+    <div class="row questions" role="group" aria-label=${words.questions}>${questionButtons(model, analysis)} ${button(pageWords.findLoss, actions.findLoss)}</div>
+    ${clusterSummary(model, analysis, actions)}
+    <div class="body">${answerDetails(model, analysis)} ${analysis.question.kind === 'lag' ? lagTable(model, analysis, analysis.question.group) : replicaGrid(model, analysis)}</div>`;
 }
 
 /** A summary of the pasted cluster, with links to change, open and share it. */
-function clusterSummary(model: ClusterModel, result: Analysis, { openOnStage }: PageActions): TemplateResult {
-  const { overview, input, setup, play, question } = result;
+function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }: PageActions): TemplateResult {
+  const { overview, input, setup, play, question } = analysis;
   const { undoStack, hasReplaced } = model.state;
   const minIsrButton = (value: number) =>
     button(String(value), () => model.changeChoices(() => ({ minIsr: value })), {
@@ -49,7 +48,7 @@ function clusterSummary(model: ClusterModel, result: Analysis, { openOnStage }: 
       label: `${words.minIsr}=${value}`,
     });
   return html`<div class="row source">
-      <p class="quiet"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
+      <p class="muted"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
       ${linkButton(words.changePaste, () => model.editPaste())}
       ${linkButton(words.editCluster, () => model.set({ builderOpen: true }))}
       ${play === '' ? nothing : linkButton(words.openOnStage, () => openOnStage(setup))}

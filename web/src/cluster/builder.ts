@@ -1,6 +1,6 @@
-// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. The planner is the module that analyses
-// the cluster. Its `input` is the text that the user pasted, plus the edits made here (`choices`); its `Analysis` has that input and
-// an `overview` of the edited cluster. An edit is pending until the planner accepts it. A topic's `copies` is its replication factor.
+// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. It does not change the pasted text: each
+// edit goes into `input.choices`, and the planner (the module that analyses the cluster) returns an `overview` with the edits applied.
+// An edit is pending until the planner accepts it. A topic's `copies` is its replication factor.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -15,8 +15,8 @@ const MAX_INT32 = 2 ** 31 - 1;
 /** More rows of fields would stall the page. */
 const MAX_TOPIC_ROWS = 300;
 
-export function builderForm(model: ClusterModel, result: Analysis): TemplateResult {
-  const { overview, input } = result;
+export function builderForm(model: ClusterModel, analysis: Analysis): TemplateResult {
+  const { overview, input } = analysis;
   const { addedBrokers, addedTopics } = input.choices;
   // Added brokers follow the pasted ones (index -1) in the order of adding, so that a row stays in place when its id changes.
   const addedIndex = ({ id }: Broker) => addedBrokers.indexOf(id);
@@ -35,20 +35,20 @@ export function builderForm(model: ClusterModel, result: Analysis): TemplateResu
   return html`<div class="builder">
       <section>
         <h3>${words.brokers}</h3>
-        <table>${headerRow(words.id, words.rack)} ${repeat(brokers, rowKey, (broker) => brokerRow(model, result, broker))}</table>
+        <table>${headerRow(words.id, words.rack)} ${repeat(brokers, rowKey, (broker) => brokerRow(model, analysis, broker))}</table>
         ${button(words.addBroker, () => model.changeChoices(withNewBroker))}
         ${quorumDropDown(model, input.choices)}
       </section>
       <section>
         <h3>${words.topics}</h3>
-        <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, rowKey, (name) => topicRow(model, result, name))}</table>
-        ${pastedTopics.length > MAX_TOPIC_ROWS ? html`<p class="quiet">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>` : nothing}
+        <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, rowKey, (name) => topicRow(model, analysis, name))}</table>
+        ${pastedTopics.length > MAX_TOPIC_ROWS ? html`<p class="muted">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>` : nothing}
         ${button(words.addTopic, () => model.changeChoices((choices) => withNewTopic(choices, overview)))}
       </section>
     </div>
-    <div class="closing">
+    <div class="footer">
       ${errorNote(model.state.error)}
-      <p class="row"><span class="quiet">${overview.summary}</span> ${button(words.done, () => model.set({ builderOpen: false }), { variant: 'primary' })}</p>
+      <p class="row"><span class="muted">${overview.summary}</span> ${button(words.done, () => model.set({ builderOpen: false }), { variant: 'primary' })}</p>
     </div>`;
 }
 

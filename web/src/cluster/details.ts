@@ -1,6 +1,6 @@
 // The details of an answer on the page "Your cluster": the steps with their commands, the findings, and notes on what was read
 // from the paste or guessed. A finding is a statement with the partitions that it applies to; its `tone` says how bad it is.
-// An `Analysis` has the answer and its `input`: the paste, with what the user has added or corrected as `choices`.
+// `input.choices` holds what the user has added to the paste or corrected.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -16,8 +16,8 @@ const COLLAPSED_PARTITIONS = 6;
 /** How many partitions it lists when expanded. The downloadable text lists them all. */
 const EXPANDED_PARTITIONS = 200;
 
-export function answerDetails(model: ClusterModel, result: Analysis): TemplateResult {
-  const { overview, answer, text: plainText, copies: waitsForCopying, input } = result;
+export function answerDetails(model: ClusterModel, analysis: Analysis): TemplateResult {
+  const { overview, answer, text: plainText, copies: waitsForCopying, input } = analysis;
   const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
   const harmless = answer.findings.filter(({ tone }) => tone === 'good');
   const canLoseRecords = ({ loses: partitionsAtRisk }: Step) => partitionsAtRisk.length > 0;
@@ -37,7 +37,7 @@ export function answerDetails(model: ClusterModel, result: Analysis): TemplateRe
 
 /** Fields for the rates that decide how long copying takes. Their text, such as `50MB/s`, is passed on unparsed. */
 function rateFields(model: ClusterModel, choices: Choices): TemplateResult {
-  const field = (name: keyof typeof words.rates) => html`<label><span class="quiet">${words.rates[name].label}</span>
+  const field = (name: keyof typeof words.rates) => html`<label><span class="muted">${words.rates[name].label}</span>
     <input spellcheck="false" autocapitalize="off" placeholder=${words.rates[name].example} .value=${choices[name]}
       @change=${(event: Event) => model.changeChoices(() => ({ [name]: inputValue(event) }))} /></label>`;
   return html`<div class="rates">${field('bandwidth')} ${field('writeRate')} ${field('throttle')}</div>`;
@@ -56,16 +56,16 @@ function pasteNotes(model: ClusterModel, notes: Note[]): TemplateResult {
   const toggle = preventingDefault(() => model.set({ notesOpen: !model.state.notesOpen }));
   return html`<details class="notes" .open=${live(model.state.notesOpen)}>
     <summary @click=${toggle}><strong>${words.whatWasRead}</strong> <span class="warning">${warningCounts.join(', ')}</span></summary>
-    ${notes.map(({ kind, text }) => html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'quiet'}>${kind}:</strong> ${text}</p>`)}
+    ${notes.map(({ kind, text }) => html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'muted'}>${kind}:</strong> ${text}</p>`)}
   </details>`;
 }
 
 function findingItem({ label, tone, partitions }: Finding): TemplateResult {
-  const foldedPartitions = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
+  const hiddenPartitions = partitions.slice(COLLAPSED_PARTITIONS, EXPANDED_PARTITIONS);
   const truncationNote = partitions.length > EXPANDED_PARTITIONS ? ` ${words.restInSavedText}` : '';
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>
     <dd>
       ${partitions.slice(0, COLLAPSED_PARTITIONS).join(', ')}
-      ${foldedPartitions.length === 0 ? nothing : html`<details><summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>${foldedPartitions.join(', ')}${truncationNote}</details>`}
+      ${hiddenPartitions.length === 0 ? nothing : html`<details><summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>${hiddenPartitions.join(', ')}${truncationNote}</details>`}
     </dd>`;
 }

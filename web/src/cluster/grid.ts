@@ -1,6 +1,6 @@
-// The replica grid of the page "Your cluster": brokers are rows and partitions are columns. Partitions that the answer names come
-// first. A finding is a statement of the answer about some partitions; its `tone` says how bad it is. A late broker or replica
-// is running but out of the ISR, and the user can declare that it has caught up. An `Analysis` has the answer and an overview of the cluster.
+// The replica grid of the page "Your cluster": brokers are rows and partitions are columns. Partitions with a finding come first.
+// A finding is a statement that the answer makes about some partitions; its `tone` says how bad it is. A broker or replica is
+// called late if it is running but out of the ISR. The user can declare that it has caught up.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';
@@ -17,22 +17,22 @@ const NO_FINDING = -1;
 /** One partition's column. `Column` has the index of the most severe finding about it; this has the finding itself. */
 type GridColumn = Omit<Column, 'finding'> & { finding: Finding | undefined };
 
-export function replicaGrid(model: ClusterModel, result: Analysis): TemplateResult {
-  const { brokers, partitionCount, controllers } = result.overview;
-  const { shown: visibleColumns, matching: matchCount } = result.columns;
-  const { findings } = result.answer;
+export function replicaGrid(model: ClusterModel, analysis: Analysis): TemplateResult {
+  const { brokers, partitionCount, controllers } = analysis.overview;
+  const { shown: visibleColumns, matching: matchCount } = analysis.columns;
+  const { findings } = analysis.answer;
   const columns = visibleColumns.map((column) => ({ ...column, finding: findings[column.finding ?? NO_FINDING] }));
   const hasReplicaBehind = columns.some(({ roles }) => Object.values(roles).some(isBehind));
-  const hint = hasReplicaBehind ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
+  const hint = hasReplicaBehind ? html`<p class="muted">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
-    ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="quiet">${words.controllers}</span> ${controllers.map(controllerBadge)}</p>`}
+    ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="muted">${words.controllers}</span> ${controllers.map(controllerBadge)}</p>`}
     <div class="grid ${brokers.length > DENSE_THRESHOLD ? 'dense' : ''}">
       <table aria-label=${words.gridLabel}>
         <thead>
-          <tr><th class="corner quiet" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeaders(columns)}<td class="rest"></td></tr>
+          <tr><th class="corner muted" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeaders(columns)}<td class="filler"></td></tr>
           <tr>${columns.map(partitionHeader)}<td></td></tr>
         </thead>
-        <tbody>${brokers.map((row) => brokerRow(model, result, row, columns))}</tbody>
+        <tbody>${brokers.map((row) => brokerRow(model, analysis, row, columns))}</tbody>
       </table>
     </div>
     ${partitionCount > SEARCH_THRESHOLD ? searchField(model, columns.length, matchCount) : hint}
@@ -45,7 +45,7 @@ function controllerBadge({ id, state }: ControllerRow): TemplateResult {
 }
 
 function searchField(model: ClusterModel, visibleCount: number, matchCount: number): TemplateResult {
-  return html`<p class="row quiet">
+  return html`<p class="row muted">
     <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${model.state.filter}
       @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
     ${words.partitionsShown(visibleCount, matchCount)}
@@ -67,7 +67,7 @@ const breakable = (name: string) => name.split(/(?<=[._-])/).map((part) => html`
 
 function partitionHeader({ name, number, description, finding }: GridColumn): TemplateResult {
   const warning = finding?.tone === 'good' ? undefined : finding;
-  return html`<th class="number ${warning?.tone ?? 'quiet'}" scope="col" title="${name} ${description}">${number}${warning && html` <span role="img" aria-label=${warning.label}>!</span>`}</th>`;
+  return html`<th class="number ${warning?.tone ?? 'muted'}" scope="col" title="${name} ${description}">${number}${warning && html` <span role="img" aria-label=${warning.label}>!</span>`}</th>`;
 }
 
 /** A `new` replica is one that a reassignment is adding. */
@@ -94,7 +94,7 @@ function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, 
   return html`<tr class=${isQuestionTarget ? 'chosen' : nothing}>
     <th scope="row"><div class="broker">
       <div>
-        <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="quiet">${rack === null ? nothing : words.rack(rack)}</span>
+        <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="muted">${rack === null ? nothing : words.rack(rack)}</span>
         <p class=${tone}>${verdict}</p>
         ${isDownGuessed && !isInvented ? brokerLink(down ? words.markLate : words.markDown, correctGuess) : nothing}
         ${isLate ? brokerLink(words.markCaughtUp, () => catchUp(null)) : nothing}

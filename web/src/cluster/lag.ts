@@ -1,5 +1,5 @@
-// The lag table of the page "Your cluster": a consumer group's partitions and offsets. The rows follow the answer's findings,
-// each of which lists partitions and has a `tone` that says how bad it is. An `Analysis` has that answer and an overview of the cluster.
+// The lag table of the page "Your cluster": a consumer group's partitions and offsets. The rows are ordered by the findings of the
+// answer shown. Each finding lists some partitions, and has a `tone` that says how bad their lag is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Finding, LagRow } from '../engine/plan';
@@ -25,18 +25,18 @@ export function lagTable(
   const fullBarLag = Math.max(MIN_FULL_BAR_LAG, ...rows.map(({ lag }) => Number(lag) || 0));
   const names = groups.map(({ name }) => name);
   const chooseGroup = (index: number) => model.ask({ kind: 'lag', group: names[index] ?? group });
-  const showMore = html`<p class="row quiet">${words.partitionsShown(rows.length, rowByPartition.size)}
+  const showMore = html`<p class="row muted">${words.partitionsShown(rows.length, rowByPartition.size)}
     ${linkButton(words.showMore, () => model.set({ partitionLimit: rows.length + PARTITIONS_PER_PAGE }))}</p>`;
   const tableRow = ({ partition, saved: committedOffset, end: endOffset, lag, member, tone }: Row) => html`<tr>
     <th scope="row"><strong>${partition}</strong></th><td>${committedOffset}</td><td>${endOffset}</td>
     <td class="lag-bar ${tone}" .style=${`--share:${(Number(lag) || 0) / fullBarLag}`}>${lag}</td>
-    <td class="member quiet" title=${member}>${member}</td>
+    <td class="member muted" title=${member}>${member}</td>
   </tr>`;
   return html`<div class="replicas">
     ${groups.length > 1 ? titledDropDown(words.lag.group, names, names.indexOf(group), chooseGroup) : nothing}
     <div class="grid lags" role="region" tabindex="0" aria-label=${words.lag.table(group)}>
       <table>
-        <thead><tr>${words.lag.titles.map((title) => html`<th class="quiet" scope="col">${title}</th>`)}</tr></thead>
+        <thead><tr>${words.lag.titles.map((title) => html`<th class="muted" scope="col">${title}</th>`)}</tr></thead>
         <tbody>${rows.map(tableRow)}</tbody>
       </table>
     </div>

@@ -1,6 +1,6 @@
 // The state of the page "Your cluster" and the actions that change it. The planner is the module, run in a worker, that reads a
 // paste and answers questions about it. Its input is the pasted text with `Choices`: what the user has added or corrected.
-// The result is replaced only after the planner has accepted a change.
+// The analysis is replaced only after the planner has accepted a change.
 
 import type { AnswerView, Choices, Columns, Overview, Question } from '../engine/plan';
 import { PlannerClient } from '../engine/planner';
@@ -26,11 +26,11 @@ export interface Analysis extends AnswerView {
 }
 
 export class ClusterState {
-  result: Analysis | null = null;
+  analysis: Analysis | null = null;
   /** The text in the paste field; null while the answers are shown. */
   pasteFieldText: string | null = '';
-  /** The paste is too long for the field, so the field holds only what is to be added. */
-  isAppending = false;
+  /** The earlier paste is too long to edit, so the field holds only text to append to it. */
+  isAppendingToPaste = false;
   undoStack: readonly PlannerInput[] = [];
   /** The latest paste has replaced another cluster. */
   hasReplaced = false;
@@ -76,7 +76,7 @@ export class ClusterModel {
   async importText(content: string | readonly Blob[]): Promise<void> {
     try {
       const text = typeof content === 'string' ? content : await readWithinLimit(content);
-      const hasReplaced = this.state.result !== null || this.state.undoStack.length > 0;
+      const hasReplaced = this.state.analysis !== null || this.state.undoStack.length > 0;
       this.#latestPaste = { text, choices: NO_CHOICES };
       this.open(this.#latestPaste, { hasReplaced });
     } catch (error) {
@@ -85,15 +85,15 @@ export class ClusterModel {
   }
 
   editPaste(): void {
-    const text = this.state.result?.input.text ?? '';
-    const isAppending = text.length > MAX_EDITABLE_CHARACTERS;
-    this.set({ pasteFieldText: isAppending ? '' : text, isAppending, error: null });
+    const text = this.state.analysis?.input.text ?? '';
+    const isAppendingToPaste = text.length > MAX_EDITABLE_CHARACTERS;
+    this.set({ pasteFieldText: isAppendingToPaste ? '' : text, isAppendingToPaste, error: null });
   }
 
   /** Submits the text of the paste field. The choices are kept if the new text contains all of the old one. */
   submitPasteField(pasteFieldText: string): void {
-    const input = this.state.result?.input;
-    const text = this.state.isAppending ? `${input?.text}\n${pasteFieldText}` : pasteFieldText;
+    const input = this.state.analysis?.input;
+    const text = this.state.isAppendingToPaste ? `${input?.text}\n${pasteFieldText}` : pasteFieldText;
     const isExtended = input !== undefined && input.text !== '' && text.includes(input.text.trim());
     this.open({ text, choices: isExtended ? input.choices : NO_CHOICES });
   }
@@ -101,28 +101,28 @@ export class ClusterModel {
   /** Merges the latest paste into the cluster that it replaced. */
   addToPrevious(): void {
     const previous = this.state.undoStack.at(-1);
-    if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.result?.input.text}` });
+    if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.analysis?.input.text}` });
   }
 
   /** Shows a new input, with the question that the planner suggests for it. `stateOnSuccess` is merged into the state if the planner accepts the input. */
   open(input: PlannerInput, stateOnSuccess: Partial<ClusterState> = {}): void {
     // If the planner rejects the text, it stays in the field so that the user can correct it.
     const isEditable = input.text.length <= MAX_EDITABLE_CHARACTERS;
-    const stateOnFailure = isEditable ? { pasteFieldText: input.text, isAppending: false } : {};
+    const stateOnFailure = isEditable ? { pasteFieldText: input.text, isAppendingToPaste: false } : {};
     void this.#request(input, null, { notesOpen: true, filter: '', ...stateOnSuccess }, stateOnFailure);
   }
 
   /** Changes which partitions the grid shows. If a request is under way, that request catches up on a changed filter. */
   async showColumns(change: Partial<Pick<ClusterState, 'filter' | 'partitionLimit'>>): Promise<void> {
     this.set(change);
-    const { result, filter, partitionLimit, pendingInput } = this.state;
-    if (result === null || pendingInput !== null || this.#isLoadingColumns) return;
+    const { analysis, filter, partitionLimit, pendingInput } = this.state;
+    if (analysis === null || pendingInput !== null || this.#isLoadingColumns) return;
     this.#isLoadingColumns = true;
     try {
-      const { input, question } = result;
+      const { input, question } = analysis;
       const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: partitionLimit });
       this.#isLoadingColumns = false;
-      if (this.state.result === result) this.set({ result: { ...result, columns } });
+      if (this.state.analysis === analysis) this.set({ analysis: { ...analysis, columns } });
       if (this.state.filter !== filter || this.state.partitionLimit !== partitionLimit) await this.showColumns({});
     } catch (error) {
       this.#fail(error);
@@ -130,16 +130,16 @@ export class ClusterModel {
   }
 
   ask(question: Question): void {
-    const input = this.state.pendingInput ?? this.state.result?.input;
+    const input = this.state.pendingInput ?? this.state.analysis?.input;
     if (input) void this.#request(input, question, { notesOpen: false });
   }
 
   /** Changes the user's choices about the cluster, such as added brokers, and asks the current question again. */
   changeChoices(change: (choices: Choices) => Partial<Choices>): void {
-    const { result } = this.state;
-    if (result === null) return;
-    const { text, choices } = this.state.pendingInput ?? result.input;
-    void this.#request({ text, choices: { ...choices, ...change(choices) } }, result.question, {});
+    const { analysis } = this.state;
+    if (analysis === null) return;
+    const { text, choices } = this.state.pendingInput ?? analysis.input;
+    void this.#request({ text, choices: { ...choices, ...change(choices) } }, analysis.question, {});
   }
 
   showRejection(error: string): void {
@@ -147,9 +147,9 @@ export class ClusterModel {
   }
 
   undo(): void {
-    const { undoStack, result } = this.state;
+    const { undoStack, analysis } = this.state;
     const previous = undoStack.at(-1);
-    if (previous) void this.#request(previous, result?.question ?? null, { undoStack: undoStack.slice(0, -1) });
+    if (previous) void this.#request(previous, analysis?.question ?? null, { undoStack: undoStack.slice(0, -1) });
   }
 
   /** Shows the planner's answer, unless a newer request starts. If `requested` is null or does not apply, the planner picks the question. */
@@ -162,18 +162,18 @@ export class ClusterModel {
     this.#latestRequest.abort();
     this.#latestRequest = new AbortController();
     const { signal } = this.#latestRequest;
-    const { result: oldResult, undoStack } = this.state;
+    const { analysis: oldAnalysis, undoStack } = this.state;
     this.#isLoadingColumns = false;
     this.set({ pendingInput: input, error: null });
     try {
-      const isNewInput = oldResult?.input !== input;
+      const isNewInput = oldAnalysis?.input !== input;
       if (isNewInput && input === this.#latestPaste && (await this.#planner.ask(input, { kind: 'is-story' }))) {
         signal.throwIfAborted();
         this.set({ pendingInput: null });
         return this.#openStory(input.text);
       }
       const overview =
-        oldResult?.input === input ? oldResult.overview : await this.#planner.ask(input, { kind: 'overview' });
+        oldAnalysis?.input === input ? oldAnalysis.overview : await this.#planner.ask(input, { kind: 'overview' });
       const question = requested && canBeAsked(requested, overview) ? requested : overview.suggested;
       signal.throwIfAborted();
       const answer = await this.#planner.ask(input, { kind: 'answer', question });
@@ -182,10 +182,10 @@ export class ClusterModel {
       const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: PARTITIONS_PER_PAGE });
       signal.throwIfAborted();
       this.set({
-        result: { input, overview, question, columns, ...answer },
-        undoStack: oldResult && isNewInput ? [...undoStack, oldResult.input] : undoStack,
+        analysis: { input, overview, question, columns, ...answer },
+        undoStack: oldAnalysis && isNewInput ? [...undoStack, oldAnalysis.input] : undoStack,
         pasteFieldText: null,
-        isAppending: false,
+        isAppendingToPaste: false,
         hasReplaced: false,
         pendingInput: null,
         partitionLimit: PARTITIONS_PER_PAGE,

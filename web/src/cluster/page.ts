@@ -12,7 +12,7 @@ import { setModal } from '../panel/controls';
 import { sharedStyleSheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
 import { partLoading } from '../text/problem';
-import { type PageActions, resultView } from './answers';
+import { analysisView, type PageActions } from './answers';
 import { builderForm } from './builder';
 import style from './cluster.css?inline';
 import { loadSavedInput, saveInput } from './inputs';
@@ -87,22 +87,22 @@ export class ClusterPage {
 
   #draw(): void {
     const model = this.#model;
-    const { result, pasteFieldText, builderOpen } = model.state;
+    const { analysis, pasteFieldText, builderOpen } = model.state;
     const isBusy = model.state.pendingInput !== null;
     // An imported story is one that describes an existing cluster, so this page can analyse it.
     const importedStory = this.#store.read(({ story }) => (this.#store.engine.isImported(story) ? story : null));
-    const visibleResult = pasteFieldText === null ? result : null;
+    const shownAnalysis = pasteFieldText === null ? analysis : null;
     // A cluster that was built by clicking has no pasted text, so the search for a loss gets the story that builds it.
-    const paste = visibleResult?.input.text || visibleResult?.setup || '';
+    const paste = shownAnalysis?.input.text || shownAnalysis?.setup || '';
     const findLoss = () => this.#store.send({ kind: 'find-loss', request: { paste } });
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
-          ${visibleResult === null ? pasteForm(model, importedStory) : resultView(model, visibleResult, { openOnStage: this.#openOnStage, findLoss })}
+          ${shownAnalysis === null ? pasteForm(model, importedStory) : analysisView(model, shownAnalysis, { openOnStage: this.#openOnStage, findLoss })}
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
         <dialog aria-label=${words.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>
-          ${builderOpen && result !== null ? builderForm(model, result) : nothing}
+          ${builderOpen && analysis !== null ? builderForm(model, analysis) : nothing}
         </dialog>`,
       this.#root,
     );
@@ -110,11 +110,11 @@ export class ClusterPage {
     // If rendering has removed the focused control, focus the paste field or the headline.
     if (hadFocus && this.#root.activeElement === null)
       this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
-    if (visibleResult?.question !== this.#lastDrawnQuestion) this.#scrollToAnswer();
-    this.#lastDrawnQuestion = visibleResult?.question;
-    if (this.#canUseStorage && result !== null && result.input !== this.#savedInput) {
-      this.#savedInput = result.input;
-      saveInput(result.input);
+    if (shownAnalysis?.question !== this.#lastDrawnQuestion) this.#scrollToAnswer();
+    this.#lastDrawnQuestion = shownAnalysis?.question;
+    if (this.#canUseStorage && analysis !== null && analysis.input !== this.#savedInput) {
+      this.#savedInput = analysis.input;
+      saveInput(analysis.input);
     }
   }
 

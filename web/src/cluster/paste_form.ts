@@ -7,17 +7,17 @@ import { button, copyableCommand, errorNote, linkButton } from './controls';
 import { BUILDER_START, EXAMPLE_PASTE } from './inputs';
 import type { ClusterModel } from './model';
 
-/** `importedStory` is the text of the story on the stage if that story describes an existing cluster, and null otherwise. */
+/** If the playground is showing a story that was made from a real cluster, `importedStory` is its text, offered as an input. */
 export function pasteForm(model: ClusterModel, importedStory: string | null): TemplateResult {
-  // With `isAppending`, the field's text is added to an earlier paste that is too long to edit.
-  const { pasteFieldText, error, result, isAppending } = model.state;
+  // `analysis` is that of an earlier paste, if any. If that paste is too long to edit, the field's text is appended to it.
+  const { pasteFieldText, error, analysis, isAppendingToPaste } = model.state;
   // A paste that replaces all of the field is read at once. Any other paste is an ordinary edit.
   const onPaste = (event: ClipboardEvent) => {
     const { value, selectionStart, selectionEnd } = event.target as HTMLTextAreaElement;
     const text = event.clipboardData?.getData('text/plain');
     if (!text || selectionEnd - selectionStart < value.length) return;
     event.preventDefault();
-    if (isAppending) model.submitPasteField(text);
+    if (isAppendingToPaste) model.submitPasteField(text);
     else void model.importText(text);
   };
   const onFilesChosen = ({ target }: Event) => {
@@ -27,10 +27,10 @@ export function pasteForm(model: ClusterModel, importedStory: string | null): Te
   };
   return html`<div class="entry">
     <h2>${words.headline}</h2>
-    <p class="reason">${words.subtitle}</p>
+    <p class="subtitle">${words.subtitle}</p>
     <p class="collect">${words.scriptIntroduction}</p>
     ${copyableCommand(collectScript.trimEnd())}
-    <label for="paste">${isAppending ? words.addLabel : words.pasteLabel}</label>
+    <label for="paste">${isAppendingToPaste ? words.addLabel : words.pasteLabel}</label>
     <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${pasteFieldText ?? ''}
       @paste=${onPaste} @input=${({ target }: Event) => model.set({ pasteFieldText: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
@@ -39,9 +39,9 @@ export function pasteForm(model: ClusterModel, importedStory: string | null): Te
       <label class="file">${words.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
       ${button(words.tryExample, () => model.importText(EXAMPLE_PASTE))}
       ${button(words.buildByClicking, () => model.open(BUILDER_START, { builderOpen: true, notesOpen: false }))}
-      ${importedStory === null || result !== null ? nothing : button(words.fromStage, () => model.importText(importedStory))}
-      ${result === null ? nothing : linkButton(words.back, () => model.set({ pasteFieldText: null, error: null }))}
+      ${importedStory === null || analysis !== null ? nothing : button(words.fromStage, () => model.importText(importedStory))}
+      ${analysis === null ? nothing : linkButton(words.back, () => model.set({ pasteFieldText: null, error: null }))}
     </div>
-    <p class="quiet"><strong>${words.privacyNote}</strong> ${words.otherFormats}</p>
+    <p class="muted"><strong>${words.privacyNote}</strong> ${words.otherFormats}</p>
   </div>`;
 }

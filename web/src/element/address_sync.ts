@@ -1,6 +1,5 @@
 // Keeps the address in step with the state: whenever playback pauses, the URL's fragment becomes a link to the moment shown.
-// `host` is the custom element; only with the attribute `fragment` is it the full page, which owns the address.
-// A branch is one of the user's alternative runs. Free play is the endless run in which the user acts without a story.
+// `host` is the custom element. Only with the attribute `fragment` is it the full page, which may change the address.
 
 import type { Engine } from '../engine/engine';
 import { lastUserAct } from '../model/branch';
@@ -53,12 +52,12 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     if (needsEntryId) history.updateEntryState({ entryId: Math.random().toString(36).slice(2) });
     if (clusterOpen !== before.clusterOpen) history.updateEntryState({ clusterOpen });
 
-    // Free play never pauses, so while it plays the address is updated after each act and each new caption.
+    // Free play (the run without a story) never pauses, so there the address is updated after each act and each new caption.
     const latestAct = lastUserAct(shownRun.timeline);
     const hasNewAct =
       latestAct?.position !== (before.shownRun ? lastUserAct(before.shownRun.timeline)?.position : undefined);
     const hasNewCaption = shownRun.caption?.headline !== before.shownRun?.caption?.headline;
-    // Only the engine can make a link, so an act on a reel gets its link when the engine takes over.
+    // Only the engine can make a link, so an act that was made before it had loaded gets its link afterwards.
     const hasNewEngine = store.engine !== previousEngine;
     previousEngine = store.engine;
     // While playing, a pending write is not postponed: quick acts would delay it for ever.

@@ -1,5 +1,5 @@
-// The dialogs and panels that are bundled separately. Each is loaded when the state first asks for it.
-// An intent is a message to the store that changes the state. `host` is the custom element.
+// The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is open.
+// `host` is the custom element, and an `Intent` is a message that asks the store to change the state.
 
 import type { Editing, Intent, PastedContent } from '../model/intent';
 import type { State } from '../model/state';

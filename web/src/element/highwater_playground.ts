@@ -19,7 +19,7 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 /** Highwater's own page (`data-free-play`) opens in free play, a run without a story, unless one of these attributes is set. */
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
-/** Matches most elements whose story is not a shipped one. Such a story has no reel, so it needs the engine from the start. */
+/** Matches most elements whose story is not shipped. Such a story has no reel (recording), so it needs the engine from the start. */
 const NEEDS_ENGINE = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 /** The function that loads a language's main script. Undefined for English, and for a language without a translation. */

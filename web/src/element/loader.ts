@@ -1,13 +1,12 @@
-// Downloads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
-//
-// The engine has no story texts. A shipped story's text comes with its reel, or with the script that has all of them.
-// A card is a story's entry in the story finder: its listing (name and title), plus a picture and search words.
-// An `EngineHost` is the engine, or a reel that stands in for it. Free play is the run in which the user acts without a story.
+// Downloads what plays a story. A shipped story has a reel, a small recording that arrives quickly and stands in for the engine
+// until that has loaded; an `EngineHost` wraps either. The engine has no story texts: a shipped story's text comes with its reel,
+// or with the script that has all of them. This file also loads the story finder's cards, each of which has a story's listing
+// (name and title), a picture and search words.
 
 import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
 import { loadEngine } from '../engine/load';
-import { parseFirstActs, parseReel, type Reel } from '../engine/reel';
+import { parsePrecomputedActs, parseReel, type Reel } from '../engine/reel';
 import { hostForReel } from '../engine/reel_engine';
 import type { ReelFiles } from '../engine/reel_files';
 import { type ShippedStory, withStories } from '../engine/stories';
@@ -29,8 +28,8 @@ interface LoaderCallbacks {
   requestEngine(): void;
   /** The user has chosen a story that has to be downloaded. Null means the first one. */
   requestStory(name: string | null): void;
-  /** Free play's precomputed first acts have arrived, so those acts need not wait for the engine. */
-  onFirstActsLoaded(): void;
+  /** The precomputed first acts of free play (the run without a story) have arrived, so they need not wait for the engine. */
+  onPrecomputedActsLoaded(): void;
 }
 
 export class Loader {
@@ -58,7 +57,7 @@ export class Loader {
     const parsed = this.#reelFiles.fetch(`${name}.reel`).then((json) => (json === null ? null : parseReel(json)));
     const reel = await withTimeout('a reel', parsed, OPTIONAL_FILE_TIMEOUT_MS).catch(() => null);
     if (reel === null) return null;
-    if (name === FREE_PLAY_REEL) void this.#addFirstActs(reel);
+    if (name === FREE_PLAY_REEL) void this.#addPrecomputedActs(reel);
     else this.#storiesFromReels.set(name, { listing: reel.listing, text: reel.text, next: reel.next });
     return hostForReel(reel, this.#cards, this.#callbacks);
   }
@@ -93,11 +92,11 @@ export class Loader {
   }
 
   /** If the download fails, the first act waits for the engine like any other. */
-  async #addFirstActs(reel: Reel): Promise<void> {
+  async #addPrecomputedActs(reel: Reel): Promise<void> {
     const json = await this.#reelFiles.fetch(`${FREE_PLAY_REEL}.acts`);
     if (json === null) return;
-    reel.firstActs = parseFirstActs(json, reel);
-    this.#callbacks.onFirstActsLoaded();
+    reel.precomputedActs = parsePrecomputedActs(json, reel);
+    this.#callbacks.onPrecomputedActsLoaded();
   }
 
   /** The engine's answers cannot be shown without the message catalog, so both load together. */

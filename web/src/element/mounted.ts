@@ -1,9 +1,9 @@
 // The playground inside an element that has scrolled into view. It loads the story, owns the store, and renders each state
 // into the shadow root. The main script begins here; the small entry script (highwater_playground.ts) downloads it.
 //
-// The full page is an element with the attribute `fragment`; any other is an embed. An intent is a request to the store.
-// An `EngineHost` is the engine, or a reel that stands in for it; `#host` is the custom element. A story's `head` is its name and
-// title. Work is what the user has made: runs (called branches) that are saved for a reload. A level is a story of the course.
+// `#host` is the custom element. With the attribute `fragment` it is the full page, and otherwise an embed in another site.
+// A story first plays from its reel, a recording, if it has one; an `EngineHost` wraps either that or the engine.
+// An `Intent` is a request to the store, and a level is a story of the course.
 
 import { html, render } from 'lit/html.js';
 import { takeOverDownloads, withTimeout } from '../engine/download';
@@ -82,7 +82,7 @@ export class MountedPlayground {
     this.#loader = new Loader(entry.reelFiles, entry.prefetched, {
       requestEngine: () => void this.#loadEngineForTakeover(),
       requestStory: (name) => void this.#openStory(name === null ? null : { name }, null),
-      onFirstActsLoaded: () => this.store?.precomputedActsLoaded(),
+      onPrecomputedActsLoaded: () => this.store?.precomputedActsLoaded(),
     });
     const isFullPlayground = this.#isFullPage && !this.#isMinimal;
     // The full playground always needs the engine, so request that now, while the network is idle.
@@ -173,7 +173,7 @@ export class MountedPlayground {
     else void this.#openFromAttributes();
   };
 
-  /** After a reload. The saved work is newer than the link in the address, and has the other branches too. */
+  /** Restores what the user had done before a reload. That is newer than the link in the address, and has the other branches too. */
   async #restoreWork(work: SavedWork): Promise<void> {
     const loadNumber = ++this.#latestLoad;
     const shippedStoryName = work.branches.heads.find((head) => head?.name)?.name ?? undefined;
@@ -237,7 +237,7 @@ export class MountedPlayground {
     const reel = this.store === null && story?.hasActs === false ? await this.#loader.loadReel(story.name) : null;
     const openedOnReel = reel && (await parser.openLink(link, reel.engine));
     if (loadNumber !== this.#latestLoad) return;
-    if (reel && openedOnReel && 'head' in openedOnReel && openedOnReel.head.name === story?.name) {
+    if (reel && openedOnReel && 'metadata' in openedOnReel && openedOnReel.metadata.name === story?.name) {
       if (this.#ensureStore(reel).openLinkOnReel(reel, openedOnReel)) return this.#finishLoad(loadNumber);
       // The reel lacks the link's moment.
       this.#closeStore();
@@ -254,7 +254,8 @@ export class MountedPlayground {
     else {
       // The link may hold another story than the level that `learn` names.
       const isLevel = level !== null && 'text' in level && level.text === opened.text;
-      store.openLink(engineHost, isLevel ? { ...opened, head: { ...opened.head, level: level.level } } : opened);
+      const metadata = isLevel ? { ...opened.metadata, level: level.level } : opened.metadata;
+      store.openLink(engineHost, { ...opened, metadata });
     }
     this.#finishLoad(loadNumber);
   }

@@ -1,4 +1,4 @@
-// Requests the xz-compressed engine before the main script has loaded, for an element whose story has no reel.
+// Requests the xz-compressed engine before the main script has loaded, for a story that has no recording to play meanwhile.
 // This file is part of the small entry script. `download.ts`, in the main script, takes the request over.
 
 /** By address, the requests that the entry script has started. Null marks an address that the main script has requested. */

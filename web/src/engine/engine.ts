@@ -1,7 +1,7 @@
-// The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
-// While the engine is loading, a reel implements part of it (reel_engine.ts). Times are in µs of model time; a `Mark` is a
-// position with its time. `free` releases an object's WebAssembly memory. `begin` is the point at which a story starts to be shown.
-// A viewport says which part of the board is wanted. A panic is a crash of the Rust code.
+// The engine's interface. crates/bindings implements it in Rust, and web/test/fixtures has a small fake. While the engine is
+// loading, a reel (a recording of one story) implements part of it; see reel_engine.ts.
+// Times are in µs of model time, and a `Place` is a position with its time. `begin` is the point at which a story starts to be shown.
+// Each `free` method releases its object's WebAssembly memory.
 
 import type {
   Answer,
@@ -31,8 +31,8 @@ import type {
   ConsoleReply,
   EventRule,
   Lanes,
-  Mark,
   MomentKindView,
+  Place,
   RuleListing,
   RunExtension,
   ScheduledEvent,
@@ -122,7 +122,7 @@ export interface Session {
   /** Reels only: until when this position's board is right. That is the next position's time if the reel lacks it, else infinity. */
   validUntil?(position: number): number;
   /** Reels only: the place at which the reel has the user's act `line` precomputed; null if it lacks that act. */
-  recordedActStart?(line: string): Mark | null;
+  placeOfPrecomputedAct?(line: string): Place | null;
   /** The time line from a position on; a reel returns all of it. `mergeTimeline` joins it to the part before `from`. */
   timeline(from: number): TimelinePart;
   /**
@@ -139,10 +139,10 @@ export interface Session {
   /** The most notable pending timer, in words. `now` is the time on screen. */
   nextTimer(now: number): NextTimer | null;
   fork(): Session;
-  /** Seeks to a position and returns the requested part of its state. */
+  /** Seeks to a position and returns the part of its state that `viewport` asks for. */
   board(position: number, viewport: Viewport): Board;
   /** The last position whose time is not after `time` (µs), within what has been played. */
-  positionAt(time: number): Mark;
+  positionAt(time: number): Place;
   /** The run's `count` most recent events as of `position`, including those of that step. Oldest first. */
   latestEvents(position: number, count: number): TimedEvent[];
   /** The `count` most recent events as lines of the event log. */
@@ -179,13 +179,13 @@ export interface Session {
    */
   print(line: string, inFull?: boolean): Printed[];
   /** Runs one story line at a position and drops everything after it. Returns the new end, or throws a `StoryError`. */
-  act(position: number, line: string): Mark;
+  act(position: number, line: string): Place;
   /** Like `act`, but on a copy of the run, which the caller computes slice by slice. */
   startAct(position: number, line: string): PendingRun;
   /** Continues this run with the copy that `startAct` returned for this position, and frees the copy. Returns the new end. */
-  finishAct(position: number, act: PendingRun): Mark;
+  finishAct(position: number, act: PendingRun): Place;
   /** Drops everything after a position. Returns the new end. */
-  undoTo(position: number): Mark;
+  undoTo(position: number): Place;
   /** Computes up to `micros` more model time at the run's end. One call takes a limited number of steps, so it may stop short. */
   extendBy(micros: number): RunExtension;
   /** Computes the run up to `position`. May stop short like `extendBy`; the result says where the run now ends. */
@@ -194,9 +194,9 @@ export interface Session {
   text(): string;
   /** The user's actions as text, or ''. Opening the story with it reproduces this run. */
   userActsText(): string;
-  /** Digest of the outcome up to the position last passed to `board`, comparable across versions. 16 hex digits. */
+  /** A hash of leaders, logs and client results at the position last passed to `board`, comparable across versions. 16 hex digits. */
   outcomeDigest(): string;
-  /** The digest of the whole state at the position last passed to `board`: 16 hex digits. */
+  /** A hash of the whole state at the position last passed to `board`: 16 hex digits. */
   digest(): string;
   free(): void;
 }
@@ -205,7 +205,7 @@ export interface Session {
  * Where in a run a console command is executed. If the clock on screen is ahead of the step at `position`, `waitUntil` is that
  * clock's time since `begin`, and the run advances to it before the command acts.
  */
-export type ShellPlace = [session: Session, position: number, waitUntil: number | undefined];
+export type ShellContext = [session: Session, position: number, waitUntil: number | undefined];
 
 /**
  * The console's shell: Kafka's tools, files, variables and running clients. It only reads the session. A reply lists the
@@ -213,11 +213,11 @@ export type ShellPlace = [session: Session, position: number, waitUntil: number 
  */
 export interface Shell {
   /** Runs what was typed or pasted. While the run is `playing`, brokers first get a second to learn of the last change. */
-  enter(...args: [...ShellPlace, text: string, playing: boolean]): ConsoleReply;
+  enter(...args: [...ShellContext, text: string, playing: boolean]): ConsoleReply;
   /** Runs the remaining commands of an input, which an earlier reply returned in its field `rest`. */
-  resume(...args: [...ShellPlace, rest: string]): ConsoleReply;
+  resume(...args: [...ShellContext, rest: string]): ConsoleReply;
   /** Stops a job (a running console producer or consumer) by its id. Without an id, acts as Ctrl+C. */
-  stop(...args: [...ShellPlace, job: number | undefined]): ConsoleReply;
+  stop(...args: [...ShellContext, job: number | undefined]): ConsoleReply;
   /** The jobs that run at a position, oldest first. */
   jobs(session: Session, position: number): ConsoleJob[];
   /** Tab completions for the text before the cursor. If that is undefined, suggests whole commands to start with. */

@@ -1,4 +1,4 @@
-// The page's side of the search for faults that lose a record. The search runs in a worker, in short slices of work.
+// The page's client for the search for faults that lose a record. The search runs in a worker, a short slice at a time.
 
 import { loadOnce } from './download';
 import { type LossInput, serve } from './loss_service';

@@ -1,4 +1,5 @@
-// The page's client for the planner, which answers questions about a pasted cluster and runs in a worker.
+// The page's client for the planner, a WebAssembly module that runs in a worker. The planner reads pasted output of Kafka's tools,
+// and answers questions about that cluster, such as whether a broker can be restarted safely and by which steps.
 
 import { loadOnce } from './download';
 import type { AnswerView, Columns, Overview } from './plan';
@@ -7,7 +8,10 @@ import PlannerWorker from './planner_service?worker&inline';
 import { compilePlanner } from './wasm_modules';
 import { WorkerClient } from './worker_client';
 
-/** What the planner returns for each kind of call. */
+/**
+ * What each kind of call returns: whether the paste is a story to play instead; the cluster's brokers, topics and groups; the
+ * verdict on a question, with the steps to take; and the partitions for the grid beside that verdict, one for each column.
+ */
 type PlannerResults = { 'is-story': boolean; overview: Overview; answer: AnswerView; columns: Columns };
 
 export let isPlannerLoaded = false;

@@ -1,22 +1,24 @@
-// The worker's script for the planner, the WebAssembly module that reads a pasted cluster.
+// The worker's script for the planner, a WebAssembly module. The planner reads pasted output of Kafka's tools, and plans
+// maintenance of that cluster: whether a broker can be restarted safely, for example, and by which steps.
 
 import init, { isPlainStory, Planner } from '../../engine/planner.js';
 import type { Choices, Question } from './plan';
 import { createService } from './worker_service';
 
 export interface PlannerInput {
-  /** The pasted text. `choices` are the user's answers where the text leaves something open. */
+  /** The pasted text. `choices` has what the user has added or corrected, such as a missing `min.insync.replicas`. */
   text: string;
   choices: Choices;
 }
 
 export type PlannerCall =
-  /** Asks whether the text is a story, rather than the output of Kafka's tools. */
+  /** Whether the text is a story to play (`isPlainStory`), rather than tool output or a story that was made from such output. */
   | { kind: 'is-story' }
   /** A summary of the pasted cluster. */
   | { kind: 'overview' }
+  /** The verdict on one of the page's fixed questions, such as "What if broker 2 crashes?", with the steps to take. */
   | { kind: 'answer'; question: Question }
-  /** The partitions to show beside an answer, each as a column: at most `limit` of those whose name matches `filter`. */
+  /** The partitions for the grid beside that verdict, one for each column: at most `limit` of those whose name matches `filter`. */
   | { kind: 'columns'; question: Question; filter: string; limit: number };
 
 export const serve = createService<PlannerInput, PlannerCall, Planner>(

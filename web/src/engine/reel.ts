@@ -3,7 +3,7 @@
 
 import { createDeltaReader } from './delta';
 import type { Answer, LogLine, Narration } from './explain';
-import type { Board, Lanes, Mark, MomentKindView, StoryListing, TimedEvent, TimelinePart } from './view';
+import type { Board, Lanes, MomentKindView, Place, StoryListing, TimedEvent, TimelinePart } from './view';
 
 export interface Reel {
   /** The version of the engine that recorded it. */
@@ -19,24 +19,24 @@ export interface Reel {
   /** The events of all recorded positions. */
   happened: TimedEvent[];
   frames: ReelFrame[];
-  /** The user's act as story lines. Only the reel of a `RecordedAct` has it. */
+  /** The user's act as story lines. Only the reel of a `PrecomputedAct` has it. */
   byHand?: string;
   /** The user's likeliest first acts. Only free play (the open-ended story) has them; they are a separate download. */
-  firstActs?: RecordedAct[];
+  precomputedActs?: PrecomputedAct[];
 }
 
-/** A recording of what follows if this story line is the user's first act. */
-export interface RecordedAct {
+/** A recording of what follows if this story line is the user's first act. A `Place` is a position with its time. */
+export interface PrecomputedAct {
   line: string;
   /** Where the line starts to run, and where it ends. */
-  at: Mark;
-  end: Mark;
+  at: Place;
+  end: Place;
   /** The story's reel as it would be with this act. */
   reel(): Reel;
 }
 
 /** One recorded position with its time. Most idle positions are left out. */
-export interface ReelFrame extends Mark {
+export interface ReelFrame extends Place {
   /** Until when (µs) this frame is right: the time of the next position if the reel lacks that position, otherwise infinity. */
   validUntil: number;
   /** Decodes the frame when it is first called. */
@@ -50,7 +50,7 @@ interface FrameContent {
   why: Record<string, Answer>;
   /** The event log's lines that end at this position. */
   lines: LogLine[];
-  /** The caption that describes the user's act. Present only after a recorded act. */
+  /** The caption that describes the user's act. Present only after a precomputed act. */
   narration?: Narration | null;
 }
 
@@ -64,9 +64,9 @@ export function parseReel(text: string): Reel {
   return decodeReel(JSON.parse(text));
 }
 
-/** Reads free play's recorded first acts. Their file omits the frames before each act, which `storyReel` supplies. */
-export function parseFirstActs(text: string, storyReel: Reel): RecordedAct[] {
-  const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: EncodedReel })[];
+/** Reads free play's precomputed first acts. Their file omits the frames before each act, which `storyReel` supplies. */
+export function parsePrecomputedActs(text: string, storyReel: Reel): PrecomputedAct[] {
+  const acts = JSON.parse(text) as (Omit<PrecomputedAct, 'reel'> & { reel: EncodedReel })[];
   return acts.map(({ reel, ...act }) => ({
     ...act,
     reel() {
@@ -76,7 +76,7 @@ export function parseFirstActs(text: string, storyReel: Reel): RecordedAct[] {
       return {
         ...storyReel,
         ...reelAfter,
-        firstActs: [],
+        precomputedActs: [],
         text: storyReel.text + reelAfter.text,
         happened: [...storyReel.happened.filter(isBefore), ...reelAfter.happened],
         frames: [...framesBefore, ...reelAfter.frames],

@@ -1,9 +1,9 @@
-// An engine that plays one story from its reel. It implements only part of the engine's interface: the page queues whatever
-// needs the other methods until the real engine has loaded. A frame is one recorded position of the reel.
+// An engine that plays one story from its reel, a recording with one frame for each recorded position. It implements only part of
+// the engine's interface: the page queues whatever needs the other methods until the real engine has loaded.
 
 import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type Session } from './engine';
 import type { LogLine } from './explain';
-import type { RecordedAct, Reel, ReelFrame } from './reel';
+import type { PrecomputedAct, Reel, ReelFrame } from './reel';
 import { lastWhere } from './sorted';
 import type { Board, StoryListing } from './view';
 import type { Viewport } from './viewport';
@@ -43,7 +43,7 @@ export function sessionForReel(reel: Reel) {
   return {
     hasPosition: (position) => frameAtOrBefore(position)?.position === position,
     validUntil: (position) => frameAtOrBefore(position)?.validUntil ?? Number.POSITIVE_INFINITY,
-    recordedActStart: (line) => reel.firstActs?.find((act) => act.line === line)?.at ?? null,
+    placeOfPrecomputedAct: (line) => reel.precomputedActs?.find((act) => act.line === line)?.at ?? null,
     latestEvents,
     narration: (position) => frameAtOrBefore(position)?.content().narration ?? null,
     timeline: () => reel.timeline,
@@ -95,12 +95,12 @@ export function sessionForReel(reel: Reel) {
     /** The act is the last of `lines`. A line before it can only be a wait until the act's time, so it is ignored. */
     startAct(position, lines) {
       const line = lines.split('\n').at(-1);
-      const act = reel.firstActs?.find((act) => act.line === line && act.at.position === position);
+      const act = reel.precomputedActs?.find((act) => act.line === line && act.at.position === position);
       if (act === undefined) throw needsEngineError();
       return { act, advance: () => true, free() {} } as Partial<PendingRun> as PendingRun;
     },
 
-    finishAct(_position, { act }: PendingRun & { act: RecordedAct }) {
+    finishAct(_position, { act }: PendingRun & { act: PrecomputedAct }) {
       reel = act.reel();
       return act.end;
     },

@@ -1,13 +1,13 @@
 // The page's copy of a run's time line. A long run has tens of thousands of moments, so the engine sends only the new part,
 // with moments as plain numbers.
 
-import type { Caption, Mark, MomentKindView, TimelinePart } from './view';
+import type { Caption, MomentKindView, Place, TimelinePart } from './view';
 
 /** The engine sends a moment as its position, its time, the index of its kind, and the index of its partition or -1. */
 const NUMBERS_PER_MOMENT = 4;
 
-/** A step worth showing. A `Mark` is a position with its time. */
-export interface Moment extends Mark {
+/** A step worth showing. A `Place` is a position with its time. */
+export interface Moment extends Place {
   kind: string;
   /** Importance, from 1 to 10. */
   weight: number;
@@ -18,7 +18,7 @@ export interface Moment extends Mark {
 export type Timeline = Readonly<Omit<TimelinePart, 'moments'> & { moments: readonly Moment[] }>;
 
 /** Where playback stops for a caption: at its later `stop`, where what it describes is visible, or else where it begins. */
-export const captionStop = ({ stop, position, time }: Caption): Mark => stop ?? { position, time };
+export const captionStop = ({ stop, position, time }: Caption): Place => stop ?? { position, time };
 
 /** The caption that begins at a position, or for which playback stops there. */
 export const captionAtPosition = ({ captions }: Timeline, position: number): Caption | undefined =>
@@ -31,7 +31,7 @@ export function mergeTimeline(
   from: number,
   kinds: readonly MomentKindView[],
 ): Timeline {
-  const join = <T extends Mark>(old: readonly T[] | undefined, fresh: readonly T[]) =>
+  const join = <T extends Place>(old: readonly T[] | undefined, fresh: readonly T[]) =>
     (old ?? []).filter(({ position }) => position < from).concat(fresh.filter(({ position }) => position >= from));
   // An old caption loses its `stop` if the stop lies in the replaced part.
   const oldCaptions = previous?.captions.map(({ stop, ...caption }) =>

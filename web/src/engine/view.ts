@@ -935,11 +935,11 @@ export type TimelinePart = {
 /**
  * Position and time at which the story begins to be shown.
  */
-begin: Mark, 
+begin: Place, 
 /**
  * The end of the run so far. The run can be extended from there.
  */
-end: Mark, 
+end: Place, 
 /**
  * Moments and lanes refer to a partition by its index in this list, which never changes.
  */
@@ -952,9 +952,9 @@ moments: Array<number>, captions: Array<Caption>,
 /**
  * The acts of the story and of the user.
  */
-acts: Array<ActMark>, findings: Array<FindingMark>, };
+acts: Array<ActView>, findings: Array<FindingMark>, };
 
-export type Mark = { position: number, time: number, };
+export type Place = { position: number, time: number, };
 
 export type MomentKindView = { name: string, 
 /**
@@ -964,7 +964,7 @@ weight: number, };
 
 export type FindingMark = { position: number, time: number, invariant: string, statement: string, partition: string, };
 
-export type RunExtension = { end: Mark, 
+export type RunExtension = { end: Place, 
 /**
  * No further step is due up to this time.
  */
@@ -1035,7 +1035,7 @@ focus: Array<string>, subjects: Subjects,
 /**
  * Where playback stops for this caption, if not at its own position.
  */
-stop?: Mark, };
+stop?: Place, };
 
 export type Subjects = { 
 /**
@@ -1061,7 +1061,7 @@ command: string | null,
  */
 typed: string, proposals: Array<string>, };
 
-export type ActMark = { position: number, time: number, line: string, 
+export type ActView = { position: number, time: number, line: string, 
 /**
  * The command's name: `crash`, `config topic`.
  */
@@ -1243,11 +1243,11 @@ message: string,
  */
 reason: string, };
 
-export type Ask = { id: string, at: Mark, question: string, answers: Array<AskAnswer>, 
+export type Ask = { id: string, at: Place, question: string, answers: Array<AskAnswer>, 
 /**
  * The point at which the run has shown the right answer.
  */
-reveal: Mark, };
+reveal: Place, };
 
 export type AskAnswer = { text: string, isRight: boolean, 
 /**
@@ -1287,7 +1287,7 @@ moves: number,
 /**
  * For each move: whether it can be made now.
  */
-available: Array<boolean>, solvedAt: Mark | null, 
+available: Array<boolean>, solvedAt: Place | null, 
 /**
  * It cannot be solved from here.
  */

@@ -1,5 +1,5 @@
-// A viewport is the part of the board that the page asks the engine for, so that the cost depends on the screen and not on
-// the size of the cluster.
+// A viewport says which part of the cluster's state the page asks the engine for, so that the cost depends on the screen and not
+// on the size of the cluster.
 
 export type Viewport = Readonly<typeof emptyViewport>;
 

@@ -1,4 +1,4 @@
-// Browsers compile a WebAssembly function when it is first called, which adds tens of milliseconds to a person's first action.
+// Browsers compile a WebAssembly function when it is first called, which adds tens of milliseconds to the user's first action.
 // A small run that nobody sees makes those calls beforehand, while the page is idle.
 
 import type { Engine, EngineHost } from './engine';

@@ -89,12 +89,12 @@ export class ChallengePlay {
 
   letItRun(): void {
     this.#waitEnd = null;
-    this.context.store.drive(letItRun);
+    this.context.store.withPlayer(letItRun);
   }
 
   oneStep(): void {
     this.#waitEnd = null;
-    this.context.store.drive((presenter, player) => {
+    this.context.store.withPlayer((presenter, player) => {
       if (!playToNextMoment(presenter, player)) this.showNotice(words.nothingHappens);
     });
   }
@@ -104,7 +104,8 @@ export class ChallengePlay {
     const { store } = this.context;
     const now = store.state.shownRun?.time ?? 0;
     const end = (this.#waitEnd ?? now) + micros;
-    store.drive((presenter, player) => playFor(presenter, player, Math.round(end - now), store.state.reducedMotion));
+    const waitMicros = Math.round(end - now);
+    store.withPlayer((presenter, player) => playFor(presenter, player, waitMicros, store.state.reducedMotion));
     this.#waitEnd = store.state.playing === null ? null : end;
   }
 

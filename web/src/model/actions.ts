@@ -1,28 +1,28 @@
-// The user's actions: running a story line at the current position, undo and redo, and switching between branches.
-// A branch is a run that the user can return to. The draft is the record in the produce form. A long action is computed in
-// slices, between which the page can draw. The presenter holds the run and what is shown of it; the player moves through the run.
+// Carries out the user's actions: running story lines at the position on screen, undo and redo, and switching to another branch
+// (a version of the run that the user can return to). An action is first computed on a copy of the run, so that an error changes
+// nothing. A long one is computed in slices, between which the page can draw. `presenter` holds the run and the page's state.
 
 import { isStoryError } from '../engine/engine';
-import type { Mark, StoryError } from '../engine/view';
-import { headOfChangedStory, isSameStory, type StoryHead } from './branch';
-import type { Arrival } from './branches';
+import type { Place, StoryError } from '../engine/view';
+import { isSameStory, metadataOfChangedStory, type StoryMetadata } from './branch';
+import type { Destination } from './branches';
+import { type Computation, freeOnFailure, runToEnd } from './computation';
 import { type Draft, lineOfDraft, nextKey, producerFor, singleRecordDraft } from './draft';
-import { firstPlace } from './first_place';
 import { linesToReadNewPartitions } from './free_play';
+import { openingPlace } from './opening_place';
 import { PAUSED } from './player';
 import type { PlayedAct, RunSource } from './run';
 import type { SavedBranch, SavedWork } from './saved_work';
 import { type OpenResult, prepareRun } from './slices';
 import type { ShownRun } from './state';
 import { engineLists, StorePart } from './store_part';
-import { freeOnFailure, runToEnd, type Work } from './work';
 
-/** A line that was run on a copy, with the place at which the user acted; or its error, which is null if there is no run. */
-type ActResult = { played: PlayedAct; actedAt: Mark } | { error: StoryError | null };
+/** A line that was run on a copy, with the position and time at which the user acted; or its error (null if there is no run). */
+type ActResult = { played: PlayedAct; actedAt: Place } | { error: StoryError | null };
 type OnDone = (error: StoryError | null) => void;
 
 export class Actions extends StorePart {
-  /** Sends one record to a partition, with the draft's key, value and acks. `losesAnswer` drops the leader's response. */
+  /** Sends one record to a partition, with the produce form's key, value and acks. `losesAnswer` drops the leader's response. */
   sendRecord({ board }: ShownRun, partitionName: string, losesAnswer = false): void {
     const partition = board.partitions.find((partition) => partition.name === partitionName);
     if (partition === undefined) return;
@@ -32,7 +32,7 @@ export class Actions extends StorePart {
     this.produce(draft, losesAnswer && canLoseAnswer ? `lose b${partition.leader}>${producer}\n` : '');
   }
 
-  /** Sends a draft and plays what follows. `linesBefore` run first. An error opens the produce form. */
+  /** Sends the content of the produce form (`draft`) and plays what follows. `linesBefore` run first. An error opens the form. */
   produce(draft: Draft, linesBefore = ''): void {
     const { shownRun, draft: typedDraft } = this.presenter.state;
     if (shownRun === null || draft.topic === '') return;
@@ -48,29 +48,29 @@ export class Actions extends StorePart {
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
     this.sliceRunner.cancelAction();
-    return this.#adopt(runToEnd(this.#runOnCopy(line)));
+    return this.#applyToRun(runToEnd(this.#runOnCopy(line)));
   }
 
   /** Like `act`, for a line that may let much time pass. Returns whether it is still being computed. */
   actInSlices(line: string, onDone: OnDone, onStopped?: () => void): boolean {
-    return this.#inSlices(this.#runOnCopy(line), (result) => onDone(this.#adopt(result)), onStopped);
+    return this.#computeInSlices(this.#runOnCopy(line), (result) => onDone(this.#applyToRun(result)), onStopped);
   }
 
-  #inSlices<T>(work: Work<T>, onDone: (result: T) => void, onStopped?: () => void): boolean {
+  #computeInSlices<T>(computation: Computation<T>, onDone: (result: T) => void, onStopped?: () => void): boolean {
     this.sliceRunner.cancelAction();
-    const isStillRunning = this.sliceRunner.start({ kind: 'action', work, onDone, onStopped });
+    const isStillRunning = this.sliceRunner.start({ kind: 'action', computation, onDone, onStopped });
     if (isStillRunning) this.player.pause();
     return isStillRunning;
   }
 
-  *#runOnCopy(line: string): Work<ActResult> {
+  *#runOnCopy(line: string): Computation<ActResult> {
     const { run, shownRun } = this.presenter;
     if (run === null || shownRun === null) return { error: null };
-    const waitUntil = waitBeforeAct(shownRun);
+    const waitUntil = timeToAdvanceTo(shownRun);
     try {
       const lines = waitUntil === undefined ? line : `run to ${waitUntil}us\n${line}`;
       const played = yield* run.tryAct(shownRun.position, lines);
-      // A progress of 100 % ends the slice, so that `#adopt` gets one of its own. If the user cancels in between, the copy is freed.
+      // Yielding 100 % ends the slice, so that `#applyToRun` gets its own. If the user cancels in between, the copy is freed.
       const finalProgressPercent = 100;
       yield* freeOnFailure(played.copy, [finalProgressPercent]);
       return { played, actedAt: shownRun };
@@ -81,7 +81,7 @@ export class Actions extends StorePart {
   }
 
   /** Makes a line that was run on a copy part of the run on screen, and shows its end. */
-  #adopt(result: ActResult): StoryError | null {
+  #applyToRun(result: ActResult): StoryError | null {
     if ('error' in result) return result.error;
     const { played, actedAt } = result;
     // The user may have moved to another position while the line was computed.
@@ -111,7 +111,7 @@ export class Actions extends StorePart {
     const { run, host, state } = this.presenter;
     if (run === null) return;
     const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
-    this.rerun({ text, userActsText: run.userActsText() }, headOfChangedStory(state.story), 'here', (error) => {
+    this.rerun({ text, userActsText: run.userActsText() }, metadataOfChangedStory(state.story), 'here', (error) => {
       const { menu, shownRun } = this.presenter.state;
       if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
       else if (shownRun?.isFreePlay) this.player.play('forwards');
@@ -119,7 +119,7 @@ export class Actions extends StorePart {
   }
 
   /** Goes to another branch; the one on screen is kept. */
-  returnTo(id: number): void {
+  switchTo(id: number): void {
     this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeNeededIn(id));
   }
 
@@ -133,26 +133,26 @@ export class Actions extends StorePart {
   }
 
   /** Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show. */
-  #switchBranch(id: number | null, makeSwitch: () => Arrival | null, time = 0): void {
-    const arrive = () => {
+  #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0): void {
+    const switchAndShow = () => {
       this.player.halt();
-      const arrival = makeSwitch();
-      if (arrival !== null) this.#arrive(arrival);
+      const destination = makeSwitch();
+      if (destination !== null) this.#showDestination(destination);
     };
     const run = this.branches.runOffScreen(id);
-    if (run === undefined) arrive();
-    else this.#inSlices(prepareRun(run, time), arrive);
+    if (run === undefined) switchAndShow();
+    else this.#computeInSlices(prepareRun(run, time), switchAndShow);
   }
 
   /** Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. */
-  rerun({ text, userActsText }: RunSource, story: StoryHead, at: 'here' | 'begin', onDone: OnDone): void {
+  rerun({ text, userActsText }: RunSource, story: StoryMetadata, at: 'here' | 'begin', onDone: OnDone): void {
     const timeOnScreen = () => this.presenter.shownRun?.time ?? 0;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return onDone(opened.error);
       const { run } = opened;
       this.player.halt();
       this.presenter.set({ ...this.branches.begin(run, story, { keepsPrevious: true }), problem: null });
-      this.#arrive({ place: at === 'begin' ? firstPlace(run) : run.extendToTime(timeOnScreen()), story });
+      this.#showDestination({ place: at === 'begin' ? openingPlace(run) : run.extendToTime(timeOnScreen()), story });
       onDone(null);
     };
     this.sliceRunner.open(this.presenter.host, [text, userActsText], show, at === 'here' ? timeOnScreen() : 0);
@@ -167,18 +167,18 @@ export class Actions extends StorePart {
       if ('error' in opened) return onDone(false);
       opened.run.extendToPosition(savedPlace.position);
       if (opened.run.timeline.end.position < savedPlace.position) return onDone(false);
-      const arrival = this.branches.restore(branches, opened.run);
+      const destination = this.branches.restore(branches, opened.run);
       const hasSelection = view.selected !== null;
-      this.presenter.set({ ...engineLists(host.engine), ...view, story: arrival.story, sideOpen: hasSelection });
+      this.presenter.set({ ...engineLists(host.engine), ...view, story: destination.story, sideOpen: hasSelection });
       if (hasSelection) this.presenter.set({ tab: 'inspector' });
-      this.#arrive(arrival);
+      this.#showDestination(destination);
       onDone(true);
     };
     this.sliceRunner.open(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
   }
 
   /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
-  #arrive({ place, story }: Arrival): void {
+  #showDestination({ place, story }: Destination): void {
     if (!isSameStory(story, this.presenter.state.story)) {
       this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
       if (this.presenter.state.tab === 'inspector') this.presenter.set({ tab: 'happened' });
@@ -190,10 +190,10 @@ export class Actions extends StorePart {
 }
 
 /**
- * The time that an act must wait for, in µs since the story's begin; undefined if it need not wait. In the slow motion of free play,
- * and after a wait in a challenge, the last step can lie well before the time on screen, at which the user expects the act.
+ * The time to which the run must advance before an act, in µs since the story's `begin` line; undefined if it need not advance.
+ * The user expects an act at the time on screen. In free play and in a challenge, that can be well after the latest step.
  */
-export function waitBeforeAct({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
+export function timeToAdvanceTo({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
   const actsBetweenSteps = isFreePlay || lesson === 'challenge';
   const isClockPastLastStep = Math.floor(time) > board.time;
   return actsBetweenSteps && isClockPastLastStep ? Math.floor(time) - timeline.begin.time : undefined;

@@ -1,10 +1,10 @@
-// Keeps the branches: the run on screen and those left behind. Acting in the past forks a run, and both sides are kept.
-// Switching keeps the time, so that branches can be compared. Old branches free their memory in the engine and are replayed
-// from their story and acts when needed. A prefix (`isPrefix`) is a temporary branch that undo makes by cutting a run short.
-// The presenter holds the run on screen and the page's state. A story's head is its name and title. A `Mark` is a position with its time.
+// Keeps the branches: the run on screen, and the runs that the user can return to. Acting in the past forks a run, and both sides
+// are kept. Switching between them keeps the time on screen, so that they can be compared. Old branches free their memory in the
+// engine, and are replayed from their story and acts when needed. Undo makes a temporary branch, a prefix, by cutting a copy of the
+// run short. `presenter` holds the run on screen and the page's state. A `Place` is a position in a run together with its time.
 
-import type { Mark } from '../engine/view';
-import { type ForkPoint, isSameStory, isWorthKeeping, lastUserAct, type StoryHead, userActsAfter } from './branch';
+import type { Place } from '../engine/view';
+import { type ForkPoint, isSameStory, isWorthKeeping, lastUserAct, type StoryMetadata, userActsAfter } from './branch';
 import type { Presenter } from './presenter';
 import { type PlayedAct, Run } from './run';
 import type { BranchFields, SavedBranches } from './saved_work';
@@ -15,14 +15,14 @@ const MAX_RUNS_IN_MEMORY = 3;
 const MAX_TITLE_LENGTH = 80;
 
 /** `at` is where the user left the branch, `seen` the furthest position shown, and `acts` what the user did after the fork. */
-type BranchRecord = BranchFields & { story: StoryHead | null; forkPoint: ForkPoint | null; run: Run };
+type BranchRecord = BranchFields & { story: StoryMetadata | null; forkPoint: ForkPoint | null; run: Run };
 
 type BranchState = Pick<State, 'branches' | 'currentBranch' | 'comparedBranch' | 'actToUndo' | 'branchToRedo'>;
 
-/** Where to show a run after switching to it. */
-export interface Arrival {
-  place: Mark;
-  story: StoryHead | null;
+/** What to show after switching to a branch. */
+export interface Destination {
+  place: Place;
+  story: StoryMetadata | null;
 }
 
 export class Branches {
@@ -36,10 +36,10 @@ export class Branches {
   constructor(private readonly presenter: Presenter) {}
 
   /** Puts a new run on screen, as a new branch. If a branch of the same story without user acts exists, that branch is reused. */
-  begin(run: Run, story: StoryHead | null, options?: { keepsPrevious: boolean }): BranchState {
+  begin(run: Run, story: StoryMetadata | null, options?: { keepsPrevious: boolean }): BranchState {
     this.leave(options);
     const isDuplicate = (branch: BranchRecord) =>
-      isUntouched(branch) && isSameStory(branch.story, story) && branch.run.story === run.story;
+      isUnchangedStory(branch) && isSameStory(branch.story, story) && branch.run.story === run.story;
     const duplicate = lastUserAct(run.timeline) === undefined ? this.#all.find(isDuplicate) : undefined;
     duplicate?.run.free();
     this.#current = duplicate ?? this.#add(run, story, null);
@@ -57,14 +57,14 @@ export class Branches {
     this.presenter.run = this.#current = null;
     if (previous === null) return;
     const isParent = this.#all.some(({ forkPoint }) => forkPoint?.from === previous.id);
-    const hasOwnContent = !previous.isPrefix && !isUntouched(previous);
-    if (!hasOwnContent && !isParent && !keepsPrevious) this.#drop(previous);
+    const hasUserChanges = !previous.isPrefix && !isUnchangedStory(previous);
+    if (!hasUserChanges && !isParent && !keepsPrevious) this.#drop(previous);
     previous.isPrefix = false;
     this.#unloadOldRuns();
   }
 
   /** Adds an act to the run at the position on screen, and keeps the run's old future as a branch. Returns the new end. */
-  adoptAct(act: PlayedAct): Mark {
+  adoptAct(act: PlayedAct): Place {
     const { shownRun, furthestPosition } = this.presenter;
     const branch = this.#current;
     if (branch === null || shownRun === null) throw new Error('There is no run to act in.');
@@ -104,11 +104,11 @@ export class Branches {
     if (this.#current?.forkPoint == null) return null;
     const { run, forkPoint } = this.#current;
     const [firstAct] = userActsAfter(run.timeline, forkPoint.position);
-    return firstAct !== undefined && firstAct === run.lastAction ? forkPoint.from : null;
+    return firstAct !== undefined && firstAct === run.actToUndo ? forkPoint.from : null;
   }
 
   /** Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was left. */
-  goTo(id: number): Arrival | null {
+  goTo(id: number): Destination | null {
     const [target, previous] = [this.#find(id), this.#current];
     const { shownRun } = this.presenter;
     if (target === undefined || target === previous) return null;
@@ -118,9 +118,9 @@ export class Branches {
   }
 
   /** Goes to just before the last action. The run with that action is kept as a branch. */
-  undo(): Arrival | null {
+  undo(): Destination | null {
     const branch = this.#current;
-    const act = branch?.run.lastAction;
+    const act = branch?.run.actToUndo;
     if (branch === null || act === undefined) return null;
     const place = { position: act.position - 1, time: act.time };
     const parent = this.#find(this.undoTarget);
@@ -133,7 +133,7 @@ export class Branches {
     return this.#makeCurrent(prefix, place);
   }
 
-  redo(): Arrival | null {
+  redo(): Destination | null {
     const target = this.#find(this.#redoStack.pop());
     const act = target && lastUserAct(target.run.timeline);
     if (target === undefined || act === undefined) return null;
@@ -148,7 +148,7 @@ export class Branches {
     this.presenter.set(this.listed());
   }
 
-  /** All branches in their stored format, whose `head` and `text` index `heads` and `texts`. Null while no run is on screen. */
+  /** All branches in their stored format. A branch's `head` (its story's metadata) and `text` are indexes into `heads` and `texts`. */
   toSaved(): SavedBranches | null {
     if (this.#current === null) return null;
     this.#savePlace();
@@ -161,14 +161,14 @@ export class Branches {
       head: heads.indexOf(story),
       text: texts.indexOf(run.story),
     }));
-    // A shipped story's head is its whole entry in the list of stories. The preview picture in it need not be stored.
-    const withoutPicture = (head: StoryHead | null) =>
-      head?.name ? { name: head.name, title: head.title, summary: head.summary } : head;
+    // A shipped story's metadata is its whole entry in the list of stories. The preview picture in it need not be stored.
+    const withoutPicture = (story: StoryMetadata | null) =>
+      story?.name ? { name: story.name, title: story.title, summary: story.summary } : story;
     return { heads: heads.map(withoutPicture), texts, all, current: this.#current.id, undone: this.#redoStack };
   }
 
   /** Replaces all branches. `currentRun` is computed already; the others are computed when they are visited. */
-  restore({ heads, texts, all, current, undone }: SavedBranches, currentRun: Run): Arrival {
+  restore({ heads, texts, all, current, undone }: SavedBranches, currentRun: Run): Destination {
     this.free();
     const { engine } = this.presenter.host;
     // The page may be in another language now, so shipped stories get their titles anew.
@@ -210,7 +210,7 @@ export class Branches {
       branches: branches.sort((a, b) => a.id - b.id),
       currentBranch: current?.id ?? null,
       comparedBranch: lastOfSameStory?.id ?? null,
-      actToUndo: current?.run.lastAction ?? null,
+      actToUndo: current?.run.actToUndo ?? null,
       branchToRedo: this.#redoStack.at(-1) ?? null,
     };
   }
@@ -223,7 +223,7 @@ export class Branches {
     return this.#all.find((branch) => branch.id === id);
   }
 
-  #add(run: Run, story: StoryHead | null, forkPoint: ForkPoint | null): BranchRecord {
+  #add(run: Run, story: StoryMetadata | null, forkPoint: ForkPoint | null): BranchRecord {
     const [acts, at] = [userActsAfter(run.timeline, forkPoint?.position), run.timeline.begin];
     const branch = { id: ++this.#lastId, story, title: null, forkPoint, run, acts, at, seen: 0, isPrefix: false };
     this.#all.push(branch);
@@ -234,7 +234,7 @@ export class Branches {
     this.#all = [...this.#all.filter((other) => other !== branch), branch];
   }
 
-  #makeCurrent(branch: BranchRecord, place: Mark): Arrival {
+  #makeCurrent(branch: BranchRecord, place: Place): Destination {
     this.#current = branch;
     this.#markAsLastShown(branch);
     this.presenter.run = branch.run;
@@ -245,7 +245,7 @@ export class Branches {
     return { place, story: branch.story };
   }
 
-  /** Notes in the current branch where the user is, and what has been done in it. */
+  /** Records in the current branch where the user is, and which acts it has. */
   #savePlace(): void {
     const branch = this.#current;
     const { shownRun, furthestPosition } = this.presenter;
@@ -271,8 +271,8 @@ export class Branches {
   }
 }
 
-/** Whether this is the unchanged story. */
-function isUntouched({ forkPoint, title, acts }: BranchRecord): boolean {
+/** Whether the user has neither acted in the branch nor named it. */
+function isUnchangedStory({ forkPoint, title, acts }: BranchRecord): boolean {
   return forkPoint === null && title === null && acts.length === 0;
 }
 
@@ -280,7 +280,7 @@ function isUntouched({ forkPoint, title, acts }: BranchRecord): boolean {
  * The place in `target` that matches one in `source`: where `target` was left, if that has the same time; before their fork, the
  * same position; otherwise the last position at that time.
  */
-function matchingPlace(target: BranchRecord, source: BranchRecord, { position, time }: Mark): Mark {
+function matchingPlace(target: BranchRecord, source: BranchRecord, { position, time }: Place): Place {
   if (target.at.time === time) return target.at;
   const isBeforeFork = (child: BranchRecord, parent: BranchRecord) =>
     child.forkPoint?.from === parent.id && position <= child.forkPoint.position;

@@ -1,7 +1,7 @@
-// The three buttons that let time pass in a challenge: *Wait*, *Let it run* and *One step*. The run ends at the user's last act,
-// so each of them first computes what lies ahead. The presenter holds the run and what is shown; the player moves through it.
+// The three buttons that let time pass in a challenge: *Wait*, *Let it run* and *One step*. The run is computed only up to the
+// user's last act, so each of them first computes what lies ahead. `presenter` holds the run, and `player` moves through it.
 
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { nextStop } from './playback_plan';
 import type { Player } from './player';
 import type { Presenter } from './presenter';
@@ -39,8 +39,8 @@ export function playToNextMoment(presenter: Presenter, player: Player): boolean 
   return isFound;
 }
 
-/** Extends the run and its playback plan (where and how fast to play) by `micros` past the screen's time. Returns that place. */
-function extendAndPlan(presenter: Presenter, micros: number): Mark | null {
+/** Computes the run up to `micros` after the time on screen, and plans its playback. Returns the position and time reached. */
+function extendAndPlan(presenter: Presenter, micros: number): Place | null {
   const { run, shownRun } = presenter;
   if (run === null || shownRun === null) return null;
   const targetTime = Math.round(shownRun.time) + micros;

@@ -1,12 +1,10 @@
-// Plays two runs side by side: the original, and one with a changed setting. Each counts time from its own begin, so one model
-// time (µs) locates a place in both.
-// The schedule maps wall time (ms of playback) to model time. A group is a series of similar moments, shown as one.
-// An intent is a user's request. A viewport is the part of the board that is asked for.
+// Plays two runs side by side: the original, and one with a changed setting. Each counts model time (µs) from its own beginning, so
+// one time finds the matching point in both. They share one playback schedule, which maps wall time (ms on screen) to model time.
 
 import type { Engine } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
 import type { Moment, Timeline } from '../engine/timeline';
-import type { Board, Mark } from '../engine/view';
+import type { Board, Place } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import { FREE_PLAY_PRODUCERS, freePlaySchedule } from './free_play';
 import { ALWAYS_SHOWN_WEIGHT, groupMoments, MIN_STOP_WEIGHT } from './grouping';
@@ -18,8 +16,8 @@ import { Run } from './run';
 import { type PlaybackSchedule, pointAt, wallMsAt } from './schedule';
 import type { ShownRun } from './state';
 
-/** The runs number their steps differently, so on the shared time line a position is a time. */
-export const markAt = (time: number): Mark => ({ position: time, time });
+/** The two runs number their steps differently, so their shared time line uses the time as the position too. */
+export const placeAtTime = (time: number): Place => ({ position: time, time });
 
 export class Comparison {
   /** The run as it was, and the changed one. */
@@ -32,7 +30,7 @@ export class Comparison {
   partition: string | null;
   /** Where *Back* and *Next* stop. */
   readonly #stopTimes: readonly number[];
-  /** Free play has a producer for each acks. Those that the user has not used are left off the stages. */
+  /** Free play has one producer for each value of acks. Those that the user has not used are not drawn. */
   readonly #unusedProducers: readonly string[];
   readonly #filteredBoards = new WeakMap<Board, Board>();
   readonly #playback = new Playback();
@@ -53,7 +51,7 @@ export class Comparison {
     this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !usedProcesses.includes(name)) : [];
     // Playback also stops at the first difference and at the end.
     const stopMoment = (time: number): Moment => ({
-      ...markAt(time),
+      ...placeAtTime(time),
       kind: 'stop',
       weight: ALWAYS_SHOWN_WEIGHT,
       partition: null,
@@ -62,13 +60,13 @@ export class Comparison {
       .map((moment) => ({ ...moment, position: moment.time }))
       .concat(stopMoment(report.differenceTime ?? this.end), stopMoment(this.end))
       .sort((a, b) => a.time - b.time);
-    const shared: Timeline = { ...original, begin: markAt(0), end: markAt(this.end), moments, captions: [], acts: [] };
-    const groups = groupMoments(shared, shared.end, this.partition);
+    const [begin, end] = [placeAtTime(0), placeAtTime(this.end)];
+    const shared: Timeline = { ...original, begin, end, moments, captions: [], acts: [] };
+    // Repeated moments, such as one for each replica, are merged into groups. Playback stops at the important groups.
+    const groups = groupMoments(shared, end, this.partition);
     const stops = groups.filter(({ weight }) => weight >= MIN_STOP_WEIGHT);
     this.#stopTimes = stops.map(({ place }) => place.time);
-    this.schedule = isFreePlay
-      ? freePlaySchedule(shared.begin, shared.end, stops)
-      : eventSchedule(shared, shared.end, groups);
+    this.schedule = isFreePlay ? freePlaySchedule(begin, end, stops) : eventSchedule(shared, end, groups);
   }
 
   get playing(): Direction | null {
@@ -77,7 +75,7 @@ export class Comparison {
 
   /** The wall time (ms) at which the schedule reaches a model time. */
   wallMsAtTime(time: number): number {
-    return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, markAt(time));
+    return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, placeAtTime(time));
   }
 
   /** A copy of `base` that shows `runs[side]` at `time`. Captions are left out: they are true only of the run they were written for. */
@@ -95,7 +93,7 @@ export class Comparison {
     return { ...base, timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
   }
 
-  /** Carries out an intent that moves in time or picks a partition, and returns true. Returns false for any other intent. */
+  /** Carries out a request of the user that moves in time or picks a partition, and returns true. Returns false for any other. */
   handle(intent: Intent): boolean {
     // Sharing pauses first, so that the link has the time on screen. The intent itself is left to the caller.
     if (intent.kind === 'share') this.seek(this.time);
@@ -129,7 +127,7 @@ export class Comparison {
 
   #play(direction: Direction): void {
     if (direction === 'forwards' && this.time >= this.end) this.time = 0;
-    this.#playback.start(this.schedule, markAt(this.time), direction);
+    this.#playback.start(this.schedule, placeAtTime(this.time), direction);
     this.#frames.request();
     this.onChange();
   }

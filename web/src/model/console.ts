@@ -1,9 +1,9 @@
-// The console shows the output of one of Kafka's tools. This file has the chosen tool with its options, and gets its output
-// from the engine through a story line. Two tools are not Kafka's: `typed` is the prompt, and `ran` lists the commands so far.
+// The console shows the output of one of Kafka's tools. This file holds the chosen tool with its options, and gets its output from
+// the engine through a story line. Two choices are not Kafka's tools: `typed` is the command prompt, and `ran` lists the past commands.
 
 import { isStoryError, type Session } from '../engine/engine';
 import type { Printed } from '../engine/explain';
-import type { ActMark, Board } from '../engine/view';
+import type { ActView, Board } from '../engine/view';
 import type { Tool } from '../text/console';
 import { quoted } from '../text/story_line';
 import { topicsOf } from './partition_name';
@@ -33,7 +33,7 @@ export function consoleOutputOf(
   openConsole: OpenConsole,
   session: Session,
   board: Board,
-  acts: readonly ActMark[],
+  acts: readonly ActView[],
 ): Printed[] {
   const pastActs = acts.filter(({ position }) => position <= board.position);
   const line = printingLine(openConsole, board, pastActs);
@@ -46,7 +46,7 @@ export function consoleOutputOf(
 }
 
 /** The story line that prints the tool's output; null if there is none. For '' the engine prints all commands run so far. */
-function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActMark[]): string | null {
+function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActView[]): string | null {
   const joinWords = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
   const clientName = client ?? clientsOf(board, tool)[0];
   switch (tool) {
@@ -73,6 +73,6 @@ function printingLine({ tool, topic, client, option }: OpenConsole, board: Board
 }
 
 /** Whether there is a reassignment for `reassign verify` to check. The engine finds its plan in these acts. */
-export function hasReassigned(acts: readonly ActMark[]): boolean {
+export function hasReassigned(acts: readonly ActView[]): boolean {
   return acts.some(({ command }) => command === 'reassign' || command === 'reassign plan');
 }

@@ -1,4 +1,4 @@
-// Tells the user, through the presenter (the page's state), about downloads: a slow one gets a notice, a failed one a retry.
+// Tells the user about downloads: a slow one gets a notice, and a failed one a message with *Try again*.
 
 import { withTimeout } from '../engine/download';
 import { type LazyPart, partMissing } from '../text/problem';

@@ -1,29 +1,19 @@
-// The draft is the record that the produce form is about to send.
+// The draft is the content of the produce form: the records that the user is about to send.
 
 import type { Board, PartitionView } from '../engine/view';
-import { produceLine } from '../text/story_line';
+import { type ProduceFields, produceLine } from '../text/story_line';
 import { userTopicsOf } from './partition_name';
 
 export type Acks = '0' | '1' | 'all';
 
-export interface Draft {
-  size?: string;
-  topic: string;
-  key: string;
-  value: string;
-  /** A number if it was picked from the list; a string if it was typed. The engine validates a typed one. */
-  partition: 'auto' | number | string;
-  acks: Acks;
-  headers: string;
-  /** How many records, and how many a second; as typed. Empty means the default. */
-  count: string;
-  rate: string;
-}
+/** It has no producer (`from`), because `producerFor` chooses that when the records are sent. */
+export type Draft = Omit<ProduceFields, 'from' | 'acks'> & { acks: Acks };
 
 /** Fits the draft to a run: a missing topic becomes the first topic, and a missing partition becomes `auto`. */
 export function fitDraft(draft: Draft, partitions: readonly string[]): Draft {
   const topics = userTopicsOf(partitions);
   if (!topics.includes(draft.topic)) return { ...draft, topic: topics[0] ?? '', partition: 'auto' };
+  // A number was picked from the list. A string was typed, and is left for the engine to validate.
   const isGone = typeof draft.partition === 'number' && !partitions.includes(`${draft.topic}-${draft.partition}`);
   return isGone ? { ...draft, partition: 'auto' } : draft;
 }
@@ -51,9 +41,10 @@ export function nextKey({ key, count }: Draft): string {
   return key.replace(/\d+$/, (digits) => String(BigInt(digits) + sentCount).padStart(digits.length, '0'));
 }
 
-/** The acks of the producer that sent last, or else of the first. A result's `act` is the position of the act that sent its record. */
+/** The acks of the producer that sent last, or else of the first producer. */
 export function acksInUse(board: Board | undefined): Acks | undefined {
-  const lastSendAct = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
-  const acks = board?.producers.toSorted((a, b) => lastSendAct(b) - lastSendAct(a))[0]?.acks;
+  // A result's `act` is the position at which its record was sent.
+  const lastSendPosition = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
+  const acks = board?.producers.toSorted((a, b) => lastSendPosition(b) - lastSendPosition(a))[0]?.acks;
   return (['0', '1', 'all'] as const).find((value) => value === acks);
 }

@@ -1,4 +1,4 @@
-// An entity is anything on the board that can be selected and inspected.
+// An entity is anything in the cluster that the user can select and inspect. A `node` is a process's name in a story, such as c1.
 
 export type Entity =
   | { kind: 'broker'; id: number }

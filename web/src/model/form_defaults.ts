@@ -1,15 +1,15 @@
-// The form for a story command shows the fields listed here first, with their common values. Other optional fields are collapsed.
+// Default values for the forms in menus. A command's form shows the fields listed here at once, and collapses its other optional ones.
 
-import type { ActMark, Board } from '../engine/view';
+import type { ActView, Board } from '../engine/view';
+import { unusedClientName, unusedName } from './new_clients';
 import { partitionNumbersOf, topicsOf } from './partition_name';
-import { freeClientName, unusedName } from './recipes';
 import { nodesOf } from './target';
 
 /** What menus are built from. The board has only the visible partitions; `partitions` names all of them. */
 export interface MenuContext {
   board: Board;
   partitions: readonly string[];
-  acts: readonly ActMark[];
+  acts: readonly ActView[];
 }
 
 /** The value to begin with, then the values to offer as buttons. An empty value leaves the argument out. */
@@ -60,9 +60,9 @@ export function formDefaults(context: MenuContext, command: string, subject: str
     }
     case 'producer':
     case 'console-producer':
-      return { name: [freeClientName(context, command)], acks: [''] };
+      return { name: [unusedClientName(context, command)], acks: [''] };
     case 'consumer':
-      return { name: [freeClientName(context, command)], 'group.id': [''], 'isolation.level': [''] };
+      return { name: [unusedClientName(context, command)], 'group.id': [''], 'isolation.level': [''] };
     case 'commit': {
       // A member of a group commits all its partitions, so its form needs no partition.
       if (board.groups?.some(({ members }) => members.some(({ node }) => node === subject))) return {};

@@ -1,9 +1,9 @@
-// Free play is the story in which the user does all the acting. It is shared, edited and undone like any other. Its pace differs:
-// time goes on for ever in slow motion, and only long waits are shortened. Wall time is time on screen (ms); model time is in µs.
-// A schedule maps wall time to model time. It is made of `travel` parts (slow motion) and `fold` parts (shortened waits).
+// Free play is the story in which the user does all the acting. It is shared, edited and undone like any other, but is played
+// differently: time goes on for ever in slow motion, and only long waits are shortened. This file builds its playback schedule,
+// which maps wall time (ms on screen) to model time (µs) in segments that `play` in slow motion or `skip` through a wait.
 
 import type { Timeline } from '../engine/timeline';
-import type { Board, Mark } from '../engine/view';
+import type { Board, Place } from '../engine/view';
 import text from './free_play.story?raw';
 import type { MomentGroup } from './grouping';
 import { ARRIVAL_KINDS } from './pacing';
@@ -11,7 +11,7 @@ import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
 
 export const FREE_PLAY: string = text;
 export const FREE_PLAY_TOPIC = 'orders';
-/** The name of its reel. */
+/** The name of its reel, the recording that plays before the engine has loaded. */
 export const FREE_PLAY_REEL = 'free_play';
 /** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
@@ -26,50 +26,50 @@ export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id =
 
 /** Ten times slower than real time. */
 const WALL_MS_PER_MICRO = 0.01;
-/** A longer wait is folded (shortened), except for its start and for the flight of the message that ends it. */
-const FOLD = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 100_000 };
-/** A fold takes 0.6 s, and another second for each 3 s of the wait, but at most 3.6 s. */
-const foldWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
+/** A wait above `aboveMicros` is skipped, except for its start and for the flight of the message that ends it. */
+const LONG_WAIT = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 100_000 };
+/** Skipping takes 0.6 s, and another second for each 3 s of the wait, but at most 3.6 s. */
+const skipWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
 /** The least wall time from an acknowledgement (acks=1) to a follower's copy (`pulled`), so that the user can crash the leader. */
 const CRASH_WINDOW_MS = 2400;
-const QUEUE_SPEED_UP = 6;
+const SPEED_UP_WHILE_RECORDS_QUEUE = 6;
 /** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const QUORUM_FLIGHT = { micros: 500, wallMs: 1000 };
 
-/** Slow motion from one group of moments to the next. */
-export function freePlaySchedule(begin: Mark, end: Mark, groups: readonly MomentGroup[]): PlaybackSchedule {
+/** Plays in slow motion from each notable moment to the next. A `MomentGroup` is one such moment, or several similar ones. */
+export function freePlaySchedule(begin: Place, end: Place, groups: readonly MomentGroup[]): PlaybackSchedule {
   const schedule = new ScheduleBuilder(begin);
-  const travel = (to: Mark, minWallMs = 0, maxPosition?: number) =>
-    schedule.add('travel', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
+  const playTo = (to: Place, minWallMs = 0, maxPosition?: number) =>
+    schedule.add('play', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
   groups.forEach(({ place, kind }, index) => {
-    // The places on the way to the group have an unknown position, between `position` and `maxPosition`. Playback finds it by time.
+    // On the way to the group only the time is known. Playback looks up the position, between `position` and `maxPosition`.
     const { position, time } = schedule.end;
     const [waitMicros, maxPosition] = [place.time - time, place.position - 1];
-    if (waitMicros > FOLD.aboveMicros) {
-      travel({ position, time: time + FOLD.keptBeforeMicros }, 0, maxPosition);
-      // The fold ends before the arriving message's flight, or else 1 µs before the moment.
-      const foldEnd = place.time - (ARRIVAL_KINDS.has(kind) ? FOLD.flightMicros : 1);
-      schedule.add('fold', { position, time: foldEnd }, foldWallMs(waitMicros), maxPosition);
+    if (waitMicros > LONG_WAIT.aboveMicros) {
+      playTo({ position, time: time + LONG_WAIT.keptBeforeMicros }, 0, maxPosition);
+      // Skipping ends before the arriving message's flight, or else 1 µs before the moment.
+      const skipEnd = place.time - (ARRIVAL_KINDS.has(kind) ? LONG_WAIT.flightMicros : 1);
+      schedule.add('skip', { position, time: skipEnd }, skipWallMs(waitMicros), maxPosition);
     }
     if (QUORUM_MOMENT.test(kind)) {
-      travel({ position, time: Math.max(schedule.end.time, place.time - QUORUM_FLIGHT.micros) }, 0, maxPosition);
-      travel(place, QUORUM_FLIGHT.wallMs);
+      playTo({ position, time: Math.max(schedule.end.time, place.time - QUORUM_FLIGHT.micros) }, 0, maxPosition);
+      playTo(place, QUORUM_FLIGHT.wallMs);
     } else {
       const isCopyAfterAcknowledgement = kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged';
-      travel(place, isCopyAfterAcknowledgement ? CRASH_WINDOW_MS : 0);
+      playTo(place, isCopyAfterAcknowledgement ? CRASH_WINDOW_MS : 0);
     }
   });
-  return travel(end);
+  return playTo(end);
 }
 
 /**
- * The factor by which free play outruns its schedule. A broker takes a producer's next request only after it has answered the one
+ * How many times faster than its schedule free play runs. A broker takes a producer's next request only after it has answered the one
  * before, so records that are sent in quick succession would otherwise queue for a whole round of replication.
  */
 export function speedUpFactor({ producers, partitions }: Board): number {
   const hasQueuedRecords = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
-  return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? QUEUE_SPEED_UP : 1;
+  return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? SPEED_UP_WHILE_RECORDS_QUEUE : 1;
 }
 
 /** While only idle fetches travel: about 20 frames a second. */

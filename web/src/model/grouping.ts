@@ -1,24 +1,24 @@
-// Chooses the moments worth showing and groups the repeated ones. A cluster does most things once per replica, per partition
-// or per retry; each such series is shown as one moment with a count.
-// A moment's weight is its importance, from 1 to 10. The open partition is the one that the user is looking at. The partitions
-// in focus are those that the current caption or the user's last act is about.
+// Chooses which moments (the notable steps of a run) playback shows, and groups the repeated ones. A cluster does most things once
+// per replica, per partition or per retry; each such series is shown as one moment with a count.
+// A moment is chosen by its `weight`, which is its importance from 1 to 10, and by whether its partition is in focus. The focus is
+// what the current caption or the user's last act is about, or by default `openPartition`, the one that the user is looking at.
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import { captionStop, type Moment, type Timeline } from '../engine/timeline';
-import type { ActMark, Caption, Mark } from '../engine/view';
+import type { ActView, Caption, Place } from '../engine/view';
 import { userActsAfter } from './branch';
 import { isInternal } from './partition_name';
 
 export interface MomentGroup {
   /** Where it is shown: at its last moment, or for a retry loop at the first. */
-  place: Mark;
+  place: Place;
   /** The kind of its most important moment. */
   kind: string;
   weight: number;
   count: number;
   /** The time from its first moment to its last. */
   durationMicros: number;
-  /** How many captions have their stop here: the place at which playback pauses for them. */
+  /** For how many captions playback pauses here. */
   captionCount: number;
 }
 
@@ -42,7 +42,7 @@ const ENDS_RETRY_LOOP = new Set(['acknowledged', 'refused', 'leader-changed']);
 const cache = new WeakMap<Timeline, { key: string; groups: readonly MomentGroup[] }>();
 
 /** The groups of moments up to `end`, and the stops of all captions, in the order of the run. */
-export function groupMoments(timeline: Timeline, end: Mark, openPartition: string | null = null) {
+export function groupMoments(timeline: Timeline, end: Place, openPartition: string | null = null) {
   const momentCount = countUpTo(timeline.moments, end.position);
   const defaultFocus = openPartition !== null && hasManyPartitions(timeline) ? [openPartition] : null;
   const key = `${momentCount} ${defaultFocus}`;
@@ -77,8 +77,8 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
   for (let next = 0; next < moments.length; ) {
     const stepMoments = moments.slice(next, countUpTo(moments, (moments[next] as Moment).position));
     next += stepMoments.length;
-    const heaviest = stepMoments.reduce((a, b) => (b.weight > a.weight ? b : a));
-    const { position, time, kind, weight, partition } = heaviest;
+    const mostImportant = stepMoments.reduce((a, b) => (b.weight > a.weight ? b : a));
+    const { position, time, kind, weight, partition } = mostImportant;
     for (const each of stepMoments) if (ENDS_RETRY_LOOP.has(each.kind)) retryLoopByPartition.delete(each.partition);
 
     const loop = CONTINUES_RETRY_LOOP.has(kind) ? retryLoopByPartition.get(partition) : undefined;
@@ -101,11 +101,11 @@ function groupSeries(moments: readonly Moment[]): MomentGroup[] {
   return series.map(({ group }) => group).sort((a, b) => a.place.position - b.place.position);
 }
 
-function emptyGroup(place: Mark, kind: string, weight: number): MomentGroup {
+function emptyGroup(place: Place, kind: string, weight: number): MomentGroup {
   return { place, kind, weight, count: 0, durationMicros: 0, captionCount: 0 };
 }
 
-/** Counts each caption in the group at its stop. A caption that stops where there is no group gets an empty one. */
+/** Counts each caption in the group at which playback pauses for it. Where there is no group, an empty one is added. */
 function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): MomentGroup[] {
   for (const stop of captions.map(captionStop).filter(({ position }) => position >= begin.position)) {
     const index = firstIndexWhere(groups, ({ place }) => place.position >= stop.position);
@@ -134,7 +134,7 @@ export function captionAt({ captions }: Timeline, position: number): Caption | n
 }
 
 /** The user's last act since the current caption, if any. After it the caption's focus no longer applies. */
-export function userActSinceCaption(timeline: Timeline, position: number): ActMark | null {
+export function userActSinceCaption(timeline: Timeline, position: number): ActView | null {
   const act = timeline.acts.findLast((act) => act.byHand && act.position <= position);
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
 }
@@ -146,7 +146,7 @@ export function focusAt(timeline: Timeline, position: number): string[] {
 }
 
 /** The first partition in which something happens after an act; empty if there is none. */
-function focusOfAct({ moments }: Timeline, act: ActMark): string[] {
+function focusOfAct({ moments }: Timeline, act: ActView): string[] {
   for (let index = countUpTo(moments, act.position - 1); index < moments.length; index++) {
     const partition = moments[index]?.partition;
     if (partition && !isInternal(partition)) return [partition];

@@ -1,23 +1,22 @@
-// The switch from reel to engine. A shipped story plays from its reel at once. Intents (the user's requests) that need more are
-// queued until the engine has loaded and taken over at the current position. Free play's reel also has precomputed results of the
-// likeliest first acts. `host.reel` is defined only while a reel stands in for the engine. The presenter holds the run and the
-// page's state. The draft is the content of the produce form.
+// Switches from a reel to the engine. A reel is a recording of a shipped story, which plays while the engine is still loading;
+// `host.reel` is defined for that time. An intent (a request of the user) that the reel cannot serve is queued until the engine has
+// taken over at the position on screen. Free play's reel can serve a few acts too, because it has their results precomputed.
 
 import type { EngineHost } from '../engine/engine';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { lineOfDraft, singleRecordDraft } from './draft';
 import type { Intent } from './intent';
 import type { Presenter } from './presenter';
 import { engineLists } from './store_part';
 
 type Kinds = readonly Intent['kind'][];
-const MOVES: Kinds = ['play', 'pause', 'moment', 'next', 'back', 'at', 'scrub', 'start', 'end', 'faster', 'slower'];
-const VIEWS: Kinds = ['open-partition', 'lane-rows', 'details', 'tab', 'overview', 'internals', 'disk-layer'];
+const PLAYBACK: Kinds = ['play', 'pause', 'moment', 'next', 'back', 'at', 'scrub', 'start', 'end', 'faster', 'slower'];
+const DISPLAY: Kinds = ['open-partition', 'lane-rows', 'details', 'tab', 'overview', 'internals', 'disk-layer'];
 const DIALOGS: Kinds = ['draft', 'produce-to', 'help', 'find-story', 'learn', 'your-cluster', 'dismiss'];
 /** A reel serves these intents only in part, so they also start the engine's download. */
 const BETTER_WITH_ENGINE: Kinds = ['select', 'ask', 'pace', 'idle-messages'];
 /** The intents that a reel can serve at any position. */
-const SERVED_BY_REEL: Kinds = [...MOVES, ...VIEWS, ...DIALOGS, ...BETTER_WITH_ENGINE, 'stop-opening'];
+const SERVED_BY_REEL: Kinds = [...PLAYBACK, ...DISPLAY, ...DIALOGS, ...BETTER_WITH_ENGINE, 'stop-computing'];
 
 const isAct = ({ kind }: Intent) => kind === 'act' || kind === 'send-record' || kind === 'produce';
 
@@ -29,17 +28,17 @@ export class Handover {
   constructor(private readonly presenter: Presenter) {}
 
   /** The place (position and time) for which the reel has precomputed this act. Null if it has not, or if an earlier act is queued. */
-  placeOfPrecomputedAct(intent: Intent): Mark | null {
+  placeOfPrecomputedAct(intent: Intent): Place | null {
     const { run, host, shownRun, state } = this.presenter;
     if (host.reel === undefined || shownRun === null || this.#queue.some(isAct)) return null;
-    const startOf = (line: string) => run?.session.recordedActStart?.(line) ?? null;
+    const startOf = (line: string) => run?.session.placeOfPrecomputedAct?.(line) ?? null;
     if (intent.kind === 'act') return startOf(intent.line);
     if (intent.kind !== 'send-record' || intent.losesAnswer) return null;
     const partition = shownRun.board.partitions.find(({ name }) => name === intent.partition);
     return partition ? startOf(lineOfDraft(shownRun.board, singleRecordDraft(state.draft, partition))) : null;
   }
 
-  /** The queued acts, with the changes of the produce form that they depend on. */
+  /** The queued acts, with the changes of the produce form (`draft` intents) that they depend on. */
   get queuedActs(): Intent[] {
     return this.#queue.filter((intent) => isAct(intent) || intent.kind === 'draft');
   }

@@ -1,5 +1,5 @@
-// An intent is a user's request to the store, which holds the page's state. An entity is anything selectable on the board.
-// A branch is a run that the user can return to. Times are model time in µs, unless their name says otherwise.
+// An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them all.
+// Times are model time in µs, unless their name says otherwise.
 
 import type { Question } from '../engine/question';
 import type { ConfigView, StoryListing } from '../engine/view';
@@ -9,7 +9,7 @@ import type { Entity } from './entity';
 import type { OpenLedger } from './ledger';
 import type { Pace } from './pacing';
 import type { Direction } from './playback';
-import type { Target } from './target';
+import type { MenuTarget } from './target';
 
 /** The tabs of the side panel; `happened` is the event log. */
 export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
@@ -33,16 +33,17 @@ export type ConfigOwner = Pick<ConfigView, 'scope' | 'of'>;
 
 export type Intent =
   | { kind: 'play'; direction: Direction }
-  /** Continues past the end of what has been computed. */
-  | { kind: 'play-on' }
+  /** Keeps playing past the end of what has been computed. */
+  | { kind: 'play-past-end' }
   | { kind: 'pause' }
   | { kind: 'step' | 'moment'; by: 1 | -1 }
   /** Goes to the next or previous caption; if there is none, to the next or previous moment. */
   | { kind: 'next' | 'back' }
+  /** Jumps to a position that has been computed. */
   | { kind: 'go'; position: number; time?: number }
-  /** Jumps to a time past the end of what has been computed. */
-  | { kind: 'go-ahead'; time: number }
-  /** Goes to a place written as in the element's attribute `at`. */
+  /** Computes the run up to a time past its end, and jumps there. */
+  | { kind: 'go-past-end'; time: number }
+  /** Jumps to a time or a caption, written as in the element's attribute `at`. */
   | { kind: 'at'; at: string }
   /** Jumps to this many ms of playback from the start. */
   | { kind: 'scrub'; wallMs: number }
@@ -55,7 +56,7 @@ export type Intent =
   | { kind: 'select-more' }
   | { kind: 'ask'; question: Question }
   /** Opens the menu of `target` beside the rectangle `at`; a null target closes it. */
-  | { kind: 'menu'; target: Target | null; at?: ScreenRect | null }
+  | { kind: 'menu'; target: MenuTarget | null; at?: ScreenRect | null }
   /** Opens the form of a menu entry; null returns to the list. */
   | { kind: 'menu-form'; key: string | null }
   | { kind: 'menu-input'; key: string; value: string }
@@ -70,8 +71,9 @@ export type Intent =
   | { kind: 'ledger-part'; part: OpenLedger['part'] }
   /** Expands the ledger's row for a producer's `n`-th record and selects `record`, if any; a null row collapses it. */
   | { kind: 'ledger-row'; row: { producer: string; n: number } | null; record: Entity | null }
-  | { kind: 'return-to'; branch: number }
-  | { kind: 'rename'; branch: number; title: string }
+  /** A branch is a version of the run that the user can return to. It is given by its id. */
+  | { kind: 'switch-branch'; branch: number }
+  | { kind: 'rename-branch'; branch: number; title: string }
   | { kind: 'undo' | 'redo' }
   /** Shows this partition's logs. Null closes the logs that are open below the grid of all partitions. */
   | { kind: 'open-partition'; partition: string | null }
@@ -110,7 +112,7 @@ export type Intent =
   /** Closes the message or notice on screen. */
   | { kind: 'dismiss' }
   /** Cancels a long computation. */
-  | { kind: 'stop-opening' }
+  | { kind: 'stop-computing' }
   /** The button of an error message: try again, play anyway, or open another story. */
   | { kind: 'recover' };
 

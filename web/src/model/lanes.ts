@@ -18,7 +18,7 @@ const EXTRA_LANES_PER_SIDE = 3;
 export interface LaneRows {
   /** The open partition, which is drawn in full. */
   openIndex: number | null;
-  /** If the open partition's topic was deleted and created again: its later namesakes, whose lanes continue the open one. */
+  /** If the open partition's topic was deleted and created again: the later partitions of that name. They continue its lane. */
   successors: readonly number[];
   /** All other partitions, in the order of their rows. */
   otherIndexes: readonly number[];

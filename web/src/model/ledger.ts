@@ -1,4 +1,4 @@
-// The state of the panel that shows the ledger: its tab (`part`), and the expanded row.
+// The state of the ledger panel, which lists what became of every record sent: its tab (`part`), and the expanded row.
 
 import type { LedgerRow } from '../engine/view';
 import type { Entity } from './entity';
@@ -12,7 +12,7 @@ export interface OpenLedger {
 /** How many of the newest records are listed. */
 export const MAX_LEDGER_ROWS = 200;
 
-/** What to select on the board for a row: the leader's copy of its record, or else any replica's. Null if there is no copy. */
+/** What a click on a row selects on the stage: the leader's copy of its record, or else any replica's. Null if there is no copy. */
 export function recordEntityOf({ partition, copies }: LedgerRow): Entity | null {
   const stored = copies.filter(({ offset }) => offset !== null);
   const copy = stored.find(({ leads }) => leads) ?? stored[0];

@@ -2,14 +2,14 @@
 
 import type { StoryError } from '../engine/view';
 import type { ProblemText } from '../text/problem';
-import type { StoryHead } from './branch';
-import type { Entity } from './entity';
+import type { StoryMetadata } from './branch';
 import type { Pace } from './pacing';
+import type { State } from './state';
 
-export interface LinkContent {
+export interface LinkContent extends Pick<State, 'selected' | 'openPartition' | 'idleMessages' | 'diskLayer'> {
   /** Version of the engine that made it. */
   engine: string;
-  /** Outcome digest at the place `at`: 16 hex digits. */
+  /** A hash (16 hex digits) of leaders, logs and client results at `at`. It shows whether the replay gave the same run. */
   outcome: string;
   /** A shipped story with its hash, or a story's text. */
   story: { name: string; hash: string } | { text: string };
@@ -20,12 +20,8 @@ export interface LinkContent {
    * last of them. `caption` is the id of a caption there, which locates the place if another engine version has different timing.
    */
   at: { time: number; back: number; caption: string | null };
-  /** The next five fields are view settings, as in the page's `State`. A null pace (playback speed) keeps the recipient's own. */
-  selected: Entity | null;
-  openPartition: string | null;
+  /** The playback speed. Null keeps the recipient's own. */
   pace: Pace | null;
-  idleMessages: boolean;
-  diskLayer: boolean;
   /** A changed setting to compare the run with, such as `acks=all`, and the time (µs) at which both runs are shown. */
   whatIf?: { change: string; time: number };
 }
@@ -33,8 +29,8 @@ export interface LinkContent {
 /** A link whose story was found. */
 export interface OpenedLink {
   content: LinkContent;
-  /** The story's name and title, and its text. */
-  head: StoryHead;
+  /** The story's name and title. */
+  metadata: StoryMetadata;
   text: string;
   /** The engine version and the story are the same as when the link was made, so only the outcome is left to check. */
   isUnchanged: boolean;

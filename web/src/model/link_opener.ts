@@ -1,19 +1,19 @@
-// Opens shared links. A run that the user acted in is kept as a branch to return to. A bad link leaves the current run on screen.
-// A link's place is `at.time` µs after the story's begin, `at.back` positions before the last one with that time.
-// `beforeShow` is called once a link is known to be good, before anything changes on screen.
+// Opens shared links. If the user has acted in the run on screen, it is kept as a branch to return to. A bad link leaves it on screen.
+// A link points to the time `at.time` (µs after the story begins). Several steps may share that time, so `at.back` counts back from
+// the last of them. The methods call `beforeShow` once the link is known to be good, before anything changes on screen.
 
 import type { Engine, EngineHost } from '../engine/engine';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import type { ProblemText } from '../text/problem';
 import type { OpenedLink } from './link_content';
 import { Run } from './run';
 import { engineLists, StorePart } from './store_part';
 
-/** Beyond this many units of work (about one per step; ten minutes of a small cluster) a link opens only if the user confirms. */
-export const LINK_WORK = 150_000;
+/** A link that needs more work (about one unit per step; this is ten minutes of a small cluster) opens only if the user confirms. */
+export const MAX_LINK_WORK_UNITS = 150_000;
 
 export class LinkOpener extends StorePart {
-  open(host: EngineHost, link: OpenedLink, beforeShow: () => void, maxWorkUnits = LINK_WORK): void {
+  open(host: EngineHost, link: OpenedLink, beforeShow: () => void, maxWorkUnits = MAX_LINK_WORK_UNITS): void {
     const { byHand: userActsText, at, story } = link.content;
     const isShipped = 'name' in story;
     const playAnyway = () => this.open(host, link, beforeShow, Number.POSITIVE_INFINITY);
@@ -25,7 +25,7 @@ export class LinkOpener extends StorePart {
     });
   }
 
-  /** Shows a link on a reel; its outcome is checked when the engine takes over (`afterHandover`). False if the reel lacks it. */
+  /** Shows a link on a reel (a recording), or returns false if that lacks it. The outcome is checked when the engine has loaded. */
   openOnReel(engine: Engine, link: OpenedLink, beforeShow: () => void): boolean {
     const { byHand: userActsText, at, whatIf } = link.content;
     if (!link.isUnchanged || userActsText !== '' || whatIf) return false;
@@ -44,12 +44,12 @@ export class LinkOpener extends StorePart {
   }
 
   /** Puts the link's run and view settings on screen, and returns the place shown. */
-  #show(run: Run, { content, head }: OpenedLink): Mark {
+  #show(run: Run, { content, metadata }: OpenedLink): Place {
     const { engine } = this.presenter.host;
     const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null, at } = content;
     const view = { selected, openPartition, idleMessages, diskLayer, whatIf, ...(pace !== null && { pace }) };
     this.player.halt();
-    this.resetState({ ...engineLists(engine), ...this.branches.begin(run, head), ...view, story: head });
+    this.resetState({ ...engineLists(engine), ...this.branches.begin(run, metadata), ...view, story: metadata });
     this.presenter.set({ isFromLink: true, ...(selected !== null && { sideOpen: true, tab: 'inspector' }) });
     this.presenter.replan();
     const { begin, captions } = run.timeline;
@@ -62,7 +62,7 @@ export class LinkOpener extends StorePart {
     return place;
   }
 
-  #checkOutcome(run: Run, link: OpenedLink, place: Mark): void {
+  #checkOutcome(run: Run, link: OpenedLink, place: Place): void {
     const words = link.noticeForOutcome(run.outcomeAt(place).outcome);
     if (words !== null) this.presenter.showProblem({ kind: 'link', words });
   }

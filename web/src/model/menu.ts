@@ -1,15 +1,15 @@
-// Builds the menu of a target (what was clicked) from the engine's list of commands, and turns a chosen entry into a story line.
-// A command's `words` are its positional arguments, and its `keys` those written `name=value`. An argument is required if it has
-// `must`, and takes several values if it has `many`. An argument of the kind `server` is a broker or a controller.
-// A menu has one section per subject, such as a broker or a topic. A node is a process's name in a story, such as b1.
+// Builds the menu of whatever was clicked from the engine's list of commands, and turns a chosen entry into a story line.
+// A menu has one section per subject, such as a broker or a topic. A `node` is a process's name in a story, such as b1.
+// The engine lists a command's positional arguments as `words`, and those written `name=value` as `keys`. An argument is required
+// if it has `must`, and takes several values if it has `many`. One of the kind `server` accepts a broker or a controller.
 
 import type { ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
 import type { Entity } from './entity';
 import { DEFAULT_REPLACED_BY, formDefaults, type MenuContext } from './form_defaults';
-import { isApplicable, type Subject } from './menu_rules';
+import { isApplicable, type MenuSubject } from './menu_rules';
 import { topicsOf } from './partition_name';
-import { nodeOf, nodesOf, type Target } from './target';
+import { type MenuTarget, nodeOf, nodesOf } from './target';
 
 /** An argument or a setting that the user may fill in. */
 export interface Field {
@@ -34,7 +34,7 @@ export interface MenuEntry {
   /** The argument that this entry fixes, where each choice has an entry of its own: `preferred`. */
   choice: string;
   command: CommandListing;
-  subject: Subject;
+  subject: MenuSubject;
   /** If the command applies to only some of several selected processes, this lists those. Otherwise it is empty. */
   applicableNodes: readonly string[];
   /** The values of the arguments that follow from the subject or the choice, by name. */
@@ -45,7 +45,7 @@ export interface MenuEntry {
 type Connection = Entity & { kind: 'connection' };
 
 export interface Menu {
-  sections: readonly { subject: Subject; entries: readonly MenuEntry[] }[];
+  sections: readonly { subject: MenuSubject; entries: readonly MenuEntry[] }[];
   connections: readonly Connection[];
 }
 
@@ -55,12 +55,12 @@ export type FormValues = Readonly<Record<string, string>>;
 export const formValueKey = (entryKey: string, field: string): string => `${entryKey} | ${field}`;
 
 /** The keys in `FormValues` of a connection menu's direction (`both`, `there` or `back`) and kind of traffic. */
-export const CONNECTION_FIELDS = { way: 'way', purpose: 'purpose' } as const;
+export const CONNECTION_FIELDS = { direction: 'direction', traffic: 'traffic' } as const;
 
 export function menuOf(
   context: MenuContext,
   commands: readonly CommandListing[],
-  target: Target,
+  target: MenuTarget,
   values: FormValues,
 ): Menu {
   const sections = subjectsOf(context.board, target, values).map((subject) => {
@@ -93,8 +93,8 @@ export function storyLineOf(entry: MenuEntry, formValues: FormValues): string {
 export const runsWithoutForm = ({ fields }: MenuEntry): boolean => !fields.some(({ isCommon }) => isCommon);
 
 /** The subjects of a menu's sections. A replica, for example, has those of its broker, its partition and its topic. */
-function subjectsOf(board: Board, target: Target, formValues: FormValues): Subject[] {
-  const subject = (kind: string, name?: string | null): Subject[] => (name == null ? [] : [{ kind, name }]);
+function subjectsOf(board: Board, target: MenuTarget, formValues: FormValues): MenuSubject[] {
+  const subject = (kind: string, name?: string | null): MenuSubject[] => (name == null ? [] : [{ kind, name }]);
   const broker = (id: number) => subject('broker', nodeOf(board, { kind: 'broker', id }));
   const topicOf = (name: string) => board.partitions.find((partition) => partition.name === name)?.topic;
   const partition = (name: string) => [...subject('partition', name), ...subject('topic', topicOf(name))];
@@ -123,13 +123,13 @@ function subjectsOf(board: Board, target: Target, formValues: FormValues): Subje
 /** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or only `b1` for all its connections. A `>` limits it to one direction. */
 function connectionName({ from, to }: Connection, formValues: FormValues): string {
   if (to === null) return from;
-  const { [CONNECTION_FIELDS.way]: direction = '', [CONNECTION_FIELDS.purpose]: trafficKind } = formValues;
+  const { [CONNECTION_FIELDS.direction]: direction = '', [CONNECTION_FIELDS.traffic]: trafficKind } = formValues;
   const ends = { there: `${from}>${to}`, back: `${to}>${from}` }[direction] ?? `${from}-${to}`;
   return trafficKind ? `${ends}:${trafficKind}` : ends;
 }
 
 /** One connection per possible peer, then one with `to: null`, which stands for all peers. */
-function connectionsOf(board: Board, target: Target): Connection[] {
+function connectionsOf(board: Board, target: MenuTarget): Connection[] {
   const node = nodeOf(board, target);
   if (node === null) return [];
   const clients = nodesOf(board.producers, board.consumers);
@@ -142,7 +142,7 @@ function connectionsOf(board: Board, target: Target): Connection[] {
 const menuLabel = ({ menus }: CommandListing, kind: string) => menus.find((menu) => menu.of === kind)?.label;
 
 /** The entries for one command: usually one, but one per choice if a required choice is all that is left to fill in. */
-function entriesForOne(context: MenuContext, command: CommandListing, subject: Subject): MenuEntry[] {
+function entriesForOne(context: MenuContext, command: CommandListing, subject: MenuSubject): MenuEntry[] {
   const label = menuLabel(command, subject.kind);
   if (label === undefined || !isApplicable(context.board, command, subject)) return [];
   const fixedValues: Record<string, string> = {};
@@ -165,7 +165,7 @@ function entriesForOne(context: MenuContext, command: CommandListing, subject: S
 }
 
 /** The entry for a command that takes several processes. It names those of the selected ones that the command applies to. */
-function entriesForSeveral(context: MenuContext, command: CommandListing, selected: Subject): MenuEntry[] {
+function entriesForSeveral(context: MenuContext, command: CommandListing, selected: MenuSubject): MenuEntry[] {
   const label = menuLabel(command, 'broker');
   const processes = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
   if (label === undefined || processes === undefined) return [];
@@ -195,7 +195,7 @@ const FILLED_ARGUMENTS: Record<string, { kinds?: ArgKind[]; names?: string[] }> 
 };
 
 /** The value of an argument if the subject determines it. A topic, a partition or a connection fills those of its own kind. */
-function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: Subject): string | undefined {
+function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: MenuSubject): string | undefined {
   // A menu always executes; only the console offers the dry run.
   if (name === 'execute') return 'true';
   // In the cluster's menu an optional topic stays empty, so that the command covers all topics.
@@ -211,7 +211,7 @@ function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: S
   return subject.kind === 'rack' ? `rack:${subject.name}` : subject.name;
 }
 
-function fieldsOf(context: MenuContext, command: CommandListing, subject: Subject, args: ArgListing[]): Field[] {
+function fieldsOf(context: MenuContext, command: CommandListing, subject: MenuSubject, args: ArgListing[]): Field[] {
   const { board, partitions } = context;
   const defaults = formDefaults(context, command.name, subject.name);
   const existingByKind: Partial<Record<ArgKind, readonly string[]>> = {

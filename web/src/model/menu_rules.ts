@@ -7,7 +7,7 @@ import type { Board, CommandListing, ProcessState } from '../engine/view';
  * What a section of a menu is about. `kind` is for example 'broker' or 'topic', and `name` says which one: b1, orders.placed.
  * A controller's menu has two subjects: a 'broker' for the commands that it shares with brokers, and a 'controller'.
  */
-export interface Subject {
+export interface MenuSubject {
   kind: string;
   name: string;
 }
@@ -15,8 +15,8 @@ export interface Subject {
 /** Whether each command is offered, by name. `isApplicable` decides about commands that are not listed. */
 type Availability = Readonly<Record<string, boolean>>;
 
-/** `words` are a command's positional arguments. */
-export function isApplicable(board: Board, { name: command, words }: CommandListing, { kind, name }: Subject): boolean {
+export function isApplicable(board: Board, listing: CommandListing, { kind, name }: MenuSubject): boolean {
+  const { name: command, words: positionalArgs } = listing;
   const isSubject = ({ node }: { node: string }) => node === name;
   const suitsState = (state: ProcessState | undefined) => state === undefined || fitsProcessState(command, state);
   switch (kind) {
@@ -30,7 +30,7 @@ export function isApplicable(board: Board, { name: command, words }: CommandList
       const broker = board.brokers.find(isSubject);
       if (broker !== undefined) return suitsState(broker.state);
       // The subject is a controller. An argument of the kind `server` accepts controllers as well as brokers.
-      const takesControllers = words.some((word) => word.kind === 'server');
+      const takesControllers = positionalArgs.some((arg) => arg.kind === 'server');
       // Without a quorum, the single controller has no disk in the model.
       const lacksDisk = board.quorum === undefined && /-disk$|^power-loss$/.test(command);
       return takesControllers && !lacksDisk && suitsState(board.controllers.find(isSubject)?.state);
@@ -80,7 +80,7 @@ function voterCommands({ quorum }: Board, controller: string): Availability {
 const RARE_COMMANDS =
   `lose-disk, unregister, config process, config cluster, retention, hold-replica, release-replica, reassign cancel,
   reassign list, delete-topic, describe, get-offsets, console-producer, print, hold, release, step, reset, transaction copy,
-  add-controller`.split(/,\s+/);
+  add-controller, bandwidth, capacity, config broker`.split(/,\s+/);
 
 /** Whether a menu keeps the entry under "More actions". A new command is shown until it is listed here. */
 export const isRare = (command: string, choice: string): boolean =>

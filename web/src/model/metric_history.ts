@@ -1,7 +1,7 @@
 // Kafka's metrics over the course of a run, added up over the cluster as a dashboard would show them.
 
 import type { Sentence } from '../engine/explain';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { emptyViewport } from '../engine/viewport';
 import type { Run } from './run';
 
@@ -11,17 +11,17 @@ export interface Series {
   name: string;
   meaning: Sentence;
   /** The first reading and each change after it. The value is null while no process reports the metric. */
-  changes: (Mark & { value: number | null })[];
+  changes: (Place & { value: number | null })[];
 }
 
-/** Every reading replays part of the run, so at most this many moments are read. */
+/** Every reading replays part of the run, so the metrics are read at no more than this many moments (notable steps). */
 export const MAX_MOMENTS = 200;
 /** Brokers hear of the controller's decisions a little later, so each moment is read again after this many µs. */
 const REREAD_AFTER_MICROS = 5_000;
 /** Readings spread over the whole run, for counters that rise while nothing else happens. */
 const EVEN_READINGS = 40;
 
-/** The times (µs) to read the metrics at, in order. If the run has too many moments, those with the highest weight are read. */
+/** The times (µs) to read the metrics at, in order. If the run has too many moments, only the most important are used. */
 export function readingTimes({ timeline: { begin, end, moments } }: Run): number[] {
   const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MAX_MOMENTS);
   const strideMicros = (end.time - begin.time) / EVEN_READINGS;

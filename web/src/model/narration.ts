@@ -1,4 +1,4 @@
-// After a user's act, the engine gives a narration (what the act has led to), shown as the caption, and suggests what to try next.
+// After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration is the caption.
 
 import type { Narration, Sentence, Suggestion } from '../engine/explain';
 import type { Timeline } from '../engine/timeline';

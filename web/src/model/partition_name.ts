@@ -1,4 +1,4 @@
-// Helpers for partition names such as orders-0: the topic comes before the last hyphen, the number after it.
+// Reads partition names such as orders-0: the topic comes before the last hyphen, the number after it.
 
 /** With more topics or partitions than this, a form has a text field instead of a list. */
 export const MAX_CHOICES = 12;

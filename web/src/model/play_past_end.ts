@@ -1,9 +1,9 @@
-// Extends the run, a slice at a time, when playback reaches the end of what is computed. At event pace a copy of the run searches
-// for the next moment; without one in six minutes, playing stops and reports the pending timers. At steady pace time just goes on.
-// Event pace gives each event time to be seen; steady pace keeps one ratio of model time to time on screen.
+// Computes more of the run, a short slice at a time, when playback reaches its end. How depends on the pace that the user chose.
+// At event pace, which lingers on notable moments, a copy of the run is searched for the next one. If none comes in six minutes,
+// playback stops and reports the pending timers. At steady pace, a fixed ratio of model time to time on screen, time just goes on.
 
 import type { NextTimer } from '../engine/explain';
-import type { Mark, ScheduledEvent } from '../engine/view';
+import type { Place, ScheduledEvent } from '../engine/view';
 import { groupMoments, mayShowAfter } from './grouping';
 import { MAX_SEARCH_MICROS, type Run, type SearchResult } from './run';
 
@@ -38,8 +38,8 @@ export function searchNextMoment(run: Run, openPartition: string | null): Search
   });
 }
 
-export function idleNoticeAt(run: Run, { position, time }: Mark): IdleNotice {
+export function idleNoticeAt(run: Run, { position, time }: Place): IdleNotice {
   const session = run.sessionAt(position);
   const [scheduled, next] = [session.scheduled(), session.nextTimer(time)];
-  return { time, searchedMicros: next === null || run.isOver ? null : MAX_SEARCH_MICROS, scheduled, next };
+  return { time, searchedMicros: next === null || run.cannotExtend ? null : MAX_SEARCH_MICROS, scheduled, next };
 }

@@ -1,6 +1,6 @@
 // Advances along a playback schedule, one animation frame at a time. A schedule maps wall time (ms on screen) to places in the run.
 
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { type PlaybackSchedule, pointAt, type SchedulePoint, wallMsAt } from './schedule';
 
 export type Direction = 'forwards' | 'backwards';
@@ -16,8 +16,8 @@ export class Playback {
     return this.#current?.direction ?? null;
   }
 
-  /** Plays from the place `from` to `until`, or else to the schedule's end. If the schedule pauses at `from`, that is skipped. */
-  start(schedule: PlaybackSchedule, from: Mark, direction: Direction, until?: Mark): void {
+  /** Plays from `from` (a position with its time) to `until`, or else to the schedule's end. A pause scheduled at `from` is left out. */
+  start(schedule: PlaybackSchedule, from: Place, direction: Direction, until?: Place): void {
     const isForwards = direction === 'forwards';
     const wallMs = wallMsAt(schedule, from, isForwards ? 'leaving' : 'arriving');
     const endMs = isForwards ? schedule.durationMs : 0;
@@ -26,7 +26,7 @@ export class Playback {
   }
 
   /** Switches to a rebuilt schedule, and plays on from `at` in the same direction, without losing the current frame's time. */
-  switchSchedule(schedule: PlaybackSchedule, at: Mark): void {
+  switchSchedule(schedule: PlaybackSchedule, at: Place): void {
     const lastFrameMs = this.#lastFrameMs;
     if (this.#current !== null) this.start(schedule, at, this.#current.direction);
     this.#lastFrameMs = lastFrameMs;

@@ -1,12 +1,11 @@
-// The plan for playing a run at a pace: its end, its schedule, and the moments to stop at. It is rebuilt when the run or the
-// pace changes, and only read during playback.
-// A schedule maps time on screen to places in the run. Event pace gives each event time to be seen; steady pace keeps one ratio of
-// model time to time on screen. An act with `byHand` is the user's, any other the story's. A place, or `Mark`, is a position
-// with a model time. A stop is where *Next* and *Back* lead. A moment's `weight` is its importance.
+// The plan for playing a run: where playback ends, its schedule (which maps time on screen to the run), and the stops that *Next*
+// and *Back* lead to. The plan is rebuilt when the run or the pace changes, and only read during playback. Event pace gives each
+// event time to be seen; steady pace keeps one ratio of model time to time on screen.
+// A `Place` is a position in the run with its model time. An act is the user's if it has `byHand`, and otherwise the story's.
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import { captionStop, type Timeline } from '../engine/timeline';
-import type { ActMark, Mark } from '../engine/view';
+import type { ActView, Place } from '../engine/view';
 import { freePlaySchedule, isFreePlay } from './free_play';
 import { groupMoments, MIN_STOP_WEIGHT, type MomentGroup } from './grouping';
 import { eventSchedule, type Pace, steadySchedule } from './pacing';
@@ -16,9 +15,9 @@ import type { PlaybackSchedule } from './schedule';
 export interface PlaybackPlan {
   timeline: Timeline;
   /** The end of the part worth showing. */
-  end: Mark;
+  end: Place;
   schedule: PlaybackSchedule;
-  /** The moments, with each series of similar ones as one group. */
+  /** The notable moments. A series of similar ones is one group, whose `weight` is its importance. */
   groups: readonly MomentGroup[];
   /** The partition that the user was looking at when the plan was made. */
   plannedPartition: string | null;
@@ -32,7 +31,7 @@ const TAIL_MICROS = 5_000;
 const FREE_PLAY_TAIL_MICROS = 1_500_000;
 
 /** `visited` is the last place that the user went to. The plan reaches at least that far. */
-export function planPlayback(run: Run, pace: Pace, openPartition: string | null, visited: Mark | null): PlaybackPlan {
+export function planPlayback(run: Run, pace: Pace, openPartition: string | null, visited: Place | null): PlaybackPlan {
   const { timeline } = run;
   const plan = {
     timeline,
@@ -59,11 +58,11 @@ function lessonIn(story: string): PlaybackPlan['lesson'] {
   return (['challenge', 'ask'] as const).find(hasCommand) ?? null;
 }
 
-const placeAtTimeOrEnd = (run: Run, time: number): Mark =>
+const placeAtTimeOrEnd = (run: Run, time: number): Place =>
   time < run.timeline.end.time ? { position: run.positionAtTime(time), time } : run.timeline.end;
 
 /** Trims an idle tail from the run, unless the user went there. */
-function endWorthShowing(run: Run, visited: Mark | null): Mark {
+function endWorthShowing(run: Run, visited: Place | null): Place {
   const { begin, end, moments, captions, acts } = run.timeline;
   const lastEvents = [moments.at(-1), captions.map(captionStop).at(-1), acts.at(-1)];
   const tailEnd = Math.max(begin.time, ...lastEvents.map((event) => event?.time ?? 0)) + TAIL_MICROS;
@@ -71,36 +70,36 @@ function endWorthShowing(run: Run, visited: Mark | null): Mark {
   return placeAtTimeOrEnd(run, tailEnd);
 }
 
-const nextMoment = (groups: readonly MomentGroup[], position: number): Mark | undefined =>
+const nextMoment = (groups: readonly MomentGroup[], position: number): Place | undefined =>
   groups[firstIndexWhere(groups, ({ place }) => place.position > position)]?.place;
 
 /** Where *Next* leads from a position: to the next caption, or where there is none to the next moment. */
-export function nextStop({ timeline, groups }: PlaybackPlan, position: number): Mark | null {
+export function nextStop({ timeline, groups }: PlaybackPlan, position: number): Place | null {
   const stop = timeline.captions.map(captionStop).find((stop) => stop.position > position);
   return stop ?? nextMoment(groups, position) ?? null;
 }
 
 /** The story's acts up to the next stop. */
-export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonly ActMark[] {
+export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonly ActView[] {
   const stop = nextStop(plan, position);
   if (stop === null) return [];
   return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
 }
 
 /** The story's acts after the next stop. Empty until a record has been acknowledged, so that no user skips that moment. */
-export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonly ActMark[] {
+export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonly ActView[] {
   const { acts, begin, moments } = plan.timeline;
-  const isPast = (moment: Mark) => moment.position > begin.position && moment.position <= position;
+  const isPast = (moment: Place) => moment.position > begin.position && moment.position <= position;
   const isAcknowledged = moments.some((moment) => moment.kind === 'acknowledged' && isPast(moment));
   const stop = nextStop(plan, position);
   return isAcknowledged && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
 }
 
 /** A plan together with the place on screen. */
-type PlanAtPlace = PlaybackPlan & Mark;
+type PlanAtPlace = PlaybackPlan & Place;
 
 /** The moment after the place on screen (`by` is 1), or before it (-1). */
-export function adjacentMoment({ timeline, end, groups, position, time }: PlanAtPlace, by: 1 | -1): Mark {
+export function adjacentMoment({ timeline, end, groups, position, time }: PlanAtPlace, by: 1 | -1): Place {
   if (by > 0) return nextMoment(groups, position) ?? end;
   const isEarlier = ({ place }: MomentGroup) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
@@ -108,7 +107,7 @@ export function adjacentMoment({ timeline, end, groups, position, time }: PlanAt
 }
 
 /** Where *Back* leads: to the caption before, or after an act of the user to the moment before. */
-export function previousStop(plan: PlanAtPlace): Mark {
+export function previousStop(plan: PlanAtPlace): Place {
   const { captions, acts, begin } = plan.timeline;
   const hasUserActed = acts.some(({ byHand, position }) => byHand && position <= plan.position);
   if (captions.length === 0 || hasUserActed) return adjacentMoment(plan, -1);

@@ -1,9 +1,9 @@
 // Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been computed.
-// Playback follows a schedule, which maps wall time (ms on screen) to places in the run. Event pace gives each event time to be
-// seen; steady pace keeps one ratio of model time to wall time. A place, or `Mark`, is a position with a model time.
-// The presenter holds the state, whose `shownRun` also serves as the place on screen. A suggestion is an act that free play offers.
+// Playback follows a schedule, which maps wall time (ms on screen) to a `Place`: a position in the run with its model time. The
+// schedule depends on the pace: event pace gives each event time to be seen, and steady pace keeps one ratio of the two times.
+// `presenter` holds the page's state. Its `shownRun` has the position and time on screen, and so can be passed as a `Place`.
 
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
 import { EVENT_SPEEDS, IDLE_ROUND_MICROS, idleRoundSchedule, type Pace, STEADY_RATES, stepSchedule } from './pacing';
 import { extendAtSteadyPace, idleNoticeAt, searchNextMoment } from './play_past_end';
@@ -37,7 +37,7 @@ export class Player {
   #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #nextFrameOnlyPaints = false;
-  /** Whether to pause at the next suggestion that would pass too quickly. Cleared by that pause; the store may set it again. */
+  /** Whether to pause when free play next suggests an act that is possible only briefly. That pause clears it; the store may set it. */
   pausesAtSuggestion = true;
 
   /** `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` has the store call `playPastEnd`. */
@@ -47,7 +47,7 @@ export class Player {
     private readonly onEndReached: () => void,
   ) {}
 
-  play(direction: Direction, until?: Mark): void {
+  play(direction: Direction, until?: Place): void {
     const { run, shownRun } = this.presenter;
     if (run === null || shownRun === null) return;
     const { schedule } = shownRun;
@@ -87,7 +87,7 @@ export class Player {
     this.#frames.cancel();
   }
 
-  goTo(place: Mark): void {
+  goTo(place: Place): void {
     this.halt();
     this.presenter.set(PAUSED);
     this.presenter.showAt(place);
@@ -95,7 +95,7 @@ export class Player {
   }
 
   /** Extends the run to a time past its end, and jumps there. */
-  goAhead(time: number): void {
+  goPastEnd(time: number): void {
     const place = this.presenter.run?.extendToTime(time);
     if (place === undefined) return;
     this.presenter.replan(place);
@@ -176,7 +176,7 @@ export class Player {
       return;
     }
     const { point, isLast } = frame;
-    this.#labelSkipped(point.segment);
+    this.#updateSkipNotice(point.segment);
     if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
     else this.#showWithReducedMotion(this.presenter.run, point, now);
     const { shownRun } = this.presenter;
@@ -207,10 +207,10 @@ export class Player {
     }
   }
 
-  /** Labels what playback is skipping: a long wait, or repeated moments that are shown as one. */
-  #labelSkipped({ mode, from, to, group = null }: Segment): void {
+  /** Tells the user what playback is skipping: a long wait, or repeated moments that are shown as one. */
+  #updateSkipNotice({ mode, from, to, group = null }: Segment): void {
     const { skipNotice } = this.presenter.state;
-    const waitMicros = mode === 'fold' ? to.time - from.time : null;
+    const waitMicros = mode === 'skip' ? to.time - from.time : null;
     if (waitMicros === (skipNotice?.waitMicros ?? null) && group === (skipNotice?.group ?? null)) return;
     this.presenter.set({ skipNotice: waitMicros === null && group === null ? null : { waitMicros, group } });
   }

@@ -1,11 +1,10 @@
-// Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
-// The plan says how the run is played. A lane is one partition's history on the time line. The side panel has the event log,
-// the inspector and *Why*. A place, or `Mark`, is a position with a model time. The host is the engine or a reel. The draft is the
-// record in the produce form. A narration is the engine's account of what the user's act has led to.
+// Holds the page's state and the run on screen. For each position shown, it reads from the run what the panels need: the board,
+// the caption, the time line's lanes (one partition's history each) and the side panel. All changes of the state go through here.
+// A `Place` is a position with its model time. `host` provides the engine or, until that has loaded, a reel (a recording of the story).
 
 import type { EngineHost } from '../engine/engine';
 import { captionAtPosition } from '../engine/timeline';
-import type { Board, Mark, StoryListing } from '../engine/view';
+import type { Board, Place, StoryListing } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
 import { spokenMoment } from '../text/playback';
 import type { Problem } from '../text/problem';
@@ -30,19 +29,20 @@ export class Presenter {
   #needsRedraw = false;
   state: State;
   run: Run | null = null;
+  /** Where the run's playback slows down, pauses and ends. */
   plan: PlaybackPlan | null = null;
   /** The last position of this run that was ever shown. */
   furthestPosition = 0;
-  #furthestPlace: Mark = { position: 0, time: 0 };
+  #furthestPlace: Place = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
-  visitedPlace: Mark | null = null;
+  visitedPlace: Place | null = null;
   /** Work that a reel could not do at a position. The engine does it when it replaces the reel, unless the user has moved on. */
   afterHandover: { position: number; work(run: Run): void } | null = null;
   /** For each problem, the retry that the button in its message runs. */
   readonly retries = new WeakMap<Problem, (() => void) | undefined>();
   #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
   #cachedSidePanel: SidePanel | null = null;
-  /** Limits how much of the board is read. The picture soon replaces these rough limits with its own. Compared by identity. */
+  /** Limits how much of the board is read. The stage soon replaces these rough limits with its own. Compared by identity. */
   viewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
   isClosed = false;
 
@@ -88,7 +88,7 @@ export class Presenter {
     this.state = { ...this.state, draft: fitDraft(this.state.draft, this.run.timeline.partitions) };
   }
 
-  replanAndShow(place: Mark | null = this.shownRun): void {
+  replanAndShow(place: Place | null = this.shownRun): void {
     this.replan();
     if (place !== null) this.showAt(place);
   }
@@ -100,7 +100,7 @@ export class Presenter {
   }
 
   /** Shows the run at a place. What depends only on the board is reused while the board is the same. */
-  showAt({ position, time }: Mark): void {
+  showAt({ position, time }: Place): void {
     const { run, plan, shownRun: previous } = this;
     if (run === null || plan === null) return;
     const { timeline, schedule } = plan;
@@ -147,7 +147,7 @@ export class Presenter {
       this.set({ announcement: `${narratedCaption.headline} ${narratedCaption.text}` });
   }
 
-  /** When the story's producer changes its acks, the produce form does so too. */
+  /** When the story's producer changes its acks, the produce form (`draft`) does so too. */
   #followStoryAcks(previousBoard: Board, board: Board): void {
     const acks = acksInUse(board);
     if (acks !== undefined && acks !== acksInUse(previousBoard)) this.set({ draft: { ...this.state.draft, acks } });
@@ -186,7 +186,7 @@ export class Presenter {
     this.set({ announcement: spokenMoment(time, captionAtPosition(timeline, position) ?? null, lines) });
   }
 
-  placeOf(position: number): Mark {
+  placeOf(position: number): Place {
     return { position, time: this.run?.board(position, this.viewport).time ?? 0 };
   }
 
@@ -199,7 +199,7 @@ export class Presenter {
   #nextAction(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
     if (nextStop(plan, position) !== null) return 'step';
     const hasUserActed = plan.timeline.acts.some(({ byHand }) => byHand);
-    return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-on';
+    return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-past-end';
   }
 
   /** The side panel's content. */

@@ -1,5 +1,5 @@
-// Helpers for the questions that the *Why* tab answers, and for finding the partition that the side panel is about.
-// An entity is anything on the board that can be selected. A `parked` one is a request that waits at a broker.
+// Builds and compares the questions that the *Why* tab answers, and finds the partition that the side panel is about.
+// An `Entity` is anything that the user can select. A `parked` one is a request that waits in a broker's purgatory.
 
 import type { Question } from '../engine/question';
 import type { Board, GroupView, PartitionView } from '../engine/view';

@@ -2,7 +2,7 @@
 // replay a step to report its events.
 
 import type { Timeline } from '../engine/timeline';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { countUpTo } from './grouping';
 
 /** How many lines the side panel's list of recent events shows. */
@@ -14,7 +14,7 @@ export const TRUNCATED_VISIBLE_MICROS = 250_000;
  * How many events the stage needs at a position. Usually the last one is enough. Shortly after a truncation it needs
  * more, because it draws the removed records from the `truncated` event, which may no longer be the last.
  */
-export function eventsNeeded({ moments }: Timeline, { position, time }: Mark): number {
+export function eventsNeeded({ moments }: Timeline, { position, time }: Place): number {
   for (let index = countUpTo(moments, position) - 1; ; index--) {
     const moment = moments[index];
     if (moment === undefined || time - moment.time > TRUNCATED_VISIBLE_MICROS) return 1;

@@ -1,14 +1,14 @@
 // A run: an engine session, with the story and the user's acts that are needed to rebuild it. The session is rebuilt when the
-// engine takes over from a reel, after a panic of the engine, and after it was unloaded to save memory.
-// A run is computed only up to its end, and the `extend…` methods compute more. Times are model time in µs.
-// A place, or `Mark`, is a position with a time. A slice is as much work as is done without letting the page draw.
+// engine takes over from a reel (a recording), after a panic of the engine, and after it was unloaded to save memory.
+// A run is computed only up to its end, and the `extend…` methods compute more. The generator methods yield often, so that the
+// caller can let the page draw. Times are model time in µs, and a `Place` is a position with its time.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 import { mergeTimeline, type Timeline } from '../engine/timeline';
-import type { ActMark, Board, Mark, MomentKindView, RunExtension } from '../engine/view';
+import type { ActView, Board, MomentKindView, Place, RunExtension } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
 import { lastUserAct, userActsAfter } from './branch';
-import { computeUpTo, freeOnFailure, openSession, playOnCopy, runToEnd, UNITS_PER_YIELD, type Work } from './work';
+import { type Computation, freeOnFailure, openSession, playOnCopy, runToEnd, UNITS_PER_YIELD } from './computation';
 
 /** What a run can be opened from: its story, and the user's acts as `Session.userActsText` writes them. */
 export interface RunSource {
@@ -16,15 +16,15 @@ export interface RunSource {
   userActsText: string;
 }
 
-type PlacedLine = { position: number; line: string };
+type LineAtPosition = { position: number; line: string };
 /** A call that changes the run: a story line at a position, or playing until a time. */
-export type EngineCall = PlacedLine | { until: number };
+export type EngineCall = LineAtPosition | { until: number };
 /** An act that has been played on a copy of the run. */
-export type PlayedAct = PlacedLine & { copy: PendingRun };
+export type PlayedAct = LineAtPosition & { copy: PendingRun };
 
 /** How far past its end a run is searched for the next moment. */
 export const MAX_SEARCH_MICROS = 360_000_000;
-/** The model time of one slice of that search. Slices start short, because a moment is usually near, and then grow. */
+/** That search is done in slices of this much model time. They start short, because a moment is usually near, and then grow. */
 const MIN_SLICE_MICROS = 5_000_000;
 const MAX_SLICE_MICROS = 20_000_000;
 export type SearchResult = 'found' | 'not-yet' | 'nothing';
@@ -46,7 +46,7 @@ export class Run {
   #cachedBoard: { board: Board; viewport: Viewport } | null = null;
   #momentKinds: readonly MomentKindView[] | null = null;
   /** The run has reached its limit, or nothing is scheduled. */
-  isOver = false;
+  cannotExtend = false;
   /** The call during which the engine panicked, until the run is rebuilt. */
   failedCall: EngineCall | null = null;
 
@@ -113,10 +113,10 @@ export class Run {
   }
 
   /**
-   * The first act of the user's last action: one press of a button can run several lines. A run that was opened from text
-   * does not know which lines belong together, and has one action for each.
+   * The act that undo goes back before. One press of a button can run several story lines, and this is the first of them. A run
+   * that was opened from text does not know which lines belong together, so there it is the user's last act.
    */
-  get lastAction(): ActMark | undefined {
+  get actToUndo(): ActView | undefined {
     const lastAct = lastUserAct(this.timeline);
     const change = this.#changes.findLast(({ position, line }) => line !== null && position < (lastAct?.position ?? 0));
     return change === undefined ? lastAct : userActsAfter(this.timeline, change.position)[0];
@@ -145,8 +145,8 @@ export class Run {
     return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
   }
 
-  /** The outcome digest at a place. `back` is the number of later positions that have the same time. */
-  outcomeAt({ position, time }: Mark): { outcome: string; back: number } {
+  /** The hash of leaders, logs and client results at a place. `back` is the number of later positions that have the same time. */
+  outcomeAt({ position, time }: Place): { outcome: string; back: number } {
     const last = this.session.positionAt(Math.floor(time)).position;
     return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, last - position) };
   }
@@ -157,7 +157,7 @@ export class Run {
   }
 
   /** The user's acts, followed by a line that cannot be run because the engine panics on it. */
-  userActsTextWith({ position, line }: PlacedLine): string {
+  userActsTextWith({ position, line }: LineAtPosition): string {
     const fork = this.session.fork();
     // Run a harmless line instead, to get the `run to` line that leads to the position.
     fork.act(position, 'label tried-here');
@@ -167,7 +167,7 @@ export class Run {
   }
 
   /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */
-  *tryAct(position: number, line: string): Work<PlayedAct> {
+  *tryAct(position: number, line: string): Computation<PlayedAct> {
     try {
       return { position, line, copy: yield* playOnCopy(this.session, position, line) };
     } catch (error) {
@@ -177,7 +177,7 @@ export class Run {
   }
 
   /** Makes an act that was played on a copy part of this run, in place of any later acts. Returns the new end. */
-  adopt({ position, line, copy }: PlayedAct): Mark {
+  adopt({ position, line, copy }: PlayedAct): Place {
     const end = this.#callEngine({ position, line }, () => this.session.finishAct(position, copy));
     this.#recordChange(position, line);
     return end;
@@ -205,9 +205,9 @@ export class Run {
   }
 
   /** Drops what is cached from this position on. */
-  #invalidateFrom(position: number, isOver = false): void {
+  #invalidateFrom(position: number, cannotExtend = false): void {
     this.cancelSearch();
-    this.isOver = isOver;
+    this.cannotExtend = cannotExtend;
     this.#timelineStaleFrom = Math.min(this.#timelineStaleFrom, position);
     this.#cachedBoard = null;
   }
@@ -219,21 +219,21 @@ export class Run {
   }
 
   /** Plays from the run's end towards the time `until`, for a bounded number of steps. */
-  #extend(end: Mark, until: number): RunExtension {
+  #extend(end: Place, until: number): RunExtension {
     const extension = this.#callEngine({ until }, () => this.session.extendBy(Math.max(0, until - end.time)));
     this.#invalidateFrom(end.position, extension.over);
     return extension;
   }
 
   /** Plays on until a time has come, or until nothing is scheduled before it. Returns the nearest place in the run. */
-  extendToTime(time: number): Mark {
+  extendToTime(time: number): Place {
     runToEnd(this.extendInSlices(time));
     const { begin, end } = this.timeline;
     const nearestTime = Math.min(Math.max(begin.time, time), end.time);
     return { position: this.positionAtTime(nearestTime), time: nearestTime };
   }
 
-  *extendInSlices(time: number): Work {
+  *extendInSlices(time: number): Computation {
     const { end: start } = this.timeline;
     let progress: RunExtension = { end: start, time: start.time, over: false };
     // The stride of model time adapts, so that one round takes about `UNITS_PER_YIELD` steps. It yields its progress in percent.
@@ -305,14 +305,14 @@ export class Run {
   }
 
   /** Replays an unloaded run. If that is cancelled, it stays unloaded. */
-  *load(): Work<Session> {
+  *load(): Computation<Session> {
     if (this.#loadedSession !== null) return this.#loadedSession;
     const session = yield* openSession(this.engine, [this.story, this.initialActsText]);
     this.#loadedSession = yield* freeOnFailure(session, this.#replayChanges(session));
     return session;
   }
 
-  *#replayChanges(session: Session): Work {
+  *#replayChanges(session: Session): Computation {
     for (const { position, line } of this.#changes) {
       yield* computeUpTo(session, position);
       if (line === null) session.undoTo(position);
@@ -324,6 +324,17 @@ export class Run {
   free(): void {
     this.cancelSearch();
     freeSession(this.#loadedSession);
+  }
+}
+
+/** Computes the run up to `position`, unless it is `over` before: nothing is scheduled, or it has reached its limit. */
+function* computeUpTo(session: Session, position: number): Computation {
+  if (position === 0) return;
+  // Extending to position 0 computes nothing; it only reports where the run now ends.
+  let extension = session.extendToPosition(0);
+  while (extension.end.position < position && !extension.over) {
+    extension = session.extendToPosition(Math.min(position, extension.end.position + UNITS_PER_YIELD));
+    yield Math.floor((100 * extension.end.position) / position);
   }
 }
 

@@ -1,9 +1,9 @@
 // All that the user has done on the page, as plain data that outlives a reload. The page's URL cannot serve for that: it has
-// only the run on screen, and is written with a delay. The names of the fields are a stored format.
-// A branch is one version of the run that the user can return to. A `Mark` is a position (a step of the run) with its time.
+// only the run on screen, and is written with a delay. The saved work has every branch, that is, every version of the run that
+// the user can return to. The names of the fields are a stored format, and must not change.
 
-import type { ActMark, Mark } from '../engine/view';
-import { type Branch, lastUserAct, type StoryHead } from './branch';
+import type { ActView, Place } from '../engine/view';
+import { type Branch, lastUserAct, type StoryMetadata } from './branch';
 import type { Intent } from './intent';
 import type { Run } from './run';
 import type { State } from './state';
@@ -11,9 +11,9 @@ import type { State } from './state';
 /** What a branch has besides its story, its fork point and its run. */
 export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
   /** The user's acts on this branch since it forked from its parent, kept up to date until they leave it. */
-  acts: readonly ActMark[];
-  /** `at` is where the user left the branch, and `seen` the furthest position that was shown. */
-  at: Mark;
+  acts: readonly ActView[];
+  /** `at` is the position and time at which the user left the branch, and `seen` the furthest position that was shown. */
+  at: Place;
   seen: number;
   /** Made by undo. It is a prefix of another branch, so the list of branches omits it. */
   isPrefix: boolean;
@@ -28,7 +28,7 @@ export interface SavedBranch extends BranchFields, ReturnType<Run['toSaved']> {
 }
 
 export interface SavedBranches {
-  heads: (StoryHead | null)[];
+  heads: (StoryMetadata | null)[];
   texts: string[];
   /** In the order in which they were last shown. */
   all: SavedBranch[];

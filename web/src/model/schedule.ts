@@ -1,16 +1,15 @@
-// A schedule maps wall time to places in the run and back, as a chain of linear segments. Playback moves along it in either
-// direction, and the time line is drawn along it.
-// Wall time is time on screen (ms). A place, or `Mark`, is a position together with a model time (µs).
+// A schedule maps wall time (ms on screen) to places in the run and back, as a chain of linear segments. Playback moves along it
+// in either direction, and the time line is drawn along it. A `Place` is a position (the number of steps run) with a model time (µs).
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import type { MomentGroup } from './grouping';
 
 export interface Segment {
-  /** In a `travel` model time passes. In a `hold` it stands still, so that a moment can be read. A `fold` shortens a long wait. */
-  mode: 'travel' | 'hold' | 'fold';
-  from: Mark;
-  to: Mark;
+  /** In `play` model time passes. In `hold` it stands still, so that a moment can be read. `skip` rushes through a long wait. */
+  mode: 'play' | 'hold' | 'skip';
+  from: Place;
+  to: Place;
   /** The highest position within the segment. The engine finds the exact one from the time. */
   maxPosition: number;
   /** Set on a hold that shows several moments as one. */
@@ -39,12 +38,12 @@ export class ScheduleBuilder implements PlaybackSchedule {
   durationMs = 0;
 
   /** `end` is the place that the schedule has reached, which is at first its beginning. */
-  constructor(public end: Mark) {}
+  constructor(public end: Place) {}
 
   /** Appends a segment. By default `maxPosition` excludes the step at `to`, which belongs to the next segment. */
   add(
     mode: Segment['mode'],
-    to: Mark,
+    to: Place,
     wallMs: number,
     maxPosition = Math.max(this.end.position, to.position - 1),
   ): this {
@@ -80,7 +79,7 @@ export function pointAt({ segments }: PlaybackSchedule, wallMs: number): Schedul
 }
 
 /** The wall time at which playback arrives at a place, or leaves it. They differ where there is a hold. */
-export function wallMsAt(schedule: PlaybackSchedule, place: Mark, when: 'arriving' | 'leaving' = 'arriving'): number {
+export function wallMsAt(schedule: PlaybackSchedule, place: Place, when: 'arriving' | 'leaving' = 'arriving'): number {
   const { segments, durationMs } = schedule;
   const isLeaving = when === 'leaving';
   const segment = isLeaving
@@ -95,6 +94,6 @@ export function wallMsAt(schedule: PlaybackSchedule, place: Mark, when: 'arrivin
 }
 
 /** Compares by time, then by position. */
-function isAfter(a: Mark, b: Mark): boolean {
+function isAfter(a: Place, b: Place): boolean {
   return a.time > b.time || (a.time === b.time && a.position > b.position);
 }

@@ -1,12 +1,12 @@
-// Selects entities (things on the board), and opens their menus. Several brokers and controllers can be selected together.
-// The presenter holds the page's state. A target is what a menu is opened for. A server is a broker or a controller.
+// Selects entities (brokers, replicas, records and so on), and opens their menus. Several servers, that is, brokers and
+// controllers, can be selected together. `presenter` holds the page's state.
 
 import { type Entity, sameEntity } from './entity';
 import type { ScreenRect } from './intent';
 import type { Player } from './player';
 import { isServer, type Presenter } from './presenter';
 import type { State } from './state';
-import { isEntity, menuTargetOf, nodeOf, type Target } from './target';
+import { isEntity, type MenuTarget, menuTargetOf, nodeOf } from './target';
 
 /** Replaces the selection. The inspector tab opens unless *Why* is open; without a selection it gives way to Events ('happened'). */
 export function select(presenter: Presenter, selected: Entity | null): void {
@@ -28,7 +28,7 @@ export function toggleSelected(presenter: Presenter, entity: Entity): void {
 }
 
 /** Opens a menu beside `at`, or else where the open one is. It pauses, so that the action applies to the moment that the user saw. */
-export function openMenu(presenter: Presenter, player: Player, clicked: Target, at: ScreenRect | null): void {
+export function openMenu(presenter: Presenter, player: Player, clicked: MenuTarget, at: ScreenRect | null): void {
   const { isAddingToSelection, playing, menu } = presenter.state;
   if (isAddingToSelection && isServer(clicked)) {
     toggleSelected(presenter, clicked as Entity);
@@ -41,7 +41,7 @@ export function openMenu(presenter: Presenter, player: Player, clicked: Target, 
 }
 
 /** The menu of one of several selected processes applies to all of them. */
-function targetOfClick({ selected, alsoSelected, shownRun }: State, clicked: Target): Target {
+function targetOfClick({ selected, alsoSelected, shownRun }: State, clicked: MenuTarget): MenuTarget {
   if (shownRun === null || !isEntity(clicked)) return clicked;
   const multiSelection = selected === null || alsoSelected.length === 0 ? [] : [selected, ...alsoSelected];
   if (!multiSelection.some((entity) => sameEntity(entity, clicked))) return menuTargetOf(shownRun.board, clicked);

@@ -1,17 +1,17 @@
-// Does long work of the engine in slices, so that the page stays responsive, shows the progress and can be stopped.
-// There is at most one job at a time: opening a run, or an action of the user on the current one. A `Work` is a generator that yields
-// its progress in percent. A host is the engine or a reel.
+// Runs long computations of the engine in slices, so that the page stays responsive, shows the progress and can cancel them.
+// A `Computation` is a generator that yields its progress in percent. There is at most one job at a time: opening a run, or an
+// action of the user on the current one. `host` provides the engine, and restarts it after a panic.
 
 import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
+import { type Computation, freeOnFailure, openSession, UNITS_PER_YIELD } from './computation';
 import { groupMoments } from './grouping';
 import type { Presenter } from './presenter';
 import { Run } from './run';
-import { freeOnFailure, openSession, UNITS_PER_YIELD, type Work } from './work';
 
 /** The first slice is limited by units of work (about one per step), not by time, so ordinary work is synchronous on any machine. */
 const FIRST_SLICE_UNITS = 6_000;
-/** Work that is below `MIN_SAMPLE_PERCENT` after this many units will not fit into the first slice. */
+/** A computation that is below `MIN_SAMPLE_PERCENT` after this many units will not fit into the first slice. */
 const SAMPLE_UNITS = 1_000;
 const MIN_SAMPLE_PERCENT = (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS;
 const SLICE_MS = 20;
@@ -20,7 +20,7 @@ export type OpenResult = { run: Run } | { error: StoryError };
 
 interface Job<T> {
   kind: 'opening' | 'action';
-  work: Work<T>;
+  computation: Computation<T>;
   onDone(result: T): void;
   onStopped?: (() => void) | undefined;
 }
@@ -39,12 +39,12 @@ export class SliceRunner {
   open(host: EngineHost, request: Parameters<Engine['open']>, onDone: (result: OpenResult) => void, time = 0): void {
     this.stop();
     this.reopen = () => this.open(host, request, onDone, time);
-    this.start({ kind: 'opening', work: openRun(host.engine, request, time), onDone }, host);
+    this.start({ kind: 'opening', computation: openRun(host.engine, request, time), onDone }, host);
   }
 
   /** Finishes a short job at once and returns false. A long job replaces any that is under way, and returns true. */
   start<T>(request: Job<T>, host = this.presenter.host): boolean {
-    const first = firstSlice(request.work);
+    const first = runFirstSlice(request.computation);
     if (first.done) {
       request.onDone(first.value);
       return false;
@@ -56,7 +56,8 @@ export class SliceRunner {
       if (slice.done) this.#forgetJob()?.onDone(slice.value);
       else {
         this.#showProgress(slice.value);
-        inNextTask(() => this.#job === job && this.withPanicRecovery(() => continueAfter(laterSlice(job.work)), host));
+        const runNextSlice = () => continueAfter(runLaterSlice(job.computation));
+        inNextTask(() => this.#job === job && this.withPanicRecovery(runNextSlice, host));
       }
     };
     this.#job = job;
@@ -65,7 +66,7 @@ export class SliceRunner {
   }
 
   stop(): void {
-    this.#job?.work.return(undefined);
+    this.#job?.computation.return(undefined);
     this.#forgetJob()?.onStopped?.();
   }
 
@@ -90,23 +91,23 @@ export class SliceRunner {
 }
 
 /** Works synchronously up to `FIRST_SLICE_UNITS` units. It gives up early if the progress shows that the work will not fit. */
-function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
+function runFirstSlice<T>(computation: Computation<T>): IteratorResult<number, T> {
   for (let units = UNITS_PER_YIELD; ; units += UNITS_PER_YIELD) {
-    const progress = work.next();
+    const progress = computation.next();
     if (progress.done || units > FIRST_SLICE_UNITS) return progress;
     if (units === SAMPLE_UNITS && progress.value < MIN_SAMPLE_PERCENT) return progress;
   }
 }
 
-/** Works for `SLICE_MS`. Work that is about to do one large, indivisible piece yields 100 %, which ends the slice at once. */
-function laterSlice<T>(work: Work<T>): IteratorResult<number, T> {
+/** Works for `SLICE_MS`. A computation that is about to do one large, indivisible piece yields 100 %, which ends the slice at once. */
+function runLaterSlice<T>(computation: Computation<T>): IteratorResult<number, T> {
   const deadline = performance.now() + SLICE_MS;
-  let progress = work.next(deadline);
-  while (!progress.done && progress.value < 100 && performance.now() < deadline) progress = work.next(deadline);
+  let progress = computation.next(deadline);
+  while (!progress.done && progress.value < 100 && performance.now() < deadline) progress = computation.next(deadline);
   return progress;
 }
 
-function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Work<OpenResult> {
+function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Computation<OpenResult> {
   try {
     const [story, userActsText] = request;
     const run = new Run(engine, story, userActsText, yield* openSession(engine, request));
@@ -118,7 +119,7 @@ function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: num
 }
 
 /** Loads a run, plays it on to a time (µs), and fills the caches that its first picture needs, each in a slice of its own. */
-export function* prepareRun(run: Run, time: number): Work {
+export function* prepareRun(run: Run, time: number): Computation {
   yield* run.load();
   if (time > 0) yield* run.extendInSlices(time);
   yield 100;

@@ -1,5 +1,4 @@
-// The page's state. Only the store writes it; every panel reads it. An intent is a request of the user to the store.
-// A place is a position with a model time. A branch is a version of the run that the user can return to.
+// The page's state. Only the store writes it, in answer to intents (the user's requests). Every panel reads it.
 
 import type {
   Answer,
@@ -13,7 +12,7 @@ import type {
 } from '../engine/explain';
 import type { Question } from '../engine/question';
 import type {
-  ActMark,
+  ActView,
   Board,
   Caption,
   CommandListing,
@@ -25,7 +24,7 @@ import type {
   TimedEvent,
 } from '../engine/view';
 import type { LazyPart, Problem } from '../text/problem';
-import type { Branch, StoryHead } from './branch';
+import type { Branch, StoryMetadata } from './branch';
 import type { OpenConsole } from './console';
 import type { Draft } from './draft';
 import type { Entity } from './entity';
@@ -38,7 +37,7 @@ import type { Pace } from './pacing';
 import type { IdleNotice } from './play_past_end';
 import type { Direction } from './playback';
 import type { PlaybackPlan } from './playback_plan';
-import type { Target } from './target';
+import type { MenuTarget } from './target';
 
 /** The content of the panel beside the picture. It is empty while that panel is closed. */
 export interface SidePanel {
@@ -57,7 +56,7 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
   position: number;
   /** Model time (µs), between the time of this position and that of the next. */
   time: number;
-  /** The playback time (ms on screen since the start) of this place, and of the furthest place that has been shown. */
+  /** The playback time (ms on screen since the start) of this position, and of the furthest one that has been shown. */
   wallMs: number;
   furthestWallMs: number;
   /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
@@ -78,12 +77,12 @@ export interface ShownRun extends PlaybackPlan, SidePanel {
   /** The partition that the produce form's key hashes to; null without a key. */
   keyPartition: number | null;
   /** What *Next* does: play to the next stop, open the next story, or play past the end. */
-  nextAction: 'step' | 'story' | 'play-on';
+  nextAction: 'step' | 'story' | 'play-past-end';
 }
 
 /** A menu that is open: `target` is what was clicked, and `at` the rectangle that the menu appears beside. */
 export interface OpenMenu {
-  target: Target;
+  target: MenuTarget;
   at: ScreenRect | null;
   /** The key of the entry whose form is shown. */
   formKey: string | null;
@@ -98,7 +97,7 @@ export class State {
   trafficKinds: string[] = [];
   /** Kafka's rules. `statement` has the text of each rule that an event can cite; `switches` lists the rules that can be switched off. */
   rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
-  story: StoryHead | null = null;
+  story: StoryMetadata | null = null;
   shownRun: ShownRun | null = null;
   problem: Problem | null = null;
   /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
@@ -144,8 +143,8 @@ export class State {
   /** The ids of the branch on screen, and of the one of the same story that was shown before it. */
   currentBranch: number | null = null;
   comparedBranch: number | null = null;
-  /** The first line of the action that undo takes back. */
-  actToUndo: ActMark | null = null;
+  /** The act that undo goes back before. If one click ran several acts, it is the first of them. */
+  actToUndo: ActView | null = null;
   /** The branch that redo returns to. */
   branchToRedo: number | null = null;
   /** The record in the produce form. */

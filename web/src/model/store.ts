@@ -4,15 +4,15 @@
 // - Branches are the versions of the run that the user can return to, such as the one before an undo.
 // - The slice runner splits a long computation into slices, between which the page can draw.
 // - The handover queues the intents that a reel cannot serve, until the engine has loaded and takes over.
-// A host is the engine or a reel; `host.reel` is defined only for a reel. If the engine panics, the store rebuilds the run.
+// A reel is a recording of a story. While it stands in for the engine, `host.reel` is defined. After a panic the run is rebuilt.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
-import type { Mark, StoryError } from '../engine/view';
+import type { Place, StoryError } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
 import type { Problem, ProblemText } from '../text/problem';
 import { Actions } from './actions';
-import type { StoryHead } from './branch';
+import type { StoryMetadata } from './branch';
 import { Branches } from './branches';
 import type { Comparison } from './comparison';
 import { type Download, downloadWithNotices } from './downloads';
@@ -63,7 +63,7 @@ export class Store {
     this.#presenter = new Presenter(host, redraw, reducedMotion);
     this.download = downloadWithNotices(this.#presenter);
     this.#handover = new Handover(this.#presenter);
-    this.#player = new Player(this.#presenter, withPanicRecovery, () => this.send({ kind: 'play-on' }));
+    this.#player = new Player(this.#presenter, withPanicRecovery, () => this.send({ kind: 'play-past-end' }));
     this.#branches = new Branches(this.#presenter);
     this.#sliceRunner = new SliceRunner(this.#presenter, withPanicRecovery);
     const parts = [this.#presenter, this.#player, this.#branches, this.#sliceRunner] as const;
@@ -96,7 +96,7 @@ export class Store {
     return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
   }
 
-  /** Queries the current run directly. Null while there is no run or no engine. */
+  /** Calls `query` with the current run. Changes of the state within it cause one redraw. Null while there is no run or no engine. */
   read<T>(query: (run: Run, state: State) => T): T | null {
     const { run, host, state } = this.#presenter;
     if (run === null || host.reel !== undefined) return null;
@@ -184,12 +184,12 @@ export class Store {
   }
 
   /** Runs another text and keeps the current run as a branch. Resolves to its error or null. It never resolves if the user stops it. */
-  rerun(source: RunSource, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
+  rerun(source: RunSource, story: StoryMetadata, at: 'here' | 'begin'): Promise<StoryError | null> {
     return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(source, story, at, resolve)));
   }
 
   /** Lets code that is loaded on demand use the presenter and the player, with recovery from panics. */
-  drive(work: (presenter: Presenter, player: Player) => void): void {
+  withPlayer(work: (presenter: Presenter, player: Player) => void): void {
     this.#withPanicRecovery(() => work(this.#presenter, this.#player));
   }
 
@@ -245,14 +245,14 @@ export class Store {
 
   readonly #handlers: { [Kind in Intent['kind']]: (intent: Intent & { kind: Kind }, state: State) => unknown } = {
     play: ({ direction }) => this.#player.play(direction),
-    'play-on': (_, { shownRun }) => shownRun && this.#player.playPastEnd(),
+    'play-past-end': (_, { shownRun }) => shownRun && this.#player.playPastEnd(),
     pause: () => this.#player.pause(),
     step: ({ by }) => this.#player.step(by),
     moment: ({ by }, { shownRun }) => shownRun && this.#player.goTo(adjacentMoment(shownRun, by)),
     next: (_, { shownRun }) => shownRun && this.#next(shownRun),
     back: (_, { shownRun }) => shownRun && this.#player.goTo(previousStop(shownRun)),
     go: ({ position, time }) => this.#player.goTo({ position, time: time ?? this.#presenter.placeOf(position).time }),
-    'go-ahead': ({ time }) => this.#player.goAhead(time),
+    'go-past-end': ({ time }) => this.#player.goPastEnd(time),
     at: ({ at }) => this.#stories.goTo(at),
     scrub: ({ wallMs }, { shownRun }) => shownRun && this.#player.scrub(shownRun, wallMs),
     start: () => this.#presenter.run && this.#player.goTo(this.#presenter.run.timeline.begin),
@@ -286,8 +286,8 @@ export class Store {
       const draft = { ...state.draft, topic: found.topic, partition: found.partition };
       this.#presenter.updatePanels({ draft, openPartition: name, sideOpen: true, tab: 'produce', menu: null });
     },
-    'return-to': ({ branch }) => this.#actions.returnTo(branch),
-    rename: ({ branch, title }) => this.#branches.rename(branch, title),
+    'switch-branch': ({ branch }) => this.#actions.switchTo(branch),
+    'rename-branch': ({ branch, title }) => this.#branches.rename(branch, title),
     undo: () => this.#actions.undo(),
     redo: () => this.#actions.redo(),
 
@@ -297,7 +297,7 @@ export class Store {
       this.#player.pausesAtSuggestion = true;
       this.#stories.open({ text, isFreePlay: true });
     },
-    'stop-opening': () => this.#stories.stop(),
+    'stop-computing': () => this.#stories.stop(),
     recover: () => this.#stories.startOver(),
     dismiss: () => this.#presenter.set({ problem: null, idleNotice: null }),
 
@@ -362,10 +362,10 @@ export class Store {
 
   // ── reel and engine ──
 
-  /** Runs an act that the reel has precomputed, at the place that it was computed for, so that the engine later computes the same run. */
-  #actOnReel(intent: Intent, place: Mark): void {
+  /** Runs an act that the reel has precomputed, at the position and time that it was computed for, so that the engine later agrees. */
+  #actOnReel(intent: Intent, place: Place): void {
     // A queued request to play past the reel's end is dropped, because the act leaves that place.
-    const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-on');
+    const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-past-end');
     this.#player.goTo(place);
     // Forget the idle seconds that were watched beyond this place, so that they are not kept as a branch.
     this.#presenter.furthestPosition = place.position;

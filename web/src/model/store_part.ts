@@ -1,5 +1,5 @@
-// The base class of the parts of the store that open or change a run. The presenter holds the state, the player moves through
-// the run, `branches` has the versions of the run that the user can return to, and `slices` does long computations in pieces.
+// The base class of the parts of the store that open or change a run. `presenter` holds the state, `player` moves through the run,
+// `branches` has the versions of the run that the user can return to, and `sliceRunner` does long computations a piece at a time.
 
 import type { Engine } from '../engine/engine';
 import type { Problem } from '../text/problem';

@@ -1,11 +1,11 @@
-// Opens a story by name or text, at a given place (a position with a time). The place is written as in the element's attribute `at`:
-// a time since the story's begin (`3.2s`, `450ms`) or the id of a caption.
+// Opens a story by its name or from its text. The parameter `at` says where, like the element's attribute of that name: a time since
+// the story begins (`3.2s`, `450ms`) or the id of a caption. It is resolved to a `Place`, which is a position with its model time.
 
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import { pageWords } from '../text/page';
-import type { StoryHead } from './branch';
-import { firstPlace } from './first_place';
+import type { StoryMetadata } from './branch';
 import { FREE_PLAY, isFreePlay } from './free_play';
+import { openingPlace } from './opening_place';
 import type { Run } from './run';
 import type { OpenResult } from './slices';
 import { engineLists, StorePart } from './store_part';
@@ -49,11 +49,11 @@ export class StoryOpener extends StorePart {
     else this.replaceRunWith({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
   }
 
-  #openText(text: string, story: StoryHead, at: string | null): void {
+  #openText(text: string, story: StoryMetadata, at: string | null): void {
     this.sliceRunner.open(this.presenter.host, [text], (opened) => this.#show(opened, story, at));
   }
 
-  #show(opened: OpenResult, story: StoryHead, at: string | null): void {
+  #show(opened: OpenResult, story: StoryMetadata, at: string | null): void {
     this.player.halt();
     const ledger = this.presenter.state.ledger && { ...this.presenter.state.ledger, row: null };
     if ('error' in opened) {
@@ -67,7 +67,7 @@ export class StoryOpener extends StorePart {
     this.presenter.replan();
     const requested = at === null ? null : parsePlace(run, at);
     this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !isFreePlay(run.timeline) });
-    this.#showAt(run, requested ?? firstPlace(run, this.isFullPage), at);
+    this.#showAt(run, requested ?? openingPlace(run, this.isFullPage), at);
     this.prefillDraft();
   }
 
@@ -80,8 +80,8 @@ export class StoryOpener extends StorePart {
     this.#showAt(run, place, at);
   }
 
-  /** A reel may have only a position near the requested place. The engine then goes to the exact one when it takes over. */
-  #showAt(run: Run, place: Mark, at: string | null): void {
+  /** A reel (a recording) may lack the exact place. The engine then goes there when it takes over. */
+  #showAt(run: Run, place: Place, at: string | null): void {
     this.presenter.showAt(place);
     this.presenter.afterHandover = null;
     const isExact = run.clampTime(place.position, place.time) === place.time;
@@ -105,7 +105,7 @@ export class StoryOpener extends StorePart {
 }
 
 /** The place that `at` names. Null if it is neither a time nor the id of a caption. */
-function parsePlace(run: Run, at: string): Mark | null {
+function parsePlace(run: Run, at: string): Place | null {
   const { begin, end, captions } = run.timeline;
   const caption = captions.find(({ id }) => id === at);
   if (caption !== undefined) return caption;

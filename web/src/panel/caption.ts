@@ -72,6 +72,6 @@ function idleStopNote({ idleNotice, lanesOpen }: State, send: Send): OptionalTem
   return html`<div class="note stopped">
     <p>${idleStopWords.clusterAtRest}</p>
     <p>${idleStopWords.nextTimer} <strong>${say(timer.due)}</strong>. <span class="quiet">${say(timer.effect)}</span>
-      ${button(idleStopWords.goToTimer, () => send({ kind: 'go-ahead', time: timer.time }))}</p>
+      ${button(idleStopWords.goToTimer, () => send({ kind: 'go-past-end', time: timer.time }))}</p>
   </div>`;
 }

@@ -1,10 +1,10 @@
 // The lanes of the expanded time line. A lane is one horizontal row. The open partition, which the user is looking at, has lanes
 // for its leader, ISR, offsets and clients; every other partition has one thin lane. A band is a stretch during which
-// the leader or the ISR stays the same. A `LaneMark` is the symbol of one event; the engine's `Mark` is a position with a time.
+// the leader or the ISR stays the same. A `LaneMark` is the symbol of one event; the engine's `Place` is a position with a time.
 // The x axis is playback time, so a wait that playback shortens is short here too. An x is a share of the width, from 0 to 1.
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
-import type { Band, Lane, Mark } from '../engine/view';
+import type { Band, Lane, Place } from '../engine/view';
 import { isSameStory } from '../model/branch';
 import type { Send } from '../model/intent';
 import { drawnLanes, VISIBLE_LANES } from '../model/lanes';
@@ -33,7 +33,7 @@ export interface LaneData {
   clients: readonly LaneMark[];
   acts: readonly LaneMark[];
   otherPartitions: readonly { partition: string; row: number; lane: Lane | undefined }[];
-  xOf: (moment: Mark) => number;
+  xOf: (moment: Place) => number;
 }
 
 const cache = new WeakMap<ShownRun['lanes'], { inputs: readonly unknown[]; laneData: LaneData }>();
@@ -50,12 +50,12 @@ export function laneDataOf(state: StateWithRun): LaneData {
 
 function computeLaneData(state: StateWithRun): LaneData {
   const { schedule, timeline, lanes, laneRows } = state.shownRun;
-  const xOf = (moment: Mark) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, moment) / schedule.durationMs);
+  const xOf = (moment: Place) => (schedule.durationMs === 0 ? 0 : wallMsAt(schedule, moment) / schedule.durationMs);
   const partitionAt = (index: number | null) => ({
     partition: index === null ? '' : (timeline.partitions[index] ?? ''),
     lane: lanes.lanes.find((lane) => lane.partition === index),
   });
-  const mark = (moment: Mark, sign: string, description: string) => ({ ...moment, x: xOf(moment), sign, description });
+  const mark = (moment: Place, sign: string, description: string) => ({ ...moment, x: xOf(moment), sign, description });
   const clientEvents = lanes.clients.filter(({ partition }) => partition === null || partition === laneRows.openIndex);
   const actsAfterSetup = timeline.acts.filter(({ position }) => position >= timeline.begin.position);
   return {
@@ -73,7 +73,7 @@ function computeLaneData(state: StateWithRun): LaneData {
 }
 
 /** The points where other branches of the run fork from this one, and where this one forked. Each names the other branch. */
-function forks({ branches, currentBranch, story }: State): { point: Mark; name: string }[] {
+function forks({ branches, currentBranch, story }: State): { point: Place; name: string }[] {
   const ofThisStory = branches.filter((branch) => isSameStory(branch.story, story));
   const ownFork = ofThisStory.find(({ id }) => id === currentBranch)?.forkPoint;
   const parent = ofThisStory.find(({ id }) => id === ownFork?.from);
@@ -105,7 +105,7 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
 }
 
 /** Gives each state the interval of x from its own start to the next state's. Neighbours with the same key are merged, and empty intervals dropped. */
-export function intervalsOf<T extends Mark>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
+export function intervalsOf<T extends Place>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
   const visible = states
     .map((state) => ({ state, from: xOf(state), key: keyOf?.(state) ?? state }))
     .filter(({ from }, i, all) => (all[i + 1]?.from ?? 1) > from);
@@ -200,7 +200,7 @@ function thinLane({ bands }: Lane, xOf: LaneData['xOf']): SVGTemplateResult[] {
 function shortenedWaits({ segments, durationMs }: PlaybackSchedule): SVGTemplateResult[] {
   const shade = ({ startMs, endMs }: (typeof segments)[number]) =>
     svg`<rect class="fold" x=${percent(startMs / durationMs)} width=${percent((endMs - startMs) / durationMs)} height="100%" />`;
-  return segments.filter(({ mode }) => mode === 'fold').map(shade);
+  return segments.filter(({ mode }) => mode === 'skip').map(shade);
 }
 
 /** Evenly spaced labels of model time. A narrow window hides every second one, which has the class `roomy`. */

@@ -2,13 +2,13 @@
 // A row of marks is one tab stop, and the arrow keys move within it.
 
 import { nothing, type SVGTemplateResult, svg } from 'lit/html.js';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import type { Send } from '../model/intent';
 import { remOf } from '../render/sheet';
 import { moveFocus } from './controls';
 
-/** A drawn mark. It extends the engine's `Mark`, which is only a point in the run: a position and a time. */
-export interface LaneMark extends Mark {
+/** A drawn mark. Its `Place` is a point in the run: a position and a time. */
+export interface LaneMark extends Place {
   /** A share of the lane's width, from 0 to 1. */
   x: number;
   /** A key of `MARK_SHAPES`, and the mark's CSS class. */
@@ -39,7 +39,7 @@ export function markRow(marks: readonly LaneMark[], label: string, laneHeight: n
 }
 
 /** A row of focusable `nodes`, one for each of `points`. Arrow keys move between them; Enter and Space seek to the point. */
-export function seekingToolbar(className: string, label: string, points: readonly Mark[], nodes: unknown, send: Send) {
+export function seekingToolbar(className: string, label: string, points: readonly Place[], nodes: unknown, send: Send) {
   const onKey = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
     const focused = event.target as SVGElement;

@@ -7,10 +7,10 @@ import { initialConsole, type OpenConsole } from '../model/console';
 import type { ConfigOwner, Intent, Send } from '../model/intent';
 import { CONNECTION_FIELDS, type Menu, type MenuEntry, menuOf, runsWithoutForm, storyLineOf } from '../model/menu';
 import { isRare } from '../model/menu_rules';
+import { addMemberLines, addTransactionalProducerLines } from '../model/new_clients';
 import { isServer } from '../model/presenter';
-import { addMemberLines, addTransactionalProducerLines } from '../model/recipes';
 import type { OpenMenu, ShownRun, State } from '../model/state';
-import { nodeOf, type Target } from '../model/target';
+import { type MenuTarget, nodeOf } from '../model/target';
 import { entryLabel, sectionTitle, menuWords as words } from '../text/menu';
 import { pageWords } from '../text/page';
 import { nodeTitle } from '../text/quantity';
@@ -86,7 +86,7 @@ function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, send: Sen
     ${formEntry ? entryForm(state, formEntry, send) : entryList(state, shownRun, open, menu, send)}`;
 }
 
-function menuTitle(target: Target, { sections: [firstSection] }: Menu): string {
+function menuTitle(target: MenuTarget, { sections: [firstSection] }: Menu): string {
   if (target.kind === 'cluster') return pageWords.cluster;
   if (target.kind === 'connection') return words.connection(target.from, target.to);
   if (target.kind === 'several') return words.processList(target.nodes);
@@ -153,7 +153,7 @@ function intentOf(entry: MenuEntry): Intent {
 }
 
 /** Entries that are not single commands of the engine: adding clients, and choosing the controller quorum. */
-function clusterAndGroupRows(shownRun: ShownRun, target: Target, send: Send): unknown {
+function clusterAndGroupRows(shownRun: ShownRun, target: MenuTarget, send: Send): unknown {
   if (target.kind !== 'cluster' && target.kind !== 'group') return nothing;
   const { groups = [], controllers, quorum } = shownRun.board;
   const group = target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1);
@@ -172,7 +172,7 @@ function clusterAndGroupRows(shownRun: ShownRun, target: Target, send: Send): un
 
 /** Narrows a connection to one direction or one kind of traffic. */
 function trafficFilter({ formValues, trafficKinds }: State, from: string, to: string, send: Send): TemplateResult {
-  const { way: directionKey, purpose: trafficKey } = CONNECTION_FIELDS;
+  const { direction: directionKey, traffic: trafficKey } = CONNECTION_FIELDS;
   const setField = (key: string) => (value: string) => send({ kind: 'menu-input', key, value });
   return html`<div class="ways">
     ${choiceButtons(words.direction, Object.entries(words.directions(from, to)), [formValues[directionKey] ?? 'both'], setField(directionKey))}

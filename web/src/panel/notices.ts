@@ -59,7 +59,7 @@ export function progressBar(percent: number | null, send: Send): OptionalTemplat
   return html`<div class="opening">
     <span role="status">${pageWords.computingRun}</span>
     <progress max="100" value=${percent} aria-label=${pageWords.computingRun}></progress>
-    ${button(pageWords.stopComputing, () => send({ kind: 'stop-opening' }))}
+    ${button(pageWords.stopComputing, () => send({ kind: 'stop-computing' }))}
   </div>`;
 }
 

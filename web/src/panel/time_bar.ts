@@ -108,7 +108,7 @@ function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }:
     ArrowRight: { kind: shiftKey ? 'moment' : 'step', by: 1 },
     '[': { kind: 'slower' },
     ']': { kind: 'faster' },
-    '\\': comparedBranch === null ? null : { kind: 'return-to', branch: comparedBranch },
+    '\\': comparedBranch === null ? null : { kind: 'switch-branch', branch: comparedBranch },
     Home: { kind: 'start' },
     End: { kind: 'end' },
   };

@@ -7,7 +7,7 @@ import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import { captionStop } from '../engine/timeline';
-import type { Mark } from '../engine/view';
+import type { Place } from '../engine/view';
 import type { Send } from '../model/intent';
 import { pointAt } from '../model/schedule';
 import type { ShownRun } from '../model/state';
@@ -69,7 +69,7 @@ function rail(track: Track, playedShare: number): TemplateResult {
   </div>`;
 }
 
-function railDots({ timeline }: ShownRun): Mark[] {
+function railDots({ timeline }: ShownRun): Place[] {
   return [...timeline.captions.map(captionStop), ...timeline.acts.filter(({ byHand }) => byHand)];
 }
 
@@ -88,11 +88,11 @@ function seekAndScrub(event: PointerEvent, { shownRun, laneData, spanShare, span
   const { x, share, width } = pointerOnAxis(event);
   const isOnAxis = x >= -SNAP_PX.mouse && target.closest('button, .legend') === null;
   if (event.button !== 0 || !isOnAxis) return;
-  const marksByLane: Record<string, readonly Mark[]> = { clients: laneData.clients, acts: laneData.acts };
+  const marksByLane: Record<string, readonly Place[]> = { clients: laneData.clients, acts: laneData.acts };
   const laneKind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
   const marks = laneKind === undefined ? railDots(shownRun) : (marksByLane[laneKind] ?? []);
   const snapPx = event.pointerType === 'touch' ? SNAP_PX.touch : SNAP_PX.mouse;
-  const distancePx = (mark: Mark) => Math.abs(laneData.xOf(mark) / spanShare - share) * width;
+  const distancePx = (mark: Place) => Math.abs(laneData.xOf(mark) / spanShare - share) * width;
   const [nearest] = marks.filter((mark) => distancePx(mark) <= snapPx).sort((a, b) => distancePx(a) - distancePx(b));
   partOfTrack(event, '.scrubber').focus({ preventScroll: true });
   // Keep the focus on the slider; a press on something unfocusable would clear it.
@@ -117,9 +117,9 @@ function showReadout(event: PointerEvent, { shownRun, laneData, spanMs }: Track)
   if (point === undefined) return;
   const hoveredName = (event.target as Element).closest<HTMLElement>('[data-lane]')?.dataset.partition;
   const { lane } = laneData.otherPartitions.find(({ partition }) => partition === hoveredName) ?? laneData;
-  const hasBegun = ({ time, position }: Mark) =>
+  const hasBegun = ({ time, position }: Place) =>
     time < point.time || (time === point.time && position <= point.maxPosition);
-  const current = <T extends Mark>(states: readonly T[] = []) => states.findLast(hasBegun) ?? states[0];
+  const current = <T extends Place>(states: readonly T[] = []) => states.findLast(hasBegun) ?? states[0];
   const text = hoverReadout(point.time, current(lane?.bands), current(lane?.offsets));
   readout.textContent = hoveredName === undefined ? text : `${hoveredName} · ${text}`;
   readout.style.setProperty('left', `${share * 100}%`);

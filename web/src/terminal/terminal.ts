@@ -1,11 +1,12 @@
-// A console session without its DOM: the transcript, the history and the file being edited. The engine's shell executes each
-// command on a copy of the run, and replies with what it did there. This class repeats that on the real run, through the store.
+// The console's state, without its DOM: the transcript, the history and the file being edited. Commands act on the run, that is,
+// the simulated cluster with its history. The engine's shell executes each command on a copy of the run, and replies with the
+// changes that it made to the copy. This class makes the same changes to the real run, through the store.
 // A job is a running console producer or consumer. `shownRun`, in the store's state, is the run at the position on screen.
 
-import type { Shell, ShellPlace } from '../engine/engine';
+import type { Shell, ShellContext } from '../engine/engine';
 import type { OutputSpan } from '../engine/explain';
 import type {
-  ActMark,
+  ActView,
   Completion,
   ConsoleEditor,
   ConsoleEntry,
@@ -13,7 +14,7 @@ import type {
   ConsoleReply,
   StoryError,
 } from '../engine/view';
-import { waitBeforeAct } from '../model/actions';
+import { timeToAdvanceTo } from '../model/actions';
 import { lastUserAct } from '../model/branch';
 import type { Store } from '../model/store';
 import { storedLines } from '../model/tab_storage';
@@ -26,14 +27,14 @@ const MAX_STORED_COMMANDS = 500;
 
 /** One command of the transcript. */
 export interface Entry extends Pick<ConsoleEntry, 'id' | 'command' | 'output' | 'failed'> {
-  /** The command's change to the run, if it made one. */
-  act: ActMark | undefined;
+  /** The act by which the command changed the run, such as creating a topic. Undefined if it changed nothing. */
+  act: ActView | undefined;
   /** The command started a job that is still running, in this run or in another branch. */
   hasJob: boolean;
 }
 
 /** A call to the shell that has not been made yet. */
-type ShellCall = (shell: Shell, place: ShellPlace) => ConsoleReply;
+type ShellCall = (shell: Shell, context: ShellContext) => ConsoleReply;
 
 export class Terminal {
   readonly history: string[];
@@ -44,7 +45,7 @@ export class Terminal {
   /** A copy of the shell's files as [name, text], for a new shell after the engine has panicked. */
   #files: [string, string][] = [];
   #queue: ShellCall[] = [];
-  /** A long story line is being computed, and the queue waits for it. */
+  /** A command that simulates much time, such as `run 300s`, is being computed in the background. The queue waits for it. */
   #isComputing = false;
   /** A command has changed the run, so playback starts when the queue is empty. */
   #hasActed = false;
@@ -66,7 +67,7 @@ export class Terminal {
   }
 
   /** Whether an act belongs to the run on screen, and has happened by the position on screen. */
-  isInEffect({ position, line }: ActMark): boolean {
+  isInEffect({ position, line }: ActView): boolean {
     const { shownRun } = this.#store.state;
     if (shownRun === null || position > shownRun.position) return false;
     return shownRun.timeline.acts.some((act) => act.position === position && act.line === line);
@@ -89,13 +90,13 @@ export class Terminal {
   /** Runs what was typed or pasted. */
   enter(text: string): void {
     const isPlaying = this.#isComputing || this.#store.state.playing === 'forwards';
-    this.#runQueue((shell, place) => shell.enter(...place, text, isPlaying));
+    this.#runQueue((shell, context) => shell.enter(...context, text, isPlaying));
   }
 
-  /** Stops `job`, or without one acts as Ctrl+C. While a long story line is being computed, stops that instead. */
+  /** Stops `job`, or without one acts as Ctrl+C. While a command is being computed in the background, cancels that instead. */
   stop(job?: ConsoleJob): void {
-    if (this.#isComputing) this.#store.send({ kind: 'stop-opening' });
-    else this.#runQueue((shell, place) => shell.stop(...place, job?.id));
+    if (this.#isComputing) this.#store.send({ kind: 'stop-computing' });
+    else this.#runQueue((shell, context) => shell.stop(...context, job?.id));
   }
 
   saveFile(): void {
@@ -118,13 +119,13 @@ export class Terminal {
     if (isAlive(this.#shell)) this.#shell.free();
   }
 
-  /** Calls `work` with the shell and the point of the run that is on screen. Returns null without a run or an engine. */
-  #withShell<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
+  /** Calls `work` with the shell and with where in the run it is to act. Returns null without a run or an engine. */
+  #withShell<T>(work: (shell: Shell, context: ShellContext) => T): T | null {
     return this.#store.read((run, { shownRun }) => {
       if (!isAlive(this.#shell)) this.#startShell();
       const shell = this.#shell;
       if (shownRun === null || shell === undefined) return null;
-      return work(shell, [run.session, shownRun.position, waitBeforeAct(shownRun)]);
+      return work(shell, [run.session, shownRun.position, timeToAdvanceTo(shownRun)]);
     });
   }
 
@@ -138,7 +139,7 @@ export class Terminal {
   /** Adds calls to the queue, and works through it. Then starts playback, to show the consequences. */
   #runQueue(...shellCalls: ShellCall[]): void {
     this.#queue.push(...shellCalls);
-    // Inside `read` the page is drawn only once, however many commands were pasted.
+    // `Store.read` batches the changes of the state within it, so the page is drawn once, however many commands were pasted.
     this.#store.read((_, { playing: directionBefore }) => {
       while (!this.#isComputing && this.#queue.length > 0) {
         const reply = this.#withShell(this.#queue.shift() as ShellCall);
@@ -155,8 +156,8 @@ export class Terminal {
   }
 
   /**
-   * Carries out a reply. `moves` are the story lines and the advances in time that the shell made on its copy. `deferred` is
-   * a long story line or a wait that the shell has left to the page, and `rest` is the input to run after that.
+   * Carries out a reply. `moves` are the shell's changes to its copy: story lines that it ran, and advances in time. `deferred`
+   * is a slow story line or a wait, which the shell has left to the page, and `rest` is the input to run after that.
    */
   #applyReply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
     const store = this.#store;
@@ -166,16 +167,17 @@ export class Terminal {
         if (error !== null) throw new Error(`the run refuses what its copy did: ${error.message}`);
         this.#hasActed = true;
       } else {
-        store.send({ kind: 'go-ahead', time: move.time });
+        // Computes the run up to that time, then picks the exact position, because several may share the time.
+        store.send({ kind: 'go-past-end', time: move.time });
         store.send({ kind: 'go', position: move.position });
       }
     }
     const lastEntry = entries.map((entry) => this.#addToTranscript(entry)).at(-1);
     this.editor = editor ?? this.editor;
     if (deferred === null || lastEntry === undefined) return;
-    if (rest !== '') this.#queue.unshift((shell, place) => shell.resume(...place, rest));
-    if ('line' in deferred) this.#actInSlices(lastEntry, deferred.line);
-    else store.send({ kind: 'go-ahead', time: (store.state.shownRun?.time ?? 0) + deferred.micros });
+    if (rest !== '') this.#queue.unshift((shell, context) => shell.resume(...context, rest));
+    if ('line' in deferred) this.#computeInBackground(lastEntry, deferred.line);
+    else store.send({ kind: 'go-past-end', time: (store.state.shownRun?.time ?? 0) + deferred.micros });
   }
 
   /** Adds an entry, or extends the one with the same id. When a job ends, its entry moves to the end. */
@@ -201,8 +203,8 @@ export class Terminal {
     return entry;
   }
 
-  /** Computes a long story line a little at a time, so that the page stays responsive, and reports to `entry`. */
-  #actInSlices(entry: Entry, line: string): void {
+  /** Computes a slow story line a little at a time, so that the page stays responsive, and writes the result into `entry`. */
+  #computeInBackground(entry: Entry, line: string): void {
     const fail = (text: string) => {
       entry.failed = true;
       entry.output.push({ kind: 'note', text });

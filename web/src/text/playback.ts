@@ -1,7 +1,7 @@
 // Texts about playback: what it skips, what comes next, why it stopped, and what screen readers hear. Times are in µs.
 
 import type { LogLine } from '../engine/explain';
-import { type ActMark, type Caption, momentLabels } from '../engine/view';
+import { type ActView, type Caption, momentLabels } from '../engine/view';
 import { withPartition } from './messages';
 import { formatDuration, formatSeconds, joinWithAnd, nodeName } from './quantity';
 
@@ -39,7 +39,7 @@ const processVerbs: Record<string, string> = {
 };
 
 /** For example "crash broker 1" or "stop controllers 1 and 2". Null for a command that is not in `processVerbs`. */
-export function describeProcessAct({ command, processes }: Pick<ActMark, 'command' | 'processes'>): string | null {
+export function describeProcessAct({ command, processes }: Pick<ActView, 'command' | 'processes'>): string | null {
   const verb = processVerbs[command];
   // Shortens "controller 1 and controller 2". `as const` tells the translation build that the string is not a text.
   const names = joinWithAnd(processes.map(nodeName)).replace(

@@ -2,7 +2,7 @@
 // event on a lane. Times are in µs.
 
 import type { Timeline } from '../engine/timeline';
-import type { ActMark, Band, LaneOffsets } from '../engine/view';
+import type { ActView, Band, LaneOffsets } from '../engine/view';
 import { formatSeconds, idList, plural } from './quantity';
 
 export const laneWords = {
@@ -53,7 +53,7 @@ export const describe = {
     const event = clientEvents[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
     return `${event}${count === 1 ? '' : `, ${count} times from here on`}, ${formatSeconds(time)} s.`;
   },
-  act: ({ line, byHand, time }: ActMark) =>
+  act: ({ line, byHand, time }: ActView) =>
     `${byHand ? 'Your command' : 'Story command'} at ${formatSeconds(time)} s: ${line}`,
   violation: ({ invariant, partition, statement, time }: Timeline['findings'][number]) =>
     `${invariant} does not hold in ${partition}: ${statement}, ${formatSeconds(time)} s.`,

@@ -69,11 +69,11 @@ for (const { name } of engine.stories()) {
 for (const [name, session] of Object.entries(SESSIONS)) {
   store.send({ kind: 'free-play' });
   await untilOpened();
-  store.send({ kind: 'go-ahead', time: shownRun().time + 250_000 });
+  store.send({ kind: 'go-past-end', time: shownRun().time + 250_000 });
   for (const [index, step] of session.split('; ').entries()) {
     const [, action = '', wait] = step.match(/^(.*) (\d+)$/) ?? [];
     perform(action);
-    store.send({ kind: 'go-ahead', time: shownRun().time + Number(wait) * 1000 });
+    store.send({ kind: 'go-past-end', time: shownRun().time + Number(wait) * 1000 });
     await record(`free_play_${name}/${index + 1}`);
   }
 }

@@ -29,7 +29,7 @@ const currentBranchName = ({ state: { branches, currentBranch: currentId } }: St
   branches.filter(({ id }) => id === currentId).map(nameOf)[0];
 const switchTo = (store: Store, name: string) =>
   store.send({
-    kind: 'return-to',
+    kind: 'switch-branch',
     branch: store.state.branches.find((branch) => nameOf(branch) === name)?.id ?? NO_BRANCH,
   });
 
@@ -196,9 +196,9 @@ describe("a branch's name", () => {
     const store = openStore();
     act(store, 'crash b1');
     const branch = store.state.currentBranch ?? NO_BRANCH;
-    store.send({ kind: 'rename', branch, title: '  What if it crashed?  ' });
+    store.send({ kind: 'rename-branch', branch, title: '  What if it crashed?  ' });
     expect(currentBranchName(store)).toBe('What if it crashed?');
-    store.send({ kind: 'rename', branch, title: '' });
+    store.send({ kind: 'rename-branch', branch, title: '' });
     expect(currentBranchName(store)).toBe('crash b1');
   });
 });

@@ -70,7 +70,7 @@ describe('the value of a setting', () => {
     ]);
   });
 
-  it('has only owners that exist', () => {
+  it('can be shown only for owners that exist', () => {
     expect(ownersIn(configs, 'broker')).toEqual([CLUSTER, 'b1', 'b2']);
     expect(ownersIn(configs, 'topic')).toEqual([CLUSTER, 'orders', 'payments']);
     expect(ownersIn(configs, 'producer')).toEqual([]);

@@ -1,12 +1,12 @@
 // Free play (the mode without a story) can answer the user's first act before the engine has loaded: `free_play.acts` holds a
-// recording, precomputed boards, of each likely first act. Once loaded, the engine must continue with exactly the run that
+// recording of what follows each likely first act. Once loaded, the engine must continue with exactly the run that
 // it would have computed without the recording.
 
 import { beforeAll, expect, test } from 'vitest';
 import { type Engine, type EngineHost, hostWithoutRestart } from '../../src/engine/engine';
-import { parseFirstActs, parseReel } from '../../src/engine/reel';
+import { parsePrecomputedActs, parseReel } from '../../src/engine/reel';
 import { hostForReel } from '../../src/engine/reel_engine';
-import type { Mark } from '../../src/engine/view';
+import type { Place } from '../../src/engine/view';
 import { FREE_PLAY } from '../../src/model/free_play';
 import type { Intent } from '../../src/model/intent';
 import type { ShownRun } from '../../src/model/state';
@@ -37,7 +37,7 @@ function freePlayOnReel() {
   const store = new Store(hostForReel(reel, [], { requestEngine() {}, requestStory() {} }), () => {});
   store.open({ text: FREE_PLAY });
   const finishRecordingsDownload = () => {
-    reel.firstActs = parseFirstActs(actsText, reel);
+    reel.precomputedActs = parsePrecomputedActs(actsText, reel);
     store.precomputedActsLoaded();
   };
   return { store, finishRecordingsDownload };
@@ -45,7 +45,7 @@ function freePlayOnReel() {
 
 /** The part of the run that is on screen. Its acts are marked `byHand` if they are the user's. */
 const runOnScreen = (store: Store) => store.state.shownRun as ShownRun;
-const placeOf = (store: Store): Mark => ({ position: runOnScreen(store).position, time: runOnScreen(store).time });
+const placeOf = (store: Store): Place => ({ position: runOnScreen(store).position, time: runOnScreen(store).time });
 const userActsOf = (store: Store) => runOnScreen(store).timeline.acts.filter(({ byHand }) => byHand);
 // An intent is a request of the user to the store. A `draft` intent edits the produce form.
 const sendRecord: Intent = { kind: 'send-record', partition: 'orders-0' };
@@ -95,8 +95,8 @@ test.each([
     // 50 ms is `RECORDED_ACT_MICROS`.
     engineOnly.send({ kind: 'at', at: '50ms' });
     for (const intent of intents) engineOnly.send(intent);
-    // `go-ahead` computes the run up to that time; `go` then shows the same position.
-    engineOnly.send({ kind: 'go-ahead', time: runOnScreen(store).time });
+    // `go-past-end` computes the run up to that time; `go` then shows the same position.
+    engineOnly.send({ kind: 'go-past-end', time: runOnScreen(store).time });
     engineOnly.send({ kind: 'go', ...placeOf(store) });
     expect(store.digest).toMatch(/^[0-9a-f]{16}$/);
     expect(store.digest).toBe(engineOnly.digest);

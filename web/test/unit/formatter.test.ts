@@ -1,4 +1,4 @@
-// The formatter of Fluent messages.
+// Tests the formatter that turns the engine's messages, written in Fluent, into text.
 
 import { expect, it } from 'vitest';
 import sharedMessages from '../../../messages/en/format.ftl?raw';

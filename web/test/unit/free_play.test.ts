@@ -38,9 +38,9 @@ it('under random acts, keeps narrating, never goes back in time, and pauses only
   for (let seed = 1; seed <= 2; seed++) {
     const randomBelow: (limit: number) => number = seeded(seed);
     const { store, onScreen } = openFreePlay();
-    for (let acts = 0; acts < 20; acts++) {
+    for (let actIndex = 0; actIndex < 20; actIndex++) {
       let previousTime = Math.floor(onScreen().time);
-      // Half of the indices are beyond the three brokers; a record is sent then.
+      // There are three brokers, so half of the draws find none. A record is sent then.
       const broker = onScreen().board.brokers[randomBelow(6)];
       const acks = (['0', '1', 'all', 'all'] as const)[randomBelow(4)] ?? 'all';
       store.send({ kind: 'draft', change: { acks } });
@@ -48,7 +48,7 @@ it('under random acts, keeps narrating, never goes back in time, and pauses only
       else store.send({ kind: 'act', line: `${broker.state === 'down' ? 'start' : 'crash'} ${broker.node}` });
       for (let framesLeft = randomBelow(100); framesLeft >= 0; framesLeft--) {
         const { caption } = onScreen();
-        const where = `seed ${seed}, act ${acts}: ${caption?.headline}`;
+        const where = `seed ${seed}, act ${actIndex}: ${caption?.headline}`;
         expect(onScreen().time, where).toBeGreaterThanOrEqual(previousTime);
         if (!onScreen().suggestion?.pauses) expect(store.state.playing, where).toBe('forwards');
         expect(onScreen().narration, where).not.toBeNull();
@@ -69,7 +69,7 @@ function secondsUntil(onScreen: () => ShownRun, headline: RegExp): number {
   return (elapsedMs() - start) / 1000;
 }
 
-it('waits for the user while an acks=1 record can be lost, and goes on with Play', () => {
+it('waits for the user while an acks=1 record can be lost, and resumes when Play is pressed', () => {
   const { store, onScreen } = openFreePlay();
   store.send({ kind: 'draft', change: { acks: '1' } });
   store.send({ kind: 'send-record', partition: 'orders-0' });

@@ -10,8 +10,8 @@ import { focusAt, groupMoments } from '../../src/model/grouping';
 import { caption, moment, p0, p1, timeline, userAct } from '../fixtures/moments';
 
 /** [position, number of moments] of each group. A caption alone is a group of 0. `openPartition` is the one that the user picked. */
-const positionsAndCounts = (history: Timeline, openPartition: string | null = null) =>
-  groupMoments(history, history.end, openPartition).map(({ place, count }) => [place.position, count]);
+const positionsAndCounts = (run: Timeline, openPartition: string | null = null) =>
+  groupMoments(run, run.end, openPartition).map(({ place, count }) => [place.position, count]);
 
 // A group is placed at its last moment, but a retry loop at its first.
 describe('a group', () => {
@@ -22,32 +22,30 @@ describe('a group', () => {
   });
 
   it('holds moments of one kind within a millisecond of the first', () => {
-    const history = timeline([moment(3, 100, 'pulled'), moment(4, 900, 'pulled'), moment(5, 1101, 'pulled')]);
-    expect(positionsAndCounts(history)).toEqual([
+    const run = timeline([moment(3, 100, 'pulled'), moment(4, 900, 'pulled'), moment(5, 1101, 'pulled')]);
+    expect(positionsAndCounts(run)).toEqual([
       [4, 2],
       [5, 1],
     ]);
   });
 
   it('may be interleaved with another group', () => {
-    const history = timeline([
+    const run = timeline([
       moment(3, 100, 'pulled'),
       moment(4, 200, 'fetched'),
       moment(5, 300, 'pulled', 5, p1),
       moment(6, 400, 'fetched', 5, p1),
     ]);
-    expect(positionsAndCounts(history)).toEqual([
+    expect(positionsAndCounts(run)).toEqual([
       [5, 2],
       [6, 2],
     ]);
   });
 
   it('has a count, a duration, and the weight of its most important moment', () => {
-    const history = timeline([moment(3, 100, 'pulled', 5), moment(4, 100, 'x', 2), moment(5, 700, 'pulled', 5)]);
+    const run = timeline([moment(3, 100, 'pulled', 5), moment(4, 100, 'x', 2), moment(5, 700, 'pulled', 5)]);
     // The moment of weight 2 is too unimportant to be shown, so it is not counted.
-    expect(groupMoments(history, history.end)).toMatchObject([
-      { kind: 'pulled', weight: 5, count: 2, durationMicros: 600 },
-    ]);
+    expect(groupMoments(run, run.end)).toMatchObject([{ kind: 'pulled', weight: 5, count: 2, durationMicros: 600 }]);
     const step = timeline([moment(3, 100, 'fetched', 4), moment(3, 100, 'isr-changed', 8)]);
     expect(groupMoments(step, step.end)).toMatchObject([{ kind: 'isr-changed', weight: 8, count: 2 }]);
   });
@@ -63,18 +61,18 @@ describe('a retry loop', () => {
       sent(4 + 2 * i, (i + 1) * SECOND),
       refused(5 + 2 * i, (i + 1) * SECOND + 3000),
     ]);
-    const history = timeline([sent(1, 0), refused(2, 3000), ...tries.flat()]);
-    expect(positionsAndCounts(history)).toEqual([
+    const run = timeline([sent(1, 0), refused(2, 3000), ...tries.flat()]);
+    expect(positionsAndCounts(run)).toEqual([
       [1, 1],
       // The first refusal, and 30 retries of two moments each.
       [2, 61],
     ]);
-    expect(groupMoments(history, history.end)[1]?.durationMicros).toBe(30 * SECOND);
+    expect(groupMoments(run, run.end)[1]?.durationMicros).toBe(30 * SECOND);
   });
 
   it('ends with an acknowledgement', () => {
     const acknowledged = moment(6, 2 * SECOND + 9000, 'acknowledged', 6);
-    const history = timeline([
+    const run = timeline([
       refused(2, 0),
       sent(4, SECOND),
       refused(5, SECOND + 3000),
@@ -82,7 +80,7 @@ describe('a retry loop', () => {
       sent(7, 3 * SECOND),
       refused(8, 3 * SECOND + 3000),
     ]);
-    expect(positionsAndCounts(history)).toEqual([
+    expect(positionsAndCounts(run)).toEqual([
       [2, 3],
       [6, 1],
       [7, 1],
@@ -98,13 +96,13 @@ describe('a retry loop', () => {
   });
 
   it('is tracked per partition', () => {
-    const history = timeline([
+    const run = timeline([
       refused(2, 0),
       moment(3, 5000, 'produce-refused', 7, p1),
       refused(4, SECOND),
       moment(5, SECOND + 5000, 'produce-refused', 7, p1),
     ]);
-    expect(positionsAndCounts(history)).toEqual([
+    expect(positionsAndCounts(run)).toEqual([
       [2, 2],
       [3, 2],
     ]);
@@ -112,14 +110,8 @@ describe('a retry loop', () => {
 
   it('may consist of lost connections', () => {
     const lost = (position: number, time: number) => moment(position, time, 'connection-lost', 3, null);
-    const history = timeline([
-      lost(3, 0),
-      lost(4, 100_000),
-      lost(5, 1_100_000),
-      moment(6, 1_200_000),
-      lost(7, 1_300_000),
-    ]);
-    expect(positionsAndCounts(history)).toEqual([
+    const run = timeline([lost(3, 0), lost(4, 100_000), lost(5, 1_100_000), moment(6, 1_200_000), lost(7, 1_300_000)]);
+    expect(positionsAndCounts(run)).toEqual([
       [3, 4],
       [6, 1],
     ]);
@@ -138,11 +130,11 @@ describe('playback does not pause for', () => {
   });
 
   it('partitions that the caption does not name, except for leader changes', () => {
-    const history = timeline(
+    const run = timeline(
       [moment(3, 100, 'appended', 5, p1), moment(4, 5000, 'leader-changed', 9, p1), moment(5, 9000, 'appended', 5, p0)],
       { captions: [caption(0, 0, [p0, 'b1'])] },
     );
-    expect(positionsAndCounts(history)).toEqual([
+    expect(positionsAndCounts(run)).toEqual([
       [0, 0],
       [4, 1],
       [5, 1],
@@ -164,13 +156,13 @@ describe('playback does not pause for', () => {
 });
 
 describe('after an act of the user', () => {
-  const history = timeline([moment(3, 100, 'acted', 10, null), moment(5, 9000, 'appended', 5, p1)], {
+  const run = timeline([moment(3, 100, 'acted', 10, null), moment(5, 9000, 'appended', 5, p1)], {
     captions: [caption(0, 0, [p0])],
   });
-  const withUserAct = { ...history, acts: [userAct(3, 100, 'produce t')] };
+  const withUserAct = { ...run, acts: [userAct(3, 100, 'produce t')] };
 
   it('the caption no longer limits the focus', () => {
-    expect(positionsAndCounts(history)).not.toContainEqual([5, 1]);
+    expect(positionsAndCounts(run)).not.toContainEqual([5, 1]);
     expect(positionsAndCounts(withUserAct)).toContainEqual([5, 1]);
   });
 
@@ -200,9 +192,9 @@ describe('after an act of the user', () => {
 });
 
 it('a caption joins the group at its position, or else forms a group of its own', () => {
-  const history = timeline([moment(3, 100), moment(7, 9000)], { captions: [caption(3, 100), caption(5, 400)] });
+  const run = timeline([moment(3, 100), moment(7, 9000)], { captions: [caption(3, 100), caption(5, 400)] });
   expect(
-    groupMoments(history, history.end).map(({ place, captionCount, count }) => [place.position, captionCount, count]),
+    groupMoments(run, run.end).map(({ place, captionCount, count }) => [place.position, captionCount, count]),
   ).toEqual([
     [3, 1, 1],
     [5, 1, 0],

@@ -1,5 +1,6 @@
-// Tests the switch from a reel to the engine, here a fake whose story begins at `firstPosition`: which intents (requests of the
-// user) the reel serves by itself, and which wait for the engine. A host is what gives the store an engine, or a reel in its place.
+// Tests the switch from a reel (a recording of a story) to the engine: which intents (requests of the user) the reel serves by
+// itself, and which wait for the engine. The engine is a fake whose story begins at `firstPosition`. The store gets either of the two
+// wrapped in a host.
 
 import { describe, expect, it } from 'vitest';
 import type { Answer } from '../../src/engine/explain';
@@ -127,7 +128,7 @@ describe('before the engine has loaded', () => {
     expect({ ...store.state, stepsShown: stepsShown(store) }).toMatchObject(expectedByIntent[intent.kind]);
   });
 
-  it('another story is asked for by its name, and shown in the place of this one', () => {
+  it('another story is requested by its name, and replaces this one', () => {
     const { store, engineRequests, requestedStories, host } = openStore();
     const listing = { name: 'another', title: 'Another', summary: '', group: null };
     store.send({ kind: 'produce' });
@@ -138,7 +139,7 @@ describe('before the engine has loaded', () => {
     expect([store.state.isWaitingForDownload, store.state.playing, stepsShown(store)]).toEqual([false, null, 0]);
   });
 
-  it('playing on beyond the end waits', () => {
+  it('playing past the end waits for the engine', () => {
     const { store, engineRequests, host } = openStore();
     store.send({ kind: 'end' });
     const end = stepsShown(store);
@@ -151,7 +152,7 @@ describe('before the engine has loaded', () => {
     expect(store.state.idleNotice).not.toBeNull();
   });
 
-  it('a place that is not on the reel is found by the engine', () => {
+  it('a time that the reel lacks is shown exactly once the engine has loaded', () => {
     const { store, engineRequests, host } = openStore(firstPosition + 2);
     // The omitted step happens at 4 ms.
     store.open({ name: 'the_life_of_a_batch' }, '4ms');

@@ -1,4 +1,4 @@
-// Tests the texts in the ledger's table, on hand-written rows. Times are in µs. The fields of a row:
+// Tests the texts in the ledger, the table of what became of each record, on prepared rows. Times are in µs. A row's fields:
 // - `n` numbers the records of one producer.
 // - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0), `after` µs after sending.
 // - `places` are the offsets at which it was appended; `holds` says that the current leader still has it there.
@@ -13,13 +13,13 @@ import { ledgerCells as cells } from '../../src/text/ledger';
 import { withThousandsSeparators } from '../../src/text/quantity';
 
 /** A replica's copy of the record. `offset` is null if the replica does not have the record. */
-const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> = {}): LedgerCopy => ({
+const copy = (broker: number, offset: number | null, overrides: Partial<LedgerCopy> = {}): LedgerCopy => ({
   broker,
   process: 'running',
   leads: false,
   offset,
   flushed: false,
-  ...more,
+  ...overrides,
 });
 
 /** Record m1 of the producer order-service: acknowledged by broker 1 at offset 1, and not yet copied. */

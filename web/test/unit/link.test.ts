@@ -117,7 +117,7 @@ describe('a link', () => {
     expect((await writeLink(minimalContent)).length).toBeLessThan(220);
   });
 
-  it('holds the longest story there may be', async () => {
+  it('holds a story of the maximum length', async () => {
     const random = seeded(3);
     const lines = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
     const linked: LinkContent = { ...minimalContent, story: { text: lines.join('\n').slice(0, MAX_STORY_BYTES) } };
@@ -168,7 +168,7 @@ describe('an invalid link', () => {
     }
   });
 
-  it('stops unpacking what grows too large', async () => {
+  it('stops unpacking once the content exceeds the size limit', async () => {
     const bomb = await pack(' '.repeat(40 * 1024 * 1024));
     expect(bomb.length).toBeLessThan(MAX_PACKED_LENGTH);
     expect(await unpack(bomb)).toEqual({ error: 'tooLong' });

@@ -13,12 +13,12 @@ import {
   storyLineOf,
 } from '../../src/model/menu';
 import { partitionNumbersOf, topicsOf } from '../../src/model/partition_name';
-import { menuTargetOf, type Target } from '../../src/model/target';
+import { type MenuTarget, menuTargetOf } from '../../src/model/target';
 import { asSentence } from '../../src/text/menu';
 import { produced, start } from '../fixtures/boards';
 
-/** An optional argument of a command. In `more`, `many: true` lets it take several values. */
-const optional = (name: string, kind: ArgListing['kind'], more: Partial<ArgListing> = {}): ArgListing => ({
+/** An optional argument of a command. In `overrides`, `many: true` lets it take several values. */
+const optional = (name: string, kind: ArgListing['kind'], overrides: Partial<ArgListing> = {}): ArgListing => ({
   name,
   kind,
   must: false,
@@ -26,10 +26,10 @@ const optional = (name: string, kind: ArgListing['kind'], more: Partial<ArgListi
   choices: [],
   describe: '',
   help: '',
-  ...more,
+  ...overrides,
 });
-const required = (name: string, kind: ArgListing['kind'], more: Partial<ArgListing> = {}) =>
-  optional(name, kind, { must: true, ...more });
+const required = (name: string, kind: ArgListing['kind'], overrides: Partial<ArgListing> = {}) =>
+  optional(name, kind, { must: true, ...overrides });
 
 /** A command: `menus` are the kinds of entity that offer it, `words` its positional and `keys` its key=value arguments. */
 const command = (
@@ -84,27 +84,27 @@ const commands = [
 
 const partitions = start.partitions.map(({ name }) => name);
 
-function entriesOf(target: Target, board: Board = start, formValues = {}): MenuEntry[] {
+function entriesOf(target: MenuTarget, board: Board = start, formValues = {}): MenuEntry[] {
   return menuOf({ board, partitions, acts: [] }, commands, target, formValues).sections.flatMap(
     ({ entries }) => entries,
   );
 }
 
 /** The entry for the command `name`. A command such as `elect` has one entry for each `choice`. */
-function entryOf(name: string, target: Target, choice = ''): MenuEntry {
+function entryOf(name: string, target: MenuTarget, choice = ''): MenuEntry {
   const found = entriesOf(target).find((entry) => entry.command.name === name && entry.choice === choice);
   if (found === undefined) throw new Error(`${name} is not offered`);
   return found;
 }
 
-const b1: Target = { kind: 'broker', id: 1 };
-const p0: Target = { kind: 'partition', name: 'orders.placed-0' };
+const b1: MenuTarget = { kind: 'broker', id: 1 };
+const p0: MenuTarget = { kind: 'partition', name: 'orders.placed-0' };
 
 const withBroker1 = (state: ProcessState): Board => ({
   ...start,
   brokers: start.brokers.map((broker) => (broker.id === 1 ? { ...broker, state } : broker)),
 });
-const commandNames = (target: Target, board?: Board) => entriesOf(target, board).map(({ command }) => command.name);
+const commandNames = (target: MenuTarget, board?: Board) => entriesOf(target, board).map(({ command }) => command.name);
 
 describe('a menu', () => {
   it('offers to start what is down, to crash what is up, to resume what is paused', () => {
@@ -132,7 +132,7 @@ describe('a menu', () => {
 
   it('offers partitions and topics that the board does not include', () => {
     const partitions = ['orders.placed-0', 'orders.placed-1', 'a-b-0', 'a-b-63'];
-    const consumer: Target = { kind: 'consumer', node: start.consumers[0]?.node ?? '' };
+    const consumer: MenuTarget = { kind: 'consumer', node: start.consumers[0]?.node ?? '' };
     const offered = menuOf({ board: start, partitions, acts: [] }, commands, consumer, {}).sections[0]?.entries ?? [];
     const commit = offered.find(({ command }) => command.name === 'commit');
     expect(commit?.fields.map(({ name, choices }) => [name, choices])).toEqual([['partition', partitions]]);
@@ -140,7 +140,7 @@ describe('a menu', () => {
     expect(partitionNumbersOf(partitions, 'a-b')).toEqual([0, 63]);
   });
 
-  it('leads to the connections with every other process', () => {
+  it('lists the connections to every other process', () => {
     const { connections } = menuOf({ board: start, partitions, acts: [] }, commands, b1, {});
     // `to: null` stands for all connections of b1.
     expect(connections.map(({ to }) => to)).toEqual(expect.arrayContaining(['b2', 'b3', 'c1', 'order-service', null]));
@@ -149,7 +149,7 @@ describe('a menu', () => {
 });
 
 describe('the menu of several selected processes', () => {
-  const several: Target = { kind: 'several', nodes: ['b1', 'b2', 'c1'] };
+  const several: MenuTarget = { kind: 'several', nodes: ['b1', 'b2', 'c1'] };
   // `applicableNodes` is empty if the command applies to all selected processes.
   const resultOf = (name: string, board?: Board, formValues = {}) => {
     const entry = entriesOf(several, board).find(({ command }) => command.name === name);
@@ -177,7 +177,7 @@ describe('the menu of several selected processes', () => {
 describe('the story line of an entry', () => {
   it("fills in the menu's target", () => {
     expect(storyLineOf(entryOf('crash', b1), {})).toBe('crash b1');
-    const producer: Target = { kind: 'producer', node: 'order-service' };
+    const producer: MenuTarget = { kind: 'producer', node: 'order-service' };
     expect(storyLineOf(entryOf('produce', producer), {})).toBe('produce orders.placed key="k{n}" from=order-service');
   });
 
@@ -190,21 +190,20 @@ describe('the story line of an entry', () => {
   });
 
   it.each([
-    // The form's `way` is the direction, and its `purpose` is the kind of traffic.
     [{}, 'cut b1-b2'],
-    [{ [CONNECTION_FIELDS.way]: 'there' }, 'cut b1>b2'],
-    [{ [CONNECTION_FIELDS.way]: 'back', [CONNECTION_FIELDS.purpose]: 'fetch' }, 'cut b2>b1:fetch'],
+    [{ [CONNECTION_FIELDS.direction]: 'there' }, 'cut b1>b2'],
+    [{ [CONNECTION_FIELDS.direction]: 'back', [CONNECTION_FIELDS.traffic]: 'fetch' }, 'cut b2>b1:fetch'],
   ])('narrows a connection as asked: %j', (formValues, line) => {
     const [cut] = entriesOf({ kind: 'connection', from: 'b1', to: 'b2' }, start, formValues);
     expect(cut && storyLineOf(cut, formValues)).toBe(line);
   });
 
-  it('of a process alone means all its connections', () => {
+  it('names only the process, for all its connections', () => {
     const [cut] = entriesOf({ kind: 'connection', from: 'b1', to: null });
     expect(cut && storyLineOf(cut, {})).toBe('cut b1');
   });
 
-  it('has defaults, which give way to an assignment, and only the settings that were chosen', () => {
+  it('has defaults unless an assignment replaces them, and has only the settings that were chosen', () => {
     const topic = entryOf('topic', { kind: 'cluster' });
     expect(storyLineOf(topic, {})).toBe('topic topic-1 partitions=1 replication-factor=3');
     const formValues = {

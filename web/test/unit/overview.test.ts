@@ -1,4 +1,4 @@
-// The overview, a grid of brokers by partitions with a tile for each replica: its columns and rows, and what its tiles say.
+// Tests the overview, a grid of brokers by partitions with a tile for each replica: its columns and rows, and its tiles' labels.
 
 import { describe, expect, it } from 'vitest';
 import type { PartitionView } from '../../src/engine/view';
@@ -68,7 +68,7 @@ describe('tiles', () => {
     expect(leader === 1 && near < leader && far < near).toBe(true);
   });
 
-  it('say as much as there is room for, and everything to a screen reader', () => {
+  it('have as long a label as fits, and a full description for screen readers', () => {
     const labels = (columnWidthEm: number) => tilesOf([100, 100, 60]).map((tile) => tileLabel(tile, columnWidthEm));
     expect(labels(12)).toEqual(['★ 100', '100', '60 (−40)']);
     expect(labels(2.5)).toEqual(['★', '100', '−40']);
@@ -82,7 +82,7 @@ describe('tiles', () => {
     expect(tilesOf([10, 10, 10], { leader: 2, leaderEpoch: 1 })[0]).toMatchObject({ role: 'believes', symbol: '☆' });
   });
 
-  it('stand in the rows of their brokers, those of a rack together', () => {
+  it('are in the rows of their brokers, which are grouped by rack', () => {
     const replicas = [1, 2, 5].map((id) => boards.replica(id, 1, 1));
     const board = {
       ...boards.start,

@@ -1,5 +1,5 @@
 // Tests how long each part of a run is shown. Event pace lingers on events; steady pace is a fixed multiple of model time.
-// A schedule is a list of segments, each of which travels (time advances), holds (stands still) or folds (shortens a wait).
+// A schedule is a list of segments, each of which plays (time advances), holds (time stands still) or skips (a wait is shortened).
 // Model time is in µs, and wall time (time on screen) in ms. The fixtures are `caption(position, time)` and
 // `moment(position, time, kind, weight)`; weight is importance, from 1 to 10. Moments of different kinds are not merged.
 
@@ -10,11 +10,11 @@ import { eventSchedule, STEADY_RATES, steadySchedule } from '../../src/model/pac
 import { pointAt, wallMsAt } from '../../src/model/schedule';
 import { caption, moment, timeline } from '../fixtures/moments';
 
-const scheduleOf = (history: Timeline) => eventSchedule(history, history.end, groupMoments(history, history.end));
-const modesOf = (history: Timeline) => scheduleOf(history).segments.map(({ mode }) => mode);
+const scheduleOf = (run: Timeline) => eventSchedule(run, run.end, groupMoments(run, run.end));
+const modesOf = (run: Timeline) => scheduleOf(run).segments.map(({ mode }) => mode);
 /** [position, wall time in ms] of each hold. */
-const holdsOf = (history: Timeline) =>
-  scheduleOf(history)
+const holdsOf = (run: Timeline) =>
+  scheduleOf(run)
     .segments.filter(({ mode }) => mode === 'hold')
     .map(({ from, startMs, endMs }) => [from.position, Math.round(endMs - startMs)]);
 
@@ -28,31 +28,29 @@ describe('event pace', () => {
     expect([3, 6, 10].map(holdsAtWeight)).toEqual([[], [[3, 600]], [[3, 1200]]]);
   });
 
-  it('folds a long wait and keeps the messages in flight at both ends', () => {
-    const history = timeline([moment(3, 1000, 'a', 3), moment(400, 9_001_000, 'b', 3)]);
-    expect(modesOf(history)).toEqual(['travel', 'travel', 'fold', 'travel']);
-    expect(scheduleOf(history).durationMs).toBeLessThan(4000);
+  it('skips a long wait and keeps the messages in flight at both ends', () => {
+    const run = timeline([moment(3, 1000, 'a', 3), moment(400, 9_001_000, 'b', 3)]);
+    expect(modesOf(run)).toEqual(['play', 'play', 'skip', 'play']);
+    expect(scheduleOf(run).durationMs).toBeLessThan(4000);
   });
 
   it('shows at most two moments per second of wall time', () => {
-    const history = timeline(Array.from({ length: 20 }, (_, i) => moment(i + 1, (i + 1) * 2000, `kind-${i}`, 3)));
-    expect(scheduleOf(history).durationMs).toBeGreaterThanOrEqual(20 * 500);
+    const run = timeline(Array.from({ length: 20 }, (_, i) => moment(i + 1, (i + 1) * 2000, `kind-${i}`, 3)));
+    expect(scheduleOf(run).durationMs).toBeGreaterThanOrEqual(20 * 500);
     const atOnce = timeline(Array.from({ length: 20 }, (_, i) => moment(i + 1, 0, `kind-${i}`, 4)));
     expect(scheduleOf(atOnce).durationMs).toBeGreaterThanOrEqual(20 * 500);
   });
 
   it('shows a group once, with its count', () => {
-    const history = timeline([moment(3, 5000, 'pulled'), moment(4, 5300, 'pulled'), moment(9, 9000, 'appended')]);
-    const counts = scheduleOf(history).segments.flatMap(({ mode, group }) =>
-      mode === 'hold' ? [group?.count ?? 1] : [],
-    );
+    const run = timeline([moment(3, 5000, 'pulled'), moment(4, 5300, 'pulled'), moment(9, 9000, 'appended')]);
+    const counts = scheduleOf(run).segments.flatMap(({ mode, group }) => (mode === 'hold' ? [group?.count ?? 1] : []));
     expect(counts).toEqual([2, 1]);
   });
 
   it('becomes steady above twenty moments in a model second, one segment for all of them', () => {
     const dense = (count: number, gapMicros: number) =>
       timeline(Array.from({ length: count }, (_, i) => moment(i + 1, (i + 1) * gapMicros, `kind-${i}`, 6)));
-    expect(modesOf(dense(1000, 10_000))).toEqual(['travel']);
+    expect(modesOf(dense(1000, 10_000))).toEqual(['play']);
     // Ten model seconds take 4 s each, to within half a second.
     expect(scheduleOf(dense(1000, 10_000)).durationMs).toBeCloseTo(40_000, -3);
     // At just under twenty per second, each moment still has its hold.
@@ -63,29 +61,29 @@ describe('event pace', () => {
     const dense = Array.from({ length: 1000 }, (_, i) =>
       moment(i + 1, (i + 1) * 10_000, i === 400 ? 'leader-changed' : `kind-${i}`, i === 400 ? 9 : 6),
     );
-    const history = timeline(dense, { captions: [caption(701, 7_010_000)] });
-    expect(holdsOf(history)).toEqual([
+    const run = timeline(dense, { captions: [caption(701, 7_010_000)] });
+    expect(holdsOf(run)).toEqual([
       // The leader change, of weight 9.
       [401, 1050],
       [701, CAPTION_HOLD_MS],
     ]);
-    expect(modesOf(history)).toEqual(['travel', 'hold', 'travel', 'hold', 'travel']);
+    expect(modesOf(run)).toEqual(['play', 'hold', 'play', 'hold', 'play']);
   });
 
   it('gives a caption the time to be read', () => {
-    const history = timeline([moment(3, 1000, 'a', 3)], { captions: [caption(3, 1000)] });
-    expect(holdsOf(history)).toEqual([[3, CAPTION_HOLD_MS]]);
+    const run = timeline([moment(3, 1000, 'a', 3)], { captions: [caption(3, 1000)] });
+    expect(holdsOf(run)).toEqual([[3, CAPTION_HOLD_MS]]);
   });
 
   it('never goes back in time, whatever the moments', () => {
-    const history = timeline([
+    const run = timeline([
       moment(3, 0),
       moment(4, 0, 'b'),
       moment(5, 70_000, 'c', 9),
       moment(6, 70_000, 'd', 4),
       moment(9, 20_000_000, 'e'),
     ]);
-    const schedule = scheduleOf(history);
+    const schedule = scheduleOf(run);
     let previousTime = 0;
     for (let wallMs = 0; wallMs <= schedule.durationMs; wallMs += 10) {
       const place = pointAt(schedule, wallMs);
@@ -98,17 +96,17 @@ describe('event pace', () => {
 
 describe('steady pace', () => {
   it('keeps one ratio between model time and wall time', () => {
-    const history = timeline([moment(9, 2_000_000)]);
-    const steady = steadySchedule(history, history.end, 0.1);
+    const run = timeline([moment(9, 2_000_000)]);
+    const steady = steadySchedule(run, run.end, 0.1);
     expect(steady.durationMs).toBe(20_000);
     // The schedule only bounds the position; the engine finds the exact one from the time.
     expect(pointAt(steady, 5000)).toMatchObject({ time: 500_000, minPosition: 0, maxPosition: 8 });
     expect(wallMsAt(steady, { position: 4, time: 500_000 })).toBe(5000);
   });
 
-  it('goes from a thousandth to a thousandfold', () => {
-    const history = timeline([moment(9, 2_000_000)]);
-    const durationsMs = STEADY_RATES.map((rate) => steadySchedule(history, history.end, rate).durationMs);
+  it('goes from a thousandth of real speed to a thousand times real speed', () => {
+    const run = timeline([moment(9, 2_000_000)]);
+    const durationsMs = STEADY_RATES.map((rate) => steadySchedule(run, run.end, rate).durationMs);
     expect(STEADY_RATES.at(0)).toBe(0.001);
     expect(STEADY_RATES.at(-1)).toBe(1000);
     expect([durationsMs[0], durationsMs.at(-1)]).toEqual([2_000_000, 2]);

@@ -21,7 +21,7 @@ const caption = {
 const ALLOWED_ELEMENTS = ['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'];
 
 /** How `svgOf` draws a board (the cluster's state at one moment). */
-interface Options extends Partial<Pick<Shot, 'caption' | 'story'>> {
+interface Options extends Partial<Pick<Shot, 'caption' | 'storyTitle'>> {
   theme?: Theme;
   /** Adds the overview: a grid of brokers by partitions with a tile (a small box) for each replica. */
   hasOverview?: boolean;
@@ -31,7 +31,7 @@ interface Options extends Partial<Pick<Shot, 'caption' | 'story'>> {
 
 function svgOf(board: Board, { theme = 'light', hasOverview = false, frameOptions = {}, ...shot }: Options = {}) {
   const panes = [{ frame: frame(board, frameOptions), hasOverview }];
-  return renderPicture([{ caption, story: 'The life of a batch', panes, ...shot }], theme).svg;
+  return renderPicture([{ caption, storyTitle: 'The life of a batch', panes, ...shot }], theme).svg;
 }
 
 /** The boards of a short story, in which a batch is replicated and brokers fail. */
@@ -74,20 +74,20 @@ describe('a picture of a moment', () => {
       expect(svgOf(board, { theme: 'dark' })).not.toMatch(/NaN|undefined| (style|class|id)=/);
     const all = allElements(parseXml(svgOf(halfCopied)));
     // The number of different coordinates at which a text occurs.
-    const countPlaces = (words: RegExp, axis: string) =>
+    const countCoordinates = (pattern: RegExp, axis: string) =>
       new Set(
         all
-          .filter(({ name, text }) => name === 'text' && words.test(text))
+          .filter(({ name, text }) => name === 'text' && pattern.test(text))
           .map(({ attributes }) => attributes.get(axis)),
       ).size;
     // One x and three y coordinates: a column, for the brokers' names and for the record at offset 41.
-    expect([countPlaces(/^broker \d$/, 'x'), countPlaces(/^broker \d$/, 'y')]).toEqual([1, 3]);
-    expect([countPlaces(/^41$/, 'x'), countPlaces(/^41$/, 'y')]).toEqual([1, 3]);
+    expect([countCoordinates(/^broker \d$/, 'x'), countCoordinates(/^broker \d$/, 'y')]).toEqual([1, 3]);
+    expect([countCoordinates(/^41$/, 'x'), countCoordinates(/^41$/, 'y')]).toEqual([1, 3]);
   });
 
-  it('says what the stage says', () => {
+  it('has the texts of the stage', () => {
     const texts = textsOf(parseXml(svgOf(halfCopied)));
-    for (const words of [
+    for (const text of [
       'broker 1',
       'broker 2',
       'broker 3',
@@ -96,9 +96,9 @@ describe('a picture of a moment', () => {
       'order-service',
       'reporting',
     ]) {
-      expect(texts.map((line) => line.split(' · ')[0])).toContain(words);
+      expect(texts.map((line) => line.split(' · ')[0])).toContain(text);
     }
-    expect(texts.filter((words) => words.startsWith('★ leader'))).toHaveLength(2);
+    expect(texts.filter((text) => text.startsWith('★ leader'))).toHaveLength(2);
     expect(texts).toContain('One follower is not enough.');
     for (const offset of ['42', '43', '44']) expect(texts).toContain(offset);
   });
@@ -138,18 +138,14 @@ describe('a picture of a moment', () => {
     });
     const texts = textsOf(parseXml(svg));
     // '31' heads the column of the last partition.
-    for (const words of ['big', '31', 'broker 32', 'big-4']) expect(texts).toContain(words);
+    for (const text of ['big', '31', 'broker 32', 'big-4']) expect(texts).toContain(text);
     // Each of the 32 partitions has a leader, marked with a star, and two followers that are behind.
-    expect(texts.filter((words) => words === '★')).toHaveLength(32);
+    expect(texts.filter((text) => text === '★')).toHaveLength(32);
     // A bar fills a tile as far as its replica has caught up. That of a follower that is behind has this opacity.
     const bars = allElements(parseXml(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
     // The first 32 broker names belong to the overview. The rest are on the stage: the three that hold big-4.
-    expect(texts.filter((words) => words.startsWith('broker ')).slice(32)).toEqual([
-      'broker 5',
-      'broker 6',
-      'broker 7',
-    ]);
+    expect(texts.filter((text) => text.startsWith('broker ')).slice(32)).toEqual(['broker 5', 'broker 6', 'broker 7']);
     expect(svg.length).toBeLessThan(100_000);
     expect(parseXml(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
   });
@@ -190,32 +186,38 @@ const hostileTexts = [
 ];
 
 describe('a text that tries to inject markup', () => {
-  it.each(hostileTexts)('%j stays text wherever it stands', (words) => {
-    const board = withUserTexts(halfCopied, words);
-    const svg = svgOf(board, { caption: { headline: words, text: words }, story: words, hasOverview: true });
+  it.each(hostileTexts)('%j stays text wherever it is used', (userText) => {
+    const board = withUserTexts(halfCopied, userText);
+    const svg = svgOf(board, {
+      caption: { headline: userText, text: userText },
+      storyTitle: userText,
+      hasOverview: true,
+    });
     const root = parseXml(svg);
     const names = new Set(allElements(root).map(({ name }) => name));
     expect([...names].filter((name) => !ALLOWED_ELEMENTS.includes(name))).toEqual([]);
     expect(svg).not.toMatch(/[\p{Cc}\u202a-\u202e\u2066-\u2069\u200e\u200f]/u);
-    expect(root.children[0]?.text).toContain(replaceUnsafeCharacters(words));
+    expect(root.children[0]?.text).toContain(replaceUnsafeCharacters(userText));
   });
 
   it('is the same text again after parsing', () => {
-    for (const words of hostileTexts) {
-      expect(parseXml(`<a b="${escapeMarkup(words)}">${escapeMarkup(words)}</a>`).text).toBe(
-        replaceUnsafeCharacters(words),
+    for (const userText of hostileTexts) {
+      expect(parseXml(`<a b="${escapeMarkup(userText)}">${escapeMarkup(userText)}</a>`).text).toBe(
+        replaceUnsafeCharacters(userText),
       );
-      expect(parseXml(`<a b="${escapeMarkup(words)}"/>`).attributes.get('b')).toBe(replaceUnsafeCharacters(words));
+      expect(parseXml(`<a b="${escapeMarkup(userText)}"/>`).attributes.get('b')).toBe(
+        replaceUnsafeCharacters(userText),
+      );
     }
   });
 });
 
-/** Replaces with `words` every name and text on the board that a user may have chosen. */
-function withUserTexts(board: Board, words: string): Board {
+/** Replaces with `userText` every name and text on the board that a user may have chosen. */
+function withUserTexts(board: Board, userText: string): Board {
   const userFields = new Set(['node', 'rack', 'key', 'value', 'name', 'topic', 'partition', 'from', 'api', 'error']);
   const isProcessName = (value: string) => /^[bc]\d$/.test(value);
   const walk = (value: unknown, key: string): unknown => {
-    if (typeof value === 'string') return userFields.has(key) && !isProcessName(value) ? words : value;
+    if (typeof value === 'string') return userFields.has(key) && !isProcessName(value) ? userText : value;
     if (Array.isArray(value)) return value.map((item) => walk(item, key));
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, walk(field, name)]));
@@ -225,7 +227,7 @@ function withUserTexts(board: Board, words: string): Board {
 
 // `truncate` and `wrapLines` take the text, the available width and the font size, both in px.
 describe('texts', () => {
-  it('are cut where there is no room', () => {
+  it('are truncated or wrapped if they do not fit', () => {
     expect(truncate('orders.placed', 1000, 13)).toBe('orders.placed');
     const short = truncate('orders.placed', 50, 13);
     expect(short).toMatch(/^orde?r?…$/);
@@ -233,7 +235,7 @@ describe('texts', () => {
     expect(wrapLines('one two three', 60, 13)).toEqual(['one two', 'three']);
   });
 
-  it('wrap between Chinese characters, and never before a closing sign', () => {
+  it('wrap between Chinese characters, and never before closing punctuation', () => {
     const text = '领导者崩溃了，控制器选出新的领导者（broker 2）。';
     for (let width = 100; width < 300; width += 7) {
       const wrapped = wrapLines(text, width, 16);

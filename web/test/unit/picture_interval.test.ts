@@ -1,4 +1,4 @@
-// Tests pictures of runs of the real engine. A camera turns a place in a run into a shot, the data from which one picture is
+// Tests pictures of runs of the real engine. A camera turns a moment of a run into a shot, the data from which one picture is
 // drawn. A storyboard has a shot for each caption of an interval, and an animation has a shot for each frame.
 // A shot has one pane (a run at one moment), or two in a comparison.
 
@@ -69,7 +69,7 @@ describe('a storyboard', () => {
 });
 
 describe('an animation', () => {
-  it('runs forwards from its first place to its last, and says where it shortens a wait', () => {
+  it('runs forwards from its first position to its last, and says where it shortens a wait', () => {
     const camera = cameraOf(engine.storyText('replication_factor_one'));
     const { from, to } = wholeRun(camera);
     const speed = 4;
@@ -83,7 +83,7 @@ describe('an animation', () => {
     expect(shots.some(({ note }) => note?.startsWith('wait shortened'))).toBe(true);
   });
 
-  it('is refused beyond a minute, unless it is played faster', () => {
+  it('is refused if longer than a minute, unless it is played faster', () => {
     const camera = cameraOf(storyWithCaptions(30));
     const captureAtSpeed = (speed: number) => captureAnimation(camera, wholeRun(camera), speed);
     expect(() => captureAtSpeed(1)).toThrow(/the limit is 60 s/);

@@ -1,4 +1,4 @@
-// The description of a story's next act, which the caption's buttons show.
+// Tests the description of a story's next act, which the buttons below the caption show.
 
 import { expect, it } from 'vitest';
 import { describeProcessAct } from '../../src/text/playback';

@@ -1,5 +1,5 @@
-// Checks that every reel shows what the engine shows, by comparing the two at every position that the reel has.
-// A reel omits most positions inside long waits, which playback folds (shortens).
+// Checks that every reel (the recording of a shipped story) shows what the engine shows, by comparing the two at every position
+// that the reel has. A reel omits most positions inside long waits, which playback skips.
 
 import { beforeAll, expect, it } from 'vitest';
 import type { Engine, Session } from '../../src/engine/engine';
@@ -51,7 +51,7 @@ it('no reel is larger than 30 KiB', () => {
   expect(large).toEqual([]);
 });
 
-it('a reel shows what the engine shows, at every position that it has and at every time that playback does not fold', async () => {
+it('a reel shows what the engine shows, at every position that it has and at every time that playback does not skip', async () => {
   const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
   const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
   for (const [i, listing] of listings.entries()) {
@@ -130,11 +130,11 @@ function expectEqual(found: unknown, expected: unknown, where: string): void {
   if (JSON.stringify(found) !== JSON.stringify(expected)) expect(found, where).toEqual(expected);
 }
 
-/** The model times at the start and in the middle of each segment of playback, except for folded waits. */
+/** The model times at the start and in the middle of each segment of playback, except for skipped waits. */
 function sampleTimes(part: TimelinePart): number[] {
   const timeline = mergeTimeline(null, part, 0, engine.momentKinds());
   const { segments } = eventSchedule(timeline, timeline.end, groupMoments(timeline, timeline.end));
   return segments
-    .filter(({ mode }) => mode !== 'fold')
+    .filter(({ mode }) => mode !== 'skip')
     .flatMap(({ from, to }) => [0, 0.5].map((share) => Math.floor(from.time + share * (to.time - from.time))));
 }

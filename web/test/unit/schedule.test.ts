@@ -1,18 +1,18 @@
 // A playback schedule maps wall time (ms) to places in the run (position, model time in µs) and back.
-// In a travel segment model time advances, in a hold it stands still, and a fold skips a long wait.
+// In a `play` segment model time advances, in a `hold` it stands still, and a `skip` rushes through a long wait.
 
 import { describe, expect, it } from 'vitest';
-import type { Mark } from '../../src/engine/view';
+import type { Place } from '../../src/engine/view';
 import { pointAt, ScheduleBuilder, wallMsAt } from '../../src/model/schedule';
 
-const placeAt = (position: number, time: number): Mark => ({ position, time });
+const placeAt = (position: number, time: number): Place => ({ position, time });
 
 /** The three segments end at the wall times 100, 150 and 350 ms. `add` takes the mode, the place reached and the duration. */
 function schedule() {
   return new ScheduleBuilder(placeAt(10, 0))
-    .add('travel', placeAt(14, 1000), 100)
+    .add('play', placeAt(14, 1000), 100)
     .add('hold', placeAt(14, 1000), 50)
-    .add('fold', placeAt(30, 9_001_000), 200);
+    .add('skip', placeAt(30, 9_001_000), 200);
 }
 
 describe('a place at a wall time', () => {

@@ -24,8 +24,7 @@ test('a long line acts at the position where it was entered, even if the user se
   expect(snapshot(store)).toEqual(snapshot(unslicedStore));
 });
 
-// `stop-opening` is the request to cancel a long computation.
-test.each(['stop-opening', 'undo'] as const)('%s ends a long line and leaves the run as it was', (kind) => {
+test.each(['stop-computing', 'undo'] as const)('%s cancels a long line and leaves the run as it was', (kind) => {
   const { store } = openTerminal(STORY);
   store.act('crash b3');
   const before = snapshot(store);
@@ -34,7 +33,7 @@ test.each(['stop-opening', 'undo'] as const)('%s ends a long line and leaves the
   expect([store.state.progressPercent, ...snapshot(store)]).toEqual([null, ...before]);
 });
 
-test('another action takes the place of a long line', () => {
+test('another action cancels a long line', () => {
   const { store } = openTerminal(STORY);
   store.send({ kind: 'act', line: LONG_LINE });
   store.act('crash b3');
@@ -65,7 +64,7 @@ test('the console reports a long line that fails or is interrupted', async () =>
   expect(store.storyText).toBe(`${STORY}\n`);
 });
 
-test('a branch that was left long ago is replayed in slices, also after a stop', async () => {
+test('a branch that was left long ago is replayed in slices, also after a cancelled attempt', async () => {
   const { store } = openTerminal(STORY);
   store.act(`crash b1\n${LONG_LINE}`);
   const [branch, before] = [store.state.currentBranch ?? 0, snapshot(store)];
@@ -75,10 +74,10 @@ test('a branch that was left long ago is replayed in slices, also after a stop',
     store.act('crash b2');
   }
   const lastStorySnapshot = snapshot(store);
-  store.send({ kind: 'return-to', branch });
-  store.send({ kind: 'stop-opening' });
+  store.send({ kind: 'switch-branch', branch });
+  store.send({ kind: 'stop-computing' });
   expect(snapshot(store)).toEqual(lastStorySnapshot);
-  store.send({ kind: 'return-to', branch });
+  store.send({ kind: 'switch-branch', branch });
   await untilSlicesEnd(store);
   expect(snapshot(store)).toEqual(before);
 });
@@ -88,7 +87,7 @@ test('a short branch catches up with the time on screen in slices', async () => 
   const branch = store.state.currentBranch ?? 0;
   store.send({ kind: 'start' });
   store.act(`crash b2\n${LONG_LINE}\n${LONG_LINE}`);
-  store.send({ kind: 'return-to', branch });
+  store.send({ kind: 'switch-branch', branch });
   expect(store.state.progressPercent).not.toBeNull();
   await untilSlicesEnd(store);
   // The two long lines have moved the time on screen to 600 s, given here in µs.

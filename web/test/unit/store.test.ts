@@ -22,7 +22,7 @@ function openStore(faults: Faults = {}): { store: Store; states: State[] } {
 const stepsShown = (store: Store) => (store.state.shownRun?.position ?? 0) - firstPosition;
 
 describe('opening', () => {
-  it("starts paused at the story's begin, and answers the default question", () => {
+  it("starts paused at the story's beginning, and answers the default question", () => {
     const { store } = openStore();
     expect(stepsShown(store)).toBe(0);
     expect(store.state.playing).toBeNull();
@@ -124,7 +124,7 @@ describe('selecting several', () => {
   const b2 = { kind: 'broker', id: 2 } as const;
   const p0 = { kind: 'partition', name: 'orders.placed-0' } as const;
 
-  it('adds processes one by one, and takes them away again', () => {
+  it('adds processes one by one, and removes them again', () => {
     const { store } = openStore();
     store.send({ kind: 'select', entity: b1 });
     store.send({ kind: 'select', entity: b2, add: true });
@@ -148,7 +148,7 @@ describe('selecting several', () => {
   });
 });
 
-describe('acting by a menu', () => {
+describe('acting through a menu', () => {
   const b1 = { kind: 'broker', id: 1 } as const;
 
   it('playback pauses while a menu is open, and resumes after the action', () => {
@@ -195,7 +195,7 @@ describe('acting by a menu', () => {
 });
 
 describe('playing', () => {
-  it('goes to the end and back to the begin', () => {
+  it('goes to the end and back to the beginning', () => {
     const { store } = openStore();
     const digest = store.digest;
     store.send({ kind: 'play', direction: 'forwards' });
@@ -212,8 +212,10 @@ describe('playing', () => {
     const { store, states } = openStore();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames(() => stepsShown(store) === 6);
-    const seen = [...new Set(states.map(({ shownRun }) => (shownRun?.position ?? firstPosition) - firstPosition))];
-    expect(seen.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
+    const stepsInOrder = [
+      ...new Set(states.map(({ shownRun }) => (shownRun?.position ?? firstPosition) - firstPosition)),
+    ];
+    expect(stepsInOrder.filter((step) => step <= 6)).toEqual([0, 1, 2, 3, 4, 5, 6]);
   });
 
   it('reports the length of a skipped wait', () => {

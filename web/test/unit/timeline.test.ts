@@ -16,9 +16,10 @@ const kinds = [
 ];
 
 /** `moments` has four numbers per moment: position, time, index into `kinds`, and index of the partition or -1. */
-function part(moments: number[], more: Partial<TimelinePart> = {}): TimelinePart {
-  const mark = { position: 0, time: 0 };
-  return { begin: mark, end: mark, partitions: ['t-0', 't-1'], moments, captions: [], acts: [], findings: [], ...more };
+function part(moments: number[], overrides: Partial<TimelinePart> = {}): TimelinePart {
+  const zero = { position: 0, time: 0 };
+  const partitions = ['t-0', 't-1'];
+  return { begin: zero, end: zero, partitions, moments, captions: [], acts: [], findings: [], ...overrides };
 }
 
 describe('a time line', () => {

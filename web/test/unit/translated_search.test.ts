@@ -1,4 +1,4 @@
-// Finding stories in Spanish and Chinese.
+// Tests the search for stories in Spanish and Chinese.
 
 import { beforeEach, expect, it, vi } from 'vitest';
 import catalogue from '../../../crates/scenario/stories.json';
