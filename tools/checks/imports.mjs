@@ -9,10 +9,10 @@ import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
 const crates = order(
-  '{replication paste allocator} < simulation < tools < scenario < {explorer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
+  'byte_size < {replication paste allocator} < simulation < tools < scenario < {explorer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
 );
 const replication = order(
-  'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',
+  'base < log < message < outbox < input < partition < quorum < controller < broker < client < node',
 );
 const web = order(
   '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < lesson < cluster < element',
