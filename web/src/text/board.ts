@@ -37,7 +37,7 @@ export const boardText = {
   leader: 'leader',
   /** A replica that still acts as the leader, although the controller has named another. */
   believesToLead: (epoch: number) => `believes it leads, epoch ${epoch}`,
-  notYetLeader: 'named leader, unaware',
+  notYetLeader: 'elected, not told yet',
   follower: 'follower',
   followerInEpoch: (epoch: number) => `follower, epoch ${epoch}`,
   logOnDisk: 'offline, log kept',
