@@ -17,7 +17,8 @@ pub fn complete(text: &str) -> JsValue {
 #[wasm_bindgen]
 #[must_use]
 pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
-    to_js(&editing::highlight(text, &Vec::from_iter(errors.chunks_exact(2).map(|at| (at[0], at[1])))))
+    let errors = errors.chunks_exact(2).map(|pair| editing::SourceLocation { line: pair[0], column: pair[1] });
+    to_js(&editing::highlight(text, &Vec::from_iter(errors)))
 }
 
 /// Whether the story describes an existing cluster, like those made from the pasted output of Kafka's tools.

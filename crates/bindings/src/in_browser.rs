@@ -71,11 +71,18 @@ fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
     let mut partitions = |viewport: &str| {
         session.board(end, object(viewport)).map(|board| Array::from(&property(&board, "partitions")).length())
     };
-    // A cluster with at most `whole` partitions is returned in full. JSON has no Infinity, but `1e999` parses as that.
+    // A cluster up to the threshold is returned in full. JSON has no Infinity, but `1e999` parses as that.
+    assert_eq!(partitions(r#"{"paginationThreshold": 1e999, "selectedMessage": null}"#), Ok(1));
+    // Otherwise the board has at most `pageSize` rows, of the partitions whose name contains `nameFilter`.
+    assert_eq!(partitions(r#"{"pageSize": 5, "nameFilter": "orders"}"#), Ok(1));
+    assert_eq!(partitions(r#"{"pageSize": 5, "nameFilter": "payments"}"#), Ok(0));
+    // The released names still work.
     assert_eq!(partitions(r#"{"whole": 1e999, "message": null}"#), Ok(1));
-    // Otherwise the board has at most `count` rows, of the partitions whose name contains `find`.
     assert_eq!(partitions(r#"{"count": 5, "find": "orders"}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "find": "payments"}"#), Ok(0));
+    assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"]}"#), Ok(1));
+    assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"], "first": 1}"#), Ok(0));
+    assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"], "troubled": true}"#), Ok(0));
     // `open` must be a list of names.
     assert!(partitions(r#"{"open": 3}"#).is_err());
 }

@@ -72,20 +72,20 @@ pub fn configs() -> JsValue {
 #[wasm_bindgen(js_name = findErrors)]
 #[must_use]
 pub fn find_errors(text: &str) -> JsValue {
-    to_js(&session_view::mistakes(text))
+    to_js(&session_view::find_errors(text))
 }
 
 /// Runs a story with its expectations and all invariants, and returns its recorded output. Throws a `StoryError`.
 #[wasm_bindgen(js_name = checkStory)]
 pub fn check_story(text: &str) -> Result<String, JsValue> {
-    view::check::check_story(text).map_err(|mistake| to_js(&mistake))
+    view::check::check_story(text).map_err(|error| to_js(&error))
 }
 
 /// The story with one setting changed for the process `owner`, or for all brokers and the controller if that is empty.
 /// Throws a `StoryError`.
 #[wasm_bindgen(js_name = withSetting)]
 pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, JsValue> {
-    session_view::with_setting(text, owner, name, value).map_err(|mistake| to_js(&mistake))
+    session_view::with_setting(text, owner, name, value).map_err(|error| to_js(&error))
 }
 
 /// The story with its `expect` and `show` lines and its questions commented out.
@@ -106,7 +106,7 @@ pub fn moment_kinds() -> JsValue {
 #[wasm_bindgen(js_name = trafficKinds)]
 #[must_use]
 pub fn traffic_kinds() -> JsValue {
-    to_js(&view::command::purposes())
+    to_js(&view::command::traffic_kinds())
 }
 
 /// The engine's benchmark: produces at a steady rate for `seconds` of model time. Returns the number of steps.
@@ -173,6 +173,7 @@ impl Session {
         Ok(to_js(&self.view.board(to_u64(position), &request::viewport(viewport)?)))
     }
 
+    /// Seeks to the last position whose time is not after `time`, and returns that position with its time.
     #[wasm_bindgen(js_name = positionAt)]
     pub fn position_at(&mut self, time: f64) -> JsValue {
         to_js(&self.view.position_at(time as i64))
@@ -190,7 +191,8 @@ impl Session {
         to_js(&question.map_or_else(Vec::new, |question| self.view.why(&question)))
     }
 
-    /// What became of the records sent: a row for each of the `newest` ones, and for those that are lost or duplicated.
+    /// What became of the records sent: a row for each of the `newest` ones, and for up to 200 older ones that are lost
+    /// or duplicated.
     #[must_use]
     pub fn ledger(&self, newest: u32) -> JsValue {
         to_js(&self.view.ledger(newest as usize))
@@ -207,7 +209,7 @@ impl Session {
         let printed = if in_full == Some(true) { self.view.print_in_full(line) } else { self.view.print(line) };
         match printed {
             Ok(printed) => Ok(to_js(&Vec::from_iter(printed.into_iter().map(explain::console::explain)))),
-            Err(mistake) => Err(to_js(&mistake)),
+            Err(error) => Err(to_js(&error)),
         }
     }
 
@@ -215,7 +217,7 @@ impl Session {
     pub fn act(&mut self, position: f64, line: &str) -> Result<JsValue, JsValue> {
         match self.view.act(to_u64(position), line) {
             Ok(end) => Ok(to_js(&end)),
-            Err(mistake) => Err(to_js(&mistake)),
+            Err(error) => Err(to_js(&error)),
         }
     }
 
@@ -228,13 +230,13 @@ impl Session {
     /// Extends the run by at most this much model time.
     #[wasm_bindgen(js_name = extendBy)]
     pub fn extend_by(&mut self, micros: f64) -> JsValue {
-        to_js(&self.view.run_on(to_u64(micros)))
+        to_js(&self.view.extend_by(to_u64(micros)))
     }
 
     /// Extends the run towards a position, by a bounded number of steps. Returns the new end.
     #[wasm_bindgen(js_name = extendToPosition)]
     pub fn extend_to_position(&mut self, position: f64) -> JsValue {
-        to_js(&self.view.reach(to_u64(position)))
+        to_js(&self.view.extend_to_position(to_u64(position)))
     }
 
     /// The run as the text of a story.
@@ -245,12 +247,13 @@ impl Session {
     /// The user's actions as text, for a link.
     #[wasm_bindgen(js_name = userActsText)]
     pub fn user_acts_text(&mut self) -> String {
-        self.view.by_hand()
+        self.view.user_acts_text()
     }
 
     /// Up to `limit` messages that are in flight at some point between the positions `from` and `to`. `idle` adds
     /// routine ones, such as heartbeats.
-    pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
+    #[wasm_bindgen(js_name = traceMessages)]
+    pub fn trace_messages(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
         to_js(&self.view.trace_messages(to_u64(from), to_u64(to), idle, limit as usize))
     }
 

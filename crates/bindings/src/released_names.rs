@@ -32,6 +32,10 @@ impl Session {
         self.extend_to_position(position)
     }
 
+    pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
+        self.trace_messages(from, to, idle, limit)
+    }
+
     #[wasm_bindgen(js_name = byHand)]
     pub fn by_hand(&mut self) -> String {
         self.user_acts_text()

@@ -7,39 +7,45 @@ use view::viewport::Viewport;
 use view::why::Question;
 use wasm_bindgen::JsValue;
 
-/// A `Viewport` (the part of the cluster's state that the page wants) under the page's field names. The function
-/// `viewport` below shows what each stands for.
+/// A `Viewport` (the part of the cluster's state that the page wants) as the page writes it; see
+/// web/src/engine/viewport.ts. The aliases are the names of version 0.1.0.
 #[derive(Deserialize, Default)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 struct ViewportFields {
     records: f64,
-    whole: f64,
-    first: f64,
-    count: f64,
+    #[serde(alias = "whole")]
+    pagination_threshold: f64,
+    #[serde(alias = "first")]
+    page_start: f64,
+    #[serde(alias = "count")]
+    page_size: f64,
     open: Vec<String>,
-    unfolded: Vec<String>,
-    find: String,
-    troubled: bool,
+    #[serde(alias = "unfolded")]
+    expanded_topics: Vec<String>,
+    #[serde(alias = "find")]
+    name_filter: String,
+    #[serde(alias = "troubled")]
+    unhealthy_only: bool,
     idle: bool,
     fields: f64,
-    message: Option<String>,
+    #[serde(alias = "message")]
+    selected_message: Option<String>,
 }
 
 pub fn viewport(value: JsValue) -> Result<Viewport, JsValue> {
-    let ViewportFields { records, whole, first, count, open, unfolded, find, troubled, idle, fields, message } =
-        serde_wasm_bindgen::from_value(value)?;
-    let [records, whole, first, count, fields] = [records, whole, first, count, fields].map(|number| number as usize);
+    let request: ViewportFields = serde_wasm_bindgen::from_value(value)?;
+    let page_start = request.page_start as usize;
     Ok(Viewport {
-        records,
-        pagination_threshold: whole,
-        rows: first..first.saturating_add(count),
-        open_partitions: open,
-        expanded_topics: unfolded,
-        name_filter: find,
-        unhealthy_only: troubled,
-        routine_messages: idle,
-        max_fields: fields,
-        selected_message: message,
+        records: request.records as usize,
+        pagination_threshold: request.pagination_threshold as usize,
+        rows: page_start..page_start.saturating_add(request.page_size as usize),
+        open_partitions: request.open,
+        expanded_topics: request.expanded_topics,
+        name_filter: request.name_filter,
+        unhealthy_only: request.unhealthy_only,
+        routine_messages: request.idle,
+        max_fields: request.fields as usize,
+        selected_message: request.selected_message,
     })
 }
 

@@ -107,14 +107,14 @@ fn fuzz(options: &Options) -> Result<(), String> {
     let begin = Instant::now();
     let results = run_seeds(from, seeds, &fuzz_options, usize::MAX, &progress::bar(seeds, "seeds"));
     let seconds = begin.elapsed().as_secs_f64();
-    for (seed, found) in &results.found {
-        outln!("seed {seed}, step {}: {}", found.position, found.text);
-        outln!("  {}", save_story(*seed, found)?);
+    for (seed, failure) in &results.failures {
+        outln!("seed {seed}, step {}: {}", failure.position, failure.text);
+        outln!("  {}", save_story(*seed, failure)?);
     }
     for seed in &results.panicked {
         outln!("seed {seed} panicked");
     }
-    let failed = results.found.len() + results.panicked.len();
+    let failed = results.failures.len() + results.panicked.len();
     outln!(
         "{} seeds from {from}, {} steps in {seconds:.0} s: {:.1} seeds/s, {:.2} M steps/s, {failed} found something",
         results.seeds,
@@ -122,8 +122,9 @@ fn fuzz(options: &Options) -> Result<(), String> {
         results.seeds as f64 / seconds,
         results.steps as f64 / seconds / 1e6,
     );
-    let (most, seed) = results.most_exempt;
-    let worst = if most > 0.0 { format!(", most in seed {seed}: {most:.1} %") } else { String::new() };
+    let (highest_share, seed) = results.most_exempt;
+    let worst =
+        if highest_share > 0.0 { format!(", most in seed {seed}: {highest_share:.1} %") } else { String::new() };
     outln!("{:.2} % of the partition time was exempt{worst}", percent(results.exempt_time, results.partition_time));
     if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} seeds failed", results.seeds)) }
 }
@@ -150,10 +151,10 @@ fn mutations(options: &Options) -> Result<(), String> {
         if let Some(seed) = results.panicked.first() {
             return Err(format!("without {rules}: seed {seed} panicked"));
         }
-        match results.found.first() {
-            Some((seed, found)) => {
-                let path = save_story(*seed, found)?;
-                outln!("without {rules}: {} at seed {seed}, in run {}; {path}", found.code, seed - from + 1);
+        match results.failures.first() {
+            Some((seed, failure)) => {
+                let path = save_story(*seed, failure)?;
+                outln!("without {rules}: {} at seed {seed}, in run {}; {path}", failure.code, seed - from + 1);
             }
             None => {
                 outln!("without {rules}: nothing in {seeds} seeds");
@@ -179,7 +180,7 @@ struct Results {
     /// The highest exempt share of any run in percent, with its seed.
     most_exempt: (f64, u64),
     /// Each violation, with its seed.
-    found: Vec<(u64, Failure)>,
+    failures: Vec<(u64, Failure)>,
     panicked: Vec<u64>,
 }
 
@@ -214,7 +215,7 @@ fn run_seeds(
             scope.spawn(|| {
                 loop {
                     let seed = next_seed.fetch_add(1, Ordering::Relaxed);
-                    let done = results.lock().map_or(true, |results| results.found.len() >= max_failures);
+                    let done = results.lock().map_or(true, |results| results.failures.len() >= max_failures);
                     if seed >= from.saturating_add(seeds) || done {
                         return;
                     }
@@ -229,20 +230,20 @@ fn run_seeds(
                     };
                     results.steps += outcome.steps;
                     results.add_coverage(seed, outcome.coverage);
-                    results.found.extend(outcome.failure.map(|found| (seed, found)));
+                    results.failures.extend(outcome.failure.map(|failure| (seed, failure)));
                 }
             });
         }
     });
     let mut results = results.into_inner().expect("all threads have ended");
-    results.found.sort_by_key(|(seed, _)| *seed);
+    results.failures.sort_by_key(|(seed, _)| *seed);
     results
 }
 
 /// Saves the reproducing story and returns its path.
-fn save_story(seed: u64, found: &Failure) -> Result<String, String> {
-    let path = PathBuf::from(VIOLATIONS_FOLDER).join(format!("seed_{seed}_{}.story", found.code.to_lowercase()));
-    let written = fs::create_dir_all(VIOLATIONS_FOLDER).and_then(|()| fs::write(&path, &found.story));
+fn save_story(seed: u64, failure: &Failure) -> Result<String, String> {
+    let path = PathBuf::from(VIOLATIONS_FOLDER).join(format!("seed_{seed}_{}.story", failure.code.to_lowercase()));
+    let written = fs::create_dir_all(VIOLATIONS_FOLDER).and_then(|()| fs::write(&path, &failure.story));
     written.map_err(|error| format!("{}: {error}", path.display()))?;
     Ok(path.display().to_string())
 }

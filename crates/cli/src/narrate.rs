@@ -17,7 +17,7 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
     // Parsed only to report all of the story's errors at once.
     parse(story, &text)?;
     let mut view = SessionView::open(&text).map_err(|error| format!("{story}: {}", error.message))?;
-    let timeline = view.timeline(0);
+    let timeline = view.timeline(/* from position */ 0);
     if timeline.acts.is_empty() {
         eprintln!("{story} has no act after its begin, so there is nothing to explain.");
     }
@@ -40,7 +40,8 @@ pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
             let Some(narration) = narrate(&mut view, Audience::CommandLine) else { continue };
             let caption = (format_all(&narration.headline), format_all(&narration.text));
             if caption != last_caption {
-                outln!("{}    {}\n{:14}{}", format_time(time), caption.0, "", caption.1);
+                let (headline, text) = &caption;
+                outln!("{}    {headline}\n{:14}{text}", format_time(time), "");
                 last_caption = caption;
             }
             // Only the last narration's list of changes is printed.

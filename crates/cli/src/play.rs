@@ -37,7 +37,7 @@ pub fn list() -> Outcome {
 /// The story, or all its errors at once.
 pub fn parse(name: &str, text: &str) -> Result<Story, String> {
     Story::parse(text)
-        .map_err(|_| Vec::from_iter(Story::mistakes(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
+        .map_err(|_| Vec::from_iter(Story::find_errors(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
 }
 
 /// The error of the failed line. If the line had a condition, such as `orders-0 leader=2`, all facts (`name=value`) of

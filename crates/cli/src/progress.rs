@@ -12,7 +12,8 @@ pub fn bar(total: u64, unit: &str) -> ProgressBar {
     show(ProgressBar::new(total), &format!("[{{bar:24}}] {{pos}}/{{len}} {unit}, {{elapsed}} {{wide_msg}}"))
 }
 
-/// A spinner, for work whose length is not known.
+/// A spinner, for work whose length is not known. Only `highwater lab`, which runs a real Kafka cluster, has such work,
+/// and that command is compiled only with the Cargo feature `lab`.
 #[cfg(feature = "lab")]
 pub fn spinner(message: &str) -> ProgressBar {
     show(ProgressBar::no_length(), &format!("{{spinner}} {message}, {{elapsed}}"))

@@ -7,7 +7,7 @@ use scenario::language::value::{duration, print_duration};
 use scenario::story::Story;
 use view::board::Board;
 use view::session_view::SessionView;
-use view::timeline::{Mark, TimelinePart};
+use view::timeline::{Place, TimelinePart};
 use view::viewport::Viewport;
 use view::why::Question;
 
@@ -31,11 +31,11 @@ pub struct Args {
 pub fn run(args: &Args) -> Result<(), String> {
     let text = read_story(&args.story, &[])?;
     let mut session = SessionView::open(&text).map_err(|first_error| {
-        let all = Vec::from_iter(Story::mistakes(&text).iter().map(|error| format!("{}: {error}", args.story)));
+        let all = Vec::from_iter(Story::find_errors(&text).iter().map(|error| format!("{}: {error}", args.story)));
         if all.is_empty() { format!("{}: {}", args.story, first_error.message) } else { all.join("\n") }
     })?;
-    let timeline = session.timeline(0);
-    let Mark { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
+    let timeline = session.timeline(/* from position */ 0);
+    let Place { position, time } = resolve_moment(&mut session, &timeline, args.at.as_deref())?;
     let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));
     // The board is the cluster's state at one position. Ask for all of it, with the subject opened if it is a
     // partition.
@@ -90,10 +90,10 @@ fn print_chain(catalog: &Catalog, chain: &[Step], first_indent: &str, indent: &s
 }
 
 /// The position that `--at` names: a caption's id or a time, and by default the story's end.
-fn resolve_moment(session: &mut SessionView, timeline: &TimelinePart, at: Option<&str>) -> Result<Mark, String> {
+fn resolve_moment(session: &mut SessionView, timeline: &TimelinePart, at: Option<&str>) -> Result<Place, String> {
     let Some(at) = at.map(str::trim) else { return Ok(timeline.end) };
     if let Some(caption) = timeline.captions.iter().find(|caption| caption.id == at) {
-        return Ok(Mark { position: caption.position, time: caption.time });
+        return Ok(Place { position: caption.position, time: caption.time });
     }
     let Some(micros) = duration(&at.to_lowercase().replace(' ', "")) else {
         let ids = Vec::from_iter(timeline.captions.iter().map(|caption| caption.id.clone()));

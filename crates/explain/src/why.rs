@@ -60,13 +60,13 @@ pub fn answer(question: &Question, chain: &[Cause]) -> Answer {
 }
 
 fn phrase(question: &Question, chain: &[Cause], records: &Records<'_>) -> Answer {
-    let title = question::heading(question, chain.first().map(|cause| &cause.because), records);
+    let title = question::heading(question, chain.first().map(|cause| &cause.fact), records);
     Answer { title, chain: steps(chain, records) }
 }
 
 fn steps(chain: &[Cause], records: &Records<'_>) -> Vec<Step> {
     let step = |cause: &Cause| Step {
-        message: cause::message(&cause.because, records),
+        message: cause::message(&cause.fact, records),
         branches: cause.branches.iter().map(|branch| steps(&branch.chain, records)).collect(),
     };
     chain.iter().map(step).collect()

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use crate::act::Act;
 use crate::exclusion::Exclusion;
-use crate::expectation::{Expect, FactResult};
+use crate::expectation::{ExpectResult, FactResult};
 use crate::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, commits, without_order_of_adding};
 use crate::record_order::{
     drop_fencing_before_registration, with_sorted_sets, without_order_of_joining, without_repeats,
@@ -241,7 +241,7 @@ impl Comparer {
     }
 
     /// Compares the facts of an `expect` line that could be checked.
-    fn expect(&mut self, kafka: &Expect, ours: &Expect) {
+    fn expect(&mut self, kafka: &ExpectResult, ours: &ExpectResult) {
         self.point = format!("line {}, {}", kafka.line, kafka.text);
         for (kafka, ours) in kafka.facts.iter().zip(&ours.facts) {
             match &kafka.checked {

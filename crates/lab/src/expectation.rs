@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::exclusion::Exclusion;
 
-/// One `expect` line.
+/// The result of one `expect` line on Kafka.
 #[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
-pub struct Expect {
+pub struct ExpectResult {
     /// The number, in the recording, of the last act (an operation on the cluster) before this line.
     pub n: u32,
     /// The story's line.
@@ -90,7 +90,7 @@ impl FactResult {
     }
 }
 
-impl Expect {
+impl ExpectResult {
     pub fn failed(&self) -> bool {
         self.facts.iter().any(|fact| fact.checked.failed())
     }
@@ -101,7 +101,7 @@ impl Expect {
     }
 
     /// This line as the engine would record it: the wanted values, except where the engine was found to differ.
-    pub fn of_the_engine(&self) -> Expect {
+    pub fn of_the_engine(&self) -> ExpectResult {
         let mut ours = self.clone();
         for fact in &mut ours.facts {
             if let FactResult::Observed { holds: false, found, engine } = &mut fact.checked {
@@ -112,7 +112,7 @@ impl Expect {
     }
 }
 
-impl fmt::Display for Expect {
+impl fmt::Display for ExpectResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "line {}, {}: ", self.line, self.text)?;
         let failed: Vec<String> = self.facts.iter().filter_map(describe_failure).collect();
@@ -165,7 +165,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    pub fn of<'a>(lines: impl IntoIterator<Item = &'a Expect>) -> Tally {
+    pub fn of<'a>(lines: impl IntoIterator<Item = &'a ExpectResult>) -> Tally {
         let mut tally = Tally::default();
         for expect in lines {
             *match (expect.failed(), expect.is_checked()) {
@@ -191,8 +191,8 @@ mod tests {
         FactResult::Observed { holds, found: found.into(), engine: engine.map(String::from) }
     }
 
-    fn expect(facts: Vec<Fact>) -> Expect {
-        Expect { n: 3, line: 12, text: "expect t-0 leader=2 flushed=0".into(), facts }
+    fn expect(facts: Vec<Fact>) -> ExpectResult {
+        ExpectResult { n: 3, line: 12, text: "expect t-0 leader=2 flushed=0".into(), facts }
     }
 
     #[test]

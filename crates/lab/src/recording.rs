@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 use crate::act::Act;
 use crate::by_node::by_node;
 use crate::delta::{apply, diff};
-use crate::expectation::Expect;
+use crate::expectation::ExpectResult;
 use crate::facts::Facts;
 use crate::quorum::Quorum;
 
@@ -34,7 +34,7 @@ pub enum Line {
     Wait(Wait),
     #[serde(rename = "look")]
     Snapshot(Box<Snapshot>),
-    Expect(Expect),
+    Expect(ExpectResult),
     End(End),
 }
 

@@ -1,4 +1,6 @@
 //! Reads rates as people and metrics write them, and prints amounts of bytes. KB, MB and GB are powers of ten.
+//!
+//! This accepts more than a story does: bits, exponents, spaces and underscores.
 
 /// The highest rate that is read: 1 TB/s.
 pub(crate) const MAX_RATE: u64 = 1_000_000_000_000;
@@ -25,12 +27,7 @@ pub fn parse(text: &str) -> Option<u64> {
 fn bits_per_unit(unit: &str) -> Option<u128> {
     let unit = ["/sec", "/s", "/S"].iter().find_map(|suffix| unit.strip_suffix(suffix)).unwrap_or(unit);
     let lower = unit.to_ascii_lowercase();
-    // The power of the prefix: 1 for kilo up to 4 for tera, and 0 without one. `rest` is what follows the prefix's
-    // letter.
-    let power = "kmgt".find(|prefix| lower.starts_with(prefix)).map_or(0, |index| index + 1);
-    let rest = &lower[power.min(1)..];
-    // An `i`, as in `MiB`, makes the prefix binary.
-    let (base, rest) = rest.strip_prefix('i').map_or((1_000u128, rest), |rest| (1_024, rest));
+    let (factor, rest) = byte_size::split_prefix(&lower);
     let bits = match rest {
         "bit" | "bits" => 1,
         "bps" if !unit.ends_with("Bps") => 1,
@@ -39,17 +36,12 @@ fn bits_per_unit(unit: &str) -> Option<u128> {
         "" | "b" | "bps" | "bytes" => 8,
         _ => return None,
     };
-    Some(base.pow(power as u32) * bits)
+    Some(u128::from(factor) * bits)
 }
 
 /// "1.5 MB", rounded down to one decimal.
 pub fn size(bytes: u64) -> String {
-    let units = [(1_000_000_000_000, "TB"), (1_000_000_000, "GB"), (1_000_000, "MB"), (1_000, "KB")];
-    let (unit, name) = units.into_iter().find(|(unit, _)| bytes >= *unit).unwrap_or((1, "B"));
-    match bytes % unit * 10 / unit {
-        0 => format!("{} {name}", bytes / unit),
-        tenths => format!("{}.{tenths} {name}", bytes / unit),
-    }
+    byte_size::print_rounded_down(bytes)
 }
 
 /// "1.5 MB/s".

@@ -40,14 +40,28 @@ use model::sample::Samples;
 #[derive(Debug)]
 pub struct Planner {
     layout: Layout,
-    /// For each partition, the position of its topic in the layout and its own within the topic.
-    positions: Vec<(u32, u32)>,
+    /// Where each partition is in `layout`.
+    positions: Vec<LayoutPosition>,
     /// The cluster in the pasted state, for each interpretation. The most likely one comes first.
-    interpretations: Vec<(Interpretation, Cluster)>,
+    interpretations: Vec<InterpretedCluster>,
     /// The cluster as it would be if some of its brokers were also the controllers, which is possible if the text names
     /// none. It is built on first use; see `verdict`.
     combined: OnceCell<Result<Cluster, String>>,
     copying: copying::CopyCache,
+}
+
+/// The index of a topic in the layout, and of a partition among that topic's.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Debug)]
+struct LayoutPosition {
+    topic: u32,
+    partition: u32,
+}
+
+/// One way to fill in what the pasted text leaves open, and the cluster that it leads to.
+#[derive(Clone, Debug)]
+struct InterpretedCluster {
+    interpretation: Interpretation,
+    cluster: Cluster,
 }
 
 /// The story (a scenario for the playground) that sets up the cluster of a pasted text, with what was read and guessed
@@ -77,11 +91,14 @@ impl Planner {
         let mut interpretations = Vec::new();
         for interpretation in Interpretation::all(&layout) {
             let cluster = Cluster::restore(&layout, &interpretation, samples.clone(), placement.clone())?;
-            interpretations.push((interpretation, cluster));
+            interpretations.push(InterpretedCluster { interpretation, cluster });
         }
         let topics = (0..).zip(&layout.topics);
-        let positions =
-            topics.flat_map(|(at, topic)| (0..topic.partitions.len() as u32).map(move |n| (at, n))).collect();
+        let positions = topics
+            .flat_map(|(at, topic)| {
+                (0..topic.partitions.len() as u32).map(move |partition| LayoutPosition { topic: at, partition })
+            })
+            .collect();
         Ok(Planner { layout, positions, interpretations, combined: OnceCell::new(), copying: Default::default() })
     }
 
@@ -110,22 +127,22 @@ impl Planner {
 
     /// The cluster under the most likely interpretation.
     fn likely(&self) -> &Cluster {
-        &self.interpretations[0].1
+        &self.interpretations[0].cluster
     }
 
     fn topic_of(&self, partition: usize) -> &Topic {
-        &self.layout.topics[self.positions[partition].0 as usize]
+        &self.layout.topics[self.positions[partition].topic as usize]
     }
 
     /// The partition with this index, as it was pasted.
     fn pasted(&self, partition: usize) -> &Partition {
-        &self.topic_of(partition).partitions[self.positions[partition].1 as usize]
+        &self.topic_of(partition).partitions[self.positions[partition].partition as usize]
     }
 
     fn index_of(&self, topic: &str, number: i32) -> Option<usize> {
         let at = self.layout.topics.binary_search_by(|known| known.name.as_str().cmp(topic)).ok()?;
         let n = self.layout.topics[at].partitions.binary_search_by_key(&number, |partition| partition.number).ok()?;
-        self.positions.binary_search(&(at as u32, n as u32)).ok()
+        self.positions.binary_search(&LayoutPosition { topic: at as u32, partition: n as u32 }).ok()
     }
 
     /// The index of the partition with a name such as `orders-0`.

@@ -81,7 +81,8 @@ impl<'a> Excerpt<'a> {
         let is_notable = |partition: &Partition| {
             partition.isr.len() < partition.replicas.len() || partition.leader.is_none() || partition.target.is_some()
         };
-        let notable = (0..all.len()).filter(|index| is_notable(all[*index].1));
+        let notable =
+            all.iter().enumerate().filter_map(|(index, (_, partition))| is_notable(partition).then_some(index));
         for index in affected.iter().copied().chain(notable).chain(0..all.len()) {
             let (_, partition) = all[index];
             let needed = partition.replicas.iter().chain(partition.target.iter().flatten()).copied();

@@ -12,7 +12,7 @@ mod quorum;
 use std::collections::BTreeMap;
 
 use lab::act::{Act, FIRST_CONTROLLER};
-use lab::expectation::{Expect, Fact, FactResult, SkipReason};
+use lab::expectation::{ExpectResult, Fact, FactResult, SkipReason};
 use lab::recording::{Entry, Line, Partition, RecordedAct, Replica, Snapshot};
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
@@ -169,7 +169,7 @@ pub fn judge(
     observed: &Observed<'_>,
     engine: &Engine,
     n: u32,
-) -> Expect {
+) -> ExpectResult {
     let observations: Vec<(&str, &ExpectedValue, Observation)> = condition
         .facts
         .iter()
@@ -225,7 +225,7 @@ pub fn judge(
             },
         },
     });
-    Expect { n, line: line.at.0, text: line.text.clone(), facts: facts.collect() }
+    ExpectResult { n, line: line.at.line, text: line.text.clone(), facts: facts.collect() }
 }
 
 fn transient_note(found: &str, engine: &str) -> String {

@@ -102,7 +102,7 @@ pub async fn kafka() -> LabResult<Kafka> {
 
 /// Parses a story for the lab. The error lists all its mistakes, or all lines that the lab cannot run.
 pub fn runnable_story(name: &str, text: &str) -> LabResult<Story> {
-    let mistakes: Vec<String> = Story::mistakes(text).iter().map(ToString::to_string).collect();
+    let mistakes: Vec<String> = Story::find_errors(text).iter().map(ToString::to_string).collect();
     let mistakes = [mistakes, mistakes_in_comments(text)].concat();
     if !mistakes.is_empty() {
         return Err(LabError(

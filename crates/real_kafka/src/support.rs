@@ -232,7 +232,7 @@ pub fn refusals(story: &Story) -> Vec<String> {
                 .or(refused_for_clients(&line.command, are_java_clients)),
         };
         if let Some(why) = refusal {
-            refused.push(format!("line {}, {}: {why}", line.at.0, line.text));
+            refused.push(format!("line {}, {}: {why}", line.at.line, line.text));
         }
     }
     refused

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use lab::act::Act;
-use lab::expectation::{Expect, Tally};
+use lab::expectation::{ExpectResult, Tally};
 use lab::recording::{Line, Recording};
 use real_kafka::clients::Clients;
 use real_kafka::expectation::{Engine, Observed, judge};
@@ -38,7 +38,7 @@ fn recorded() -> Vec<(String, String, Recording)> {
 
 /// Checks each expectation against the recording up to its line. Those that need live clients or requests cannot be
 /// checked.
-fn judge_expectations(text: &str, recording: &Recording) -> Vec<Expect> {
+fn judge_expectations(text: &str, recording: &Recording) -> Vec<ExpectResult> {
     let story = Story::parse(text).expect("a story without mistakes");
     let mut engine = Engine::new(&story);
     let mut found = Vec::new();
@@ -54,7 +54,7 @@ fn judge_expectations(text: &str, recording: &Recording) -> Vec<Expect> {
             Line::Expect(expect) => expect.line,
             Line::Header(_) | Line::End(_) => u32::MAX,
         };
-        let so_far = recording.lines.iter().take_while(|recorded| story_line_of(recorded) <= line.at.0).count();
+        let so_far = recording.lines.iter().take_while(|recorded| story_line_of(recorded) <= line.at.line).count();
         let lines = &recording.lines[..so_far];
         // A snapshot is the cluster's state at rest. It is stale if anything may have changed the cluster since.
         let since_snapshot = lines.iter().rev().take_while(|line| !matches!(line, Line::Snapshot(_)));
@@ -73,7 +73,7 @@ fn judge_expectations(text: &str, recording: &Recording) -> Vec<Expect> {
             controllers: recording.header.controllers.len(),
             is_stale: since_snapshot.filter(|line| may_change_cluster(line)).count() > 0,
         };
-        let source = text.lines().nth(line.at.0 as usize - 1).unwrap_or_default();
+        let source = text.lines().nth(line.at.line as usize - 1).unwrap_or_default();
         // The verdict only carries this number, and no test looks at it.
         let last_act = 0;
         found.push(judge((line, source), condition, &observed, &engine, last_act));

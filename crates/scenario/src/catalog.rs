@@ -1,6 +1,6 @@
 //! The shipped stories. The questions, titles and groups under which the page offers them are in `stories.json`.
 
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::value::quoted;
 use crate::story::{summary, title};
 
@@ -138,6 +138,11 @@ stories! {
 pub fn find(name: &str) -> Result<&'static ShippedStory, StoryError> {
     STORIES.iter().find(|story| story.name == name).ok_or_else(|| {
         let names: Vec<&str> = STORIES.iter().map(|story| story.name).collect();
-        StoryError::new(Code::UnknownStory, (1, 1), quoted(name), format!("stories are {}", names.join(", ")))
+        StoryError::new(
+            Code::UnknownStory,
+            SourceLocation::START,
+            quoted(name),
+            format!("stories are {}", names.join(", ")),
+        )
     })
 }

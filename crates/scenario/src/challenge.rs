@@ -11,15 +11,14 @@ use simulation::history::{History, Position};
 
 use crate::facts::{StoryContext, can_apply, holds};
 use crate::language::command::{Command, Line};
-use crate::language::error::{Code, StoryError, choices};
+use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::lesson::{Goal, GoalKind, Lines, Move};
-use crate::language::value::At;
 use crate::runner::Mark;
 
 #[derive(Clone, Debug, Default)]
 pub struct Challenge {
     /// The location of its `challenge` line.
-    pub at: At,
+    pub at: SourceLocation,
     pub title: String,
     pub text: String,
     /// The story claims that a search finds no solution with fewer moves.

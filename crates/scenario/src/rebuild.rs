@@ -7,7 +7,7 @@ use replication::base::config::{Acks, ProducerConfig};
 
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declarations;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::token::{in_quotes, tokens};
 use crate::language::value::is_server_name;
 use crate::language::{line, split};
@@ -97,7 +97,7 @@ fn find_edit(lines: &[Option<Line>], owner: &str, name: &str) -> Result<Edit, St
     }
     if is_server_name(owner) && name == "broker.rack" {
         let expected = "racks are given for all brokers together, such as a,b,c";
-        return Err(StoryError::new(Code::NotPossible, (1, 1), "set the rack of one broker", expected));
+        return Err(StoryError::new(Code::NotPossible, SourceLocation::START, "set the rack of one broker", expected));
     }
     if is_server_name(owner) {
         return Ok(find_server_edit(lines, cluster, owner));
@@ -154,7 +154,12 @@ fn settings_of(config: &ProducerConfig) -> String {
 }
 
 fn unknown_owner(owner: &str) -> StoryError {
-    StoryError::new(Code::UnknownNode, (1, 1), owner, "no line of the story starts a process of this name")
+    StoryError::new(
+        Code::UnknownNode,
+        SourceLocation::START,
+        owner,
+        "no line of the story starts a process of this name",
+    )
 }
 
 /// A line with another value of a key, or without it where the value is empty.

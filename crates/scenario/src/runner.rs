@@ -9,6 +9,7 @@ mod checks;
 mod clients;
 mod connections;
 mod dispatch;
+mod errors;
 mod given;
 mod groups;
 mod kafka_tool;
@@ -25,21 +26,20 @@ use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
 use simulation::act::{Act, Operation};
-use simulation::cluster::Cluster;
-use simulation::event::{Rejected, Step, StepKind};
+use simulation::event::{Step, StepKind};
 use simulation::history::{History, Position};
-use simulation::names::Label;
 
 use self::captions::ShowLine;
+use self::errors::NOT_CREATED;
 pub use self::lesson::Question;
 use self::waiting::Task;
 use crate::challenge::Attempt;
 use crate::facts::{StoryContext, node, partition};
 use crate::language::command::{Command, Line, Pace};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
 use crate::language::sign::Focus;
-use crate::language::value::{At, NodeName, PartitionName, print_duration};
+use crate::language::value::{NodeName, PartitionName, print_duration};
 use crate::story::Story;
 use crate::work_budget::WorkBudget;
 
@@ -53,7 +53,7 @@ pub struct Mark {
     pub time: u64,
 }
 
-/// A caption, in force from its mark to the next one's.
+/// A caption, which is shown from its own place in the run until the next caption.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Caption {
     pub at: Mark,
@@ -98,6 +98,9 @@ pub struct Runner {
     /// The line in progress. `tasks` holds what it still has to do.
     current: Option<ExecutedLine>,
     tasks: VecDeque<Task>,
+    /// The text of the line that is being carried out, for its errors. In a challenge's ending or a tool, that is one of
+    /// their lines and not `current`.
+    line_text: String,
     /// The `show` line of the last caption, which says where playback stops for it.
     show_line: Option<ShowLine>,
 }
@@ -118,6 +121,7 @@ impl Runner {
             budget: WorkBudget::new(None),
             current: None,
             tasks: VecDeque::new(),
+            line_text: String::new(),
             show_line: None,
         }
     }
@@ -162,7 +166,7 @@ impl Runner {
     /// Continues the current line until `History::cost`, a count of the work done, reaches `pause_at`. Returns whether
     /// the line is finished.
     pub(crate) fn resume(&mut self, pause_at: u64) -> Result<bool, StoryError> {
-        self.run_tasks(pause_at, self.current.as_ref().map_or((1, 1), |current| current.line.at))?;
+        self.run_tasks(pause_at, self.current.as_ref().map_or(SourceLocation::START, |current| current.line.at))?;
         if let Some(current) = self.current.take_if(|_| self.tasks.is_empty()) {
             self.executed.push(ExecutedLine { to: self.mark(), ..current });
         }
@@ -170,7 +174,7 @@ impl Runner {
     }
 
     /// Takes one step for the line at `at`. All steps of a story pass here, so this is where the limits apply.
-    pub fn advance(&mut self, act: &Act, at: At) -> Result<Step, StoryError> {
+    pub fn advance(&mut self, act: &Act, at: SourceLocation) -> Result<Step, StoryError> {
         let world = self.history.world();
         if world.cluster.steps >= limits::STEPS || world.cluster.now.0 > limits::MODEL_TIME {
             let found = format!("{} steps, {}", world.cluster.steps, print_duration(world.cluster.now.0));
@@ -179,8 +183,8 @@ impl Runner {
                 format!("a run has at most {steps} steps and {seconds} s, including its set-up before `begin`");
             return Err(StoryError::new(Code::RunTooLong, at, found, expected));
         }
-        if let Err(spent) = self.budget.spend(&world.cluster) {
-            let found = format!("{} steps of {} units", world.cluster.steps, spent.step_cost);
+        if self.budget.spend(&world.cluster).is_err() {
+            let found = format!("it was stopped after {} steps", world.cluster.steps);
             let expected = "start it yourself to play it anyway";
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
@@ -191,28 +195,23 @@ impl Runner {
     }
 
     /// Applies an operation as one step. Fails if the cluster rejects it.
-    fn operate(&mut self, operation: Operation, at: At) -> Outcome {
+    fn operate(&mut self, operation: Operation, at: SourceLocation) -> Outcome {
         let step = self.advance(&Act::Operate(operation.clone()), at)?;
         match step.kind {
-            StepKind::Rejected(why) => Err(not_possible(&self.history.world().cluster, &operation, &why, at)),
+            StepKind::Rejected(why) => Err(self.rejected(&operation, &why, at)),
             _ => Ok(()),
         }
     }
 
-    fn node(&self, name: &NodeName, at: At) -> Result<NodeId, StoryError> {
-        let reason = if matches!(name, NodeName::Role(_)) {
-            "no controller has this role now"
-        } else {
-            "it has not been started yet"
-        };
+    fn node(&self, name: &NodeName, at: SourceLocation) -> Result<NodeId, StoryError> {
+        let cause = if matches!(name, NodeName::Role(_)) { "no controller has this role now" } else { NOT_CREATED };
         node(&self.history.world().cluster, name)
-            .ok_or_else(|| StoryError::new(Code::UnknownNode, at, name.to_string(), reason))
+            .ok_or_else(|| self.unresolved(Code::UnknownNode, &name.to_string(), at, cause))
     }
 
-    fn partition(&self, name: &PartitionName, at: At) -> Result<TopicPartition, StoryError> {
-        let unknown = "the controller does not know this partition yet";
+    fn partition(&self, name: &PartitionName, at: SourceLocation) -> Result<TopicPartition, StoryError> {
         partition(&self.history.world().cluster, name)
-            .ok_or_else(|| StoryError::new(Code::NotPossible, at, format!("use {name}"), unknown))
+            .ok_or_else(|| self.cannot_run(at, format!("the controller does not know {name} at this moment")))
     }
 }
 
@@ -240,39 +239,4 @@ pub fn run_to_first_error(story: &Story, budget: WorkBudget) -> (Runner, Result<
         })
     });
     (runner, outcome)
-}
-
-/// The error for a rejected operation, such as "cannot crash b1: it is already down".
-fn not_possible(cluster: &Cluster, operation: &Operation, why: &Rejected, at: At) -> StoryError {
-    let (verb, node) = match *operation {
-        Operation::Crash(node) => ("crash", Some(node)),
-        Operation::Stop(node) => ("stop", Some(node)),
-        Operation::Start(node) => ("start", Some(node)),
-        Operation::Pause(node) => ("pause", Some(node)),
-        Operation::Resume(node) => ("resume", Some(node)),
-        Operation::Configure { node, .. } => ("configure", Some(node)),
-        Operation::PowerLoss(broker) => ("cut the power of", Some(NodeId::Broker(broker))),
-        Operation::LoseDisk(broker) => ("wipe the disk of", Some(NodeId::Broker(broker))),
-        Operation::SlowDisk { broker, .. } => ("slow the disk of", Some(NodeId::Broker(broker))),
-        Operation::Retention { broker, .. } => ("delete records on", Some(NodeId::Broker(broker))),
-        Operation::Command { client, .. } | Operation::Feed { client, .. } => ("use", Some(NodeId::Client(client))),
-        Operation::Rate { client, .. } => ("change the rate of", Some(NodeId::Client(client))),
-        _ => ("run this command", None),
-    };
-    let cause = match (why, operation) {
-        (Rejected::NothingDue, Operation::Rate { .. }) => "it is not sending at a rate; start that with produce rate=",
-        (Rejected::NothingDue, _) => "its target does not exist at this moment",
-        (Rejected::NotRunning(_), Operation::Crash(_) | Operation::Stop(_)) => "it is already down",
-        (Rejected::NotRunning(_), _) => "the process is down",
-        (Rejected::AlreadyRunning(_), _) => "it is already running",
-        (Rejected::AlreadyPaused(_), _) => "it is already paused",
-        (Rejected::NotPaused(_), _) => "it is not paused",
-        (Rejected::Unknown(_), _) => "the process has not been started yet",
-        (Rejected::AlreadyThere(_), _) => "the process already exists",
-        (Rejected::NobodyToTalkTo, _) => "there is no controller yet",
-        (Rejected::NeedsQuorum, _) => "it needs a quorum; add controllers=1 or controllers=3 to the cluster line",
-        (Rejected::Config(_), _) => "the process has no such setting",
-    };
-    let action = node.map_or(verb.into(), |node| format!("{verb} {}", node.label(cluster)));
-    StoryError::new(Code::NotPossible, at, action, cause)
 }

@@ -13,7 +13,7 @@ use self::loader::SessionLoader;
 use crate::challenge::Attempt;
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declarations;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::value::print_duration;
 use crate::language::{limits, line};
 use crate::printed::{Printout, Tool};
@@ -24,7 +24,7 @@ pub mod console;
 pub mod loader;
 pub mod user_actions;
 
-/// Steps that one call of `run_on` or `reach` takes at most.
+/// Steps that one call of `extend_by` or `extend_to_position` takes at most.
 const STEPS_AT_ONCE: u64 = 10_000;
 
 #[derive(Clone, Debug)]
@@ -100,7 +100,7 @@ impl Session {
             Some(Line { command: Command::Print(tool), tool: None, .. }) => Ok(tool),
             _ => {
                 let expected = "expected a line that prints, such as describe";
-                Err(StoryError::new(Code::NotPossible, (1, 1), format!("print {text}"), expected))
+                Err(StoryError::new(Code::NotPossible, SourceLocation::START, format!("print {text}"), expected))
             }
         }
     }
@@ -124,7 +124,12 @@ impl Session {
         let mut lines = Vec::new();
         for text in text.trim_end_matches('\n').split('\n') {
             let Some(line) = line(1, text, &mut next.declared)? else {
-                return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "expected a story line"));
+                return Err(StoryError::new(
+                    Code::UnknownCommand,
+                    SourceLocation::START,
+                    "\"\"",
+                    "expected a story line",
+                ));
             };
             Session::check_user_action(&line)?;
             lines.push(Arc::new(line));
@@ -152,13 +157,13 @@ impl Session {
     }
 
     /// Extends the run by at most `micros` of model time and `STEPS_AT_ONCE` steps. Returns the new end.
-    pub fn run_on(&mut self, micros: u64) -> Mark {
+    pub fn extend_by(&mut self, micros: u64) -> Mark {
         let end = self.end();
         self.play_on(end.time.saturating_add(micros), Position::MAX)
     }
 
     /// Extends the run up to `position`, by at most `STEPS_AT_ONCE` steps. Returns the new end.
-    pub fn reach(&mut self, position: Position) -> Mark {
+    pub fn extend_to_position(&mut self, position: Position) -> Mark {
         self.play_on(u64::MAX, position)
     }
 
@@ -185,7 +190,7 @@ impl Session {
         let kept = if scripted.len() == self.commands {
             usize::MAX
         } else {
-            scripted.last().map_or(0, |executed| executed.line.at.0 as usize)
+            scripted.last().map_or(0, |executed| executed.line.at.line as usize)
         };
         let mut lines: Vec<String> = text_lines(&self.script).take(kept).map(String::from).collect();
         lines.extend(user_lines.iter().map(|executed| executed.line.text.clone()));

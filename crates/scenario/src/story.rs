@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declarations;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::spelling::is_dash;
 use crate::language::token::is_blank;
 use crate::language::{limits, line};
@@ -23,11 +23,16 @@ pub struct Story {
 }
 
 impl Story {
-    /// Parses a story, up to its first mistake.
+    /// Parses a story, up to its first error.
     pub fn parse(text: &str) -> Result<Story, StoryError> {
         if text.len() > limits::TEXT_BYTES {
             let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
-            return Err(StoryError::new(Code::TextTooLong, (1, 1), format!("{} bytes", text.len()), expected));
+            return Err(StoryError::new(
+                Code::TextTooLong,
+                SourceLocation::START,
+                format!("{} bytes", text.len()),
+                expected,
+            ));
         }
         let (script, recorded) = split_recorded(text);
         let mut declared = Declarations::default();
@@ -35,37 +40,42 @@ impl Story {
         for (number, text) in (1..).zip(text_lines(script)) {
             if number as usize > limits::LINES {
                 let expected = format!("a story has at most {} lines", limits::LINES);
-                return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
+                return Err(StoryError::new(
+                    Code::TextTooLong,
+                    SourceLocation::new(number, 1),
+                    "another line",
+                    expected,
+                ));
             }
             lines.extend(line(number, text, &mut declared)?.map(Arc::new));
         }
         if declared.cluster.is_none() {
             let expected = "a story begins with a line such as cluster brokers=3";
-            return Err(StoryError::new(Code::NoCluster, (1, 1), "a story", expected));
+            return Err(StoryError::new(Code::NoCluster, SourceLocation::START, "a story", expected));
         }
         Ok(Story { lines, summary: summary(script), declared, recorded: recorded.map(String::from) })
     }
 
-    /// Every mistake in a text that can be found without running it; none if it can be read.
-    pub fn mistakes(text: &str) -> Vec<StoryError> {
+    /// Every error in a text that can be found without running it; none if it can be parsed.
+    pub fn find_errors(text: &str) -> Vec<StoryError> {
         let Err(first) = Story::parse(text) else {
             return Vec::new();
         };
         let (script, _) = split_recorded(text);
         let mut declared = Declarations::default();
-        let mut mistakes = Vec::new();
+        let mut errors = Vec::new();
         for (number, text) in (1..).zip(text_lines(script).take(limits::LINES)) {
-            if let Err(mistake) = line(number, text, &mut declared) {
+            if let Err(error) = line(number, text, &mut declared) {
                 declared.declare_despite_error(text);
-                mistakes.push(mistake);
+                errors.push(error);
             }
         }
         // Errors about the whole text have no line of their own.
-        if !mistakes.contains(&first) {
-            mistakes.insert(0, first);
+        if !errors.contains(&first) {
+            errors.insert(0, first);
         }
-        mistakes.truncate(limits::MISTAKES);
-        mistakes
+        errors.truncate(limits::ERRORS);
+        errors
     }
 
     /// Whether the story has a `trace all` line, which makes its output list every step.
@@ -134,8 +144,8 @@ mod tests {
     }
 
     fn places(text: &str) -> Vec<(Code, u32, u32)> {
-        let mistakes = Story::mistakes(text);
-        mistakes.iter().map(|mistake| (mistake.code, mistake.line, mistake.column)).collect()
+        let errors = Story::find_errors(text);
+        errors.iter().map(|error| (error.code, error.line, error.column)).collect()
     }
 
     #[test]

@@ -27,7 +27,7 @@ impl WorkBudget {
         WorkBudget { left: limit, step_cost: 1 }
     }
 
-    /// Charges one step. Fails, with the step's cost, if that exceeds what is left.
+    /// Charges one step. Fails if its cost exceeds what is left.
     pub fn spend(&mut self, cluster: &Cluster) -> Result<(), BudgetExceeded> {
         let Some(left) = self.left else { return Ok(()) };
         if cluster.steps.is_multiple_of(RECOUNT_STEPS) {
@@ -38,16 +38,13 @@ impl WorkBudget {
                 self.left = Some(left);
                 Ok(())
             }
-            None => Err(BudgetExceeded { step_cost: self.step_cost }),
+            None => Err(BudgetExceeded),
         }
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct BudgetExceeded {
-    /// The cost of the step that did not fit.
-    pub step_cost: u64,
-}
+pub struct BudgetExceeded;
 
 fn step_cost_of(cluster: &Cluster) -> u64 {
     let links = cluster.network.links().count() as u64;

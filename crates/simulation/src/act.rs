@@ -21,7 +21,7 @@ use crate::raft::{DiskFault, Setup};
 
 /// The input of one step. A cluster changes only by applying one.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[allow(clippy::large_enum_variant, reason = "acts are passed by reference, and only departures are stored")]
+#[allow(clippy::large_enum_variant, reason = "acts are passed by reference, and the usual `Due` is never stored")]
 pub enum Act {
     /// Runs the earliest event of the schedule.
     Due,
@@ -108,26 +108,26 @@ pub enum Operation {
         per_append: Micros,
     },
     /// Blocks the links silently. Messages arrive after `Heal`, unless their connection is closed first.
-    Cut(Links),
+    Cut(LinkSelector),
     /// Undoes `Cut` and `Slow`.
-    Heal(Links),
+    Heal(LinkSelector),
     /// Adds one-way latency. Zero removes it.
     Slow {
-        links: Links,
+        links: LinkSelector,
         latency: Micros,
     },
     /// Holds messages just before delivery.
-    Hold(Links),
+    Hold(LinkSelector),
     /// Like `Hold`, but responses are still delivered.
-    HoldRequests(Links),
+    HoldRequests(LinkSelector),
     /// Delivers the held messages and stops holding.
-    Release(Links),
+    Release(LinkSelector),
     /// Delivers one held message on each of these links.
-    StepLink(Links),
+    StepLink(LinkSelector),
     /// The next message that would arrive is dropped, and its connection is reset.
-    Lose(Links),
+    Lose(LinkSelector),
     /// Resets the connections: messages in flight are lost and both sides are notified. The next request reconnects.
-    Reset(Links),
+    Reset(LinkSelector),
     /// Changes a static setting of a process. It takes effect the next time the process reads it.
     Configure {
         node: NodeId,
@@ -185,9 +185,10 @@ pub enum ClientKind {
     Admin,
 }
 
-/// Messages that travel from one process to another, whichever of the two opened the connection.
+/// Selects the messages that travel from one process to another, on all their connections, whichever of the two opened
+/// them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Links {
+pub struct LinkSelector {
     pub from: NodeId,
     pub to: NodeId,
     /// The kind of traffic, such as fetches. `None` means every kind.
@@ -196,17 +197,17 @@ pub struct Links {
     pub both_ways: bool,
 }
 
-impl Links {
+impl LinkSelector {
     pub fn both(a: NodeId, b: NodeId) -> Self {
-        Links { from: a, to: b, purpose: None, both_ways: true }
+        LinkSelector { from: a, to: b, purpose: None, both_ways: true }
     }
 
     pub fn one_way(from: NodeId, to: NodeId) -> Self {
-        Links { from, to, purpose: None, both_ways: false }
+        LinkSelector { from, to, purpose: None, both_ways: false }
     }
 
     #[must_use]
     pub fn only(self, purpose: Purpose) -> Self {
-        Links { purpose: Some(purpose), ..self }
+        LinkSelector { purpose: Some(purpose), ..self }
     }
 }

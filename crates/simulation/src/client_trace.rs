@@ -148,7 +148,7 @@ impl ClientTrace {
     /// Among the marks of each activity and partition, merges the second into the first, the fourth into the third, and
     /// so on.
     fn merge_pairs(&mut self) {
-        // Room for half of the marks and some more: each activity and partition can have one without a partner.
+        // Capacity for a little over half of the marks: each activity and partition can have one without a partner.
         let mut kept: Vec<ClientMark> = Vec::with_capacity(MAX_MARKS * 5 / 8);
         // For each activity and partition, the index in `kept` of the mark that still waits for its partner.
         let mut open: Map<_, Option<usize>> = Map::new();

@@ -78,7 +78,7 @@ pub struct Cluster {
     pub now: SimTime,
     /// Acts applied so far: the position in the run.
     pub steps: u64,
-    /// Shared with earlier copies until written.
+    /// Every process, running or not. A slot is shared with earlier copies of the cluster until it is written.
     pub slots: Map<NodeId, Arc<Slot>>,
     pub queue: Schedule,
     pub network: Network,
@@ -104,20 +104,12 @@ pub struct Cluster {
 
 /// Hooks that see every process before and after each input. The ground truth is recorded through them.
 pub trait Observer {
-    fn before(&mut self, cluster: &StepTime, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>);
-    fn after(
-        &mut self,
-        cluster: &StepTime,
-        id: NodeId,
-        node: &Node,
-        disk: &Disk,
-        input: &Input<'_>,
-        effects: &[Effect],
-    );
+    fn before(&mut self, when: &StepTime, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>);
+    fn after(&mut self, when: &StepTime, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]);
     /// A process has started, with these effects.
-    fn started(&mut self, cluster: &StepTime, id: NodeId, node: &Node, disk: &Disk, effects: &[Effect]);
+    fn started(&mut self, when: &StepTime, id: NodeId, node: &Node, disk: &Disk, effects: &[Effect]);
     /// A process has exited or was killed.
-    fn ended(&mut self, cluster: &StepTime, id: NodeId, end: End);
+    fn ended(&mut self, when: &StepTime, id: NodeId, end: End);
     /// A recycled empty list, to avoid an allocation in every step.
     fn spare_effects(&mut self) -> Vec<Effect> {
         Vec::new()
@@ -125,7 +117,7 @@ pub trait Observer {
     /// Returns the list for reuse.
     fn keep_effects(&mut self, _: Vec<Effect>) {}
     /// A power loss or disk failure has removed data from a disk.
-    fn disk_damaged(&mut self, cluster: &StepTime, broker: BrokerId, before: &Disk, after: &Disk);
+    fn disk_damaged(&mut self, when: &StepTime, broker: BrokerId, before: &Disk, after: &Disk);
     /// Metadata records were committed, and led to this image.
     fn committed(&mut self, _: &StepTime, _: &[Arc<MetadataRecord>], _: &MetadataImage, _unclean_requested: bool) {}
 }
@@ -472,7 +464,7 @@ impl Cluster {
                     self.end(id, End::Stopped);
                     context.observer.ended(&self.step_time(), id, End::Stopped);
                     if self.quorum.is_some() {
-                        self.end_other_half(id, context);
+                        self.end_colocated_node(id, context);
                     }
                 }
                 Effect::Halt => self.halt(id, context),
@@ -545,7 +537,7 @@ impl Cluster {
         if let Some(old) = slot.timers.insert(timer, scheduled) {
             self.queue.remove((old.at, old.seq));
         }
-        self.queue.enter((scheduled.at, scheduled.seq), Event::Timer(id, timer));
+        self.queue.insert((scheduled.at, scheduled.seq), Event::Timer(id, timer));
     }
 
     fn cancel_timer(&mut self, id: NodeId, timer: Timer) {
@@ -590,7 +582,7 @@ impl Cluster {
             self.next_seq += 1;
             let key = (at, self.next_seq);
             lane.due = Some(key);
-            self.queue.enter(key, Event::Arrival(id, direction));
+            self.queue.insert(key, Event::Arrival(id, direction));
         }
     }
 
@@ -647,7 +639,7 @@ impl Cluster {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::act::{ClientKind, Links, Operation};
+    use crate::act::{ClientKind, LinkSelector, Operation};
     use crate::chooser::by_seed;
     use replication::base::id::ControllerId;
     use replication::message::Purpose;
@@ -766,13 +758,13 @@ mod tests {
     #[test]
     fn a_cut_is_silent_and_messages_arrive_after_healing() {
         let mut cluster = two_clients();
-        operate(&mut cluster, Operation::Cut(Links::one_way(A, B)));
+        operate(&mut cluster, Operation::Cut(LinkSelector::one_way(A, B)));
         send_request(&mut cluster, Purpose::Fetch, 1);
         assert_eq!(arrivals(&mut cluster), [0i64; 0]);
-        operate(&mut cluster, Operation::Heal(Links::one_way(A, B)));
+        operate(&mut cluster, Operation::Heal(LinkSelector::one_way(A, B)));
         assert_eq!(arrivals(&mut cluster), [1]);
         // One way: answers do not get through, requests do.
-        operate(&mut cluster, Operation::Cut(Links::one_way(B, A)));
+        operate(&mut cluster, Operation::Cut(LinkSelector::one_way(B, A)));
         send_response(&mut cluster, Purpose::Fetch, 1);
         send_request(&mut cluster, Purpose::Fetch, 2);
         assert_eq!(arrivals(&mut cluster), [2]);
@@ -781,18 +773,18 @@ mod tests {
     #[test]
     fn closing_a_connection_during_a_cut_drops_its_messages() {
         let mut cluster = two_clients();
-        operate(&mut cluster, Operation::Cut(Links::both(A, B)));
+        operate(&mut cluster, Operation::Cut(LinkSelector::both(A, B)));
         send_request(&mut cluster, Purpose::Fetch, 1);
         cluster.disconnect(A, connection(Purpose::Fetch));
         send_request(&mut cluster, Purpose::Fetch, 2);
-        operate(&mut cluster, Operation::Heal(Links::both(A, B)));
+        operate(&mut cluster, Operation::Heal(LinkSelector::both(A, B)));
         assert_eq!(arrivals(&mut cluster), [-1, 2]);
     }
 
     #[test]
     fn held_messages_are_let_through_one_by_one() {
         let mut cluster = two_clients();
-        let fetch = Links::one_way(A, B).only(Purpose::Fetch);
+        let fetch = LinkSelector::one_way(A, B).only(Purpose::Fetch);
         operate(&mut cluster, Operation::Hold(fetch));
         send_request(&mut cluster, Purpose::Fetch, 1);
         send_request(&mut cluster, Purpose::Fetch, 2);
@@ -811,7 +803,7 @@ mod tests {
         let mut cluster = two_clients();
         send_request(&mut cluster, Purpose::Fetch, 1);
         arrivals(&mut cluster);
-        operate(&mut cluster, Operation::Lose(Links::one_way(B, A)));
+        operate(&mut cluster, Operation::Lose(LinkSelector::one_way(B, A)));
         send_response(&mut cluster, Purpose::Fetch, 1);
         assert_eq!(arrivals(&mut cluster), [-1, -1]);
         send_request(&mut cluster, Purpose::Fetch, 2);

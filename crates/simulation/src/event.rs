@@ -128,7 +128,7 @@ pub enum StepKind {
     Rejected(Rejected),
 }
 
-/// Why an act changed nothing.
+/// Why an act changed nothing. A trace prints the names of these variants, so they are part of its format.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Rejected {
     /// There is nothing to act on: no scheduled event, no packet that can be delivered, or no feed whose rate could

@@ -107,7 +107,7 @@ pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: O
 
 /// Whether lost disks have taken committed metadata. Kafka then promises nothing about any partition.
 pub fn has_lost_metadata(cluster: &Cluster) -> bool {
-    cluster.quorum.as_ref().is_some_and(|quorum| quorum.has_amnesiac_voter && quorum.rewritten_from.is_some())
+    cluster.quorum.as_ref().is_some_and(|quorum| quorum.static_voter_lost_disk && quorum.rewritten_from.is_some())
 }
 
 /// Ends the partition's exemption and resets its failure counts, if it is healthy again.
@@ -141,9 +141,9 @@ pub(crate) fn end_if_recovered(world: &mut World, partition: TopicPartition) {
 
 /// The leader, if every ISR member has all committed records and no replica's log differs from the leader's.
 fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Replica> {
-    let record = cluster.registration(partition)?;
+    let registration = cluster.registration(partition)?;
     let min_isr = cluster.metadata()?.effective_min_insync_replicas(partition);
-    if !record.elr.is_empty() || (record.isr.len() as i32) < min_isr {
+    if !registration.elr.is_empty() || (registration.isr.len() as i32) < min_isr {
         return None;
     }
     let (broker, leader) = cluster.acting_leader(partition)?;
@@ -159,10 +159,10 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     let is_current = |(_, replica): &(BrokerId, Replica)| {
         replica.leader_epoch == leader.leader_epoch && replica.high_watermark <= leader.high_watermark
     };
-    let is_healthy = leader.partition_epoch == record.partition_epoch
+    let is_healthy = leader.partition_epoch == registration.partition_epoch
         && leader.high_watermark >= leading.epoch_start_offset
         && leading.proposed_isr.is_none()
-        && record.isr.iter().all(is_in_sync)
+        && registration.isr.iter().all(is_in_sync)
         && cluster.replicas(partition).iter().all(is_current)
         && cluster.logs(partition).iter().all(|(_, log)| is_prefix_of_leader(log, leaders_log));
     is_healthy.then_some(leader)

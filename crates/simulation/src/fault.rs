@@ -20,7 +20,7 @@ use replication::log::producer_state_manager::NOTHING_EXPIRES;
 use replication::node::Node;
 use replication::outbox::Outbox;
 
-use crate::act::{ClientKind, Links, Operation};
+use crate::act::{ClientKind, LinkSelector, Operation};
 use crate::chooser::Subject;
 use crate::cluster::{Cluster, End, Observer, ScheduledTimer, Slot, StepContext, Waiting};
 use crate::event::{Deferred, Event, Rejected};
@@ -279,7 +279,7 @@ impl Cluster {
     #[inline(never)]
     pub(crate) fn halt<W: Observer>(&mut self, id: NodeId, context: &mut StepContext<'_, '_, W>) {
         self.kill(id, End::Halted, context);
-        if let Some(controller) = self.other_half(id).filter(|other| self.node(*other).is_some()) {
+        if let Some(controller) = self.colocated_node(id).filter(|other| self.node(*other).is_some()) {
             self.kill(controller, End::Crashed, context);
         }
     }
@@ -301,7 +301,7 @@ impl Cluster {
                 }
                 Waiting::Deferred(deferred) => {
                     let seq = self.take_seq();
-                    self.queue.enter((now, seq), Event::Deferred(id, deferred));
+                    self.queue.insert((now, seq), Event::Deferred(id, deferred));
                 }
             }
         }
@@ -311,7 +311,7 @@ impl Cluster {
             let seq = self.take_seq();
             let slot = self.slot_mut(id)?;
             slot.timers.insert(timer, ScheduledTimer { at, seq, ..scheduled });
-            self.queue.enter((at, seq), Event::Timer(id, timer));
+            self.queue.insert((at, seq), Event::Timer(id, timer));
         }
         self.update_transfers_of(id);
         Ok(())
@@ -375,7 +375,7 @@ impl Cluster {
         set.map_err(Rejected::Config)
     }
 
-    fn change_links(&mut self, links: Links, change: impl Fn(&mut crate::network::Condition)) -> Outcome {
+    fn change_links(&mut self, links: LinkSelector, change: impl Fn(&mut crate::network::Condition)) -> Outcome {
         for (link, direction) in self.network.change(links, change) {
             self.reschedule(link, direction);
         }
@@ -383,7 +383,7 @@ impl Cluster {
     }
 
     /// Removes cuts and added latency. TCP retransmits what a cut has blocked.
-    fn heal(&mut self, links: Links) -> Outcome {
+    fn heal(&mut self, links: LinkSelector) -> Outcome {
         let now = self.now;
         for (id, direction) in self.network.lanes_of(links) {
             self.network.link_mut(id).retransmit(direction, now);
@@ -395,7 +395,7 @@ impl Cluster {
     }
 
     /// Lets one more packet through on each held lane. Rejected if none has a packet waiting.
-    fn step_links(&mut self, links: Links) -> Outcome {
+    fn step_links(&mut self, links: LinkSelector) -> Outcome {
         let mut has_stepped = false;
         for (id, direction) in self.network.lanes_of(links) {
             let lane = self.network.link_mut(id).lane_mut(direction);

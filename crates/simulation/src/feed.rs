@@ -150,6 +150,6 @@ impl Cluster {
         let Some(every) = active.feed.every else { return };
         let due = (self.now + every, seq);
         active.due = Some(due);
-        self.queue.enter(due, Event::Feed(feed_id));
+        self.queue.insert(due, Event::Feed(feed_id));
     }
 }

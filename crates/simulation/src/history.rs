@@ -16,7 +16,7 @@ use crate::checkpoints::Checkpoints;
 use crate::chooser::scripted;
 use crate::diff::StateBefore;
 use crate::event::Step;
-use crate::invariant::{Checker, Coverage, Violation, check_all, check_closely};
+use crate::invariant::{Checker, Coverage, Violation, check_all, check_touched_and_whole_logs};
 use crate::observe::Change;
 use crate::recorder::StepNotes;
 use crate::track::{LeaderPoint, Track, moments_of};
@@ -159,7 +159,8 @@ impl History {
         self.end
     }
 
-    /// What the run has cost so far: a unit for each step, and for each replica changed in one.
+    /// The work that the run has taken so far, in the measure of `checkpoints.rs`: 1 for each step, and 1 more for each
+    /// replica or metadata record that a step changed.
     pub fn cost(&self) -> u64 {
         self.checkpoints.cost()
     }
@@ -329,12 +330,12 @@ impl History {
         let mut notes = StepNotes::default();
         // Keeps the two latest samples taken every `CACHE_DISTANCE` steps. The older one is shortly before the target, and is
         // cached.
-        let mut samples = (None, None);
-        let mut next = world.cluster.steps + CACHE_DISTANCE;
+        let (mut older_sample, mut newer_sample) = (None, None);
+        let mut next_sample_at = world.cluster.steps + CACHE_DISTANCE;
         while world.cluster.steps < self.end {
-            if world.cluster.steps >= next {
-                samples = (samples.1, Some(world.clone()));
-                next += CACHE_DISTANCE;
+            if world.cluster.steps >= next_sample_at {
+                older_sample = newer_sample.replace(world.clone());
+                next_sample_at += CACHE_DISTANCE;
             }
             // A stored act may advance the clock, which is known only after it was applied. So it may have to be
             // undone.
@@ -348,8 +349,8 @@ impl History {
                 break;
             }
         }
-        if samples.0.is_some() {
-            self.before_target = samples.0;
+        if older_sample.is_some() {
+            self.before_target = older_sample;
         }
         self.move_to(world);
     }
@@ -391,7 +392,7 @@ impl History {
         self.note_leaders(&observed.step, &observed.changes);
         self.checkpoints.step_played(1 + self.notes.work, &mut self.world);
         if let Some(before) = before {
-            self.track.record_violations(&observed.step, check_closely(&before, &self.world));
+            self.track.record_violations(&observed.step, check_touched_and_whole_logs(&before, &self.world));
         }
         observed.step
     }
@@ -417,7 +418,7 @@ impl History {
                 leader_epoch: tracked.registration.leader_epoch,
                 isr: tracked.registration.isr.clone(),
             };
-            self.track.leader(partition, point);
+            self.track.record_leader(partition, point);
         }
     }
 }

@@ -1,5 +1,6 @@
 //! How stories, traces and the page name processes, partitions, connections and times.
 
+pub use byte_size::print_bytes;
 use replication::base::id::{ClientId, NodeId, TopicId, TopicPartition};
 use replication::base::raft::{METADATA_PARTITION, METADATA_TOPIC};
 use replication::base::sort::sort;
@@ -114,14 +115,6 @@ pub fn print_duration(micros: u64) -> String {
         "" => format!("{}{name}", micros / unit),
         _ => format!("{}.{fraction}{name}", micros / unit),
     }
-}
-
-/// An amount of bytes as a story writes it: exact, in the largest decimal unit that it reaches.
-pub fn print_bytes(bytes: u64) -> String {
-    let exponent = (bytes.max(1).ilog10() / 3).min(4);
-    let (unit, name) = (1_000u64.pow(exponent), ["B", "KB", "MB", "GB", "TB"][exponent as usize]);
-    let fraction = format!(".{:0digits$}", bytes % unit, digits = 3 * exponent as usize);
-    format!("{}{}{name}", bytes / unit, fraction.trim_end_matches('0').trim_end_matches('.'))
 }
 
 /// The name of the controller that committed the latest metadata. Without a quorum it is always c1.

@@ -26,13 +26,15 @@ use replication::base::map::Map;
 use replication::base::time::{Micros, SimTime};
 use replication::message::{Body, Connection, Envelope, Purpose, Request};
 
-use crate::act::{Direction, Links};
+use crate::act::{Direction, LinkSelector};
 use crate::chooser::draw;
 
-/// One-way latency lies between these, in µs.
-const LATENCY_RANGE_MICROS: (u64, u64) = (200, 400);
-/// Time a process takes to get to a request, in µs.
-const SERVICE_TIME_RANGE_MICROS: (u64, u64) = (50, 100);
+/// The bounds of a one-way latency.
+const MIN_LATENCY_MICROS: u64 = 200;
+const MAX_LATENCY_MICROS: u64 = 400;
+/// The bounds of the time that a process takes to get to a request.
+const MIN_SERVICE_MICROS: u64 = 50;
+const MAX_SERVICE_MICROS: u64 = 100;
 
 /// The index of a link. Links are numbered in order of first use.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -66,9 +68,9 @@ impl Path {
     }
 }
 
-impl From<Path> for Links {
-    fn from(path: Path) -> Links {
-        Links { from: path.from, to: path.to, purpose: path.purpose, both_ways: false }
+impl From<Path> for LinkSelector {
+    fn from(path: Path) -> LinkSelector {
+        LinkSelector { from: path.from, to: path.to, purpose: path.purpose, both_ways: false }
     }
 }
 
@@ -422,13 +424,8 @@ impl Network {
             responses: Lane::default(),
             unanswered: Vec::new(),
             one_at_a_time,
-            latency: Micros(draw(self.seed, &(low, high), LATENCY_RANGE_MICROS.0, LATENCY_RANGE_MICROS.1)),
-            service: Micros(draw(
-                self.seed,
-                &(connection.to, connection.from),
-                SERVICE_TIME_RANGE_MICROS.0,
-                SERVICE_TIME_RANGE_MICROS.1,
-            )),
+            latency: Micros(draw(self.seed, &(low, high), MIN_LATENCY_MICROS, MAX_LATENCY_MICROS)),
+            service: Micros(draw(self.seed, &(connection.to, connection.from), MIN_SERVICE_MICROS, MAX_SERVICE_MICROS)),
         };
         for direction in [Direction::Request, Direction::Response] {
             link.lane_mut(direction).condition = self.condition_of_lane(&link, direction);
@@ -460,7 +457,7 @@ impl Network {
 
     /// Changes the faults on these paths, for future links too, and returns the affected lanes. A change to all
     /// purposes of a pair also applies to each purpose with its own entry.
-    pub(crate) fn change(&mut self, links: Links, change: impl Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
+    pub(crate) fn change(&mut self, links: LinkSelector, change: impl Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
         for (from, to) in directions(links) {
             let path = Path { from, to, purpose: links.purpose };
             change(self.conditions.entry(path).or_default());
@@ -480,7 +477,7 @@ impl Network {
     }
 
     /// The existing lanes on these paths.
-    pub(crate) fn lanes_of(&self, links: Links) -> Vec<(LinkId, Direction)> {
+    pub(crate) fn lanes_of(&self, links: LinkSelector) -> Vec<(LinkId, Direction)> {
         let mut lanes = Vec::new();
         for (n, link) in self.links.iter().enumerate() {
             if links.purpose.is_some_and(|purpose| purpose != link.connection.purpose) {
@@ -508,7 +505,7 @@ fn packed(connection: Connection) -> (u64, u64) {
 }
 
 /// The sender and receiver of each direction that `links` covers.
-fn directions(links: Links) -> impl Iterator<Item = (NodeId, NodeId)> {
+fn directions(links: LinkSelector) -> impl Iterator<Item = (NodeId, NodeId)> {
     let forward = (links.from, links.to);
     let back = links.both_ways.then_some((links.to, links.from));
     std::iter::once(forward).chain(back)

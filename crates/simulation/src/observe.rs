@@ -215,8 +215,9 @@ events! {
         page none;
     }
 
-    /// A leader learnt from a Fetch that a follower's log ends at `asked_for`, and no longer at `knew`.
-    FollowerHeard {
+    /// A leader learnt from a Fetch that a follower's log ends at the fetch offset `asked_for`. `knew` is the log end
+    /// offset that it had recorded before.
+    FollowerPositionUpdated {
         leader: BrokerId,
         follower: BrokerId,
         partition: TopicPartition,

@@ -392,11 +392,11 @@ impl Recorder<'_> {
                     if let Some(tracked) = self.truth.partitions.get(partition) {
                         let old = tracked.registration.clone();
                         let new = old.merge(change);
-                        let consent =
+                        let is_unclean_allowed =
                             || unclean_requested || image.topic_config(partition.topic).unclean_leader_election;
-                        let election = classify_election(&old, &new, consent);
-                        let asked = election == Election::Unclean && unclean_requested;
-                        self.truth.on_registered(when, *partition, new, election, asked);
+                        let election = classify_election(&old, &new, is_unclean_allowed);
+                        let was_requested = election == Election::Unclean && unclean_requested;
+                        self.truth.on_registered(when, *partition, new, election, was_requested);
                     }
                 }
                 MetadataRecord::RemoveTopic { topic } => {
@@ -593,12 +593,16 @@ fn asks_for_unclean_election(input: &Input<'_>) -> bool {
     matches!(&envelope.body, Body::Request(Request::ElectLeaders(request)) if request.election == ElectionType::Unclean)
 }
 
-/// Classifies the election that turned `old` into `new`. `consent` tells whether an unclean one was allowed or
-/// requested.
-fn classify_election(old: &PartitionRegistration, new: &PartitionRegistration, consent: impl Fn() -> bool) -> Election {
+/// Classifies the election that turned `old` into `new`. `is_unclean_allowed` tells whether the topic allows an unclean
+/// one, or an operator has requested it.
+fn classify_election(
+    old: &PartitionRegistration,
+    new: &PartitionRegistration,
+    is_unclean_allowed: impl Fn() -> bool,
+) -> Election {
     match new.leader.filter(|_| old.elects_uncleanly(new)) {
         Some(leader) if old.last_known_elr.contains(&leader) => Election::LastKnownLeader,
-        Some(_) if consent() => Election::Unclean,
+        Some(_) if is_unclean_allowed() => Election::Unclean,
         Some(_) => Election::WithoutConsent,
         None => Election::Clean,
     }

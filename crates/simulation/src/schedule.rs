@@ -30,7 +30,7 @@ impl Schedule {
     }
 
     /// Schedules an event.
-    pub(crate) fn enter(&mut self, due: Due, event: Event) {
+    pub(crate) fn insert(&mut self, due: Due, event: Event) {
         let index = self.index_of(due);
         self.entries.insert(index, (due, event));
     }
@@ -74,11 +74,11 @@ mod tests {
     use crate::network::LinkId;
 
     #[test]
-    fn entries_come_by_time_and_then_by_order_of_entry() {
+    fn entries_come_by_time_and_then_by_order_of_insertion() {
         let event = |n| Event::Arrival(LinkId(n), Direction::Request);
         let mut schedule = Schedule::default();
         for (at, seq) in [(5, 1), (3, 2), (5, 3), (4, 4), (3, 5)] {
-            schedule.enter((SimTime(at), seq), event(seq as u32));
+            schedule.insert((SimTime(at), seq), event(seq as u32));
         }
         schedule.remove((SimTime(4), 4));
         schedule.remove((SimTime(4), 9));

@@ -236,10 +236,10 @@ fn check_brokers(world: &World, pending: &mut Vec<NotSettled>) {
 
 fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<NotSettled>) {
     let Some(image) = world.cluster.metadata() else { return };
-    let Some(record) = image.partitions.get(&partition) else {
+    let Some(registration) = image.partitions.get(&partition) else {
         return;
     };
-    let Some(leader_id) = record.leader else { return };
+    let Some(leader_id) = registration.leader else { return };
     let Some((_, leader)) = world.cluster.acting_leader(partition) else {
         pending.push(NotSettled::LeaderNotActing(partition));
         return;
@@ -256,7 +256,7 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
             log_end_offset: leader.log_end_offset,
         });
     }
-    for broker in record.replicas.iter().copied().filter(|broker| *broker != leader_id) {
+    for broker in registration.replicas.iter().copied().filter(|broker| *broker != leader_id) {
         let slot = world.cluster.slots.get(&NodeId::Broker(broker));
         let is_up_and_unpaused = slot.is_some_and(|slot| slot.process.is_some() && !slot.paused);
         if !is_up_and_unpaused || world.cluster.is_held_back(broker, partition) {
@@ -276,7 +276,7 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
                 log_end_offset: replica.map_or(Offset::ZERO, |replica| replica.log_end_offset),
                 high_watermark: replica.map_or(Offset::ZERO, |replica| replica.high_watermark),
             });
-        } else if image.is_active(broker) && !record.isr.contains(&broker) {
+        } else if image.is_active(broker) && !registration.isr.contains(&broker) {
             pending.push(NotSettled::NotInIsr { broker, partition });
         }
     }

@@ -34,7 +34,7 @@ pub struct Moment {
     pub kind: MomentKind,
     pub partition: Option<TopicPartition>,
     /// The partition's index in `Track::partitions`.
-    pub place: Option<u16>,
+    pub partition_index: Option<u16>,
 }
 
 /// The history of one partition.
@@ -201,7 +201,7 @@ impl Track {
     }
 
     /// Records a change of a partition's leader or ISR.
-    pub(crate) fn leader(&mut self, partition: TopicPartition, point: LeaderPoint) {
+    pub(crate) fn record_leader(&mut self, partition: TopicPartition, point: LeaderPoint) {
         self.lanes.entry(partition).or_default().leaders.push(point);
     }
 
@@ -248,7 +248,7 @@ impl Track {
             at: moment.at,
             kind: moment.kind,
             partition: self.partitions.get(usize::from(moment.partition)).copied(),
-            place: (moment.partition != u16::MAX).then_some(moment.partition),
+            partition_index: (moment.partition != u16::MAX).then_some(moment.partition),
         })
     }
 

@@ -15,12 +15,12 @@ use replication::message::application::{Command, RecordToSend};
 use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
 use replication::message::txn::TxnCall;
-use simulation::act::{Act, ClientKind, Links, Operation};
+use simulation::act::{Act, ClientKind, LinkSelector, Operation};
 use simulation::chooser::by_seed;
 use simulation::cluster::End;
 use simulation::diff::diff;
 use simulation::history::History;
-use simulation::invariant::{Checker, ReachedSituations, Violation, check_all, check_touched};
+use simulation::invariant::{Checker, ExercisedInvariants, Violation, check_all, check_touched};
 use simulation::observe::Change;
 use simulation::recorder::StepNotes;
 use simulation::settle::settled;
@@ -73,7 +73,7 @@ fn run_with_every_fault(config: WorkloadConfig) -> Workload {
     run.produce_for(Micros(12_000_000));
     run.operate(Operation::Start(NodeId::Broker(BrokerId(1))));
     run.produce_for(Micros(2_000_000));
-    let links = Links::both(NodeId::Broker(BrokerId(3)), NodeId::Broker(BrokerId(2)));
+    let links = LinkSelector::both(NodeId::Broker(BrokerId(3)), NodeId::Broker(BrokerId(2)));
     run.operate(Operation::Cut(links));
     run.produce_for(Micros(40_000_000));
     run.operate(Operation::Heal(links));
@@ -173,13 +173,13 @@ fn the_scoped_diff_equals_the_full_diff() {
         let mut history = run(with_seed(3)).history;
         let (mut before, end) = (history.world_at(0), history.end());
         let mut replay = history.replay_from(0);
-        let mut seen = 0;
+        let mut change_count = 0;
         while let Some((observed, after)) = replay.next_up_to(end) {
             assert_eq!(observed.changes, diff(&before, after, &observed.step), "{:?}", observed.step);
-            seen += observed.changes.len();
+            change_count += observed.changes.len();
             before = after.clone();
         }
-        assert!(seen > 100);
+        assert!(change_count > 100);
     }
 }
 
@@ -192,10 +192,10 @@ fn divergent_run(config: WorkloadConfig) -> Workload {
     let partition = cluster.partitions()[0];
     let leader = NodeId::Broker(cluster.registration(partition).unwrap().leader.unwrap());
     let others = cluster.slots.keys().filter(|id| id.client().is_none() && **id != leader);
-    let links: Vec<Links> = others.map(|other| Links::both(leader, *other)).collect();
+    let links: Vec<LinkSelector> = others.map(|other| LinkSelector::both(leader, *other)).collect();
     // First the followers are cut off, so that they leave the ISR, and later the controller (the first link) too.
     let (_, followers) = links.split_first().unwrap();
-    let apply_to_all = |run: &mut Workload, links: &[Links], operation: fn(Links) -> Operation| {
+    let apply_to_all = |run: &mut Workload, links: &[LinkSelector], operation: fn(LinkSelector) -> Operation| {
         links.iter().for_each(|links| run.operate(operation(*links)));
     };
     apply_to_all(&mut run, followers, Operation::Cut);
@@ -205,7 +205,7 @@ fn divergent_run(config: WorkloadConfig) -> Workload {
     apply_to_all(&mut run, &links, Operation::Cut);
     run.produce_for(Micros(15_000_000));
     // Forces the producer to find the new leader.
-    let to_leader = [Links::both(NodeId::Client(run.producer), leader)];
+    let to_leader = [LinkSelector::both(NodeId::Client(run.producer), leader)];
     apply_to_all(&mut run, &to_leader, Operation::Reset);
     run.run_for(Micros(5_000));
     apply_to_all(&mut run, &to_leader, Operation::Cut);
@@ -295,7 +295,7 @@ fn retried_batches_run(config: WorkloadConfig) -> Workload {
     run.produce_for(SECOND);
     for _ in 0..4 {
         let client = NodeId::Client(run.producer);
-        run.operate(Operation::Lose(Links::one_way(leader, client)));
+        run.operate(Operation::Lose(LinkSelector::one_way(leader, client)));
         run.produce_for(SECOND);
     }
     run.operate(Operation::Crash(leader));
@@ -349,7 +349,7 @@ fn transactional_run(config: WorkloadConfig) -> Workload {
 
 #[test]
 fn invariants_hold_under_faults_and_their_situations_are_reached() {
-    let mut seen = ReachedSituations::default();
+    let mut exercised = ExercisedInvariants::default();
     let kinds = [run_with_every_fault, divergent_run, lossy_run, refused_run, retried_batches_run];
     for run in kinds.iter().flat_map(|kind| (1..4).map(|seed| kind(with_seed(seed)))) {
         let seed = run.config.seed;
@@ -360,16 +360,16 @@ fn invariants_hold_under_faults_and_their_situations_are_reached() {
             let step = world.apply(&act, &mut by_seed(seed), &mut StepNotes::default());
             assert_eq!(check_touched(&before, &world, false), [], "seed {seed}, step {} {:?}", step.number, step.kind);
             if step.number.is_multiple_of(7) {
-                seen.record(&world);
+                exercised.record(&world);
             }
         }
         assert_eq!(check_all(&world), []);
         assert_eq!(settled(&world), Ok(()), "seed {seed}");
     }
     // From I-40 on they need groups, transactions or a quorum. The shipped stories are tested for those.
-    let missing = seen.missing();
+    let missing = exercised.missing();
     for invariant in simulation::invariant::INVARIANTS.iter().filter(|invariant| invariant.code < "I-40") {
-        assert!(!missing.contains(&invariant.situation), "{}", invariant.situation);
+        assert!(!missing.contains(&invariant.exercised_when), "{}", invariant.exercised_when);
     }
 }
 

@@ -230,7 +230,7 @@ impl<'a> Context<'a> {
     /// returns the tool's output. The outer error is Highwater's refusal, and the inner one the tool's own failure.
     pub fn request(&mut self, line: &str) -> Outcome<Text> {
         self.act(&named_request(line))?;
-        let answer = Tool::Answer(REQUEST_NAME.into());
+        let answer = Tool::RequestOutput(REQUEST_NAME.into());
         if !self.wait_until(REQUEST_TIMEOUT, &mut |host| host.print(&answer).done)? {
             return Err(Failure::refusal(
                 "No answer after 90 s of model time; Kafka’s tool would time out. The request may still take effect.",
@@ -275,7 +275,7 @@ impl<'a> Context<'a> {
     }
 }
 
-/// The story line with a name for its request, by which `Tool::Answer` finds the answer.
+/// The story line with a name for its request, by which `Tool::RequestOutput` finds the answer.
 fn named_request(line: &str) -> String {
     format!("{line} as={REQUEST_NAME}")
 }

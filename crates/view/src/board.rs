@@ -240,9 +240,11 @@ pub struct ReplicaView {
     pub broker: i32,
     /// The role according to the broker's own metadata.
     pub role: ReplicaRole,
-    pub standing: RoleStatus,
+    #[serde(rename = "standing")]
+    pub role_status: RoleStatus,
     /// It is the leader in the controller's metadata, even if it is down or does not know yet.
-    pub named: bool,
+    #[serde(rename = "named")]
+    pub is_recorded_leader: bool,
     /// The leader epoch it acts in.
     pub leader_epoch: i32,
     pub membership: IsrMembership,
@@ -271,7 +273,8 @@ pub struct ReplicaView {
     /// A follower's log end offset as the leader knows it from its last fetch; -1 before the first fetch in this epoch.
     pub leader_knows: Option<i64>,
     /// The leader's high watermark waits for this follower.
-    pub counts: bool,
+    #[serde(rename = "counts")]
+    pub counts_for_high_watermark: bool,
     /// When the leader last found this follower caught up.
     pub caught_up_at: Option<i64>,
     /// Equal to `caught_up_at` while the leader considers the follower behind, and otherwise none.

@@ -2,7 +2,7 @@
 //! every invariant after every step.
 
 use scenario::checking::{lesson, unexpected, violation_at_step};
-use scenario::language::error::{Code, StoryError as LanguageError};
+use scenario::language::error::{Code, SourceLocation, StoryError as LanguageError};
 use scenario::recording::recording;
 use scenario::runner::run;
 use scenario::story::Story;
@@ -23,7 +23,7 @@ fn output_of(text: &str) -> Result<String, LanguageError> {
         // A broken invariant belongs to the run, not to one line, so it is reported at line 1, column 1.
         let found = format!("at {}", violation_at_step(runner.history.world(), *position, violation));
         let expected = format!("if the story means to show that, add: expect finding {}", violation.invariant);
-        return Err(LanguageError::new(Code::ExpectationFailed, (1, 1), found, expected));
+        return Err(LanguageError::new(Code::ExpectationFailed, SourceLocation::START, found, expected));
     }
     lesson::check(&story)?;
     Ok(recording(&mut runner, story.traces_all()))

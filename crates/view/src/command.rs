@@ -100,7 +100,7 @@ pub fn commands() -> Vec<CommandListing> {
 }
 
 /// The kinds of traffic that a network fault can be limited to: `fetch`, `heartbeat`, …
-pub fn purposes() -> Vec<String> {
+pub fn traffic_kinds() -> Vec<String> {
     PURPOSES.iter().map(|(name, _)| (*name).to_string()).collect()
 }
 

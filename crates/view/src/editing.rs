@@ -3,6 +3,7 @@
 pub use scenario::editing::highlight::highlight;
 pub use scenario::editing::is_imported;
 pub use scenario::editing::rename::{has_pasted_names, with_replaced_names};
+pub use scenario::language::error::SourceLocation;
 use serde::Serialize;
 
 use crate::session_view::story_error;

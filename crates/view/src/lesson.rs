@@ -1,7 +1,7 @@
 //! Questions, challenges and verdicts, as the page shows them.
 //!
 //! A challenge asks the user to reach goals with *moves*, which are the commands that it allows. Its *ending* is a
-//! fixed series of story lines (commands) that runs after the moves, before the goals are judged. A `Mark` is a
+//! fixed series of story lines (commands) that runs after the moves, before the goals are judged. A `Place` is a
 //! position and a time of the run.
 
 use replication::base::time::SimTime;
@@ -11,7 +11,7 @@ use serde::Serialize;
 use crate::read_timeline::mark;
 use crate::session_view::SessionView;
 use crate::time::Clock;
-use crate::timeline::Mark;
+use crate::timeline::Place;
 
 /// The line that plays a challenge's ending.
 const FINISH: &str = "finish";
@@ -22,11 +22,11 @@ const FINISH: &str = "finish";
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Ask {
     pub id: String,
-    pub at: Mark,
+    pub at: Place,
     pub question: String,
     pub answers: Vec<AskAnswer>,
     /// The point at which the run has shown the right answer.
-    pub reveal: Mark,
+    pub reveal: Place,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -79,7 +79,7 @@ pub struct Verdict {
     pub moves: u32,
     /// For each move: whether it can be made now.
     pub available: Vec<bool>,
-    pub solved_at: Option<Mark>,
+    pub solved_at: Option<Place>,
     /// It cannot be solved from here.
     pub failed: bool,
 }

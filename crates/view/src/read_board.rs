@@ -233,8 +233,8 @@ impl BoardReader<'_> {
         let caught_up = leader.and_then(|leader| leader.remote_replica(id, broker)?.last_caught_up);
         ReplicaView {
             broker: broker.0,
-            standing: standing(record, hosted, broker),
-            named: record.leader == Some(broker),
+            role_status: role_status(record, hosted, broker),
+            is_recorded_leader: record.leader == Some(broker),
             role: match hosted.map(|partition| &partition.role) {
                 Some(Role::Leader(_)) => ReplicaRole::Leader,
                 Some(Role::Follower(_)) => ReplicaRole::Follower,
@@ -265,7 +265,7 @@ impl BoardReader<'_> {
                 .map(|entry| EpochView { epoch: entry.epoch.0, start_offset: entry.start_offset.0 })
                 .collect(),
             leader_knows: leaders_view.map(|replica| replica.log_end_offset.0),
-            counts: leaders_view.is_some() && self.counts_for_high_watermark(id, record, broker),
+            counts_for_high_watermark: leaders_view.is_some() && self.counts_for_high_watermark(id, record, broker),
             caught_up_at: caught_up.map(|at| self.clock.time(at)),
             behind_since: caught_up
                 .filter(|_| leaders_view.is_some_and(|replica| replica.log_end_offset < end))
@@ -586,7 +586,7 @@ fn client_state(slot: &Slot) -> Option<ProcessState> {
 }
 
 /// Compares a replica's own role and epoch with the controller's metadata.
-fn standing(record: &PartitionRegistration, hosted: Option<&Partition>, broker: BrokerId) -> RoleStatus {
+fn role_status(record: &PartitionRegistration, hosted: Option<&Partition>, broker: BrokerId) -> RoleStatus {
     let Some(hosted) = hosted else { return RoleStatus::Offline };
     let is_elected = record.leader == Some(broker);
     let in_epoch = hosted.leader_epoch == record.leader_epoch;

@@ -133,7 +133,7 @@ impl EventReader<'_> {
                     Role::Offline => return None,
                 }
             }
-            Change::FollowerHeard { leader, follower, partition, knew, asked_for } if knew != asked_for => {
+            Change::FollowerPositionUpdated { leader, follower, partition, knew, asked_for } if knew != asked_for => {
                 Event::Fetched {
                     broker: follower.0,
                     leader: leader.0,

@@ -12,7 +12,7 @@ use simulation::track::MomentKind;
 
 use crate::internal::{self, LaneIndexes};
 use crate::time::Clock;
-use crate::timeline::{ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart};
+use crate::timeline::{ActView, Caption, FindingMark, MomentKindView, Place, TimelinePart};
 use crate::{act, name, subjects};
 
 /// Every kind of moment. `TimelinePart::moments` refers to them by index.
@@ -64,7 +64,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
         acts: session
             .acts()
             .filter(|act| act.from.position >= begin.position && act.from.position + 1 >= from)
-            .map(|act| ActMark {
+            .map(|act| ActView {
                 // `act.from` is the position before the act's step.
                 position: act.from.position + 1,
                 time: mark(act.from, clock).time,
@@ -78,7 +78,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, indexes: 
                 processes: act::processes(act, session.history()),
                 new_topic: act::new_topic(&act.line.command),
                 label: if act.is_user_action { act::label(&act.line) } else { String::new() },
-                by_hand: act.is_user_action,
+                is_user_action: act.is_user_action,
                 printed: act.printed.clone(),
             })
             .collect(),
@@ -97,7 +97,8 @@ fn moments(session: &Session, from: u64, clock: Clock, indexes: &LaneIndexes) ->
     let moments = session.history().track().moments_from(from);
     moments
         .filter_map(|moment| {
-            let index = moment.place.map_or(Some(-1), |index| indexes.on_page(index.into()).map(i64::from))?;
+            let index =
+                moment.partition_index.map_or(Some(-1), |index| indexes.on_page(index.into()).map(i64::from))?;
             Some([moment.position as i64, clock.time(moment.at), moment.kind as i64, index])
         })
         .flatten()
@@ -123,6 +124,6 @@ fn violations(session: &Session, from: u64, image: Option<&MetadataImage>, clock
 }
 
 /// Converts a position and time to the page's clock, which starts at the story's `begin`.
-pub fn mark(mark: StoryMark, clock: Clock) -> Mark {
-    Mark { position: mark.position, time: mark.time as i64 - clock.begin.0 as i64 }
+pub fn mark(mark: StoryMark, clock: Clock) -> Place {
+    Place { position: mark.position, time: mark.time as i64 - clock.begin.0 as i64 }
 }

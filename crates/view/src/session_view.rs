@@ -48,7 +48,7 @@ use crate::record_name::Names;
 use crate::record_status::annotate;
 use crate::story::{StoryError, StoryListing};
 use crate::time::Clock;
-use crate::timeline::{Mark, RunExtension, ScheduledEvent, TimelinePart};
+use crate::timeline::{Place, RunExtension, ScheduledEvent, TimelinePart};
 use crate::tool_output::{Printed, SHOWN_LINES, ToolPrinter};
 use crate::viewport::Viewport;
 use crate::why::{Cause, Question};
@@ -95,8 +95,8 @@ pub fn story_text(name: &str) -> Result<String, StoryError> {
 }
 
 /// Every error in a story that can be found without running it.
-pub fn mistakes(text: &str) -> Vec<StoryError> {
-    Story::mistakes(text).iter().map(story_error).collect()
+pub fn find_errors(text: &str) -> Vec<StoryError> {
+    Story::find_errors(text).iter().map(story_error).collect()
 }
 
 /// The story with a process's setting changed from the start; see `scenario::rebuild`.
@@ -185,15 +185,15 @@ impl SessionView {
     }
 
     /// Seeks to the last position whose time is not after `time`, and returns it.
-    pub fn position_at(&mut self, time: i64) -> Mark {
+    pub fn position_at(&mut self, time: i64) -> Place {
         let at = self.clock.begin.0.saturating_add_signed(time);
         self.session.history_mut().seek_time(SimTime(at));
-        self.current_mark()
+        self.current_place()
     }
 
-    fn current_mark(&self) -> Mark {
+    fn current_place(&self) -> Place {
         let cluster = &self.session.history().world().cluster;
-        Mark { position: cluster.steps, time: self.clock.time(cluster.now) }
+        Place { position: cluster.steps, time: self.clock.time(cluster.now) }
     }
 
     /// The last `count` events up to a position, oldest first, extended back so that events of the same instant stay
@@ -204,8 +204,9 @@ impl SessionView {
         // The position and time of each step to read, newest first.
         let mut positions: Vec<(u64, i64)> = Vec::new();
         for moment in moments.take_while(|moment| moment.position > begin) {
-            let step = (moment.position, self.clock.time(moment.at));
-            let is_new_instant = positions.last().is_some_and(|(_, time)| *time != step.1);
+            let time = self.clock.time(moment.at);
+            let step = (moment.position, time);
+            let is_new_instant = positions.last().is_some_and(|(_, later_time)| *later_time != time);
             if positions.len() >= STEPS_PER_READ && is_new_instant {
                 break;
             }
@@ -362,7 +363,7 @@ impl SessionView {
     }
 
     /// Runs a story line as the user's act at a position, and returns the run's new end.
-    pub fn act(&mut self, position: u64, line: &str) -> Result<Mark, StoryError> {
+    pub fn act(&mut self, position: u64, line: &str) -> Result<Place, StoryError> {
         self.finish_act(position, self.start_act(position, line)?)
     }
 
@@ -372,17 +373,17 @@ impl SessionView {
     }
 
     /// Plays what is left of an act that was started at `position`. Its copy then replaces the run.
-    pub fn finish_act(&mut self, position: u64, act: SessionLoader) -> Result<Mark, StoryError> {
+    pub fn finish_act(&mut self, position: u64, act: SessionLoader) -> Result<Place, StoryError> {
         self.session = act.finish().map_err(|error| story_error(&error))?;
         self.event_cache.retain(|known, _| *known <= position);
         self.lookups = LookupCache::default();
         self.consequences = consequence::Reader::default();
         self.tool_printer.clear_cache();
-        Ok(self.current_mark())
+        Ok(self.current_place())
     }
 
     /// Discards everything after a position, and returns the run's new end.
-    pub fn undo_to(&mut self, position: u64) -> Mark {
+    pub fn undo_to(&mut self, position: u64) -> Place {
         let end = self.session.undo_to(position);
         self.event_cache.retain(|known, _| *known <= end.position);
         self.lookups = LookupCache::default();
@@ -392,14 +393,14 @@ impl SessionView {
     }
 
     /// Extends the run by at most this much model time (µs).
-    pub fn run_on(&mut self, micros: u64) -> RunExtension {
+    pub fn extend_by(&mut self, micros: u64) -> RunExtension {
         let until = self.session.end().time.saturating_add(micros);
-        self.extend_run(until, |session| session.run_on(micros))
+        self.extend_run(until, |session| session.extend_by(micros))
     }
 
     /// Extends the run until it has this many steps.
-    pub fn reach(&mut self, position: u64) -> RunExtension {
-        self.extend_run(u64::MAX, |session| session.reach(position))
+    pub fn extend_to_position(&mut self, position: u64) -> RunExtension {
+        self.extend_run(u64::MAX, |session| session.extend_to_position(position))
     }
 
     /// Extends the run with `play`, and keeps the current position. `until` is the time (the engine's, in µs) that the
@@ -421,7 +422,7 @@ impl SessionView {
     }
 
     /// The user's acts as story lines. Opening the story with them reproduces this run.
-    pub fn by_hand(&mut self) -> String {
+    pub fn user_acts_text(&mut self) -> String {
         self.session.user_actions()
     }
 

@@ -13,9 +13,9 @@ use crate::subjects::Subjects;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimelinePart {
     /// Position and time at which the story begins to be shown.
-    pub begin: Mark,
+    pub begin: Place,
     /// The end of the run so far. The run can be extended from there.
-    pub end: Mark,
+    pub end: Place,
     /// Moments and lanes refer to a partition by its index in this list, which never changes.
     pub partitions: Vec<String>,
     /// Four numbers for each moment: position, time, index of its kind, and index of its partition or -1. A flat list,
@@ -23,7 +23,7 @@ pub struct TimelinePart {
     pub moments: Vec<i64>,
     pub captions: Vec<Caption>,
     /// The acts of the story and of the user.
-    pub acts: Vec<ActMark>,
+    pub acts: Vec<ActView>,
     pub findings: Vec<FindingMark>,
 }
 
@@ -31,7 +31,7 @@ pub struct TimelinePart {
 #[derive(Serialize, Clone, Copy, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Mark {
+pub struct Place {
     pub position: u64,
     pub time: i64,
 }
@@ -63,7 +63,7 @@ pub struct FindingMark {
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct RunExtension {
-    pub end: Mark,
+    pub end: Place,
     /// No further step is due up to this time.
     pub time: i64,
     /// The run cannot be extended: nothing is scheduled, or it has reached its limit.
@@ -101,13 +101,13 @@ pub struct Caption {
     /// Where playback stops for this caption, if not at its own position.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
-    pub stop: Option<Mark>,
+    pub stop: Option<Place>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ActMark {
+pub struct ActView {
     pub position: u64,
     pub time: i64,
     pub line: String,
@@ -122,7 +122,8 @@ pub struct ActMark {
     /// A short form of the line. Empty for an act of the story.
     pub label: String,
     /// It is the user's act, not the story's.
-    pub by_hand: bool,
+    #[serde(rename = "byHand")]
+    pub is_user_action: bool,
     /// What its tool printed, if the line waited for that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]

@@ -78,7 +78,8 @@ pub enum Question {
 /// One link of a chain.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 pub struct Cause {
-    pub because: Because,
+    #[serde(rename = "because")]
+    pub fact: Fact,
     /// Causes that hold at the same time. Only the last fact of a chain has them.
     pub branches: Vec<Branch>,
 }
@@ -88,9 +89,9 @@ pub struct Branch {
     pub chain: Vec<Cause>,
 }
 
-impl From<Because> for Cause {
-    fn from(because: Because) -> Cause {
-        Cause { because, branches: Vec::new() }
+impl From<Fact> for Cause {
+    fn from(fact: Fact) -> Cause {
+        Cause { fact, branches: Vec::new() }
     }
 }
 
@@ -99,7 +100,7 @@ impl From<Because> for Cause {
 /// waits in a broker's purgatory.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-pub enum Because {
+pub enum Fact {
     Transaction {
         fact: TxnFact,
     },

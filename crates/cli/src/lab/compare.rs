@@ -13,7 +13,7 @@ use std::sync::OnceLock;
 use indicatif::ProgressBar;
 use lab::compare::{Comparison, Difference, with_engine};
 use lab::exclusion::Exclusion;
-use lab::expectation::{Expect, Tally};
+use lab::expectation::{ExpectResult, Tally};
 use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording};
 use real_kafka::error::{LabError, LabResult};
@@ -88,7 +88,7 @@ async fn report_after_rerun(
 
 /// Prints the results of the story's expectations and returns how many failed.
 fn report_expectations(recording: &Recording) -> usize {
-    let expects: Vec<&Expect> = recording
+    let expects: Vec<&ExpectResult> = recording
         .lines
         .iter()
         .filter_map(|line| match line {

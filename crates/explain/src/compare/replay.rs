@@ -325,9 +325,9 @@ pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
     // time. A saved run has `run to … steps=` before a user's act, to place it at the exact step.
     let positions_a_user_act =
         |executed_line: &ExecutedLine| matches!(executed_line.line.command, Command::RunTo { steps: Some(_), .. });
-    let is_by_hand = first.executed.iter().any(positions_a_user_act)
+    let has_user_acts = first.executed.iter().any(positions_a_user_act)
         || first.executed.last().is_some_and(|executed_line| executed_line.line.group.acts());
-    let (earliest, latest) = (if is_by_hand { end + MIN_TAIL_AFTER_USER_ACT } else { end }, end + LONGEST_TAIL);
+    let (earliest, latest) = (if has_user_acts { end + MIN_TAIL_AFTER_USER_ACT } else { end }, end + LONGEST_TAIL);
     (first.budget, second.budget) = (WorkBudget::new(Some(TAIL_WORK)), WorkBudget::new(Some(TAIL_WORK)));
     // Runs both to `time`, and says whether either outcome may still change. `None` if a run fails, as it does when its
     // budget is used up.

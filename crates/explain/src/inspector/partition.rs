@@ -30,7 +30,7 @@ pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64
     let (broker, epoch) = (replica.broker, partition.leader_epoch);
     let mut out = Inspection::new(&message!("inspect-replica-title", partition = partition.name, broker));
     // `named`: the controller's metadata names this replica as the leader. `role` is what the broker itself believes.
-    if replica.named {
+    if replica.is_recorded_leader {
         out.note(message!("inspect-replica-leads", broker, epoch));
     } else {
         out.note(message!("inspect-replica-follows", leader = partition.leader, epoch));

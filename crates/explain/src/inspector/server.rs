@@ -95,7 +95,9 @@ fn leadership_notes(board: &Board, broker: &BrokerView, out: &mut Inspection) {
     for partition in &board.partitions {
         let mut replicas = partition.replicas.iter();
         // A stale leader believes that it leads, though the controller has not `named` it.
-        if replicas.any(|one| one.broker == id && one.standing == RoleStatus::BelievesToLead && !one.named) {
+        if replicas
+            .any(|one| one.broker == id && one.role_status == RoleStatus::BelievesToLead && !one.is_recorded_leader)
+        {
             out.note(message!("inspect-stale-leader", partition = partition.name));
         }
     }

@@ -27,7 +27,12 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
                 == (one.kind, one.process, one.other, &one.reason, one.partition.is_some())
         };
         match groups.iter().position(|(first, _)| is_alike(first)) {
-            Some(index) => _ = one.partition.map(|partition| groups[index].1.insert(partition)),
+            Some(index) => {
+                let (_, partitions) = &mut groups[index];
+                if let Some(partition) = one.partition {
+                    partitions.insert(partition);
+                }
+            }
             None if groups.len() < MAX_SENTENCES => groups.push((one, one.partition.into_iter().collect())),
             None => unlisted += 1,
         }

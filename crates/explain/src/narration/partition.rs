@@ -44,7 +44,7 @@ fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Capt
     {
         return None;
     }
-    let Some(leader) = partition.replicas.iter().find(|replica| replica.named) else {
+    let Some(leader) = partition.replicas.iter().find(|replica| replica.is_recorded_leader) else {
         return Some(leaderless(situation, partition));
     };
     if situation.is_down(leader.broker) {
@@ -114,7 +114,7 @@ fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Captio
 fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &ReplicaView) -> Caption {
     let reason = situation.since(Kind::Elected, partition).last().map(|election| &election.reason);
     // Until the leader has taken up its role, it is not settled what is lost.
-    let is_settled = leader.standing == RoleStatus::Leads && situation.losses.is_complete;
+    let is_settled = leader.role_status == RoleStatus::Leads && situation.losses.is_complete;
     // A committed record that was lost before this act also rules out "nothing is lost".
     let id = situation.partition_id(partition);
     // `is_new`: the batch was lost since the act.
@@ -214,7 +214,7 @@ fn restarted_replica(
         let (headline, text) = (message!("narration-back", broker), message!("narration-registers"));
         return Some(Caption::new(Rank::Back, headline, text, &[Controller]));
     }
-    if replica.named {
+    if replica.is_recorded_leader {
         return None;
     }
     if let Some(offset) = replica.diverges_at {

@@ -320,7 +320,10 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
         return caption_of(message!("narration-stands-still"));
     }
     // The followers that the high watermark waits for: the leader does not know yet that they have the record.
-    let counted = partition.replicas.iter().filter(|replica| replica.counts && replica.leader_knows <= record.offset);
+    let counted = partition
+        .replicas
+        .iter()
+        .filter(|replica| replica.counts_for_high_watermark && replica.leader_knows <= record.offset);
     let brokers = Vec::from_iter(counted.clone().map(|it| it.broker).filter(|broker| situation.is_down(*broker)));
     if !brokers.is_empty() {
         return caption_of(message!("narration-counts-on", brokers));

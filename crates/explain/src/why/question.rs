@@ -6,7 +6,7 @@
 use serde::Serialize;
 use view::board::{Board, GroupView, MessageView};
 use view::capacity_fact::CapacityFact;
-use view::why::{Because, Question};
+use view::why::{Fact, Question};
 
 use super::Records;
 use crate::inspector::Selection;
@@ -241,55 +241,55 @@ fn title(question: &Question, name_partition: bool, name: &[String]) -> Message 
 }
 
 /// The question, phrased to fit the first cause of its answer.
-pub(super) fn heading(question: &Question, first: Option<&Because>, records: &Records<'_>) -> Message {
-    use {Because as B, Question as Q};
+pub(super) fn heading(question: &Question, first: Option<&Fact>, records: &Records<'_>) -> Message {
+    use {Fact as F, Question as Q};
     match (question, first) {
-        (Q::Record { offset, .. }, Some(B::RecordCommitted { .. })) => {
+        (Q::Record { offset, .. }, Some(F::RecordCommitted { .. })) => {
             message!("asked-committed", record = records.at(None, *offset))
         }
-        (Q::Record { offset, .. }, Some(B::RecordNotThere { .. } | B::RecordDeleted { .. })) => {
+        (Q::Record { offset, .. }, Some(F::RecordNotThere { .. } | F::RecordDeleted { .. })) => {
             message!("asked-where-offset", record = records.at(None, *offset))
         }
-        (Q::Record { offset, .. }, Some(B::RecordUndecided { .. })) => {
+        (Q::Record { offset, .. }, Some(F::RecordUndecided { .. })) => {
             message!("asked-whether-committed", record = records.at(None, *offset))
         }
         (Q::Record { offset, .. }, _) => message!("asked-not-committed", record = records.at(None, *offset)),
-        (Q::Readable { consumer, offset, .. }, Some(B::ConsumerHasRead { .. })) => {
+        (Q::Readable { consumer, offset, .. }, Some(F::ConsumerHasRead { .. })) => {
             message!("asked-has-read", consumer, offset)
         }
         (Q::Readable { consumer, offset, .. }, _) => {
             message!("asked-may-read", consumer, record = records.at(None, *offset))
         }
-        (Q::Acknowledgement { .. }, Some(B::NotToldYet { .. })) => message!("asked-not-told", record = records.own()),
+        (Q::Acknowledgement { .. }, Some(F::NotToldYet { .. })) => message!("asked-not-told", record = records.own()),
         (Q::Acknowledgement { .. }, _) => message!("asked-told", record = records.own()),
-        (Q::Loss { .. }, Some(B::StoredBy { .. })) => message!("asked-fate", record = records.own()),
+        (Q::Loss { .. }, Some(F::StoredBy { .. })) => message!("asked-fate", record = records.own()),
         (Q::Loss { .. }, _) => message!("asked-where-record", record = records.own()),
-        (Q::HighWatermark { .. } | Q::Leadership { .. }, Some(B::NoLeader { .. })) => message!("asked-no-leader"),
+        (Q::HighWatermark { .. } | Q::Leadership { .. }, Some(F::NoLeader { .. })) => message!("asked-no-leader"),
         (
             Q::HighWatermark { broker, .. },
             Some(
-                B::HighWatermarkIsSmallest { high_watermark, .. }
-                | B::HighWatermarkDoesNotGoBack { high_watermark, .. }
-                | B::HighWatermarkFrozen { high_watermark, .. }
-                | B::HighWatermarkAtLogEnd { high_watermark, .. }
-                | B::FollowerHighWatermark { high_watermark, .. }
-                | B::FollowerHasHighWatermark { high_watermark, .. },
+                F::HighWatermarkIsSmallest { high_watermark, .. }
+                | F::HighWatermarkDoesNotGoBack { high_watermark, .. }
+                | F::HighWatermarkFrozen { high_watermark, .. }
+                | F::HighWatermarkAtLogEnd { high_watermark, .. }
+                | F::FollowerHighWatermark { high_watermark, .. }
+                | F::FollowerHasHighWatermark { high_watermark, .. },
             ),
         ) => message!("asked-high-watermark", broker, high_watermark),
-        (Q::Leadership { .. }, Some(B::Leads { broker, .. })) => message!("asked-leads", broker),
+        (Q::Leadership { .. }, Some(F::Leads { broker, .. })) => message!("asked-leads", broker),
         (Q::Leadership { .. }, _) => message!("asked-who-leads"),
-        (Q::Membership { broker, .. }, Some(B::InIsr { .. } | B::LeaderIsInIsr { .. })) => {
+        (Q::Membership { broker, .. }, Some(F::InIsr { .. } | F::LeaderIsInIsr { .. })) => {
             message!("asked-in-isr", broker)
         }
-        (Q::Membership { broker, .. }, Some(B::Joining { .. })) => message!("asked-joining", broker),
-        (Q::Membership { broker, .. }, Some(B::Leaving { .. })) => message!("asked-leaving", broker),
-        (Q::Membership { broker, .. }, Some(B::NotInIsr { .. } | B::NotAReplica { .. })) => {
+        (Q::Membership { broker, .. }, Some(F::Joining { .. })) => message!("asked-joining", broker),
+        (Q::Membership { broker, .. }, Some(F::Leaving { .. })) => message!("asked-leaving", broker),
+        (Q::Membership { broker, .. }, Some(F::NotInIsr { .. } | F::NotAReplica { .. })) => {
             message!("asked-not-in-isr", broker)
         }
-        (Q::Session { broker }, Some(B::BrokerIsFenced { .. })) => message!("asked-fenced", broker),
-        (Q::Session { broker }, Some(B::BrokerIsUnfenced { .. })) => message!("asked-not-fenced", broker),
-        (Q::Metadata { broker }, Some(B::MetadataBehind { .. })) => message!("asked-metadata-behind", broker),
-        (Q::Reassignment { partition }, Some(B::Capacity { fact: CapacityFact::Moving { .. } })) => {
+        (Q::Session { broker }, Some(F::BrokerIsFenced { .. })) => message!("asked-fenced", broker),
+        (Q::Session { broker }, Some(F::BrokerIsUnfenced { .. })) => message!("asked-not-fenced", broker),
+        (Q::Metadata { broker }, Some(F::MetadataBehind { .. })) => message!("asked-metadata-behind", broker),
+        (Q::Reassignment { partition }, Some(F::Capacity { fact: CapacityFact::Moving { .. } })) => {
             message!("asked-still-moving", partition)
         }
         _ => title(question, /* name_partition */ false, &[]),

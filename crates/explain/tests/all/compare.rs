@@ -182,7 +182,7 @@ step b3>b1:fetch\nproduce t D\nlose b1>producer\nrun 1s";
     assert_eq!(
         notes(&report(story, "copies=2")),
         [
-            "“step b3>b1:fetch” is left out: cannot let a message through: no message is held on this connection.",
+            "“step b3>b1:fetch” is left out: cannot step b3>b1:fetch: no message is held on this connection.",
             "“hold b3>b1:fetch only=requests” is played, but broker 3 holds no copy."
         ]
     );

@@ -4,24 +4,24 @@ use explain::Catalog;
 use explain::why::{answer, ask};
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session_view::SessionView;
-use view::why::{Because, Question, ReplicaPosition};
+use view::why::{Fact, Question, ReplicaPosition};
 
 /// The sentence for one cause. The question does not affect it.
-fn english(because: Because) -> String {
-    Catalog::english().format(&answer(&Question::Quorum, &[because.into()]).chain[0].message)
+fn english(fact: Fact) -> String {
+    Catalog::english().format(&answer(&Question::Quorum, &[fact.into()]).chain[0].message)
 }
 
 #[test]
 fn the_heading_fits_the_answer() {
     let question = Question::Record { partition: "t-0".into(), offset: 44 };
-    let heading = |because: Because| Catalog::english().format(&answer(&question, &[because.into()]).title);
+    let heading = |fact: Fact| Catalog::english().format(&answer(&question, &[fact.into()]).title);
     let partition = || "t-0".to_string();
     assert_eq!(
-        heading(Because::RecordNotCommitted { partition: partition(), offset: 44, high_watermark: 42 }),
+        heading(Fact::RecordNotCommitted { partition: partition(), offset: 44, high_watermark: 42 }),
         "Why is offset 44 not committed?"
     );
     assert_eq!(
-        heading(Because::RecordCommitted { partition: partition(), offset: 44, high_watermark: 45 }),
+        heading(Fact::RecordCommitted { partition: partition(), offset: 44, high_watermark: 45 }),
         "Why is offset 44 committed?"
     );
 }
@@ -30,7 +30,7 @@ fn the_heading_fits_the_answer() {
 fn a_position_that_the_leader_does_not_know_is_not_a_number() {
     let counted =
         [(1, 45), (2, 45), (3, -1)].map(|(broker, log_end_offset)| ReplicaPosition { broker, log_end_offset }).into();
-    let said = english(Because::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
+    let said = english(Fact::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
     assert!(said.ends_with("among those it counts (1, 2, 3): 45, 45, not known."), "{said}");
 }
 
@@ -38,23 +38,23 @@ fn a_position_that_the_leader_does_not_know_is_not_a_number() {
 fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
     let cause = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(
-        english(Because::Lost { cause, committed: false, ago: 1_000_000 }),
+        english(Fact::Lost { cause, committed: false, ago: 1_000_000 }),
         "Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it. That was 1 s ago."
     );
     // Each way is a list of settings that would have kept the record. `promised`: the producer reported success.
     let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
     assert!(
-        english(Because::KeptWith { ways, promised: true })
+        english(Fact::KeptWith { ways, promised: true })
             .starts_with("This would have changed it: acks=all – the producer")
     );
-    assert!(english(Because::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
+    assert!(english(Fact::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
 }
 
 #[test]
 fn an_isr_shrink_says_what_becomes_of_the_high_watermark() {
     // `to` is where the high watermark moves once the follower is out, if it moves.
     let leaves = |to, under_min_isr| {
-        english(Because::WillLeaveIsr {
+        english(Fact::WillLeaveIsr {
             broker: 3,
             partition: "t-0".into(),
             lag_ends_in: 0,

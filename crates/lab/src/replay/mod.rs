@@ -33,7 +33,7 @@ use replication::message::{Envelope, Purpose as ModelPurpose};
 use scenario::language::declared::Declarations;
 use scenario::runner::Runner;
 use serde_json::Value;
-use simulation::act::{Act as Choice, Links, Operation};
+use simulation::act::{Act as Choice, LinkSelector, Operation};
 use simulation::cluster::Cluster;
 use simulation::event::StepKind;
 use simulation::raft::DiskFault;
@@ -195,10 +195,10 @@ impl Replay {
     }
 
     /// Converts recorded links to the engine's. Without a quorum, all recorded controllers map to one.
-    fn links(&self, links: &[Link]) -> Vec<Links> {
-        let mut found: Vec<Links> = Vec::new();
+    fn links(&self, links: &[Link]) -> Vec<LinkSelector> {
+        let mut found: Vec<LinkSelector> = Vec::new();
         for link in links {
-            let links = Links {
+            let links = LinkSelector {
                 from: self.node(link.from),
                 to: self.node(link.to),
                 purpose: link.purpose.map(model_purpose),
@@ -249,7 +249,7 @@ impl Replay {
         Ok(Value::Null)
     }
 
-    fn for_each_link(&mut self, links: &[Link], operations: &[fn(Links) -> Operation]) -> ReplayResult<()> {
+    fn for_each_link(&mut self, links: &[Link], operations: &[fn(LinkSelector) -> Operation]) -> ReplayResult<()> {
         for links in self.links(links) {
             for operation in operations {
                 self.operate(operation(links))?;
@@ -276,7 +276,7 @@ impl Replay {
         let node = self.node(node);
         self.operate(Operation::Stop(node))?;
         // A combined node is a broker and a controller in one process.
-        let nodes_in_process = [Some(node), self.cluster().other_half(node)];
+        let nodes_in_process = [Some(node), self.cluster().colocated_node(node)];
         self.until(|replay| {
             nodes_in_process.iter().flatten().all(|node| replay.cluster().slots[node].process.is_none())
         });
@@ -288,7 +288,7 @@ impl Replay {
         let node = self.node(id);
         self.operate(Operation::Start(node))?;
         let cluster = self.cluster();
-        let broker = node.broker().or_else(|| cluster.other_half(node)?.broker());
+        let broker = node.broker().or_else(|| cluster.colocated_node(node)?.broker());
         // There is nothing to wait for if the node has no broker, or if no majority can register it.
         let Some(broker) = broker.filter(|_| cluster.quorum.is_none() || cluster.has_majority()) else { return Ok(()) };
         let incarnation = cluster.slots[&NodeId::Broker(broker)].incarnation;

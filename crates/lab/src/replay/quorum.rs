@@ -31,7 +31,7 @@ impl Replay {
             && kafka != ours
             && self.are_interchangeable(kafka, ours)
         {
-            if self.cluster().other_half(self.node(ours)).is_some() {
+            if self.cluster().colocated_node(self.node(ours)).is_some() {
                 self.needs_another_seed = true;
             } else {
                 self.controllers.extend([(kafka, self.controllers[&ours]), (ours, self.controllers[&kafka])]);

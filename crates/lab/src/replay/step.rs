@@ -9,7 +9,7 @@ use replication::base::id::TopicPartition;
 use replication::message::fetch::FetchPartition;
 use replication::message::{Body, Envelope, Purpose, Request, Response};
 use serde_json::{Value, json};
-use simulation::act::{Direction, Links, Operation};
+use simulation::act::{Direction, LinkSelector, Operation};
 use simulation::cluster::Cluster;
 use simulation::history::Position;
 use simulation::network::Content;
@@ -41,7 +41,7 @@ impl Replay {
             return Ok(Value::Null);
         }
         self.until(|replay| replay.stepped.as_ref().is_none_or(|(_, answer)| answer.is_some()));
-        let reverse_link = Links { from: link.to, to: link.from, ..link };
+        let reverse_link = LinkSelector { from: link.to, to: link.from, ..link };
         let is_reverse_held = self.cluster().network.conditions().iter().any(|(path, condition)| {
             condition.held
                 && (path.from, path.to) == (reverse_link.from, reverse_link.to)
@@ -64,7 +64,7 @@ impl Replay {
     }
 
     /// The first message queued on a held link; requests come before responses.
-    pub(super) fn held(&self, link: Links) -> Option<Envelope> {
+    pub(super) fn held(&self, link: LinkSelector) -> Option<Envelope> {
         let now = self.cluster().now;
         let mut held_response = None;
         for candidate in self.cluster().network.links() {

@@ -9,6 +9,7 @@ use replication::client::admin::API_TIMEOUT;
 use scenario::facts::unmet;
 use scenario::language::command::Command;
 use scenario::language::condition::{Condition, ExpectedValue, Subject};
+use scenario::language::error::SourceLocation;
 use scenario::language::group::GroupCommand;
 use scenario::language::txn::TxnCommand;
 use scenario::printed::{Printout, Tool};
@@ -42,7 +43,7 @@ impl Replay {
         let tool = match line.command {
             Command::Print(tool) => tool,
             Command::Txn(TxnCommand::AbortHanging { name, .. } | TxnCommand::ForceTerminate { name, .. }) => {
-                Tool::Answer(name)
+                Tool::RequestOutput(name)
             }
             Command::Group(command) if command.command_line().is_some() => {
                 let output = self.runner.executed.last().and_then(|done| done.printed.clone()).unwrap_or_default();
@@ -79,8 +80,8 @@ impl Replay {
         if let Some(value) = self.at_last_poll.values().find_map(|facts| facts.get(subject)?.get(name)) {
             return Some(value.clone());
         }
-        // `(1, 1)` is the place in a story that an error would report, which does not matter here.
-        let parsed = Subject::read(subject, (1, 1), &self.declared).ok()?;
+        // The location would only appear in an error, which is discarded here.
+        let parsed = Subject::read(subject, SourceLocation::START, &self.declared).ok()?;
         let spec = parsed.facts().iter().find(|spec| spec.name == name)?;
         // To read the value, expect it in the empty range from 1 to 0: that always fails, and `unmet` reports
         // `name=value`.

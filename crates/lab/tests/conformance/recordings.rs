@@ -91,7 +91,7 @@ fn every_story_of_the_lab_can_be_read() {
         let path = entry.expect("a folder can be read").path();
         if path.extension().is_some_and(|extension| extension == "story") {
             let text = std::fs::read_to_string(&path).expect("a story can be read");
-            let mistakes = scenario::story::Story::mistakes(&text);
+            let mistakes = scenario::story::Story::find_errors(&text);
             problems.extend(mistakes.into_iter().map(|mistake| format!("{}: {mistake}", path.display())));
         }
     }

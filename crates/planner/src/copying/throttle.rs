@@ -6,13 +6,13 @@
 //! A transfer is a set of replicas that catch up at the same time. Rates are in bytes per second, and partitions are
 //! indexes.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use paste::rate::per_second;
 use paste::words::{self, agree, commas};
-use replication::base::config::{
-    FOLLOWER_THROTTLED_RATE, FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_RATE, LEADER_THROTTLED_REPLICAS,
-};
+use replication::base::config::{FOLLOWER_THROTTLED_RATE, LEADER_THROTTLED_RATE};
+use replication::base::id::BrokerId;
+use tools::printed::throttle::{REPLICA_LISTS, ThrottleScope};
 
 use super::{Estimate, Progress, Transfer, sources_and_destinations};
 use crate::Planner;
@@ -174,20 +174,16 @@ impl Planner {
     /// is down (KAFKA-13392). In that case kafka-configs makes the same changes on the others. For many topics the tool
     /// is left to time out instead, because it has made those changes by then.
     fn set_move_throttle(&self, advice: &mut CopyAdvice, cluster: &Cluster, moves: &[Move], rate: u64) {
-        let mut brokers = BTreeSet::new();
-        // For each topic, the `partition:broker` entries of the sources and of the destinations.
-        let mut lists: BTreeMap<&str, [Vec<String>; 2]> = BTreeMap::new();
+        let mut scope = ThrottleScope::default();
         for (index, sources, destinations) in sources_and_destinations(cluster, moves) {
-            let topic_lists = lists.entry(&self.topic_of(index).name).or_default();
-            for (list, ids) in topic_lists.iter_mut().zip([sources, destinations]) {
-                list.extend(ids.iter().map(|id| format!("{}:{id}", self.pasted(index).number)));
-                brokers.extend(ids);
-            }
+            let [sources, destinations] =
+                [sources, destinations].map(|ids| Vec::from_iter(ids.into_iter().map(BrokerId)));
+            scope.add_move(self.topic_of(index).name.clone(), self.pasted(index).number, &sources, &destinations);
         }
         // The tool refuses the plan unless all its target brokers run.
         let targets = Move::brokers(moves);
         let (reachable, down): (Vec<i32>, Vec<i32>) =
-            brokers.into_iter().partition(|id| targets.contains(id) || self.is_reachable(cluster, *id));
+            scope.brokers.iter().map(|id| id.0).partition(|id| targets.contains(id) || self.is_reachable(cluster, *id));
         if down.is_empty() {
             advice.throttle_flag = Some(rate);
             return;
@@ -197,7 +193,7 @@ impl Planner {
             words::brokers(&down),
             agree(down.len(), "is", "are")
         );
-        if lists.len() > MAX_TOPICS_TO_CONFIGURE {
+        if scope.lists_by_topic.len() > MAX_TOPICS_TO_CONFIGURE {
             (advice.throttle_flag, advice.retries_without_flag) = (Some(rate), true);
             advice.instructions += &format!(
                 " Expect an error after a minute: {cause}. It has throttled the other brokers by then, and the second call starts the moves."
@@ -205,11 +201,11 @@ impl Planner {
             return;
         }
         advice.instructions += &format!(" kafka-configs sets it, because {cause}.");
-        for (topic, entries) in lists {
-            let lists = [LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS].into_iter().zip(entries);
+        for (topic, entries) in scope.lists_by_topic {
+            let lists = REPLICA_LISTS.into_iter().zip(entries);
             let settings =
                 lists.filter(|(_, list)| !list.is_empty()).map(|(name, list)| format!("{name}=[{}]", commas(list)));
-            advice.commands.push(self.alter_config("topics", topic, &format!("'{}'", commas(settings))));
+            advice.commands.push(self.alter_config("topics", &topic, &format!("'{}'", commas(settings))));
         }
         advice.commands.extend(reachable.into_iter().map(|id| self.rate_command(id, rate)));
     }

@@ -12,7 +12,7 @@ use replication::base::time::{Micros, SimTime};
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use replication::message::{Connection, Purpose};
-use simulation::act::{Act, Direction, Links, Operation};
+use simulation::act::{Act, Direction, LinkSelector, Operation};
 use simulation::chooser::by_seed;
 use simulation::cluster::End;
 use simulation::ground_truth::BatchTruth;
@@ -80,7 +80,7 @@ pub(super) enum Event {
     Start(BrokerId),
     Resume(BrokerId),
     /// Heals all links of a broker, or only these while another broker has to stay isolated.
-    Heal(BrokerId, Option<Vec<Links>>),
+    Heal(BrokerId, Option<Vec<LinkSelector>>),
     /// Sends the record and waits for its acknowledgement.
     Send,
     /// Time passes before the send.
@@ -256,8 +256,8 @@ impl Trial {
         let copy = log.and_then(|log| {
             log.batches().rev().find(|batch| batch.records.iter().any(|record| record.id == self.case.record))
         });
-        // On a combined node, `other_half` is the controller that shares the broker's process.
-        let controller = cluster.quorum.as_ref().and_then(|_| cluster.other_half(node)?.controller());
+        // On a combined node, `colocated_node` is the controller that shares the broker's process.
+        let controller = cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node)?.controller());
         let facts = [
             ended.is_some_and(|ended| ended.end == End::Stopped),
             ended.is_some_and(|ended| ended.end == End::DiskLost),
@@ -291,7 +291,7 @@ impl Trial {
         match cluster.slot(node) {
             Some(slot) if slot.paused => Health::Paused,
             Some(slot) if slot.process.is_some() => {
-                let leads_to_server = |links: &Links| links.to.client().is_none();
+                let leads_to_server = |links: &LinkSelector| links.to.client().is_none();
                 let mut servers = self.links_of(broker).into_iter().filter(leads_to_server);
                 if servers.all(|links| is_cut(links.to)) { Health::Isolated } else { Health::Healthy }
             }
@@ -347,13 +347,14 @@ impl Trial {
 
     // ── events ──
 
-    /// The links from a broker's process to all others. A combined node's process also has a controller, its `other_half`.
-    fn links_of(&self, broker: BrokerId) -> Vec<Links> {
+    /// The links from a broker's process to all others. A combined node's process also has a controller, its `colocated_node`.
+    fn links_of(&self, broker: BrokerId) -> Vec<LinkSelector> {
         let (cluster, node) = (&self.world.cluster, NodeId::Broker(broker));
-        let own =
-            Vec::from_iter([node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.other_half(node))));
+        let own = Vec::from_iter(
+            [node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node))),
+        );
         let others = cluster.slots.keys().filter(|other| !own.contains(other));
-        others.flat_map(|other| own.iter().map(|id| Links::both(*id, *other))).collect()
+        others.flat_map(|other| own.iter().map(|id| LinkSelector::both(*id, *other))).collect()
     }
 
     fn inject(&mut self, kind: FaultKind, broker: BrokerId) {
@@ -394,8 +395,8 @@ impl Trial {
         if !isolated.is_empty() {
             let cluster = &self.world.cluster;
             let stays_cut = |node| {
-                let other_half = cluster.quorum.as_ref().and_then(|_| cluster.other_half(node));
-                isolated.contains(&node) || other_half.is_some_and(|half| isolated.contains(&half))
+                let colocated_node = cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node));
+                isolated.contains(&node) || colocated_node.is_some_and(|other| isolated.contains(&other))
             };
             // Links to clients were never cut.
             healed.retain(|links| links.to.client().is_none() && !stays_cut(links.to));

@@ -228,7 +228,8 @@ impl Samples {
         if let Some(result) = cache.results.get(&key) {
             return result.clone();
         }
-        let result = self.run(cache.samples[id as usize].clone(), &key.1).map(|sample| {
+        let (_, event) = &key;
+        let result = self.run(cache.samples[id as usize].clone(), event).map(|sample| {
             let new = cache.samples.len() as SampleId;
             let id = if sample.is_fresh { new } else { *cache.by_state.entry(sample.state.clone()).or_insert(new) };
             cache.samples.extend((id == new).then_some(sample));

@@ -35,7 +35,8 @@ impl Comparison<'_> {
             false => {
                 let other = &drafts[*at].answer;
                 other.verdict != likely.verdict
-                    || interpretations[*at].0.combined.is_empty() && harmful_labels(other) != harmful_labels(likely)
+                    || interpretations[*at].interpretation.combined.is_empty()
+                        && harmful_labels(other) != harmful_labels(likely)
             }
         }));
         let mut missing = deciding_facts(interpretations, &differing);
@@ -64,7 +65,7 @@ impl Comparison<'_> {
             }
         }
         if self.layout.open.has_dead_voter && !missing.contains(&MissingFact::VoterState) {
-            let guess = interpretations[0].0.assumption(MissingFact::VoterState, self.layout);
+            let guess = interpretations[0].interpretation.assumption(MissingFact::VoterState, self.layout);
             answer.add_sentence(format!("That {guess} is a guess: the status shows that one is, but not which."));
             missing.push(MissingFact::VoterState);
         }
@@ -97,11 +98,11 @@ impl Comparison<'_> {
         let mut candidates = Vec::from_iter(plans.filter(|(_, plan)| !plan.steps().is_empty()));
         if *self.question == Question::Health {
             // Where the ISR is unknown, try first the plan that waits for every follower: only that one ensures health.
-            candidates.sort_by_key(|(at, _)| !self.interpretations[*at].0.only_leaders_in_sync);
+            candidates.sort_by_key(|(at, _)| !self.interpretations[*at].interpretation.only_leaders_in_sync);
         }
         let chosen = candidates.iter().find(|(at, plan)| {
             let mut others = self.interpretations.iter().enumerate().filter(|(other, _)| other != at);
-            others.all(|(_, interpretation)| plan.works_for(&interpretation.1))
+            others.all(|(_, case)| plan.works_for(&case.cluster))
         });
         if chosen.is_none() && !candidates.is_empty() {
             answer.add_sentence("No steps work for everything that the text leaves open.");
@@ -117,16 +118,19 @@ impl Comparison<'_> {
         let has_several_down =
             |cluster: &Cluster| self.layout.brokers.iter().filter(|broker| !cluster.runs(broker.id)).count() > 1;
         let roles = is_repair
-            && self.interpretations.iter().any(|case| !case.0.combined.is_empty() && has_several_down(&case.1));
+            && self
+                .interpretations
+                .iter()
+                .any(|case| !case.interpretation.combined.is_empty() && has_several_down(&case.cluster));
         [isr.then_some(MissingFact::Isr), roles.then_some(MissingFact::Roles)].into_iter().flatten().collect()
     }
 
     /// In words, what the interpretation at index `at` assumes, where it differs from the one at index `other`.
     fn assumption(&self, at: usize, other: usize) -> String {
-        let interpretation = &self.interpretations[at].0;
+        let interpretation = &self.interpretations[at].interpretation;
         list(
             interpretation
-                .differences(&self.interpretations[other].0)
+                .differences(&self.interpretations[other].interpretation)
                 .into_iter()
                 .map(|fact| interpretation.assumption(fact, self.layout)),
         )
@@ -147,7 +151,7 @@ fn harmful_labels(answer: &Answer) -> Vec<&str> {
 fn deciding_facts(interpretations: &Interpretations<'_>, differing: &[usize]) -> Vec<MissingFact> {
     let mut facts = Vec::new();
     for at in differing {
-        let differences = interpretations[*at].0.differences(&interpretations[0].0);
+        let differences = interpretations[*at].interpretation.differences(&interpretations[0].interpretation);
         if !differences.iter().any(|fact| facts.contains(fact)) {
             facts.extend(differences);
         }

@@ -13,12 +13,12 @@ use paste::facts::Version;
 use paste::layout::{Broker, Scope};
 
 use self::comparison::Comparison;
-use crate::Planner;
 use crate::advice::Plan;
 use crate::answer::{Answer, Outcome, Question, Step, Target, Tone};
 use crate::model::cluster::Cluster;
 use crate::model::interpretation::{Interpretation, MissingFact};
 use crate::story::{Excerpt, Scene};
+use crate::{InterpretedCluster, Planner};
 
 /// The answer for one interpretation. The steps of its `answer` follow those of its plan.
 #[derive(Clone)]
@@ -47,12 +47,12 @@ impl<'a> Draft<'a> {
 }
 
 /// Each interpretation with the cluster that it leads to. The most likely one comes first.
-type Interpretations<'a> = Vec<Cow<'a, (Interpretation, Cluster)>>;
+type Interpretations<'a> = Vec<Cow<'a, InterpretedCluster>>;
 
 /// Whether the paste lacks some partition's ISR. Only the two extremes are tried then: all replicas in sync, or only the
 /// leader. A stop can be harmless in both and still do harm with an ISR in between.
 fn lacks_isr(interpretations: &Interpretations<'_>) -> bool {
-    interpretations.iter().any(|case| case.0.only_leaders_in_sync)
+    interpretations.iter().any(|case| case.interpretation.only_leaders_in_sync)
 }
 
 impl Planner {
@@ -99,10 +99,11 @@ impl Planner {
         let ids = self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| broker.id);
         // The first interpretation in which a broker is down, and that broker.
         let with_one_down = self.interpretations.iter().find_map(|case| {
-            let (_, cluster) = case;
+            let cluster = &case.cluster;
             Some((case, ids.clone().find(|id| !cluster.runs(*id) && cluster.status(*id).is_some())?))
         });
-        let (interpretation, cluster) = with_one_down.map_or(&self.interpretations[0], |(case, _)| case);
+        let InterpretedCluster { interpretation, cluster } =
+            with_one_down.map_or(&self.interpretations[0], |(case, _)| case);
         let mut leaving = brokers.iter().copied().filter(|id| cluster.runs(*id));
         let Some(first) = leaving.next() else { return Ok(interpretations) };
         let Some(second) = with_one_down.map(|(_, down)| down).or_else(|| leaving.next()) else {
@@ -117,7 +118,8 @@ impl Planner {
             };
             let mut cluster = self.combined.get_or_init(with_quorum).clone()?;
             cluster.rename_voters(voters.clone());
-            interpretations.push(Cow::Owned((Interpretation { combined: voters, ..interpretation.clone() }, cluster)));
+            let interpretation = Interpretation { combined: voters, ..interpretation.clone() };
+            interpretations.push(Cow::Owned(InterpretedCluster { interpretation, cluster }));
         }
         Ok(interpretations)
     }
@@ -125,7 +127,8 @@ impl Planner {
     /// Drafts the answer for every interpretation, and merges the drafts into one verdict and one list of steps.
     fn combine(&self, question: &Question, brokers: &[i32]) -> Result<Draft<'_>, String> {
         let interpretations = self.interpretations_for_stopping(brokers)?;
-        let drafts = interpretations.iter().map(|case| self.draft(question, &case.1)).collect::<Result<Vec<_>, _>>()?;
+        let drafts =
+            interpretations.iter().map(|case| self.draft(question, &case.cluster)).collect::<Result<Vec<_>, _>>()?;
         let comparison =
             Comparison { layout: &self.layout, question, interpretations: &interpretations, drafts: &drafts };
         let likely = &drafts[0];
@@ -194,7 +197,7 @@ impl Planner {
         }
         let interpretations = self.interpretations_for_stopping(&self.members(&Target::Broker(broker.id)))?;
         let mut impacts = Vec::new();
-        for (_, cluster) in interpretations.iter().map(AsRef::as_ref) {
+        for InterpretedCluster { cluster, .. } in interpretations.iter().map(AsRef::as_ref) {
             impacts.push(if cluster.runs(broker.id) {
                 cluster.impact_of_stop(&[broker.id])?
             } else {

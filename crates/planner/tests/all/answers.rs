@@ -256,10 +256,10 @@ fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
 /// `--generate` writes "any" for each replica, which is the same as no `log_dirs` (ReassignPartitionsCommand.ANY_LOG_DIR).
 #[test]
 fn log_directories_of_a_plan_are_kept_or_else_mentioned() {
-    for (third, is_told) in [("any", false), ("/data/b", true), ("/data/$(b)", true)] {
+    for (third, is_mentioned) in [("any", false), ("/data/b", true), ("/data/$(b)", true)] {
         let entry = format!(r#"1,2,4],"log_dirs":["any","any","{third}""#);
         let answer = ask(&plan(0, &entry), Question::Reassignment);
-        assert_eq!(answer.reason.contains("The plan names log directories."), is_told, "{}", answer.reason);
+        assert_eq!(answer.reason.contains("The plan names log directories."), is_mentioned, "{}", answer.reason);
         assert_eq!(
             format!("{answer:#}").contains(&format!(r#""log_dirs":["any","any","{third}"]"#)),
             third == "/data/b"

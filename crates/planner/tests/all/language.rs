@@ -1,9 +1,12 @@
-//! The story commands that `highwater import` writes for a pasted cluster, as a person may write them.
+//! Tests the story commands that exist to rebuild a real cluster: `given`, `restore`, `hold-replica`, `add-broker`, and
+//! arbitrary broker ids. `highwater import` generates them; here they are written directly. A story is a scenario as
+//! text (docs/stories.md), and `run` fails unless all its `expect` lines hold.
 
 use scenario::story::Story;
 
 use crate::run;
 
+/// Real clusters have arbitrary ids, here 0 and 44256. The added broker gets the next one, 44257.
 #[test]
 fn a_broker_that_is_added_takes_replicas() {
     run(
@@ -12,9 +15,10 @@ fn a_broker_that_is_added_takes_replicas() {
     );
 }
 
-/// Partition.maybeShrinkIsr runs every half of replica.lag.time.max.ms, which is 30 s.
+/// `hold-replica` keeps broker 2 from fetching t-0 only. replica.lag.time.max.ms is 30 s, and Partition.maybeShrinkIsr
+/// checks it every 15 s, so the ISR shrinks after 30 to 45 s.
 #[test]
-fn a_replica_that_is_held_back_leaves_its_isr_and_no_other() {
+fn a_broker_leaves_only_the_isr_of_the_partition_that_it_does_not_fetch() {
     run("cluster brokers=2\ntopic t assignment=1,2/1,2\nbegin\nhold-replica b2 t-0\n\
          produce t partition=0 value=x acks=1\nproduce t partition=1 value=x acks=1\n\
          run until t-0 isr=1\nexpect time at=29s..46s\nexpect t-1 isr=1,2 hw=1\n\
@@ -26,8 +30,10 @@ fn a_topic_name_may_be_as_long_as_in_kafka() {
     run(&format!("cluster brokers=3\ntopic {} replication-factor=3", "x".repeat(249)));
 }
 
+/// `given` lines describe the state of topics and partitions, and `restore` then puts the cluster into that state.
 #[test]
-fn mistakes_say_what_is_expected() {
+fn each_mistake_gets_an_error_that_says_what_is_expected() {
+    // Wrong story lines, each with its error.
     let mistakes = [
         ("given partition t-0 replicas=1 isr=2", "expected replicas of this partition"),
         ("given partition t-0 replicas=1,2 isr=1 leader=2", "expected a member of the ISR, or none"),

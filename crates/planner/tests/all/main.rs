@@ -6,7 +6,6 @@ mod commands;
 mod controllers;
 mod copying;
 mod follow;
-
 mod lag;
 mod language;
 mod loss;

@@ -11,6 +11,7 @@ use simulation::digest::Digest;
 use crate::{partitions_labelled, planner, run};
 
 const SEEDS: u64 = 20;
+/// Broker ids, as irregular as those of real clusters.
 const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
 /// A paste with five brokers in three racks, one of which may be down, and two topics of up to three partitions.

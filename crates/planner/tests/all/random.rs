@@ -3,6 +3,7 @@
 use paste::words::commas;
 use simulation::digest::Digest;
 
+/// Broker ids, as irregular as those of real clusters.
 const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
 /// A deterministic source of random numbers.

@@ -54,9 +54,12 @@ fn one_replica_of_a_live_broker_stays_behind_until_it_is_said_to_have_caught_up(
         Topic: t Partition: 0 Leader: 1 Replicas: 1,2,44256 Isr: 1,2,44256\n\
         Topic: t Partition: 1 Leader: 1 Replicas: 1,2,44256 Isr: 1,2";
     let story = planner::import(text).unwrap();
-    let busy = "produce t partition=0 value=x\nproduce t partition=1 value=x\nroll b44256\nsettle\n\
+    let more_records = "produce t partition=0 value=x\nproduce t partition=1 value=x\nroll b44256\nsettle\n\
         expect b44256.t-0 leo=4\nexpect b44256.t-1 leo=2\nexpect t-1 hw=4\n";
-    assert!(described(&format!("{story}{busy}")).contains("Partition: 1\tLeader: 1\tReplicas: 1,2,44256\tIsr: 1,2\t"));
+    assert!(
+        described(&format!("{story}{more_records}"))
+            .contains("Partition: 1\tLeader: 1\tReplicas: 1,2,44256\tIsr: 1,2\t")
+    );
     assert_eq!(what_if(&planner(text), 2, Fault::Stop).verdict, "Not yet.");
 
     let choices =

@@ -107,7 +107,7 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
 
 #[test]
 fn verdicts_and_advice_hold_for_the_complete_cluster() {
-    let mut seen: BTreeMap<String, usize> = BTreeMap::new();
+    let mut counts_by_kind: BTreeMap<String, usize> = BTreeMap::new();
     let mut failures = Vec::new();
     for seed in seeds().chain(RARE_SEEDS) {
         let random = &mut Random::new(seed);
@@ -136,7 +136,7 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
             }
             let kinds = actions.iter().map(|action| format!("{action:?}")).chain([format!("{:?}", answer.outcome)]);
             for kind in kinds {
-                *seen.entry(kind.split(['(', ' ']).next().unwrap().into()).or_default() += 1;
+                *counts_by_kind.entry(kind.split(['(', ' ']).next().unwrap().into()).or_default() += 1;
             }
         }
     }
@@ -144,7 +144,7 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
     for kind in
         ["Ok", "Harmful", "Unknown", "Replace", "ElectUnclean", "Reassign", "Unregister", "AwaitVoter", "SetMinIsr"]
     {
-        assert!(seen.contains_key(kind), "no random cluster led to {kind}: {seen:?}");
+        assert!(counts_by_kind.contains_key(kind), "no random cluster led to {kind}: {counts_by_kind:?}");
     }
 }
 

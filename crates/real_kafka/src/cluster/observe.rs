@@ -43,30 +43,32 @@ impl Cluster {
             quiet = quiet.max(Duration::from_millis(facts::SETTLE_TIME_MS.into()));
         }
         let begin = Instant::now();
-        let mut last = self.read_state().await?;
+        let (mut last_partitions, mut last_facts) = self.read_state().await?;
         let mut since = Instant::now();
-        while since.elapsed() < quiet || facts::is_busy(&last.1) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
+        while since.elapsed() < quiet
+            || facts::is_busy(&last_facts) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
         {
             sleep(MIN_POLL_INTERVAL.max(self.poll_interval())).await;
-            let current = self.read_state().await?;
-            let [before, after] =
-                [&last, &current].map(|(partitions, facts)| (without_idle_changes(partitions), facts));
+            let (partitions, facts) = self.read_state().await?;
+            let [before, after] = [(&last_partitions, &last_facts), (&partitions, &facts)]
+                .map(|(partitions, facts)| (without_idle_changes(partitions), facts));
             if before != after {
                 since = Instant::now();
                 if begin.elapsed() > WAIT_TIMEOUT {
                     return Err(LabError(format!("the cluster does not settle: {before:?} became {after:?}")));
                 }
             }
-            last = current;
+            (last_partitions, last_facts) = (partitions, facts);
         }
-        Ok(last)
+        Ok((last_partitions, last_facts))
     }
 
     /// Waits until a subject, such as a client or a group, has these facts; false on time-out.
     pub(crate) async fn await_facts(&mut self, subject: &str, wanted: &BTreeMap<String, String>) -> LabResult<bool> {
         let begin = Instant::now();
         while begin.elapsed().as_millis() < facts::WAIT_TIMEOUT_MS.into() {
-            let found = self.read_state().await?.1.remove(subject).unwrap_or_default();
+            let (_, mut facts_by_subject) = self.read_state().await?;
+            let found = facts_by_subject.remove(subject).unwrap_or_default();
             if wanted.iter().all(|(name, value)| facts::is_met(value, found.get(name).map_or("none", String::as_str))) {
                 return Ok(true);
             }

@@ -61,7 +61,7 @@ impl Driver<'_> {
         let has_controller = self.cluster.has_majority();
         match tool {
             // Its output was recorded when the tool sent the request.
-            Tool::Answer(_) => Ok(()),
+            Tool::RequestOutput(_) => Ok(()),
             // A `describe` with no option other than the topic.
             Tool::Describe(wanted)
                 if has_controller

@@ -19,7 +19,7 @@ impl Driver<'_> {
     pub async fn run(&mut self, story: &Story, text: &str) -> LabResult<()> {
         let at_line = |at: u32, what: &str, error: LabError| LabError(format!("line {at}, {what}: {error}"));
         let printed = story.lines.iter().filter_map(|line| match &line.command {
-            Command::Print(Tool::Answer(name)) => Some(name.clone()),
+            Command::Print(Tool::RequestOutput(name)) => Some(name.clone()),
             // A line that is written as one of Kafka's commands runs that tool.
             Command::Admin(admin) if line.tool.is_some() => admin.name.clone(),
             _ => None,
@@ -30,7 +30,7 @@ impl Driver<'_> {
             if let Some(result) = self.run_comment(text).await {
                 result.map_err(|error| at_line(at, text, error))?;
             }
-            let Some(line) = story.lines.iter().find(|line| line.at.0 == at) else {
+            let Some(line) = story.lines.iter().find(|line| line.at.line == at) else {
                 continue;
             };
             // The engine runs the same story alongside.
@@ -43,7 +43,7 @@ impl Driver<'_> {
                 Command::ExpectPrinted { lines, among_others } => {
                     let last_act = self.recorder.number();
                     let expect =
-                        expectation::printed::judge(story, line, lines, *among_others, self.recorder.lines(), last_act);
+                        expectation::printed::check(story, line, lines, *among_others, self.recorder.lines(), last_act);
                     self.recorder.write(Line::Expect(expect));
                     Ok(())
                 }

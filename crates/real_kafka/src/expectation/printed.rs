@@ -1,7 +1,7 @@
-//! Checks `expect printed` and `expect printed-line` against what Kafka's tool printed.
+//! Checks `expect printed` and `expect printed-line` against what Kafka's tool printed on the real cluster.
 
 use lab::act::Act;
-use lab::expectation::{Expect, Fact, FactResult, SkipReason};
+use lab::expectation::{ExpectResult, Fact, FactResult, SkipReason};
 use lab::recording::{Line, RecordedAct};
 use lab::tool_text::{has_line, is_same_output};
 use scenario::language::command::{Command, Line as StoryLine};
@@ -11,16 +11,16 @@ use scenario::printed::Tool;
 use scenario::story::Story;
 use serde_json::Value;
 
-/// Checks that the last tool printed exactly `wanted`, or with `among_others` at least those lines.
-/// `recorded` is the recording so far, and `n` the number of its last act.
-pub fn judge(
+/// Checks the `expect` in `line`: that the last tool printed exactly `wanted`, or with `among_others` at least those
+/// lines. `recorded` is the recording so far, and `last_act` numbers its last act (an operation on the cluster).
+pub fn check(
     story: &Story,
     line: &StoryLine,
     wanted: &[String],
     among_others: bool,
     recorded: &[Line],
-    n: u32,
-) -> Expect {
+    last_act: u32,
+) -> ExpectResult {
     let output = printing_line(story, line).and_then(|printing| output_of(printing, recorded));
     let checked = match output {
         Some((command, printed)) => FactResult::Observed {
@@ -29,6 +29,7 @@ pub fn judge(
                 false => is_same_output(&command, &printed, wanted),
             },
             found: if printed.is_empty() { String::new() } else { quoted(&printed) },
+            // This check does not run the engine, so the engine's value is not known.
             engine: None,
         },
         None => FactResult::Skipped {
@@ -37,14 +38,15 @@ pub fn judge(
         },
     };
     let fact = Fact { fact: "printed".into(), wanted: quoted(wanted), checked };
-    Expect { n, line: line.at.0, text: line.text.clone(), facts: vec![fact] }
+    ExpectResult { n: last_act, line: line.at.line, text: line.text.clone(), facts: vec![fact] }
 }
 
 fn quoted(lines: &[String]) -> String {
     Vec::from_iter(lines.iter().map(|line| format!("{line:?}"))).join(" ")
 }
 
-/// The line whose tool printed last before an expectation. For `print NAME` that is the line which sent the request.
+/// The story line whose output an `expect` checks: the last line before it that prints. If that is `print NAME`, which
+/// only shows the output of an earlier request, it is the line that sent this request and named it with `as=NAME`.
 fn printing_line<'a>(story: &'a Story, expectation: &StoryLine) -> Option<&'a StoryLine> {
     let mut earlier = story.lines.iter().rev().map(|line| &**line).filter(|line| line.at < expectation.at);
     let last = earlier.find(|line| match &line.command {
@@ -52,12 +54,13 @@ fn printing_line<'a>(story: &'a Story, expectation: &StoryLine) -> Option<&'a St
         command => line.tool.is_some() || matches!(command, Command::Print(_) | Command::VerifyReassignment { .. }),
     })?;
     match &last.command {
-        Command::Print(Tool::Answer(name)) => earlier.find(|line| answer_name(&line.command) == Some(name)),
+        Command::Print(Tool::RequestOutput(name)) => earlier.find(|line| request_name(&line.command) == Some(name)),
         _ => Some(last),
     }
 }
 
-fn answer_name(command: &Command) -> Option<&String> {
+/// The name that a command gives its request with `as=`.
+fn request_name(command: &Command) -> Option<&String> {
     match command {
         Command::Admin(admin) => admin.name.as_ref(),
         Command::Quorum(QuorumCommand::ChangeVoter { name, .. }) => name.as_ref(),
@@ -69,7 +72,7 @@ fn answer_name(command: &Command) -> Option<&String> {
 /// The command and its output. A `describe` of several topics is recorded topic by topic.
 fn output_of(line: &StoryLine, recorded: &[Line]) -> Option<(String, Vec<String>)> {
     let outputs = recorded.iter().filter_map(|recorded| match recorded {
-        Line::Act(recorded_act) if recorded_act.line == line.at.0 => printed_by(recorded_act),
+        Line::Act(recorded_act) if recorded_act.line == line.at.line => printed_by(recorded_act),
         _ => None,
     });
     outputs.reduce(|(command, earlier), (_, later)| (command, [earlier, later].concat()))

@@ -169,7 +169,7 @@ rules! {
         "Without it two members of a group read the same partition.",
 }
 
-/// The rules in force in one run.
+/// Which rules are switched on in one run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Rules {
     off: Set<Rule>,

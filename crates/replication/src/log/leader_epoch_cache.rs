@@ -41,7 +41,7 @@ impl LeaderEpochCache {
     /// Records that `epoch` starts at `start_offset`, after removing any entries that contradict this.
     /// Source: LeaderEpochFileCache.assign, maybeTruncateNonMonotonicEntries.
     pub fn assign(&mut self, epoch: LeaderEpoch, start_offset: Offset) {
-        assert!(epoch >= LeaderEpoch::ZERO && start_offset >= Offset::ZERO, "an epoch entry is not a sentinel");
+        assert!(epoch >= LeaderEpoch::ZERO && start_offset >= Offset::ZERO, "epoch or offset is negative");
         if let Some(last) = self.entries.last()
             && last.epoch == epoch
             && last.start_offset <= start_offset
@@ -56,7 +56,8 @@ impl LeaderEpochCache {
         self.entries.push(EpochEntry { epoch, start_offset });
     }
 
-    /// Where the requested epoch ends in this log; the largest epoch not above it is named in the answer.
+    /// The offset at which the requested epoch ends in this log. If the cache lacks that epoch, the result has the next
+    /// lower one that it does have, or the requested epoch if there is no lower one.
     /// `None` when the epoch is newer than anything known here, or the cache is empty.
     /// Source: LeaderEpochFileCache.endOffsetFor; KIP-101, KIP-279.
     pub fn end_offset_for(&self, requested: LeaderEpoch, log_end_offset: Offset) -> Option<EpochEndOffset> {
@@ -79,12 +80,13 @@ impl LeaderEpochCache {
         Some(EpochEndOffset { epoch, end_offset: higher.start_offset })
     }
 
+    /// Drops the epochs that start at or above the new log end.
     /// Source: LeaderEpochFileCache.truncateFromEndAsyncFlush.
     pub fn truncate_from_end(&mut self, end_offset: Offset) {
         self.entries.retain(|entry| entry.start_offset < end_offset);
     }
 
-    /// Drops the epochs that ended before the new log start, and moves the start of the one in force up to it.
+    /// Drops the epochs that ended before the new log start, and makes the epoch that contains that offset start there.
     /// Source: LeaderEpochFileCache.truncateFromStartAsyncFlush.
     pub fn truncate_from_start(&mut self, start_offset: Offset) {
         let above = self.entries.partition_point(|entry| entry.start_offset <= start_offset);
@@ -145,8 +147,12 @@ mod tests {
     }
 
     #[test]
-    fn an_epoch_before_all_others_is_echoed_and_the_second_assignment_does_nothing() {
+    fn an_epoch_below_all_known_ones_ends_where_the_first_begins() {
         check_end(&[(5, 11), (6, 12), (7, 13)], 14, 4, Some((4, 11)));
+    }
+
+    #[test]
+    fn assigning_the_latest_epoch_again_changes_nothing() {
         check_end(&[(2, 11), (2, 12)], 14, 2, Some((2, 14)));
     }
 
@@ -163,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_that_conflict_give_way_to_the_new_one() {
+    fn a_new_entry_replaces_those_that_conflict_with_it() {
         check_entries(&cache(&[(2, 9), (3, 9)]), &[(3, 9)]);
         check_entries(&cache(&[(2, 6), (3, 5)]), &[(3, 5)]);
         let conflicting = [(5, 11), (6, 12), (7, 13), (7, 12)];
@@ -186,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn raising_the_start_keeps_the_epoch_in_force_there() {
+    fn raising_the_log_start_keeps_the_epoch_that_contains_it() {
         let mut cache = cache(&[(0, 0), (1, 4), (2, 8)]);
         cache.truncate_from_start(Offset(6));
         assert_eq!(

@@ -35,7 +35,7 @@ pub struct Log {
     pub(super) active_size: u64,
     /// Bytes in all segments.
     pub(super) size: u64,
-    /// See the method of this name.
+    /// The log start offset, or a higher one that it had before a crash brought deleted records back.
     highest_start_offset: Offset,
     log_start_offset: Offset,
     log_end_offset: Offset,
@@ -403,13 +403,14 @@ mod tests {
     #[test]
     fn reading_starts_with_the_batch_that_contains_the_offset() {
         let log = log(100);
-        let bases = |from, bound| {
-            log.read(Offset(from), Offset(bound), i64::MAX, true).0.iter().map(|b| b.base_offset.0).collect::<Vec<_>>()
+        let base_offsets = |from, bound, max_bytes, at_least_one| {
+            let (batches, _) = log.read(Offset(from), Offset(bound), max_bytes, at_least_one);
+            Vec::from_iter(batches.iter().map(|batch| batch.base_offset.0))
         };
-        assert_eq!(bases(131, 136), [130, 132, 134]);
-        assert_eq!(bases(200, 200), [0i64; 0]);
-        assert_eq!(log.read(Offset(0), Offset(200), 1, true).0.len(), 1);
-        assert_eq!(log.read(Offset(0), Offset(200), 1, false).0.len(), 0);
+        assert_eq!(base_offsets(131, 136, i64::MAX, true), [130, 132, 134]);
+        assert_eq!(base_offsets(200, 200, i64::MAX, true), [0i64; 0]);
+        assert_eq!(base_offsets(0, 200, 1, true).len(), 1);
+        assert_eq!(base_offsets(0, 200, 1, false).len(), 0);
     }
 
     #[test]

@@ -32,7 +32,7 @@ impl ProducerStateManager {
         }
     }
 
-    /// Starts a verification, or joins the one under way and keeps its guard. Returns the one in force.
+    /// Starts a verification, or joins the one under way and keeps its guard. Returns the verification as it then stands.
     /// Source: maybeCreateVerificationStateEntry.
     pub fn start_verification(&mut self, producer_id: i64, new: Verification) -> Verification {
         let entry = self.verifications.entry(producer_id).or_insert_with(|| new);

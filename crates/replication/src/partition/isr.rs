@@ -34,7 +34,7 @@ pub enum IsrState {
 pub enum ProposalOutcome {
     /// The partition changed since the proposal, so the response is stale.
     Ignored,
-    /// The new ISR is in force.
+    /// The new ISR has taken effect.
     Committed { high_watermark_rose: bool },
     /// Back to the ISR before the proposal; a later fetch or check may propose again.
     BackToCommitted,

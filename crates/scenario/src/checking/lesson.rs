@@ -8,9 +8,9 @@ use crate::challenge::{Challenge, GoalState, Verdict};
 use crate::facts::{facts_of, holds};
 use crate::language::command::{Command, Group, Line};
 use crate::language::declared::Declarations;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, Lines};
-use crate::language::value::{At, quoted};
+use crate::language::value::quoted;
 use crate::language::{limits, line};
 use crate::runner::Runner;
 use crate::story::Story;
@@ -49,7 +49,7 @@ fn lesson_command(line: &Line) -> Option<&LessonCommand> {
     }
 }
 
-fn refuted(at: At, found: impl Into<String>, expected: impl Into<String>) -> StoryError {
+fn refuted(at: SourceLocation, found: impl Into<String>, expected: impl Into<String>) -> StoryError {
     StoryError::new(Code::LessonFailed, at, found, expected)
 }
 
@@ -108,7 +108,7 @@ fn run_generated_line(runner: &mut Runner, text: &str) -> Result<(), StoryError>
     // Pretend that these two lines came before, because the parser requires them.
     declared.declare_despite_error("cluster");
     declared.declare_despite_error("challenge");
-    let line = line(challenge_of(runner).at.0, text, &mut declared)?.expect("it is not empty");
+    let line = line(challenge_of(runner).at.line, text, &mut declared)?.expect("it is not empty");
     runner.shared_line(line.into(), AS_PLAYER)
 }
 

@@ -1,7 +1,7 @@
 //! Cuts a story's text into styled pieces for the editor.
 
+use crate::language::error::SourceLocation;
 use crate::language::token::tokens;
-use crate::language::value::At;
 use crate::story::text_lines;
 
 /// In a longer text only the lines with an error are styled, so that typing stays quick.
@@ -10,13 +10,13 @@ const MAX_STYLED_BYTES: usize = 64 * 1024;
 /// A style and its text. The styles are `command`, `key`, `comment`, `error`, and the empty one.
 pub type Piece = (&'static str, String);
 
-/// The pieces of each line, which concatenate to that line. The word at each (line, column) of `errors` has the style
+/// The pieces of each line, which concatenate to that line. The word at each location in `errors` has the style
 /// `error`.
-pub fn highlight(text: &str, errors: &[At]) -> Vec<Vec<Piece>> {
+pub fn highlight(text: &str, errors: &[SourceLocation]) -> Vec<Vec<Piece>> {
     // The line feed keeps an empty last line, which an editor shows.
     let terminated = format!("{text}\n");
     let lines = text_lines(&terminated).zip(1..).map(|(line, number)| {
-        match errors.iter().find(|(line, _)| *line == number).map(|(_, column)| *column as usize) {
+        match errors.iter().find(|error| error.line == number).map(|error| error.column as usize) {
             None if text.len() > MAX_STYLED_BYTES => vec![("", line.into())],
             error => pieces(line, error),
         }
@@ -64,7 +64,8 @@ fn pieces(line: &str, error_column: Option<usize>) -> Vec<Piece> {
 mod tests {
     use super::*;
 
-    fn marked(text: &str, errors: &[At]) -> String {
+    fn marked(text: &str, errors: &[(u32, u32)]) -> String {
+        let errors = &Vec::from_iter(errors.iter().map(|&(line, column)| SourceLocation { line, column }));
         let piece = |(style, text): &Piece| if style.is_empty() { text.clone() } else { format!("<{style} {text}>") };
         Vec::from_iter(highlight(text, errors).iter().map(|line| String::from_iter(line.iter().map(piece)))).join("|")
     }
@@ -86,7 +87,7 @@ mod tests {
 
     #[test]
     fn a_long_text_is_styled_only_where_it_is_wrong() {
-        let lines = highlight(&"crash b1\n".repeat(9_000), &[(2, 7)]);
+        let lines = highlight(&"crash b1\n".repeat(9_000), &[SourceLocation::new(2, 7)]);
         assert_eq!((lines.len(), lines[0].len(), &lines[1][2]), (9_001, 1, &("error", "b1".into())));
     }
 }

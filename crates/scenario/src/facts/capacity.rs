@@ -1,7 +1,10 @@
 //! Reads the facts about a broker's disk and throttles, and about how long a producer waits.
+//!
+//! A *fact* is a named value that a story can test, as in `expect b1 disk=full`.
 
 use replication::base::config::{FOLLOWER_THROTTLED_RATE, LEADER_THROTTLED_RATE};
 use replication::base::id::{ClientId, NodeId};
+use replication::base::time::{Micros, SimTime};
 use simulation::cluster::End;
 use simulation::ground_truth::{Outcome, RecordTruth};
 use simulation::world::World;
@@ -33,24 +36,34 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
     }
 }
 
-/// The fact `latency`, of the newest acknowledged record, or `max-latency`, of all records sent since the story's
-/// `begin` line. `begin_time` is in µs since the run began.
+/// How long one record has waited for its result, or has been waiting so far.
+struct Wait {
+    sent_at: SimTime,
+    length: Micros,
+    is_acknowledged: bool,
+}
+
+/// Reads one of two facts. `latency` is the wait of the newest acknowledged record. `max-latency` is the longest wait of
+/// any record sent since the story's `begin` line, whose time is `begin_time` (µs since the run began).
 pub fn latency(world: &World, producer: ClientId, name: &str, begin_time: u64) -> Option<FactValue> {
+    // The simulation's own list of everything that this producer has sent.
     let sender = world.truth.senders.get(&producer)?;
     let result = |record: &RecordTruth| sender.batches.get(record.batch? as usize)?.result;
-    // For each record, newest first: when it was sent, how long it has waited, and whether it was acknowledged.
-    let mut waits = sender.records.iter().rev().map(|record| {
+    let mut newest_first = sender.records.iter().rev().map(|record| {
         let result = result(&record);
-        let is_acknowledged = result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. }));
-        (
-            record.sent_at.0,
-            result.map_or(world.cluster.now, |result| result.at).since(record.sent_at).0,
-            is_acknowledged,
-        )
+        Wait {
+            sent_at: record.sent_at,
+            length: result.map_or(world.cluster.now, |result| result.at).since(record.sent_at),
+            is_acknowledged: result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. })),
+        }
     });
-    let wait = match name {
-        "latency" => waits.find_map(|(_, wait, is_acknowledged)| is_acknowledged.then_some(wait))?,
-        _ => waits.take_while(|(sent_at, ..)| *sent_at >= begin_time).map(|(_, wait, _)| wait).max().unwrap_or(0),
+    let Micros(length) = match name {
+        "latency" => newest_first.find(|wait| wait.is_acknowledged)?.length,
+        // `max-latency`
+        _ => {
+            let since_begin = newest_first.take_while(|wait| wait.sent_at >= SimTime(begin_time));
+            since_begin.map(|wait| wait.length).max().unwrap_or(Micros(0))
+        }
     };
-    Some(FactValue::Time(wait))
+    Some(FactValue::Time(length))
 }

@@ -1,4 +1,4 @@
-//! Reads the facts that a story can test about a group, its offsets and its members.
+//! Reads the facts (named values that a story can test) about a group, its offsets and its members.
 //!
 //! The parser has already checked each fact's name against `language::condition`, so the last arm of each match is the
 //! one remaining fact.
@@ -33,6 +33,7 @@ pub fn of_offset(cluster: &Cluster, group: &str, partition: &PartitionName, fact
     let number =
         |committed: Option<&CommittedOffset>| FactValue::Number(committed.map_or(-1, |committed| committed.offset.0));
     Some(match fact {
+        // The story language says `saved` for the committed offset.
         "saved" => number(group.as_ref().and_then(|group| group.offsets.get(&name))),
         "pending" => number(group.as_ref().and_then(|group| group.pending.get(&name))),
         "owner" => FactValue::Text(group?.owner(&name)?.id.client.label(cluster)),

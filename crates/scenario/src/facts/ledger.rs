@@ -47,10 +47,10 @@ fn times_read(history: &History, consumer: ClientId, batch: &BatchTruth, index: 
     let truth = &history.world().truth;
     let Some(partition) = batch.partition else { return 0 };
     let Some(reads) = truth.reads.get(&(consumer, partition)) else { return 0 };
-    let delivered = appends(batch).filter(|place| !truth.has_skipped(consumer, partition, place.base_offset));
-    let times = delivered.map(|place| {
-        let offset = place.base_offset + i64::from(index);
-        reads.iter().filter(|read| read.epoch == place.epoch && (read.from..read.next).contains(&offset)).count()
+    let delivered = appends(batch).filter(|append| !truth.has_skipped(consumer, partition, append.base_offset));
+    let times = delivered.map(|append| {
+        let offset = append.base_offset + i64::from(index);
+        reads.iter().filter(|read| read.epoch == append.epoch && (read.from..read.next).contains(&offset)).count()
     });
     times.sum()
 }

@@ -1,4 +1,5 @@
-//! The facts of a controller quorum and of its members.
+//! Reads the facts of a controller quorum and of its members. A *fact* is a named value that a story can test, as in
+//! `expect quorum leader=c1`.
 
 use replication::base::id::{ControllerId, NodeId};
 use replication::log::metadata_record::MetadataRecord;
@@ -32,7 +33,7 @@ pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
 pub fn of_member(cluster: &Cluster, node: NodeId, name: &str) -> Option<FactValue> {
     // A combined node has a broker and a controller; its quorum facts are those of the controller, whose `NodeId`
     // sorts first.
-    let node = cluster.other_half(node).map_or(node, |other| other.min(node));
+    let node = cluster.colocated_node(node).map_or(node, |other| other.min(node));
     let stored = cluster.raft_disk(node)?;
     Some(match name {
         // A running broker is always an observer.

@@ -1,4 +1,5 @@
-//! The facts of a transactional producer: its own state, and what the coordinator knows of its `transactional.id`.
+//! Reads the facts (named values that a story can test) of a transactional producer: its own state, and what the
+//! coordinator knows of its `transactional.id`.
 
 use replication::base::id::ClientId;
 use simulation::cluster::Cluster;

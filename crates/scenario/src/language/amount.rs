@@ -1,26 +1,13 @@
 //! Amounts of bytes and rates in bytes per second, as a story writes them: `500KB`, `1.5GiB`, `10MB/s`.
 
-use super::error::{Code, StoryError};
-use super::value::{At, Value, print_bytes, quoted};
-
-/// KB, MB and so on are powers of ten; KiB, MiB and so on are powers of two.
-const UNITS: [(&str, u64); 9] = [
-    ("TB", 1_000_000_000_000),
-    ("GB", 1_000_000_000),
-    ("MB", 1_000_000),
-    ("KB", 1_000),
-    ("B", 1),
-    ("KiB", 1 << 10),
-    ("MiB", 1 << 20),
-    ("GiB", 1 << 30),
-    ("TiB", 1 << 40),
-];
+use super::error::{Code, SourceLocation, StoryError};
+use super::value::{Value, print_bytes, quoted};
 
 /// Parses an amount in any letter case; a number without a unit is in bytes. A fraction of a byte is dropped, and an
 /// amount too large for `u64` saturates, so that the caller reports it as out of bounds.
 pub fn bytes(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()));
-    let unit = if unit.is_empty() { 1 } else { UNITS.iter().find(|(name, _)| name.eq_ignore_ascii_case(unit))?.1 };
+    let unit = bytes_per_unit(&unit.to_ascii_lowercase())?;
     let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
     if integer.is_empty() || fraction.is_empty() || fraction.contains('.') {
         return None;
@@ -28,6 +15,15 @@ pub fn bytes(text: &str) -> Option<u64> {
     // The fraction in bytes, computed from its last digit to its first, which avoids floats and overflow.
     let fraction_bytes = fraction.bytes().rev().fold(0, |part, digit| (part + u64::from(digit - b'0') * unit) / 10);
     Some(integer.parse().unwrap_or(u64::MAX).saturating_mul(unit).saturating_add(fraction_bytes))
+}
+
+/// `None` unless the unit, in lower case, is empty or one of B, KB, KiB and so on up to TiB.
+fn bytes_per_unit(unit: &str) -> Option<u64> {
+    match (unit, byte_size::split_prefix(unit)) {
+        ("" | "b", _) => Some(1),
+        (_, (factor @ 2.., "b")) => Some(factor),
+        _ => None,
+    }
 }
 
 /// Like `bytes`, with an optional `/s` at the end.
@@ -52,7 +48,7 @@ impl Amount {
         format!("{what}, from {}{per} to {}{per}{off}", print_bytes(self.least), print_bytes(self.most))
     }
 
-    pub(super) fn read(self, text: &str, at: At) -> Result<Value, StoryError> {
+    pub(super) fn read(self, text: &str, at: SourceLocation) -> Result<Value, StoryError> {
         let error = |code| StoryError::new(code, at, quoted(text), format!("expected {}", self.describe()));
         match if self.is_rate { bytes_per_second(text) } else { bytes(text) } {
             Some(amount) if (self.least..=self.most).contains(&amount) => Ok(Value::Amount(Some(amount))),

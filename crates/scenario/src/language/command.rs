@@ -21,13 +21,14 @@ use tools::CommandLine;
 use replication::log::record::{Payload, numbered};
 
 use super::condition::Condition;
+use super::error::SourceLocation;
 use super::formula::Formula;
 use super::group::GroupCommand;
 use super::lesson::LessonCommand;
 use super::raft::QuorumCommand;
 use super::sign::Focus;
 use super::txn::TxnCommand;
-use super::value::{At, LinksName, NodeName, PartitionName};
+use super::value::{LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
 
 /// The chapter of the story reference that a command belongs to. It also tells whether the command changes the cluster.
@@ -82,7 +83,7 @@ pub enum Lab {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Line {
     /// Where it begins.
-    pub at: At,
+    pub at: SourceLocation,
     /// As it was written, without comment and outer blanks.
     pub text: String,
     pub group: Group,
@@ -282,8 +283,6 @@ pub enum Command {
 #[derive(Clone, PartialEq, Debug)]
 pub struct AdminRequest {
     pub request: Request,
-    /// What it does, for error messages: "create the topic".
-    pub action: &'static str,
     /// The name by which `expect` and `print` refer to the answer. Only a named request may fail during set-up.
     pub name: Option<String>,
     /// `--additional` of kafka-reassign-partitions: without it the tool refuses to start a second reassignment.

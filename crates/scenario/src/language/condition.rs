@@ -10,11 +10,11 @@ use std::fmt;
 
 use super::amount::bytes_per_second;
 use super::declared::{Client, Declarations};
-use super::error::{Code, StoryError, choices};
+use super::error::{Code, SourceLocation, StoryError, choices};
 use super::raft::QUORUM;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
-use super::value::{At, NodeName, PartitionName, duration, node, partition, print_duration, quoted};
+use super::value::{NodeName, PartitionName, duration, node, partition, print_duration, quoted};
 
 /// What a condition is about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -415,7 +415,7 @@ impl Subject {
     }
 
     /// Reads a subject. A group's name is free text, so any other reading comes first.
-    pub fn read(text: &str, at: At, declared: &Declarations) -> Result<Subject, StoryError> {
+    pub fn read(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Subject, StoryError> {
         Subject::read_other_than_group(text, at, declared).or_else(|mut error| {
             let text = text.strip_prefix("group:").unwrap_or(text);
             for group in &declared.groups {
@@ -431,7 +431,7 @@ impl Subject {
         })
     }
 
-    fn read_other_than_group(text: &str, at: At, declared: &Declarations) -> Result<Subject, StoryError> {
+    fn read_other_than_group(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Subject, StoryError> {
         if text == "quorum" && declared.quorum.is_some() {
             return Ok(Subject::Quorum);
         }
@@ -483,7 +483,7 @@ impl Subject {
     }
 }
 
-fn unknown_subject(text: &str, at: At, declared: &Declarations) -> StoryError {
+fn unknown_subject(text: &str, at: SourceLocation, declared: &Declarations) -> StoryError {
     let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
     let names =
         topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().chain(&declared.groups).cloned());
@@ -526,7 +526,12 @@ impl FactValue {
 }
 
 impl ExpectedValue {
-    fn read(fact: &FactSpec, text: &str, at: At, declared: &Declarations) -> Result<ExpectedValue, StoryError> {
+    fn read(
+        fact: &FactSpec,
+        text: &str,
+        at: SourceLocation,
+        declared: &Declarations,
+    ) -> Result<ExpectedValue, StoryError> {
         let bad = |expected: &str| StoryError::new(Code::BadValue, at, quoted(text), expected);
         let number = |text: &str| text.parse::<i64>().ok();
         // A consumer's position can lie beyond the high watermark it last heard of.
@@ -687,8 +692,8 @@ pub struct Condition {
 impl Condition {
     /// Reads a condition from its subject and its `key=value`s, each as key, value, and the locations of both.
     pub fn read(
-        (subject_text, subject_at): (&str, At),
-        facts: &[(String, String, At, At)],
+        (subject_text, subject_at): (&str, SourceLocation),
+        facts: &[(String, String, SourceLocation, SourceLocation)],
         declared: &Declarations,
     ) -> Result<Self, StoryError> {
         let subject = Subject::read(subject_text, subject_at, declared)?;

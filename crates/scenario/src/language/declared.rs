@@ -6,13 +6,13 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use simulation::restore::GivenTopic;
 
-use super::error::{Code, StoryError, choices};
+use super::error::{Code, SourceLocation, StoryError, choices};
 use super::lesson::DeclaredLesson;
 use super::limits;
 use super::raft::DeclaredQuorum;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
-use super::value::{At, is_server_name, quoted};
+use super::value::{is_server_name, quoted};
 
 /// The partition count assumed for a topic whose line has an error. It lets later lines name partitions, without using
 /// up the limit of all topics.
@@ -164,7 +164,7 @@ impl Declarations {
     }
 
     /// Number of partitions of a topic.
-    pub fn topic(&self, name: &str, at: At) -> Result<i32, StoryError> {
+    pub fn topic(&self, name: &str, at: SourceLocation) -> Result<i32, StoryError> {
         self.topics.get(name).copied().ok_or_else(|| {
             let expected = did_you_mean(name, self.topics.keys().map(String::as_str))
                 .unwrap_or_else(|| format!("topics are {}", choices(self.topics.keys())));
@@ -173,7 +173,7 @@ impl Declarations {
     }
 
     /// The settings of a declared producer. Fails if there is none of this name.
-    pub fn producer(&self, name: &str, at: At) -> Result<&ProducerConfig, StoryError> {
+    pub fn producer(&self, name: &str, at: SourceLocation) -> Result<&ProducerConfig, StoryError> {
         match self.clients.get(name) {
             Some(Client::Producer(config)) => Ok(config),
             _ => {
@@ -185,7 +185,7 @@ impl Declarations {
     }
 
     /// Fails unless a consumer of this name is declared.
-    pub fn consumer(&self, name: &str, at: At) -> Result<(), StoryError> {
+    pub fn consumer(&self, name: &str, at: SourceLocation) -> Result<(), StoryError> {
         match self.clients.get(name) {
             Some(Client::Consumer) => Ok(()),
             _ => {
@@ -204,7 +204,7 @@ impl Declarations {
         of_quorum || taken || is_server_name(name) || matches!(name, "all" | "time" | "admin" | "answer")
     }
 
-    pub fn client_name_is_free(&self, name: &str, at: At) -> Result<(), StoryError> {
+    pub fn client_name_is_free(&self, name: &str, at: SourceLocation) -> Result<(), StoryError> {
         if self.is_taken(name) {
             return Err(StoryError::new(Code::NameTaken, at, name, "choose another name for the client"));
         }
@@ -216,7 +216,7 @@ impl Declarations {
     }
 
     /// Adds to the records that the story sends, and fails if they exceed `limits::RECORDS`.
-    pub fn count_records(&mut self, more: u64, at: At) -> Result<(), StoryError> {
+    pub fn count_records(&mut self, more: u64, at: SourceLocation) -> Result<(), StoryError> {
         self.records = self.records.saturating_add(more);
         if self.records <= limits::RECORDS {
             return Ok(());

@@ -6,6 +6,22 @@
 use std::fmt;
 use std::ops::Deref;
 
+/// A place in a story's text. Lines and columns count from 1.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct SourceLocation {
+    pub line: u32,
+    pub column: u32,
+}
+
+impl SourceLocation {
+    /// The start of the text. An error that concerns no particular line is reported here.
+    pub const START: SourceLocation = SourceLocation::new(1, 1);
+
+    pub const fn new(line: u32, column: u32) -> Self {
+        SourceLocation { line, column }
+    }
+}
+
 macro_rules! codes {
     ($($(#[$doc:meta])* $variant:ident = $id:literal $phrase:literal),* $(,)?) => {
         /// Kinds of mistakes in a story.
@@ -100,11 +116,11 @@ pub struct ErrorDetails {
 
 impl StoryError {
     /// `at` is the line and the column.
-    pub fn new(code: Code, at: (u32, u32), found: impl Into<String>, expected: impl Into<String>) -> Self {
+    pub fn new(code: Code, at: SourceLocation, found: impl Into<String>, expected: impl Into<String>) -> Self {
         StoryError(Box::new(ErrorDetails {
             code,
-            line: at.0,
-            column: at.1,
+            line: at.line,
+            column: at.column,
             found: found.into(),
             expected: expected.into(),
         }))
@@ -178,7 +194,8 @@ mod tests {
 
     #[test]
     fn the_message_has_location_found_and_expected() {
-        let error = StoryError::new(Code::UnknownBroker, (7, 12), "b9", "this cluster has b1, b2, b3");
+        let error =
+            StoryError::new(Code::UnknownBroker, SourceLocation::new(7, 12), "b9", "this cluster has b1, b2, b3");
         assert_eq!(error.to_string(), "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3");
     }
 

@@ -5,12 +5,11 @@ use std::fmt;
 
 use super::condition::Condition;
 use super::declared::Declarations;
-use super::error::{Code, StoryError};
+use super::error::{Code, SourceLocation, StoryError};
 use super::limits;
 use super::parse::condition;
 use super::spelling::keyword;
 use super::token::Token;
-use super::value::At;
 
 /// Holds if all terms of one alternative hold.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -50,7 +49,11 @@ impl Formula {
     }
 
     /// `at` is the location of the error if there are no words.
-    pub(super) fn read(mut words: &[Token], mut at: At, declared: &mut Declarations) -> Result<Formula, StoryError> {
+    pub(super) fn read(
+        mut words: &[Token],
+        mut at: SourceLocation,
+        declared: &mut Declarations,
+    ) -> Result<Formula, StoryError> {
         let (mut alternatives, mut terms) = (Vec::new(), Vec::new());
         for _ in 0..limits::TERMS {
             let is_negated = begins_with_not(words);
@@ -60,12 +63,12 @@ impl Formula {
                 let expected = "expected a condition such as orders-0 leader=2";
                 return Err(StoryError::new(Code::BadValue, at, "an empty condition", expected));
             }
-            terms.push(Term { is_negated, condition: condition(term_words, at.0, declared)? });
+            terms.push(Term { is_negated, condition: condition(term_words, at.line, declared)? });
             if rest.first().is_none_or(|word| is_word(word, "or")) {
                 alternatives.push(std::mem::take(&mut terms));
             }
             let Some((connective, rest)) = rest.split_first() else { return Ok(Formula { alternatives }) };
-            (words, at) = (rest, (at.0, connective.column));
+            (words, at) = (rest, SourceLocation::new(at.line, connective.column));
         }
         let expected = format!("at most {} conditions can be joined", limits::TERMS);
         Err(StoryError::new(Code::OutOfBounds, at, "another condition", expected))

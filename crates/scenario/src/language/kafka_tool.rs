@@ -12,7 +12,7 @@ use tools::{CommandError, CommandLine, Effect, Names};
 
 use super::command::{Command, Group, Lab, Line};
 use super::declared::{Declarations, DeclaredCluster};
-use super::error::{Code, StoryError};
+use super::error::{Code, SourceLocation, StoryError};
 use super::parse::plain_line;
 use super::raft::DeclaredQuorum;
 use super::token::is_blank;
@@ -21,7 +21,7 @@ use crate::printed::Tool;
 /// Parses line `number` of a story. Returns `None` if it does not call one of Kafka's tools.
 pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Option<Result<Line, StoryError>> {
     let indent = text.chars().take_while(|c| is_blank(*c)).count();
-    let at = (number, indent as u32 + 1);
+    let at = SourceLocation::new(number, indent as u32 + 1);
     let (tool, text) = match CommandLine::parse(text)? {
         Ok(parsed) => parsed,
         Err(mistake) => return Some(Err(error(mistake, at, "this command"))),
@@ -32,7 +32,7 @@ pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Opti
 }
 
 /// Checks the call, and gives it the `Command` of its equivalent story line, or `Command::KafkaTool` if there is none.
-fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarations) -> Result<Line, StoryError> {
+fn build(tool: CommandLine, text: &str, at: SourceLocation, declared: &mut Declarations) -> Result<Line, StoryError> {
     if declared.cluster.is_none() {
         let expected = "a story begins with a line such as cluster brokers=3";
         return Err(StoryError::new(Code::NoCluster, at, tool.program(), expected));
@@ -48,9 +48,9 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
     }
     let effect = tool.check(declared).map_err(|mistake| error(mistake, at, tool.program()))?;
     let has_throttles = declared.has_throttles;
-    let mut parse = |equivalent: &str| match plain_line(at.0, equivalent, declared) {
+    let mut parse = |equivalent: &str| match plain_line(at.line, equivalent, declared) {
         Ok(line) => Ok(line.expect("a tool writes no empty line")),
-        Err(error) => Err(error.with_column(at.1)),
+        Err(error) => Err(error.with_column(at.column)),
     };
     // A query or a change holds its equivalent in the story language, or `None` if it has none.
     let (group, lab, command) = match effect {
@@ -80,7 +80,7 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declarati
     Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)), racks: Vec::new() })
 }
 
-fn error(mistake: CommandError, at: (u32, u32), found: &str) -> StoryError {
+fn error(mistake: CommandError, at: SourceLocation, found: &str) -> StoryError {
     let code = if mistake.is_not_modelled { Code::NotModelled } else { Code::ToolArguments };
     StoryError::new(code, at, found, mistake.message)
 }

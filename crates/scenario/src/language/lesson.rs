@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use super::command::Line;
 use super::declared::Declarations;
-use super::error::{Code, StoryError};
+use super::error::{Code, SourceLocation, StoryError};
 use super::formula::Formula;
 use super::spec::Args;
 use super::token::tokens;
-use super::value::{At, Value};
+use super::value::Value;
 use super::{limits, line};
 
 /// A line that describes a question or a challenge. None of these advances the simulation.
@@ -43,7 +43,7 @@ pub type Lines = Vec<Arc<Line>>;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Answer {
-    pub at: At,
+    pub at: SourceLocation,
     pub text: String,
     pub is_right: bool,
     /// What the run would show at `reveal` if this answer were right.
@@ -92,7 +92,7 @@ pub struct DeclaredLesson {
     pub is_quoted: bool,
 }
 
-fn quoted_text(args: &mut Args<'_>, name: &str) -> (String, At) {
+fn quoted_text(args: &mut Args<'_>, name: &str) -> (String, SourceLocation) {
     let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required text") };
     (text, at)
 }
@@ -100,8 +100,9 @@ fn quoted_text(args: &mut Args<'_>, name: &str) -> (String, At) {
 /// Reads the condition that an argument holds.
 pub(super) fn quoted_formula(args: &mut Args<'_>, name: &str) -> Result<Formula, StoryError> {
     let (text, at) = quoted_text(args, name);
-    let formula = tokens(at.0, &text).and_then(|words| Formula::read(&words, (at.0, 0), args.declared));
-    formula.map_err(|error| error.shifted_by(at.1))
+    let formula =
+        tokens(at.line, &text).and_then(|words| Formula::read(&words, SourceLocation::new(at.line, 0), args.declared));
+    formula.map_err(|error| error.shifted_by(at.column))
 }
 
 /// Reads the lines that an argument holds, separated by `;`. A line that fails `is_allowed` is an error with the text
@@ -117,11 +118,11 @@ pub(super) fn quoted_lines(
     let mut declared =
         Declarations { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };
     // Each piece is parsed as a line of its own, so its columns are shifted by `column`, its place in the outer line.
-    let (mut lines, mut column) = (Vec::new(), at.1);
+    let (mut lines, mut column) = (Vec::new(), at.column);
     for piece in text.split(';') {
-        let read = line(at.0, piece, &mut declared);
+        let read = line(at.line, piece, &mut declared);
         if let Some(mut read) = read.map_err(|error| error.shifted_by(column))? {
-            read.at.1 += column;
+            read.at.column += column;
             if !is_allowed(&read) {
                 return Err(StoryError::new(Code::NotPossible, read.at, format!("use {} here", read.text), allowed));
             }

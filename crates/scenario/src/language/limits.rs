@@ -7,7 +7,7 @@ pub const TEXT_BYTES: usize = 1024 * 1024;
 /// Lines of the whole text.
 pub const LINES: usize = 10_000;
 /// Errors reported at once.
-pub const MISTAKES: usize = 50;
+pub const ERRORS: usize = 50;
 /// Characters of one line.
 pub const LINE_CHARACTERS: usize = 200_000;
 /// Brokers of a cluster.

@@ -7,14 +7,14 @@ use replication::base::config::topic_setting_name;
 use super::command::{Command, Group, Lab, Line};
 use super::condition::Condition;
 use super::declared::Declarations;
-use super::error::{Code, StoryError, choices};
+use super::error::{Code, SourceLocation, StoryError, choices};
 use super::formula::Formula;
 use super::registry::{COMMANDS, find};
 use super::spec::{Args, Extra, Presence, Spec};
 use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
-use super::value::{At, quoted};
+use super::value::quoted;
 use super::{kafka_tool, limits, racks};
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
@@ -22,7 +22,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Opti
     if text.chars().count() > limits::LINE_CHARACTERS {
         let found = format!("{} characters", text.chars().count());
         let expected = format!("a line has at most {} characters", limits::LINE_CHARACTERS);
-        return Err(StoryError::new(Code::LineTooLong, (number, 1), found, expected));
+        return Err(StoryError::new(Code::LineTooLong, SourceLocation::new(number, 1), found, expected));
     }
     // A story command wins over a tool of the same name.
     plain_line(number, text, declared)
@@ -33,7 +33,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declarations) -> Result<Opti
 pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -> Result<Option<Line>, StoryError> {
     let words = tokens(number, text)?;
     let Some(first) = words.first() else { return Ok(None) };
-    let at = (number, first.column);
+    let at = SourceLocation::new(number, first.column);
     let (spec, arguments) = split(&words, declared).ok_or_else(|| unknown_command(&words, at))?;
     if declared.cluster.is_none() && spec.name != "cluster" && spec.name != "trace all" {
         let expected = "a story begins with a line such as cluster brokers=3";
@@ -90,7 +90,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
 /// Reads a subject and its facts, such as `orders-0 leader=1`, as `expect` does. `words` must not be empty.
 pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declarations) -> Result<Condition, StoryError> {
     let command = find("expect", None).expect("it is a command");
-    let (at, words) = ((number, words[0].column), corrected(command, words, declared));
+    let (at, words) = (SourceLocation::new(number, words[0].column), corrected(command, words, declared));
     let mut args =
         Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false, names_rack: false };
     read_arguments(&mut args, number, &words)?;
@@ -117,7 +117,7 @@ fn suggest_second_word(words: &[Token]) -> Option<String> {
     did_you_mean(&format!("{} {}", first.text, second.text), commands_starting_with(first)).filter(|_| is_word)
 }
 
-fn unknown_command(words: &[Token], at: At) -> StoryError {
+fn unknown_command(words: &[Token], at: SourceLocation) -> StoryError {
     let first = &words[0];
     let first_words = COMMANDS.iter().flat_map(|spec| [spec.name, spec.name.split(' ').next().unwrap_or_default()]);
     let expected = if first.key.is_some() {
@@ -144,8 +144,8 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
                 args.values.iter().any(|(given, ..)| *given == arg.name) && arg.presence == Presence::Repeated
             });
         }
-        let at = (number, word.column);
-        let text_at = (number, word.text_column);
+        let at = SourceLocation::new(number, word.column);
+        let text_at = SourceLocation::new(number, word.text_column);
         let (arg, at) = match &word.key {
             Some(key) => match spec.keys.iter().find(|arg| arg.name == key) {
                 Some(arg) => (arg, text_at),
@@ -162,7 +162,12 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
         };
         let is_given = args.values.iter().any(|(given, ..)| *given == arg.name);
         if is_given && arg.presence != Presence::Repeated {
-            return Err(StoryError::new(Code::KeyTwice, (number, word.column), arg.name, "give it once"));
+            return Err(StoryError::new(
+                Code::KeyTwice,
+                SourceLocation::new(number, word.column),
+                arg.name,
+                "give it once",
+            ));
         }
         let value = args.read(arg.kind, &word.text, at)?;
         args.values.push((arg.name, value, at));
@@ -172,7 +177,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
             arg.presence != Presence::Optional && !args.values.iter().any(|(given, ..)| *given == arg.name)
         });
     if let Some(arg) = missing {
-        let end = words.last().map_or(args.at, |word| (number, word.column));
+        let end = words.last().map_or(args.at, |word| SourceLocation::new(number, word.column));
         let after = words.last().map_or(spec.name.to_string(), |word| quoted(&word.whole()));
         let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.presence == Presence::Required);
         let what = match by_key {
@@ -184,7 +189,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
     Ok(())
 }
 
-fn unexpected_word(spec: &Spec, word: &Token, at: At) -> StoryError {
+fn unexpected_word(spec: &Spec, word: &Token, at: SourceLocation) -> StoryError {
     let usage = super::grammar::usage(spec);
     StoryError::new(Code::UnexpectedWord, at, quoted(&word.text), format!("usage: {usage}"))
 }
@@ -201,7 +206,13 @@ fn suggest_config_command(spec: &Spec, key: &str) -> Option<String> {
 }
 
 /// Stores a `key=value` that is not in `Spec::keys`: a setting, a fact or a plan entry. Fails if the command has no such key.
-fn read_extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> Result<(), StoryError> {
+fn read_extra(
+    args: &mut Args<'_>,
+    key: &str,
+    word: &Token,
+    at: SourceLocation,
+    text_at: SourceLocation,
+) -> Result<(), StoryError> {
     let spec = args.command;
     if args.extra.iter().any(|(given, ..)| given == key) {
         return Err(StoryError::new(Code::KeyTwice, at, key, "give it once"));

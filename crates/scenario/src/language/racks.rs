@@ -6,11 +6,11 @@ use replication::base::set::Set;
 
 use super::command::Group;
 use super::declared::Declarations;
-use super::error::{Code, StoryError, choices};
+use super::error::{Code, SourceLocation, StoryError, choices};
 use super::limits;
 use super::spec::{Presence, Spec};
 use super::token::Token;
-use super::value::{At, Kind, PURPOSES, node, quoted};
+use super::value::{Kind, PURPOSES, node, quoted};
 
 /// A line's arguments with brokers in place of racks.
 pub(super) struct Expansion {
@@ -52,7 +52,12 @@ pub(super) fn expand(
         let lists = &mut expansion.argument_lists;
         if spec.words.first().is_some_and(|arg| arg.kind == Kind::Subject) && word.key.as_deref() == Some("rack") {
             let expected = "a rack has no facts; name one of its brokers";
-            return Err(StoryError::new(Code::UnknownSubject, (line, word.column), word.whole(), expected));
+            return Err(StoryError::new(
+                Code::UnknownSubject,
+                SourceLocation::new(line, word.column),
+                word.whole(),
+                expected,
+            ));
         }
         if !is_accepted_by(spec) || !is_named_in(word) {
             lists.iter_mut().for_each(|list| list.push(word.clone()));
@@ -60,7 +65,8 @@ pub(super) fn expand(
         }
         // The kind of the command's first argument decides what a rack stands for, in whichever word it is.
         let (arg, text) = (spec.words[0], word.whole());
-        let mut resolver = Resolver { declared, at: (line, word.column), racks: &mut expansion.racks };
+        let mut resolver =
+            Resolver { declared, at: SourceLocation::new(line, word.column), racks: &mut expansion.racks };
         let mut names = match arg.kind {
             Kind::Links => resolver.connections(&text)?,
             Kind::Side => vec![resolver.processes(&text)?.join(",")],
@@ -83,7 +89,7 @@ pub(super) fn expand(
 /// Resolves the racks in one word, and adds their names to `racks`.
 struct Resolver<'a> {
     declared: &'a mut Declarations,
-    at: At,
+    at: SourceLocation,
     racks: &'a mut Vec<String>,
 }
 

@@ -4,12 +4,12 @@
 //! its answer. The form of each argument and the limits of a story are still checked.
 
 use super::declared::Declarations;
-use super::error::StoryError;
+use super::error::{SourceLocation, StoryError};
 use super::limits;
-use super::value::{At, Kind, NodeName, PartitionName, Value};
+use super::value::{Kind, NodeName, PartitionName, Value};
 
 /// Reads an argument like `Kind::read`, but also accepts values that are left for the controller to refuse.
-pub fn read(kind: Kind, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+pub fn read(kind: Kind, text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     kind.read(text, at, declared).or_else(|error| read_without_declarations(kind, text, declared).ok_or(error))
 }
 

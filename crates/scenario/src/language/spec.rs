@@ -8,9 +8,9 @@ use replication::message::application::StartPosition;
 use super::command::{Command, Group, Lab};
 use super::condition::Condition;
 use super::declared::Declarations;
-use super::error::StoryError;
+use super::error::{SourceLocation, StoryError};
 use super::refusable;
-use super::value::{At, Kind, LinksName, NodeName, PartitionName, Value};
+use super::value::{Kind, LinksName, NodeName, PartitionName, Value};
 
 /// The kind of object whose menu offers a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -134,12 +134,12 @@ pub const fn count(least: i64, most: i64) -> Kind {
 #[derive(Debug)]
 pub struct Args<'a> {
     /// Where the command begins.
-    pub at: At,
+    pub at: SourceLocation,
     pub command: &'static Spec,
     /// The arguments of `Spec::words` and `Spec::keys` that have not been taken yet: name, value and location.
-    pub(super) values: Vec<(&'static str, Value, At)>,
+    pub(super) values: Vec<(&'static str, Value, SourceLocation)>,
     /// The settings, facts or plan entries (see `Extra`): key, value, the key's location and the value's location.
-    pub extra: Vec<(String, String, At, At)>,
+    pub extra: Vec<(String, String, SourceLocation, SourceLocation)>,
     /// The names that the story has introduced so far.
     pub declared: &'a mut Declarations,
     /// It is a controller request with `as=`: the controller judges its names and settings.
@@ -150,7 +150,7 @@ pub struct Args<'a> {
 
 impl Args<'_> {
     /// Reads one argument of this line.
-    pub fn read(&self, kind: Kind, text: &str, at: At) -> Result<Value, StoryError> {
+    pub fn read(&self, kind: Kind, text: &str, at: SourceLocation) -> Result<Value, StoryError> {
         match self.may_be_refused {
             true => refusable::read(kind, text, at, self.declared),
             false => kind.read(text, at, self.declared),
@@ -158,7 +158,7 @@ impl Args<'_> {
     }
 
     /// Removes an argument and returns it with its location. `None` only for an optional or repeated argument.
-    pub fn take(&mut self, name: &str) -> Option<(Value, At)> {
+    pub fn take(&mut self, name: &str) -> Option<(Value, SourceLocation)> {
         let place = self.values.iter().position(|(given, ..)| *given == name)?;
         let (_, value, at) = self.values.remove(place);
         Some((value, at))

@@ -8,6 +8,7 @@ use replication::base::config;
 use super::amount::bytes_per_second;
 use super::condition::{FactKind, FactSpec, SUBJECTS, Subject};
 use super::declared::Declarations;
+use super::error::SourceLocation;
 use super::racks;
 use super::spec::{Extra, Presence, Spec};
 use super::token::{Token, is_invisible};
@@ -165,8 +166,8 @@ fn corrected_value(typed: String, expected: Expected, declared: &Declarations) -
         Expected::Argument(kind) => {
             // The errors are discarded, so their location, (0, 0), does not matter.
             let can_be_read = |text: &String| match kind {
-                Kind::Subject => Subject::read(text, (0, 0), declared).is_ok(),
-                _ => kind.read(text, (0, 0), declared).is_ok(),
+                Kind::Subject => Subject::read(text, SourceLocation::default(), declared).is_ok(),
+                _ => kind.read(text, SourceLocation::default(), declared).is_ok(),
             };
             // Kafka's topic names are case-sensitive: a second `topic Orders` is a mistake, and not the topic `orders`.
             let lower = (kind != Kind::NewTopic).then(|| keyword(&typed));

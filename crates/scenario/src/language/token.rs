@@ -5,7 +5,7 @@
 //!
 //! Curly and single quotes count as quotes only around a whole word or value, so that `it's` stays as it is.
 
-use super::error::{Code, StoryError};
+use super::error::{Code, SourceLocation, StoryError};
 
 /// One word of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -80,10 +80,10 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
     let mut closing = None;
     let mut rest = characters.iter().copied().enumerate().skip(start).peekable();
     while let Some((index, c)) = rest.next_if(|(_, c)| closing.is_some() || !c.is_whitespace()) {
-        let at = (line, index as u32 + 1);
-        token.end = at.1 + 1;
+        let at = SourceLocation::new(line, index as u32 + 1);
+        token.end = at.column + 1;
         // A straight double quote opens anywhere, any other quote only at the start of a word or value.
-        let may_open = closing.is_none() && (c == '"' || at.1 == token.text_column);
+        let may_open = closing.is_none() && (c == '"' || at.column == token.text_column);
         if may_open && let Some(found) = closing_quote(characters, index) {
             (closing, token.quoted) = (Some(found), true);
             continue;
@@ -106,7 +106,7 @@ fn read_word(line: u32, characters: &[char], start: usize) -> Result<Token, Stor
             }),
             ('=', None) if token.key.is_none() && !token.quoted && !token.text.is_empty() => {
                 token.key = Some(std::mem::take(&mut token.text));
-                token.text_column = at.1 + 1;
+                token.text_column = at.column + 1;
             }
             _ if c.is_control() && c != '\t' => {
                 let found = format!("U+{:04X}", u32::from(c));

@@ -16,13 +16,10 @@ pub use tools::printed::PartitionName;
 use super::amount::Amount;
 pub use super::amount::bytes;
 use super::declared::{Client, Declarations};
-use super::error::{Code, StoryError, choices};
+use super::error::{Code, SourceLocation, StoryError, choices};
 use super::limits;
 use super::sign::Sign;
 use super::suggest::did_you_mean;
-
-/// A place in the text: line and column, from 1.
-pub type At = (u32, u32);
 
 /// A process, as a story names it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -174,9 +171,11 @@ impl Kind {
             Kind::Producer => "a producer of this story".into(),
             Kind::Consumer => "a consumer of this story".into(),
             Kind::Name | Kind::NewLabel => "a name of lowercase letters, digits, dashes and underscores".into(),
-            Kind::Links => "a connection such as b3-b1 (both ways), b2>b1 (one way) or b2>b1:fetch (one purpose), \
+            Kind::Links => {
+                "a connection such as b3-b1 (both ways), b2>b1 (one way) or b2>b1:fetch (one kind of traffic), \
                  a process (all its connections), or all"
-                .into(),
+                    .into()
+            }
             Kind::Entity => "a process, a topic or a partition".into(),
             Kind::Focus => {
                 let signs = Sign::ALL.map(|(_, name)| name).join(", ");
@@ -227,7 +226,7 @@ impl Kind {
     }
 
     /// Reads an argument.
-    pub fn read(self, text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+    pub fn read(self, text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
         let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("expected {}", self.describe()));
         match self {
             Kind::Broker => Ok(Value::Node(read_broker(text, at, declared)?)),
@@ -334,7 +333,7 @@ pub fn is_server_name(text: &str) -> bool {
     text.strip_prefix(['b', 'c']).is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()))
 }
 
-fn read_name(text: &str, at: At) -> Result<String, StoryError> {
+fn read_name(text: &str, at: SourceLocation) -> Result<String, StoryError> {
     match is_name(text) {
         true => Ok(text.into()),
         false => {
@@ -349,7 +348,7 @@ fn is_topic_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_')
 }
 
-fn read_new_topic(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_new_topic(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     if is_server_name(text.split('.').next().unwrap_or_default()) {
         let expected =
             "a topic's name must not begin like a broker's or controller's, because b1.orders-0 names a replica";
@@ -360,7 +359,7 @@ fn read_new_topic(text: &str, at: At, declared: &Declarations) -> Result<Value, 
 
 /// Fails if the name is malformed or belongs to a topic that is not deleted, or if the story has no room for another
 /// topic.
-pub fn check_new_topic(text: &str, at: At, declared: &Declarations) -> Result<(), StoryError> {
+pub fn check_new_topic(text: &str, at: SourceLocation, declared: &Declarations) -> Result<(), StoryError> {
     if text.len() > limits::NAME_CHARACTERS {
         let expected = format!("a name has at most {} characters", limits::NAME_CHARACTERS);
         return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
@@ -382,7 +381,7 @@ pub fn check_new_topic(text: &str, at: At, declared: &Declarations) -> Result<()
     Ok(())
 }
 
-fn read_broker(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
+fn read_broker(text: &str, at: SourceLocation, declared: &Declarations) -> Result<NodeName, StoryError> {
     let id = text.strip_prefix('b').and_then(parse_unsigned).and_then(|id| i32::try_from(id).ok());
     match id.filter(|id| declared.brokers().contains(id)) {
         Some(id) => Ok(NodeName::Broker(id)),
@@ -390,7 +389,7 @@ fn read_broker(text: &str, at: At, declared: &Declarations) -> Result<NodeName, 
     }
 }
 
-fn read_server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, StoryError> {
+fn read_server(text: &str, at: SourceLocation, declared: &Declarations) -> Result<NodeName, StoryError> {
     match text.strip_prefix('c').and_then(parse_unsigned) {
         Some(id) if declared.controllers().iter().any(|known| i64::from(*known) == id) => {
             Ok(NodeName::Controller(id as i32))
@@ -416,14 +415,14 @@ fn read_server(text: &str, at: At, declared: &Declarations) -> Result<NodeName, 
 pub fn node(text: &str, declared: &Declarations) -> Option<NodeName> {
     // Most words name no server, and for those `read_server` would spend its time on an error message.
     let may_be_server = text.strip_prefix(['b', 'c']).and_then(parse_unsigned).is_some() || declared.is_role(text);
-    if may_be_server && let Ok(server) = read_server(text, (0, 0), declared) {
+    if may_be_server && let Ok(server) = read_server(text, SourceLocation::default(), declared) {
         return Some(server);
     }
     declared.clients.contains_key(text).then(|| NodeName::Client(text.into()))
 }
 
 /// Reads a name such as `orders-0`. Fails unless the story has declared this partition.
-pub fn partition(text: &str, at: At, declared: &Declarations) -> Result<PartitionName, StoryError> {
+pub fn partition(text: &str, at: SourceLocation, declared: &Declarations) -> Result<PartitionName, StoryError> {
     let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, parse_unsigned(index)?)));
     let Some((topic, index)) = parts else {
         let expected = format!("expected {}", Kind::Partition.describe());
@@ -439,7 +438,7 @@ pub fn partition(text: &str, at: At, declared: &Declarations) -> Result<Partitio
     }
 }
 
-fn read_entity(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_entity(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     let known = node(text, declared).is_some() || declared.topics.contains_key(text) || declared.groups.contains(text);
     if known || partition(text, at, declared).is_ok() {
         return Ok(Value::Text(text.into()));
@@ -449,7 +448,7 @@ fn read_entity(text: &str, at: At, declared: &Declarations) -> Result<Value, Sto
 }
 
 /// A partition and an offset, such as `orders-0@42`.
-fn read_record(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_record(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     let Some((name, offset)) = text.split_once('@').and_then(|(name, offset)| Some((name, parse_unsigned(offset)?)))
     else {
         return Err(StoryError::new(Code::BadValue, at, quoted(text), "expected a record such as orders-0@42"));
@@ -457,7 +456,7 @@ fn read_record(text: &str, at: At, declared: &Declarations) -> Result<Value, Sto
     Ok(Value::Text(format!("{}@{offset}", partition(name, at, declared)?)))
 }
 
-fn read_side(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_side(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     let member = |name: &str| {
         node(name, declared)
             .ok_or_else(|| StoryError::new(Code::UnknownNode, at, quoted(name), known_processes(declared)))
@@ -471,7 +470,7 @@ fn known_processes(declared: &Declarations) -> String {
     format!("the processes are {}", choices(brokers.chain(controllers).chain(declared.clients.keys().cloned())))
 }
 
-fn read_links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, StoryError> {
+fn read_links(text: &str, at: SourceLocation, declared: &Declarations) -> Result<LinksName, StoryError> {
     if text == "all" {
         return Ok(LinksName::All);
     }
@@ -498,7 +497,7 @@ fn read_links(text: &str, at: At, declared: &Declarations) -> Result<LinksName, 
         .ok_or_else(|| unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; {}", known_processes(declared))))
 }
 
-fn read_count(text: &str, at: At, least: i64, most: i64) -> Result<Value, StoryError> {
+fn read_count(text: &str, at: SourceLocation, least: i64, most: i64) -> Result<Value, StoryError> {
     let kind = Kind::Count { least, most };
     let expected = format!("expected {}", kind.describe());
     match text.parse::<i64>() {
@@ -543,7 +542,7 @@ fn read_headers(text: &str) -> Option<Vec<(String, String)>> {
 }
 
 /// Reads distinct ids such as `1,2,3`. Each must be a declared broker's, unless `kind` is `Kind::Ids`.
-fn read_replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
+fn read_replicas(list: &str, kind: Kind, at: SourceLocation, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
     let bad = |expected: String| StoryError::new(Code::BadValue, at, quoted(list), expected);
     let mut replicas = Vec::new();
     for id in list.split(',') {
@@ -566,7 +565,7 @@ fn read_replicas(list: &str, kind: Kind, at: At, declared: &Declarations) -> Res
     Ok(replicas)
 }
 
-fn read_assignment(text: &str, at: At, declared: &Declarations) -> Result<Value, StoryError> {
+fn read_assignment(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     let lists = text.split('/');
     let partitions: Result<Vec<_>, _> = lists.map(|list| read_replicas(list, Kind::Assignment, at, declared)).collect();
     let partitions = partitions?;

@@ -8,8 +8,7 @@ use super::{Caption, Mark, Outcome, Runner};
 use crate::facts::unmet;
 use crate::language::command::Line;
 use crate::language::condition::Condition;
-use crate::language::error::{Code, StoryError};
-use crate::language::value::At;
+use crate::language::error::{Code, SourceLocation, StoryError};
 
 /// When playback stops: once a condition holds (`show until`), or at a time (`show for`).
 #[derive(Clone, Debug)]
@@ -23,7 +22,7 @@ pub(super) enum StopWhen {
 pub(super) struct ShowLine {
     when: StopWhen,
     /// The place and text of the `show` line.
-    at: At,
+    at: SourceLocation,
     text: String,
 }
 
@@ -46,7 +45,7 @@ impl Runner {
     }
 
     /// Carries out a `show` line: starts watching for the point at which the last caption's playback stops.
-    pub(super) fn stop_step(&mut self, when: StopWhen, line: &Line) -> Outcome {
+    pub(super) fn show(&mut self, when: StopWhen, line: &Line) -> Outcome {
         if self.show_line.is_some() {
             return Err(StoryError::new(
                 Code::NotPossible,

@@ -5,12 +5,11 @@ use replication::base::set::Set;
 use super::{Outcome, Runner};
 use crate::facts::{facts_of, holds, unmet};
 use crate::language::condition::Condition;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::formula::Formula;
-use crate::language::value::At;
 
 impl Runner {
-    pub(super) fn expect(&self, condition: &Condition, at: At) -> Outcome {
+    pub(super) fn expect(&self, condition: &Condition, at: SourceLocation) -> Outcome {
         // The facts that do not match, with their actual values.
         let found = unmet(condition, &self.history, &self.context);
         if found.is_empty() {
@@ -21,7 +20,7 @@ impl Runner {
     }
 
     /// Checks conditions that are joined by `not`, `and` and `or`.
-    pub(super) fn expect_compound(&self, formula: &Formula, at: At) -> Outcome {
+    pub(super) fn expect_compound(&self, formula: &Formula, at: SourceLocation) -> Outcome {
         if holds(formula, &self.history, &self.context) {
             return Ok(());
         }
@@ -30,7 +29,7 @@ impl Runner {
     }
 
     /// Fails unless each of these invariants has been violated at or before the current position.
-    pub(super) fn expect_finding(&self, invariants: &[&str], at: At) -> Outcome {
+    pub(super) fn expect_finding(&self, invariants: &[&str], at: SourceLocation) -> Outcome {
         let position = self.history.position();
         let known = self.history.track().violations().iter();
         let known = known.filter(|(found_at, _)| *found_at <= position);
@@ -49,11 +48,11 @@ impl Runner {
     }
 
     /// Compares the latest output with `lines`. With `among_others`, the output may have further lines.
-    pub(super) fn expect_printed(&self, lines: &[String], among_others: bool, at: At) -> Outcome {
+    pub(super) fn expect_printed(&self, lines: &[String], among_others: bool, at: SourceLocation) -> Outcome {
         let last = self.executed.iter().rev().find_map(|executed| executed.printed.as_deref());
         let Some(printed) = last else {
             let expected = "no earlier line, such as describe, has printed anything";
-            return Err(StoryError::new(Code::NotPossible, at, "check the output", expected));
+            return Err(self.cannot_run(at, expected));
         };
         let is_met = match among_others {
             true => lines.iter().all(|wanted| printed.lines().any(|line| line == wanted)),

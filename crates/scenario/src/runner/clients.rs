@@ -9,31 +9,37 @@ use replication::message::application::{Command as ClientCommand, RecordToSend, 
 use simulation::act::{ClientKind, Operation};
 use simulation::feed::Feed;
 
+use super::errors::NOT_CREATED;
 use super::{Outcome, Runner};
 use crate::language::command::{ClientRef, Command, Produce};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::group::GroupCommand;
-use crate::language::value::{At, NodeName, PartitionName};
+use crate::language::value::{NodeName, PartitionName};
 
 /// The Java client's error for a consumer that both subscribes and assigns itself partitions.
 /// Source: SubscriptionState.SUBSCRIPTION_EXCEPTION_MESSAGE.
 pub(super) const SUBSCRIBE_OR_ASSIGN: &str = "Subscription to topics, partitions and pattern are mutually exclusive";
 
 impl Runner {
-    pub(super) fn client(&self, name: &str, at: At) -> Result<ClientId, StoryError> {
+    pub(super) fn client(&self, name: &str, at: SourceLocation) -> Result<ClientId, StoryError> {
         self.history
             .world()
             .cluster
             .client_named(name)
-            .ok_or_else(|| StoryError::new(Code::UnknownClient, at, name, "it has not been started yet"))
+            .ok_or_else(|| self.unresolved(Code::UnknownClient, name, at, NOT_CREATED))
     }
 
-    pub(super) fn add_client(&mut self, name: &str, kind: ClientKind, at: At) -> Outcome {
+    pub(super) fn add_client(&mut self, name: &str, kind: ClientKind, at: SourceLocation) -> Outcome {
         self.operate(Operation::AddClient { name: name.into(), kind }, at)
     }
 
     /// The client that a line names, started first if this line is the one that introduces it.
-    pub(super) fn client_or_new(&mut self, by: &ClientRef, kind: ClientKind, at: At) -> Result<ClientId, StoryError> {
+    pub(super) fn client_or_new(
+        &mut self,
+        by: &ClientRef,
+        kind: ClientKind,
+        at: SourceLocation,
+    ) -> Result<ClientId, StoryError> {
         if by.new {
             self.add_client(&by.name, kind, at)?;
         }
@@ -41,20 +47,26 @@ impl Runner {
     }
 
     /// Makes an API call on a client, as its application would.
-    pub(super) fn call(&mut self, client: ClientId, command: ClientCommand, at: At) -> Outcome {
+    pub(super) fn call(&mut self, client: ClientId, command: ClientCommand, at: SourceLocation) -> Outcome {
         self.operate(Operation::Command { client, command }, at)
     }
 
-    pub(super) fn assign(&mut self, id: ClientId, name: &PartitionName, from: StartPosition, at: At) -> Outcome {
+    pub(super) fn assign(
+        &mut self,
+        id: ClientId,
+        name: &PartitionName,
+        from: StartPosition,
+        at: SourceLocation,
+    ) -> Outcome {
         if self.history.world().cluster.consumer(id).is_some_and(|consumer| consumer.is_subscribed()) {
-            return Err(StoryError::new(Code::NotPossible, at, "consume", SUBSCRIBE_OR_ASSIGN));
+            return Err(self.cannot_run(at, SUBSCRIBE_OR_ASSIGN));
         }
         self.call(id, ClientCommand::Assign { topic: name.topic.as_str().into(), partition: name.partition, from }, at)
     }
 
     /// Makes a restarted consumer repeat its last `subscribe`, or its `consume` lines since its last `unsubscribe`.
     /// Does nothing for other processes.
-    pub(super) fn resume_reading(&mut self, process: &NodeName, at: At) -> Outcome {
+    pub(super) fn resume_reading(&mut self, process: &NodeName, at: SourceLocation) -> Outcome {
         let NodeName::Client(name) = process else { return Ok(()) };
         let mut assignments = Vec::new();
         for executed in self.executed.iter().rev() {
@@ -73,7 +85,7 @@ impl Runner {
         assignments.iter().rev().try_for_each(|(partition, from)| self.assign(id, partition, *from, at))
     }
 
-    pub(super) fn produce(&mut self, produce: &Produce, at: At) -> Outcome {
+    pub(super) fn produce(&mut self, produce: &Produce, at: SourceLocation) -> Outcome {
         let kind = ClientKind::Producer((*produce.config).clone());
         let id = self.client_or_new(&produce.from, kind, at)?;
         let (topic, partition, records) = (Arc::from(produce.topic.as_str()), produce.partition, &produce.records);

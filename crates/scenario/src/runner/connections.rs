@@ -1,67 +1,72 @@
-//! Resolves the connections that a story line names, and acts on them. A *link* is the traffic between two processes.
+//! Carries out the story lines that disturb the network, such as `cut`, `isolate`, `split` and `step`.
+//!
+//! A line names *links*. A link is the traffic between two processes, over however many TCP connections they have; the
+//! messages for the user call it a connection. A `LinkSelector` picks one link, or only one direction or kind of its
+//! traffic.
 
 use replication::base::id::NodeId;
 use replication::base::set::Set;
-use simulation::act::{Act, Links, Operation};
+use simulation::act::{Act, LinkSelector, Operation};
 use simulation::event::StepKind;
 
 use super::{Outcome, Runner};
-use crate::language::error::{Code, StoryError};
-use crate::language::value::{At, LinksName, NodeName};
+use crate::language::error::{Code, SourceLocation, StoryError};
+use crate::language::value::{LinksName, NodeName};
 
 impl Runner {
     /// Applies one operation to each link that the name stands for.
-    pub(super) fn on_links(&mut self, name: &LinksName, at: At, operation: &dyn Fn(Links) -> Operation) -> Outcome {
-        self.links(name, at)?.into_iter().try_for_each(|links| self.operate(operation(links), at))
+    pub(super) fn on_links(
+        &mut self,
+        name: &LinksName,
+        at: SourceLocation,
+        operation: &dyn Fn(LinkSelector) -> Operation,
+    ) -> Outcome {
+        self.links(name, at)?.into_iter().try_for_each(|link| self.operate(operation(link), at))
     }
 
     /// Cuts each named process off from all other brokers and controllers, but not from clients.
-    pub(super) fn isolate(&mut self, names: &[NodeName], at: At) -> Outcome {
+    pub(super) fn isolate(&mut self, names: &[NodeName], at: SourceLocation) -> Outcome {
         for name in names {
             let all = self.links(&LinksName::Of(name.clone()), at)?;
-            for links in all.into_iter().filter(|links| links.to.client().is_none()) {
-                self.operate(Operation::Cut(links), at)?;
+            for link in all.into_iter().filter(|link| link.to.client().is_none()) {
+                self.operate(Operation::Cut(link), at)?;
             }
         }
         Ok(())
     }
 
-    /// Cuts every connection between two groups. A process that is named on both sides, by a role or as a
-    /// combined broker and controller, stays on the first.
-    pub(super) fn split(&mut self, sides: &[Vec<NodeName>; 2], at: At) -> Outcome {
+    /// Cuts every link between two groups of processes. One process can end up in both under different names, such as
+    /// `b1` and `c1` of a combined broker and controller. It then belongs to the first group only.
+    pub(super) fn split(&mut self, sides: &[Vec<NodeName>; 2], at: SourceLocation) -> Outcome {
         let mut groups = [Set::new(), Set::new()];
         for (group, names) in groups.iter_mut().zip(sides) {
             for name in names {
                 group.extend(self.nodes_in_process(self.node(name, at)?));
             }
         }
-        let [side, mut other] = groups;
-        other.retain(|node| !side.contains(node));
-        if other.is_empty() {
-            return Err(StoryError::new(
-                Code::NotPossible,
-                at,
-                "split the network",
-                "all named processes are on one side",
-            ));
+        let [first, mut second] = groups;
+        second.retain(|node| !first.contains(node));
+        if second.is_empty() {
+            return Err(self.cannot_run(at, "all named processes are on one side"));
         }
-        let mut pairs = side.iter().flat_map(|from| other.iter().map(|to| Links::both(*from, *to)));
-        pairs.try_for_each(|links| self.operate(Operation::Cut(links), at))
+        let mut pairs = first.iter().flat_map(|from| second.iter().map(|to| LinkSelector::both(*from, *to)));
+        pairs.try_for_each(|link| self.operate(Operation::Cut(link), at))
     }
 
-    /// Lets one message that `hold` has stopped through on each named link, `count` times. Fails if a round finds none.
-    pub(super) fn step(&mut self, name: &LinksName, count: i64, at: At) -> Outcome {
+    /// Carries out `step`. An earlier `hold` line makes messages wait; this delivers one of them on each named link, and
+    /// does so `count` times. It fails if, one of those times, no link has a message waiting.
+    pub(super) fn step(&mut self, name: &LinksName, count: i64, at: SourceLocation) -> Outcome {
         for _ in 0..count {
             let mut has_released = false;
-            for links in self.links(name, at)? {
-                let step = self.advance(&Act::Operate(Operation::StepLink(links)), at)?;
+            for link in self.links(name, at)? {
+                let step = self.advance(&Act::Operate(Operation::StepLink(link)), at)?;
                 has_released |= !matches!(step.kind, StepKind::Rejected(_));
             }
             if !has_released {
                 return Err(StoryError::new(
                     Code::NotPossible,
                     at,
-                    "let a message through",
+                    &self.line_text,
                     "no message is held on this connection",
                 ));
             }
@@ -70,10 +75,11 @@ impl Runner {
     }
 
     /// Resolves a name to one link, all links of a process, or the links between all pairs of nodes.
-    fn links(&self, name: &LinksName, at: At) -> Result<Vec<Links>, StoryError> {
-        let all: Vec<NodeId> = self.history.world().cluster.slots.keys().copied().collect();
+    fn links(&self, name: &LinksName, at: SourceLocation) -> Result<Vec<LinkSelector>, StoryError> {
+        // The cluster has a slot for every process, running or not.
+        let all_nodes: Vec<NodeId> = self.history.world().cluster.slots.keys().copied().collect();
         Ok(match name {
-            LinksName::One(link) => vec![Links {
+            LinksName::One(link) => vec![LinkSelector {
                 from: self.node(&link.from, at)?,
                 to: self.node(&link.to, at)?,
                 purpose: link.purpose,
@@ -81,12 +87,12 @@ impl Runner {
             }],
             LinksName::Of(name) => {
                 let in_process = self.nodes_in_process(self.node(name, at)?);
-                let others = all.into_iter().filter(|other| !in_process.contains(other));
-                others.flat_map(|other| in_process.iter().map(move |id| Links::both(*id, other))).collect()
+                let others = all_nodes.into_iter().filter(|other| !in_process.contains(other));
+                others.flat_map(|other| in_process.iter().map(move |id| LinkSelector::both(*id, other))).collect()
             }
             LinksName::All => {
-                let pairs = all.iter().enumerate();
-                pairs.flat_map(|(n, a)| all[n + 1..].iter().map(|b| Links::both(*a, *b))).collect()
+                let nodes = all_nodes.iter().enumerate();
+                nodes.flat_map(|(index, a)| all_nodes[index + 1..].iter().map(|b| LinkSelector::both(*a, *b))).collect()
             }
         })
     }

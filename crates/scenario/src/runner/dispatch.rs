@@ -17,6 +17,7 @@ use crate::language::error::StoryError;
 impl Runner {
     /// Carries out a line and returns what it printed. What has to wait is only queued in `self.tasks`.
     pub(super) fn command(&mut self, line: &Line) -> Result<Option<String>, StoryError> {
+        self.line_text.clone_from(&line.text);
         if let Some(tool) = &line.tool {
             return self.tool_line(line, tool).map(Some);
         }
@@ -77,8 +78,8 @@ impl Runner {
                 Ok(())
             }
             Command::Say { id, headline, text } => self.say(id, headline, text),
-            Command::ShowUntil(condition) => self.stop_step(StopWhen::Holds(condition.clone().into()), line),
-            Command::ShowFor(time) => self.stop_step(StopWhen::At(self.mark().time.saturating_add(*time)), line),
+            Command::ShowUntil(condition) => self.show(StopWhen::Holds(condition.clone().into()), line),
+            Command::ShowFor(time) => self.show(StopWhen::At(self.mark().time.saturating_add(*time)), line),
             Command::Focus(focus) => {
                 if let Some(caption) = self.captions.last_mut() {
                     caption.focus.clone_from(focus);

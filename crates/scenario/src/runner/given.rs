@@ -6,12 +6,12 @@ use simulation::restore::{GivenTopic, phases};
 
 use super::waiting::{Task, WaitTarget};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
-use crate::language::error::{Code, StoryError};
-use crate::language::value::{At, PartitionName};
+use crate::language::error::{Code, SourceLocation, StoryError};
+use crate::language::value::PartitionName;
 
 impl Runner {
     /// Puts a cluster without topics into the state that the `given` lines describe.
-    pub(super) fn restore(&mut self, topics: &[GivenTopic], down: &[BrokerId], at: At) -> Outcome {
+    pub(super) fn restore(&mut self, topics: &[GivenTopic], down: &[BrokerId], at: SourceLocation) -> Outcome {
         let cluster = &self.history.world().cluster;
         let had_topics =
             cluster.metadata().is_some_and(|image| !image.topics.is_empty() || !image.deleted_topics.is_empty());
@@ -33,7 +33,7 @@ impl Runner {
         broker: BrokerId,
         only: Option<&PartitionName>,
         held: bool,
-        at: At,
+        at: SourceLocation,
     ) -> Outcome {
         let cluster = &self.history.world().cluster;
         let mut partitions = match only {
@@ -46,8 +46,8 @@ impl Runner {
                 .is_some_and(|state| state.replicas.contains(&broker) && state.leader != Some(broker))
         });
         if let Some(name) = only.filter(|_| partitions.is_empty()) {
-            let expected = format!("{broker} is not a follower of this partition");
-            return Err(StoryError::new(Code::NotPossible, at, format!("hold or release {name}"), expected));
+            let expected = format!("{broker} is not a follower of {name}");
+            return Err(self.cannot_run(at, expected));
         }
         self.operate(Operation::HoldReplicas { broker, partitions, held }, at)
     }

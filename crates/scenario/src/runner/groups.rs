@@ -14,9 +14,9 @@ use replication::message::{Request, Response};
 use super::clients::SUBSCRIBE_OR_ASSIGN;
 use super::waiting::WaitTarget;
 use super::{Outcome, Runner};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{SourceLocation, StoryError};
 use crate::language::group::GroupCommand;
-use crate::language::value::{At, PartitionName};
+use crate::language::value::PartitionName;
 use crate::printed::groups;
 
 /// The time between two attempts of the tool, in µs.
@@ -25,7 +25,11 @@ const RETRY_BACKOFF: u64 = 100_000;
 impl Runner {
     /// Carries out a group command. Returns the output of kafka-consumer-groups, if the command is a run of that tool.
     #[inline(never)]
-    pub(super) fn group_command(&mut self, command: &GroupCommand, at: At) -> Result<Option<String>, StoryError> {
+    pub(super) fn group_command(
+        &mut self,
+        command: &GroupCommand,
+        at: SourceLocation,
+    ) -> Result<Option<String>, StoryError> {
         let (by, call) = match command {
             GroupCommand::Subscribe { by, topics } => {
                 self.check_may_subscribe(self.client(by, at)?, at)?;
@@ -48,7 +52,7 @@ impl Runner {
                     ErrorCode::UnknownMemberId => "the group has members",
                     _ => "the group's partition of __consumer_offsets takes no commit",
                 };
-                return Err(StoryError::new(Code::NotPossible, at, "commit the given offsets", reason));
+                return Err(self.cannot_run(at, reason));
             }
             GroupCommand::ResetOffsets(reset) => {
                 let (offsets, printed) = reset.plan(&self.history.world().cluster);
@@ -65,11 +69,11 @@ impl Runner {
     }
 
     /// Fails if the consumer has assigned itself partitions with `consume`.
-    fn check_may_subscribe(&self, id: ClientId, at: At) -> Outcome {
+    fn check_may_subscribe(&self, id: ClientId, at: SourceLocation) -> Outcome {
         let cluster = &self.history.world().cluster;
         let is_subscribed = |id| cluster.consumer(id).is_some_and(|consumer| consumer.is_subscribed());
         if !is_subscribed(id) && cluster.consumer(id).is_some_and(|consumer| !consumer.assigned().is_empty()) {
-            return Err(StoryError::new(Code::NotPossible, at, "subscribe", SUBSCRIBE_OR_ASSIGN));
+            return Err(self.cannot_run(at, SUBSCRIBE_OR_ASSIGN));
         }
         Ok(())
     }
@@ -79,7 +83,7 @@ impl Runner {
         &mut self,
         group: &str,
         offsets: Vec<(NamedPartition, i64)>,
-        at: At,
+        at: SourceLocation,
     ) -> Result<ErrorCode, StoryError> {
         let offsets = offsets.into_iter().map(|(name, offset)| (name, CommittedOffset::new(Offset(offset), None)));
         let request = OffsetCommitRequest {
@@ -92,7 +96,7 @@ impl Runner {
     }
 
     /// Finds the coordinator and sends it the request, with retries until the tool's time-out. Source: AdminApiDriver.
-    fn ask_coordinator(&mut self, group: &str, request: &Request, at: At) -> Result<ErrorCode, StoryError> {
+    fn ask_coordinator(&mut self, group: &str, request: &Request, at: SourceLocation) -> Result<ErrorCode, StoryError> {
         let deadline = self.mark().time + groups::TIMEOUT.micros().0;
         let find =
             Request::FindCoordinator(FindCoordinatorRequest { key_type: CoordinatorType::Group, key: group.into() });
@@ -116,9 +120,14 @@ impl Runner {
     }
 
     /// Sends one request and runs until it is answered. `None` if the connection was lost or the request timed out.
-    fn ask_and_wait(&mut self, to: NodeId, request: &Request, at: At) -> Result<Option<Response>, StoryError> {
+    fn ask_and_wait(
+        &mut self,
+        to: NodeId,
+        request: &Request,
+        at: SourceLocation,
+    ) -> Result<Option<Response>, StoryError> {
         let tag = self.ask(None, to, request.clone(), at)?;
-        self.wait(WaitTarget::Answer { tag, to: request.api().name() }, API_TIMEOUT.micros().0, at)?;
+        self.wait(WaitTarget::Answer { tag, api: request.api().name() }, API_TIMEOUT.micros().0, at)?;
         Ok(match self.history.track().answer(tag, self.history.position()) {
             Some(Answer::Response(response)) => Some((**response).clone()),
             _ => None,

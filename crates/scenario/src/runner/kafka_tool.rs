@@ -9,18 +9,17 @@ use tools::{Action, CommandLine, Host, Output, SECOND, Stream};
 use super::Runner;
 use crate::language::command::Line;
 use crate::language::declared::Declarations;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::line;
-use crate::language::value::At;
 
 impl Runner {
     /// Runs a command such as `kafka-topics.sh --list` with all of the tool's checks, and waits for its answer. `files` are
     /// the names and contents of the files that it may read. It fails only if the text is no such command, or at a limit of
     /// the run; a failure of the tool is its status.
     pub fn run_tool(&mut self, command: &str, files: &[(&str, &str)]) -> Result<Output, StoryError> {
-        let error = |code, expected| StoryError::new(code, (1, 1), command, expected);
+        let error = |code, expected| StoryError::new(code, SourceLocation::START, command, expected);
         match CommandLine::parse(command) {
-            Some(Ok((tool, _))) => self.host_tool(&tool, files, (1, 1)).map(|(output, _)| output),
+            Some(Ok((tool, _))) => self.host_tool(&tool, files, SourceLocation::START).map(|(output, _)| output),
             Some(Err(mistake)) => Err(error(Code::ToolArguments, mistake.message)),
             None => Err(error(Code::UnknownCommand, "expected one of Kafka's tools".into())),
         }
@@ -47,12 +46,16 @@ impl Runner {
         &mut self,
         tool: &CommandLine,
         files: &[(&str, &str)],
-        at: At,
+        at: SourceLocation,
     ) -> Result<(Output, Option<Action>), StoryError> {
         let (consoles, declared) = (ConsoleCache::default(), None);
+        // The story lines that the tool issues overwrite `line_text`, but a later error is about the tool's own line.
+        let line_text = self.line_text.clone();
         let mut host = ToolHost { runner: self, at, declared, consoles, last_action: None, limit_error: None };
         let output = tool.run(&mut host, files);
-        host.limit_error.map_or(Ok((output, host.last_action)), Err)
+        let result = host.limit_error.map_or(Ok((output, host.last_action)), Err);
+        self.line_text = line_text;
+        result
     }
 }
 
@@ -69,7 +72,7 @@ pub(super) fn printed_text(output: &Output) -> String {
 /// What a running tool sees of the cluster, and through which it issues story lines.
 struct ToolHost<'a> {
     runner: &'a mut Runner,
-    at: At,
+    at: SourceLocation,
     /// The names that the tool's story lines may use. Created when it issues the first.
     declared: Option<Declarations>,
     /// The output of console producers and consumers so far.
@@ -83,7 +86,7 @@ impl ToolHost<'_> {
     fn run_line(&mut self, text: &str) -> Result<String, StoryError> {
         let runner = &mut *self.runner;
         let declared = self.declared.get_or_insert_with(|| Declarations::of_cluster(&runner.history.world().cluster));
-        let Some(line) = line(self.at.0, text, declared)? else { return Ok(String::new()) };
+        let Some(line) = line(self.at.line, text, declared)? else { return Ok(String::new()) };
         let from = runner.mark();
         let printed = runner.command(&Line { at: self.at, ..line }).inspect_err(|_| runner.tasks.clear())?;
         runner.run_tasks(u64::MAX, self.at)?;

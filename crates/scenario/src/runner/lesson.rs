@@ -12,9 +12,8 @@ use super::waiting::Task;
 use super::{Mark, Outcome, Runner};
 use crate::challenge::{Attempt, Challenge};
 use crate::facts::{facts_of, holds};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::lesson::{Answer, LessonCommand};
-use crate::language::value::At;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Question {
@@ -27,7 +26,7 @@ pub struct Question {
 }
 
 impl Runner {
-    pub(super) fn lesson(&mut self, command: &LessonCommand, at: At) -> Outcome {
+    pub(super) fn lesson(&mut self, command: &LessonCommand, at: SourceLocation) -> Outcome {
         match command.clone() {
             LessonCommand::Ask { id, question } => {
                 let question = Question { id, text: question, at: self.mark(), answers: Vec::new(), reveal: None };
@@ -41,7 +40,7 @@ impl Runner {
     }
 
     /// Ends the last question. Fails unless its one right answer holds now, and no wrong one does.
-    fn reveal(&mut self, at: At) -> Outcome {
+    fn reveal(&mut self, at: SourceLocation) -> Outcome {
         let now = self.mark();
         let question = self.questions.last_mut().expect("`ask` came first");
         if question.answers.len() < 2 || question.answers.iter().filter(|answer| answer.is_right).count() != 1 {
@@ -51,7 +50,7 @@ impl Runner {
         for Answer { condition, is_right, at: answer_at, .. } in &question.answers {
             if holds(condition, &self.history, &self.context) != *is_right {
                 let found =
-                    format!("{} at the reveal in line {}", facts_of(condition, &self.history, &self.context), at.0);
+                    format!("{} at the reveal in line {}", facts_of(condition, &self.history, &self.context), at.line);
                 let expected = match is_right {
                     true => format!("the right answer needs {condition}"),
                     false => "that proves this wrong answer".into(),
@@ -64,10 +63,10 @@ impl Runner {
     }
 
     /// Adds a line such as `move` or `goal` to the challenge, and starts the player's attempt afresh.
-    fn add_to_challenge(&mut self, part: LessonCommand, at: At) -> Outcome {
+    fn add_to_challenge(&mut self, part: LessonCommand, at: SourceLocation) -> Outcome {
         if self.begin != Some(self.mark()) {
-            let expected = "its lines follow `begin`, before any line that acts or waits";
-            return Err(StoryError::new(Code::NotPossible, at, "describe a challenge here", expected));
+            let expected = "the lines of a challenge follow `begin`, before any line that acts or waits";
+            return Err(self.cannot_run(at, expected));
         }
         let mut shared = self.attempt.take().map(|attempt| attempt.challenge).unwrap_or_default();
         let challenge = Arc::make_mut(&mut shared);
@@ -90,7 +89,7 @@ impl Runner {
     }
 
     /// Queues the ending, whose lines are all parts of the one line `finish`.
-    pub(super) fn finish(&mut self, at: At) -> Outcome {
+    pub(super) fn finish(&mut self, at: SourceLocation) -> Outcome {
         // Waiting until now is a step that does nothing. Going back before it drops the ending's first caption too.
         self.advance(&Act::Wait(SimTime(self.mark().time)), at)?;
         let ending = self.attempt.iter().flat_map(|attempt| &attempt.challenge.ending);

@@ -8,16 +8,21 @@ use super::waiting::{Task, WaitTarget};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::facts::can_apply;
 use crate::language::command::{ClusterLine, Command, Line, RollWait};
-use crate::language::error::{Code, StoryError};
-use crate::language::value::{At, NodeName};
+use crate::language::error::{Code, SourceLocation, StoryError};
+use crate::language::value::NodeName;
 
 impl Runner {
     /// Starts controller and brokers, and waits until all brokers are unfenced and know each other.
-    pub(super) fn cluster(&mut self, line: &ClusterLine, at: At) -> Outcome {
+    pub(super) fn cluster(&mut self, line: &ClusterLine, at: SourceLocation) -> Outcome {
         if let Some((setting, limit)) = line.broker.exceeded_by_fetch_wait() {
             let wait = line.broker.replica_fetch_wait_max.0;
             let expected = format!("a broker starts only if it is at least replica.fetch.wait.max.ms, which is {wait}");
-            return Err(StoryError::new(Code::NotPossible, at, format!("use {setting}={}", limit.0), expected));
+            return Err(StoryError::new(
+                Code::NotPossible,
+                at,
+                format!("start the cluster with {setting}={}", limit.0),
+                expected,
+            ));
         }
         if let Some(setup) = &line.quorum {
             self.operate(Operation::FormatQuorum(Box::new(setup.clone())), at)?;
@@ -25,22 +30,27 @@ impl Runner {
         for &id in line.quorum.as_ref().map_or(&[ControllerId(1)][..], |setup| &setup.voters) {
             self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
         }
-        for (place, id) in line.brokers.iter().enumerate() {
+        for (index, id) in line.brokers.iter().enumerate() {
             let mut config = line.broker.clone();
-            config.rack = line.racks.get(place).filter(|rack| !rack.is_empty()).cloned();
+            config.rack = line.racks.get(index).filter(|rack| !rack.is_empty()).cloned();
             self.operate(Operation::AddBroker { id: BrokerId(*id), config }, at)?;
         }
         self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)
     }
 
     /// Starts a new broker. Before `begin` it waits for the broker, so that the next line can place replicas there.
-    pub(super) fn add_broker(&mut self, id: BrokerId, config: &BrokerConfig, at: At) -> Outcome {
+    pub(super) fn add_broker(&mut self, id: BrokerId, config: &BrokerConfig, at: SourceLocation) -> Outcome {
         self.operate(Operation::AddBroker { id, config: config.clone() }, at)?;
         if self.begin.is_some() { Ok(()) } else { self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT) }
     }
 
     /// Applies one operation to each named process.
-    pub(super) fn on_nodes(&mut self, names: &[NodeName], at: At, operation: &dyn Fn(NodeId) -> Operation) -> Outcome {
+    pub(super) fn on_nodes(
+        &mut self,
+        names: &[NodeName],
+        at: SourceLocation,
+        operation: &dyn Fn(NodeId) -> Operation,
+    ) -> Outcome {
         // Roles are resolved first, because the operations may change them.
         let nodes: Vec<NodeId> = names.iter().map(|name| self.node(name, at)).collect::<Result<_, _>>()?;
         nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
@@ -72,10 +82,15 @@ impl Runner {
     /// The nodes that run in the same process: the node itself and, with combined roles, its broker or controller.
     pub(super) fn nodes_in_process(&self, node: NodeId) -> Vec<NodeId> {
         let cluster = &self.history.world().cluster;
-        [node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.other_half(node))).collect()
+        [node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node))).collect()
     }
 
-    pub(super) fn configure(&mut self, process: &NodeName, settings: &[(String, String)], at: At) -> Outcome {
+    pub(super) fn configure(
+        &mut self,
+        process: &NodeName,
+        settings: &[(String, String)],
+        at: SourceLocation,
+    ) -> Outcome {
         let node = self.node(process, at)?;
         settings.iter().try_for_each(|(name, value)| {
             let (name, value) = (name.as_str().into(), value.as_str().into());
@@ -85,7 +100,7 @@ impl Runner {
 
     /// Queues a restart: stops a broker or controller, starts it when its process has ended, and waits until it is
     /// back. Each wait fails after `max` µs.
-    pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
+    pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: SourceLocation) -> Outcome {
         let id = self.node(name, at)?;
         // On a combined node, wait for the broker, which takes longer to come back than the controller. It has the
         // greater `NodeId`.

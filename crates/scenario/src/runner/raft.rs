@@ -8,12 +8,12 @@ use simulation::act::Operation;
 use super::waiting::WaitTarget;
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::command::AdminRequest;
+use crate::language::error::SourceLocation;
 use crate::language::raft::QuorumCommand;
-use crate::language::value::At;
 
 impl Runner {
     #[inline(never)]
-    pub(super) fn quorum_command(&mut self, command: &QuorumCommand, at: At) -> Outcome {
+    pub(super) fn quorum_command(&mut self, command: &QuorumCommand, at: SourceLocation) -> Outcome {
         let resolve = |name| self.node(name, at).map(|node| node.controller().expect("it was read as a controller"));
         match command {
             QuorumCommand::Alias { name, of } => {
@@ -33,16 +33,7 @@ impl Runner {
                     true => Request::AddRaftVoter(Voter { id, directory: directory_on_disk }),
                     false => Request::RemoveRaftVoter(Voter { id, directory: listed.or(directory_on_disk) }),
                 };
-                self.administer(
-                    &AdminRequest {
-                        request,
-                        action: "change the voters",
-                        name: name.clone(),
-                        additional: true,
-                        throttle: None,
-                    },
-                    at,
-                )?;
+                self.administer(&AdminRequest { request, name: name.clone(), additional: true, throttle: None }, at)?;
             }
         }
         // During the set-up, before `begin`, wait until the change has taken effect.

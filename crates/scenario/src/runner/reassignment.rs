@@ -12,8 +12,8 @@ use super::kafka_tool::printed_text;
 use super::{Outcome, Runner};
 use crate::facts::NamedRequest;
 use crate::language::command::AdminRequest;
-use crate::language::error::{Code, StoryError};
-use crate::language::value::{At, PartitionName};
+use crate::language::error::{SourceLocation, StoryError};
+use crate::language::value::PartitionName;
 use crate::printed::{Printout, throttle};
 
 impl Runner {
@@ -23,7 +23,7 @@ impl Runner {
         admin: &AdminRequest,
         request: &AlterPartitionReassignmentsRequest,
         rate: u64,
-        at: At,
+        at: SourceLocation,
     ) -> Outcome {
         let plan = Vec::from_iter(request.partitions.iter().map(|entry| {
             let name = PartitionName { topic: entry.partition.topic.to_string(), partition: entry.partition.partition };
@@ -36,14 +36,16 @@ impl Runner {
             let reason = format!(
                 "{broker} is down or fenced, so Kafka's tool would time out setting its throttle (KAFKA-13392)"
             );
-            return Err(StoryError::new(Code::NotPossible, at, admin.action, reason));
+            return Err(self.cannot_run(at, reason));
         }
         let mut flags = format!("--execute --throttle {rate}");
         flags.extend(admin.additional.then_some(" --additional"));
         flags.extend((!request.allow_replication_factor_change).then_some(" --disallow-replication-factor-change"));
         let position = self.history.position();
         let (output, last_action) = self.run_reassign_tool(&flags, &plan, at)?;
-        let Some(name) = &admin.name else { return check_status(&output, admin.action, at) };
+        let Some(name) = &admin.name else {
+            return failure(&output).map_or(Ok(()), |reason| Err(self.cannot_run(at, reason)));
+        };
         // The reassignment is the tool's last request, unless the tool failed before it. Its answer is found by its
         // tag.
         let was_sent = last_action.is_some_and(|action| action.line.starts_with("reassign"));
@@ -60,7 +62,7 @@ impl Runner {
         &mut self,
         plan: &[(PartitionName, Vec<i32>)],
         preserve_throttles: bool,
-        at: At,
+        at: SourceLocation,
     ) -> Result<String, StoryError> {
         let mut plan = plan.to_vec();
         for (name, replicas) in &mut plan {
@@ -81,7 +83,7 @@ impl Runner {
         &mut self,
         flags: &str,
         plan: &[(PartitionName, Vec<i32>)],
-        at: At,
+        at: SourceLocation,
     ) -> Result<(Output, Option<Action>), StoryError> {
         let words = flags.split(' ').chain(["--bootstrap-server", "localhost:9092", "--reassignment-json-file"]);
         let entries = plan.iter().map(|(PartitionName { topic, partition }, replicas)| {
@@ -101,15 +103,15 @@ fn unreachable_broker(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)], rat
     })
 }
 
-/// Turns a failure of the tool into an error of the story.
-fn check_status(output: &Output, action: &str, at: At) -> Outcome {
+/// Why the tool has failed, or `None` if it has succeeded.
+fn failure(output: &Output) -> Option<String> {
     if output.status == 0 {
-        return Ok(());
+        return None;
     }
     let stderr = output.stderr();
     let reason = match stderr.lines().next().unwrap_or_default() {
         line if line.contains("TimeoutException") => "Kafka's tool got no answer and timed out",
         line => line.trim_start_matches("Error: "),
     };
-    Err(StoryError::new(Code::NotPossible, at, action, reason))
+    Some(reason.into())
 }

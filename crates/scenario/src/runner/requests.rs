@@ -12,8 +12,8 @@ use super::waiting::WaitTarget;
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::facts::NamedRequest;
 use crate::language::command::{AdminRequest, RawRequest};
-use crate::language::error::{Code, StoryError};
-use crate::language::value::{At, NodeName, PartitionName};
+use crate::language::error::{SourceLocation, StoryError};
+use crate::language::value::{NodeName, PartitionName};
 use crate::printed::reassignment::{any_in_progress, refused};
 use crate::printed::{Printout, Tool, admin, print};
 use crate::raw_request::raw_request;
@@ -28,7 +28,7 @@ impl Runner {
         to: &NodeName,
         partition: &PartitionName,
         request: &RawRequest,
-        at: At,
+        at: SourceLocation,
     ) -> Outcome {
         let (partition, to) = (self.partition(partition, at)?, self.node(to, at)?);
         let admin = self.find_or_start_admin(at)?;
@@ -37,15 +37,15 @@ impl Runner {
     }
 
     /// Sends a request to the controller. Before `begin` it waits for the answer, and an unnamed request must succeed.
-    pub(super) fn administer(&mut self, admin: &AdminRequest, at: At) -> Outcome {
-        let AdminRequest { request, action, name, .. } = admin;
+    pub(super) fn administer(&mut self, admin: &AdminRequest, at: SourceLocation) -> Outcome {
+        let AdminRequest { request, name, .. } = admin;
         if let (Some(rate), Request::AlterPartitionReassignments(plan)) = (admin.throttle, request) {
             return self.reassign_with_throttle(admin, plan, rate, at);
         }
         if let Some(printout) = self.refused_by_tool(admin) {
             if name.is_none() {
                 let reason = printout.output.lines().next().unwrap_or_default();
-                return Err(StoryError::new(Code::NotPossible, at, *action, reason));
+                return Err(self.cannot_run(at, reason));
             }
             self.name_request(name.as_ref(), None, Some(printout));
             return Ok(());
@@ -54,9 +54,9 @@ impl Runner {
         if self.begin.is_some() {
             return Ok(());
         }
-        self.wait(WaitTarget::Answer { tag, to: request.api().name() }, SET_UP_TIMEOUT, at)?;
+        self.wait(WaitTarget::Answer { tag, api: request.api().name() }, SET_UP_TIMEOUT, at)?;
         match self.history.track().answer(tag, self.history.position()).and_then(refusal) {
-            Some(reason) if name.is_none() => Err(StoryError::new(Code::NotPossible, at, *action, reason)),
+            Some(reason) if name.is_none() => Err(self.cannot_run(at, reason)),
             _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT),
             _ => Ok(()),
         }
@@ -77,16 +77,16 @@ impl Runner {
 
     /// What a tool prints now.
     pub fn print(&mut self, tool: &Tool) -> Printout {
-        let named = &self.context;
-        let answer = |name: &str| named.request(name).and_then(|request| request.tag);
+        let context = &self.context;
+        let tag_of = |name: &str| context.request(name).and_then(|request| request.tag);
         let stored = match tool {
-            Tool::Answer(name) => named.request(name).and_then(|request| request.printout.clone()),
+            Tool::RequestOutput(name) => context.request(name).and_then(|request| request.printout.clone()),
             _ => None,
         };
-        stored.unwrap_or_else(|| print(&mut self.history, tool, answer))
+        stored.unwrap_or_else(|| print(&mut self.history, tool, tag_of))
     }
 
-    fn find_or_start_admin(&mut self, at: At) -> Result<ClientId, StoryError> {
+    fn find_or_start_admin(&mut self, at: SourceLocation) -> Result<ClientId, StoryError> {
         if self.history.world().cluster.client_named(ADMIN).is_none() {
             self.add_client(ADMIN, ClientKind::Admin, at)?;
         }
@@ -99,7 +99,7 @@ impl Runner {
         name: Option<&String>,
         to: NodeId,
         request: Request,
-        at: At,
+        at: SourceLocation,
     ) -> Result<u32, StoryError> {
         let admin = self.find_or_start_admin(at)?;
         let position = self.history.position();

@@ -18,16 +18,15 @@ use simulation::txn;
 use simulation::world::World;
 
 use super::{Outcome, Runner};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::SourceLocation;
 use crate::language::limits;
 use crate::language::txn::TxnCommand;
-use crate::language::value::At;
 use crate::printed::Printout;
 use crate::printed::txn::{abort_request, terminate_request};
 
 impl Runner {
     #[inline(never)]
-    pub(super) fn txn(&mut self, command: &TxnCommand, at: At) -> Outcome {
+    pub(super) fn txn(&mut self, command: &TxnCommand, at: SourceLocation) -> Outcome {
         let world = self.history.world();
         // The producer's calls return early. The others are kafka-transactions commands, which yield either a request
         // with the broker to send it to, or the tool's error output.
@@ -37,13 +36,13 @@ impl Runner {
             }
             TxnCommand::Offsets { producer, consumer } => {
                 let offsets = positions(&world.cluster, self.client(consumer, at)?)
-                    .map_err(|reason| StoryError::new(Code::NotPossible, at, "send the offsets", reason))?;
+                    .map_err(|reason| self.cannot_run(at, reason))?;
                 return self.call(self.client(producer, at)?, Command::Txn(TxnCall::SendOffsets(offsets)), at);
             }
             TxnCommand::Copy { producer, consumer, to } => {
                 let producer = self.client(producer, at)?;
                 let calls = copy_calls(world, producer, self.client(consumer, at)?, to)
-                    .map_err(|reason| StoryError::new(Code::NotPossible, at, "copy the records", reason))?;
+                    .map_err(|reason| self.cannot_run(at, reason))?;
                 return calls.into_iter().try_for_each(|call| self.call(producer, call, at));
             }
             TxnCommand::AbortHanging { partition, start_offset, name } => {
@@ -99,11 +98,11 @@ pub fn copy_calls(
             return Err("the group's offsets are in another transaction, or ahead of this consumer; let time pass");
         }
         let id = cluster.partition_named(&source.topic, source.partition);
-        for read in id.map_or_else(Vec::new, |id| delivered_records(world, consumer, id, from..position.offset)) {
+        for record in id.map_or_else(Vec::new, |id| delivered_records(world, consumer, id, from..position.offset)) {
             let id = RecordId { producer, n: cluster.sent_by(producer) + records.len() as u32 };
-            let payload =
-                Payload::new(read.key().as_deref(), read.value().as_deref()).with_headers(read.headers().to_vec());
-            let payload = match read.payload.value_size() {
+            let payload = Payload::new(record.key().as_deref(), record.value().as_deref())
+                .with_headers(record.headers().to_vec());
+            let payload = match record.payload.value_size() {
                 Some(size) => payload.with_value_size(size),
                 None => payload,
             };

@@ -14,8 +14,8 @@ use super::{Outcome, Runner};
 use crate::facts::{node_name, partition_name, state, unmet};
 use crate::language::command::Line;
 use crate::language::condition::Condition;
-use crate::language::error::{Code, StoryError};
-use crate::language::value::{At, print_duration};
+use crate::language::error::{Code, SourceLocation, StoryError};
+use crate::language::value::print_duration;
 use crate::unsettled::unsettled;
 
 /// Work that a line still has to do. Times are in µs.
@@ -51,11 +51,10 @@ pub(super) enum WaitTarget {
     InSync(NodeId),
     /// A restarted process has rejoined the controller quorum.
     InQuorum(NodeId),
-    /// The request that `Runner::ask` sent with this tag is answered. `to` is the name of its API, for the error
-    /// message.
+    /// The request that `Runner::ask` sent with this tag is answered. `api` names it in the error message.
     Answer {
         tag: u32,
-        to: &'static str,
+        api: &'static str,
     },
 }
 
@@ -75,14 +74,14 @@ impl Runner {
     }
 
     /// Waits before returning, for a command that needs the result to continue.
-    pub(super) fn wait(&mut self, goal: WaitTarget, max: u64, at: At) -> Outcome {
+    pub(super) fn wait(&mut self, goal: WaitTarget, max: u64, at: SourceLocation) -> Outcome {
         self.queue_wait(goal, max)?;
         self.run_tasks(u64::MAX, at)
     }
 
     /// Works until no task is left or `History::cost`, a count of the work done, has reached `pause_at`. An error drops
     /// the remaining tasks.
-    pub(super) fn run_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
+    pub(super) fn run_tasks(&mut self, pause_at: u64, at: SourceLocation) -> Outcome {
         let mut tasks = std::mem::take(&mut self.tasks);
         while let Some(task) = tasks.front_mut().filter(|_| self.history.cost() < pause_at) {
             // A task whose error a challenge's ending ignores counts as done.
@@ -99,7 +98,7 @@ impl Runner {
     }
 
     /// Takes at most one step. Returns whether the task is done.
-    fn work_on(&mut self, task: &mut Task, at: At) -> Result<bool, StoryError> {
+    fn work_on(&mut self, task: &mut Task, at: SourceLocation) -> Result<bool, StoryError> {
         let now = self.mark().time;
         let due = self.history.world().cluster.next_due_at();
         let is_due_by = |time: u64| due.is_some_and(|due| due.0 <= time);
@@ -149,7 +148,7 @@ impl Runner {
                 .map(|partition| format!("the replica of {} is not in the isr", partition_name(cluster, partition)))
                 .collect(),
             WaitTarget::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
-            WaitTarget::Answer { to, .. } => vec![format!("no answer to {to}")],
+            WaitTarget::Answer { api, .. } => vec![format!("no answer to {api}")],
         }
     }
 
@@ -158,14 +157,16 @@ impl Runner {
         let cluster = &self.history.world().cluster;
         let partitions = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
         partitions
-            .filter(move |(_, of)| {
-                id.broker().is_some_and(|broker| of.replicas.contains(&broker) && !of.isr.contains(&broker))
+            .filter(move |(_, registration)| {
+                id.broker().is_some_and(|broker| {
+                    registration.replicas.contains(&broker) && !registration.isr.contains(&broker)
+                })
             })
             .map(|(partition, _)| *partition)
             .filter(move |partition| !id.broker().is_some_and(|broker| cluster.is_held_back(broker, *partition)))
     }
 
-    fn timed_out(&self, goal: &WaitTarget, max: u64, at: At) -> StoryError {
+    fn timed_out(&self, goal: &WaitTarget, max: u64, at: SourceLocation) -> StoryError {
         let (found, max) = (self.missing(goal).join(", "), print_duration(max));
         match goal {
             WaitTarget::Holds(condition) => StoryError::new(

@@ -10,7 +10,7 @@ use std::vec::IntoIter;
 use super::Session;
 use super::user_actions::OpenOptions;
 use crate::language::command::{Command, Line};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
 use crate::story::Story;
 use crate::work_budget::WorkBudget;
@@ -48,7 +48,7 @@ impl SessionLoader {
         if text.len() + options.user_actions.len() > limits::TEXT_BYTES {
             let found = format!("{} bytes", text.len() + options.user_actions.len());
             let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
-            return Err(StoryError::new(Code::TextTooLong, (1, 1), found, expected));
+            return Err(StoryError::new(Code::TextTooLong, SourceLocation::START, found, expected));
         }
         let mut session = Session::unplayed(text, &story);
         let OpenOptions { is_shipped, .. } = options;

@@ -8,7 +8,7 @@ use replication::base::time::SimTime;
 use simulation::history::Position;
 
 use crate::language::command::Command;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::value::print_duration;
 use crate::language::{limits, line};
 use crate::runner::Mark;
@@ -75,7 +75,12 @@ impl Session {
             _ => None,
         }) else {
             let expected = "recorded actions begin with a line such as run to 3.2s steps=1";
-            return Err(StoryError::new(Code::NotPossible, (number, 1), format!("replay {text}"), expected));
+            return Err(StoryError::new(
+                Code::NotPossible,
+                SourceLocation::new(number, 1),
+                format!("replay {text}"),
+                expected,
+            ));
         };
         let end = self.end();
         // The anchor's `steps` count from the last position before its time.
@@ -99,7 +104,7 @@ impl Session {
     pub(super) fn replay_line(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         if number as usize > limits::LINES {
             let expected = format!("a story has at most {} lines", limits::LINES);
-            return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
+            return Err(StoryError::new(Code::TextTooLong, SourceLocation::new(number, 1), "another line", expected));
         }
         let Some(line) = line(number, text, &mut self.declared)? else {
             return Ok(());

@@ -64,7 +64,7 @@ fn the_verdict_follows_the_run_forwards_and_backwards() {
     assert_eq!((&early.parts[..], early.moves, early.solved_at), (&[Open, Holds, Holds][..], 1, None));
     let after_4s = session.end().position;
     // Time that passes without a line is judged too.
-    let end = session.run_on(3_000_000);
+    let end = session.extend_by(3_000_000);
     let solved = verdict_at(&mut session, end.position).solved_at.unwrap();
     assert!((5_000_000..5_600_000).contains(&(solved.time - begin.time)));
     assert_eq!(verdict_at(&mut session, solved.position - 1).solved_at, None);

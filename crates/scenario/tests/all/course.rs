@@ -11,7 +11,7 @@ use scenario::catalog;
 use scenario::checking::lesson::{check, check_solution, start_of_challenge};
 use scenario::checking::unexpected;
 use scenario::language::command::Command;
-use scenario::language::error::StoryError;
+use scenario::language::error::{SourceLocation, StoryError};
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
 use serde_json::Value;
@@ -83,7 +83,7 @@ fn every_solution_wins_with_ten_seeds() {
             let outcome = check_solution(&start(&text.replace("\ncluster ", &format!("\ncluster seed={seed} ")))?);
             outcome.map_err(|error| {
                 let found = format!("seed {seed}: {}", error.found);
-                StoryError::new(error.code, (error.line, error.column), found, &error.expected)
+                StoryError::new(error.code, SourceLocation::new(error.line, error.column), found, &error.expected)
             })
         });
     }

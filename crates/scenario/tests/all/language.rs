@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use scenario::language::command::{Command, Group, Produce};
-use scenario::language::error::Code;
+use scenario::language::error::{Code, SourceLocation};
 use scenario::language::registry::COMMANDS;
 use scenario::language::{grammar, limits};
 use scenario::story::Story;
@@ -101,8 +101,8 @@ fn every_mistake_has_its_code_and_place() {
         ("request write-txn-markers b1 orders.placed-0 producer-id=1 result=perhaps", Code::BadValue, 67),
     ];
     for (line, code, column) in table {
-        let found = error(&format!("{SET_UP}{line}"));
-        assert_eq!((found.0, found.1, found.2), (*code, LINE_AFTER_SET_UP, *column), "{line}: {}", found.3);
+        let (found_code, found_line, found_column, message) = error(&format!("{SET_UP}{line}"));
+        assert_eq!((found_code, found_line, found_column), (*code, LINE_AFTER_SET_UP, *column), "{line}: {message}");
     }
     // A whole story, its error code, and the error's line and column.
     let whole: &[(&str, Code, u32, u32)] = &[
@@ -112,8 +112,8 @@ fn every_mistake_has_its_code_and_place() {
         ("cluster brokers=1\nbegin\nbegin", Code::NotPossible, 3, 1),
     ];
     for (text, code, line, column) in whole {
-        let found = error(text);
-        assert_eq!((found.0, found.1, found.2), (*code, *line, *column), "{text}: {}", found.3);
+        let (found_code, found_line, found_column, message) = error(text);
+        assert_eq!((found_code, found_line, found_column), (*code, *line, *column), "{text}: {message}");
     }
     let long_line = format!("# {}", "x".repeat(limits::LINE_CHARACTERS));
     assert_eq!(error(&long_line).0, Code::LineTooLong);
@@ -131,7 +131,8 @@ fn every_mistake_has_its_code_and_place() {
         Code::NotAllowed,
         Code::LessonFailed,
     ];
-    let tested: BTreeSet<Code> = table.iter().map(|row| row.1).chain(whole.iter().map(|row| row.1)).collect();
+    let tested: BTreeSet<Code> =
+        table.iter().map(|(_, code, _)| *code).chain(whole.iter().map(|(_, code, ..)| *code)).collect();
     let untested: Vec<&Code> = Code::ALL
         .iter()
         .filter(|code| !tested.contains(code) && !of_the_run.contains(code))
@@ -252,7 +253,7 @@ fn a_line_remembers_how_it_was_written() {
     let story = Story::parse("  cluster   brokers=3  # three\nsay a \"b # c\" # d\n").unwrap();
     let texts: Vec<&str> = story.lines.iter().map(|line| line.text.as_str()).collect();
     assert_eq!(texts, ["cluster   brokers=3", "say a \"b # c\""]);
-    assert_eq!(story.lines[0].at, (1, 3));
+    assert_eq!(story.lines[0].at, SourceLocation::new(1, 3));
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod cases;
 mod challenges;
 mod course;
 mod describe;
+mod errors;
 mod gaps;
 mod groups;
 mod jumps;

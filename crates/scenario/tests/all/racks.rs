@@ -112,5 +112,6 @@ fn sharing_replaces_racks_that_are_targets() {
 fn a_throttled_move_names_the_broker_that_cannot_be_throttled() {
     let story = Story::parse(&format!("{SET_UP}crash b3\nsettle\nreassign t-0 replicas=1,2,4 throttle=1MB/s")).unwrap();
     let message = run(&story).unwrap_err().message();
-    assert!(message.starts_with("cannot reassign the partition: b3 is down or fenced"), "{message}");
+    let start = "cannot run `reassign t-0 replicas=1,2,4 throttle=1MB/s`: b3 is down or fenced";
+    assert!(message.starts_with(start), "{message}");
 }

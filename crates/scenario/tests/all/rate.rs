@@ -79,10 +79,10 @@ fn an_application_that_sends_nothing_by_itself_has_no_rate() {
 #[test]
 fn a_run_with_a_rate_opens_again_as_the_same_run() {
     let mut session = Session::open(STORY).unwrap();
-    session.run_on(9_000);
+    session.extend_by(9_000);
     let here = session.end().position;
     session.act(here, "rate app 100").unwrap();
-    session.run_on(50_000);
+    session.extend_by(50_000);
     let text = session.text();
     let end = session.end();
     let mut again = Session::open(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));

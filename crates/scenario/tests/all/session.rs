@@ -52,7 +52,7 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
     let ids: Vec<&str> = session.captions().iter().map(|caption| caption.id.as_str()).collect();
     assert_eq!(ids, ["one"], "the caption of the future that was left is gone");
     check_reopens(&mut session);
-    session.run_on(2_000_000);
+    session.extend_by(2_000_000);
     assert!(session.end().position > new_end.position);
     check_reopens(&mut session);
 }
@@ -62,7 +62,7 @@ fn acting_at_the_end_keeps_all_earlier_acts() {
     let mut session = Session::open(STORY).unwrap();
     let end = session.end();
     session.act(end.position, "produce t k2 acks=1").unwrap();
-    session.run_on(50_000);
+    session.extend_by(50_000);
     session.act(u64::MAX, "crash b1").unwrap();
     let acts: Vec<(&str, bool)> = session.acts().map(|done| (done.line.text.as_str(), done.is_user_action)).collect();
     let tail = &acts[acts.len() - 3..];
@@ -75,7 +75,7 @@ fn what_was_done_last_can_be_undone() {
     let mut session = Session::open(STORY).unwrap();
     let (end, text) = (session.end(), session.text());
     session.act(end.position, "crash b1").unwrap();
-    session.run_on(1_000_000);
+    session.extend_by(1_000_000);
     assert_eq!(session.undo_to(end.position), end);
     assert_eq!((session.end(), session.text()), (end, text));
     // Undoing to the middle of the story's own lines drops the rest of them.
@@ -137,7 +137,7 @@ fn every_story_opens_and_goes_back_to_its_begin() {
         assert_eq!(digest(&mut session, end.position), last, "{}", story.name);
         check_reopens(&mut session);
         session.act((begin.position + end.position) / 2, "hold b2>b1").unwrap();
-        session.run_on(3_000_000);
+        session.extend_by(3_000_000);
         check_reopens(&mut session);
     }
 }

@@ -10,7 +10,7 @@ use scenario::language::error::Code;
 use scenario::recording::recording;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
-use simulation::invariant::{INVARIANTS, ReachedSituations};
+use simulation::invariant::{ExercisedInvariants, INVARIANTS};
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")
@@ -42,28 +42,29 @@ fn an_outcome_does_not_depend_on_times() {
         let world = runner.history.world();
         (world.state_digest(), world.outcome_digest())
     };
-    let (first, second) = (digests(1), digests(2));
-    assert_ne!(first.0, second.0);
-    assert_eq!(first.1, second.1);
+    let [(first_state, first_outcome), (second_state, second_outcome)] = [1, 2].map(digests);
+    assert_ne!(first_state, second_state);
+    assert_eq!(first_outcome, second_outcome);
     let other = find("a_slow_disk_makes_a_follower_lag").unwrap();
-    assert_ne!(run_story(other.name, other.text).1.history.world().outcome_digest(), first.1);
+    let (_, other_run) = run_story(other.name, other.text);
+    assert_ne!(other_run.history.world().outcome_digest(), first_outcome);
 }
 
 #[test]
 fn every_story_keeps_the_invariants() {
-    let mut seen = ReachedSituations::default();
+    let mut exercised = ExercisedInvariants::default();
     for story in STORIES {
         let (parsed, mut runner) = run_story(story.name, story.text);
         let found = unexpected(&parsed, &mut runner.history);
         let end = runner.history.end();
-        runner.history.each_step(0, end, &mut |_, world| seen.record(world));
+        runner.history.each_step(0, end, &mut |_, world| exercised.record(world));
         let world = runner.history.world();
         let texts: Vec<String> = found.iter().map(|(at, violation)| violation_at_step(world, *at, violation)).collect();
         assert!(texts.is_empty(), "{}:\n{}", story.name, texts.join("\n"));
     }
     // Some story must reach the situation that each invariant is about. The simulation's tests cover those before I-40.
     for invariant in INVARIANTS.iter().filter(|invariant| invariant.code >= "I-40") {
-        assert!(!seen.missing().contains(&invariant.situation), "{}", invariant.situation);
+        assert!(!exercised.missing().contains(&invariant.exercised_when), "{}", invariant.exercised_when);
     }
 }
 
@@ -159,7 +160,7 @@ fn run_time_errors_have_a_code_and_a_location() {
         (
             "topic u assignment=1,2,3\nrule old-session-ends-first off\ncrash b1\npause b1",
             Code::NotPossible,
-            "line 6, column 1: cannot pause b1: the process is down",
+            "line 6, column 1: cannot pause b1: it is down",
         ),
         ("crash b1\nroll b1", Code::NotPossible, "line 4, column 1: cannot stop b1: it is already down"),
         (
@@ -176,15 +177,15 @@ fn run_time_errors_have_a_code_and_a_location() {
         (
             "step b2>b1:fetch",
             Code::NotPossible,
-            "line 3, column 1: cannot let a message through: no message is held on this connection",
+            "line 3, column 1: cannot step b2>b1:fetch: no message is held on this connection",
         ),
     ];
     for (lines, code, sentence) in table {
-        let found = error(lines);
-        assert_eq!(found.0, code, "{lines}: {}", found.2);
+        let (found_code, _, found_sentence) = error(lines);
+        assert_eq!(found_code, code, "{lines}: {found_sentence}");
         // An empty sentence in the table means that only the code is checked.
         if !sentence.is_empty() {
-            assert_eq!(found.2, sentence);
+            assert_eq!(found_sentence, sentence);
         }
     }
     let unknown = find("no_such_story").expect_err("it is not there");

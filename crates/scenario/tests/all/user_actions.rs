@@ -51,7 +51,7 @@ fn check_reopens(story: &str, session: &mut Session) -> Session {
 fn an_untouched_story_has_no_user_actions() {
     let mut session = open(STORY);
     assert_eq!(session.user_actions(), "");
-    session.run_on(1_000_000);
+    session.extend_by(1_000_000);
     assert_eq!(session.user_actions(), "", "letting time pass is not an act");
     let mut again = open_with(STORY, "").unwrap();
     assert_eq!(again.end(), open(STORY).end());
@@ -65,7 +65,7 @@ fn an_action_at_any_position_is_reproduced() {
     for position in begin..=end {
         let mut session = open(STORY);
         session.act(position, "crash b3").unwrap();
-        session.run_on(40_000);
+        session.extend_by(40_000);
         let later = session.end().position;
         session.act(later, "produce t k2 acks=1").unwrap();
         check_reopens(STORY, &mut session);
@@ -86,11 +86,11 @@ fn the_anchor_is_a_time_and_a_step_count() {
 fn an_action_long_after_the_story_ends_is_reproduced() {
     let mut session = open(STORY);
     for _ in 0..4 {
-        session.run_on(5_000_000);
+        session.extend_by(5_000_000);
     }
     let end = session.end().position;
     session.act(end, "crash b1").unwrap();
-    session.run_on(2_000_000);
+    session.extend_by(2_000_000);
     let end = session.end().position;
     session.act(end - 3, "start b1").unwrap();
     check_reopens(STORY, &mut session);
@@ -157,7 +157,7 @@ fn a_session_can_open_at_a_time_after_the_story_ends() {
     let mut session = Session::open_with(STORY, options).unwrap();
     let mut played = open(STORY);
     // The story itself runs for 600 ms.
-    played.run_on(5_000_000 - 600_000);
+    played.extend_by(5_000_000 - 600_000);
     assert_eq!(session.end(), played.end());
     assert!(session.end().time - session.begin().time > 4_000_000);
     assert_eq!(session.user_actions(), "", "letting time pass is not an act");
@@ -179,7 +179,7 @@ fn an_untrusted_run_stops_at_the_work_limit() {
     assert_eq!(within(large, more), Err(Code::TooMuchWork), "a step of a large one is more");
     let granted = OpenOptions { work_limit: Some(2_000), ..OpenOptions::default() };
     let mut session = Session::open_with(small, granted).unwrap_or_else(|error| panic!("{error}"));
-    session.run_on(600_000_000);
+    session.extend_by(600_000_000);
     assert!(session.end().position > 2_000, "whoever has opened it may play on");
     let far = OpenOptions { until: 3_000_000_000, ..granted };
     let refused = Session::open_with(small, far).map(|_| ());

@@ -64,7 +64,7 @@ fn later_lines_can_name_what_a_tool_has_made_and_the_brokers_know_of_it() {
 fn later_lines_can_name_a_topic_that_the_console_consumer_has_created() {
     let lines = "kafka-console-consumer --topic fresh --timeout-ms 100\nproduce fresh k\nsettle\nexpect fresh-0 hw=1\n";
     run(&story(&format!("{lines}delete-topic fresh\nrun 1s\n{lines}"))).unwrap();
-    assert_eq!(Story::mistakes(&format!("{STORY}\n{lines}consume fresh-1")).len(), 1);
+    assert_eq!(Story::find_errors(&format!("{STORY}\n{lines}consume fresh-1")).len(), 1);
 }
 
 #[test]
@@ -110,7 +110,7 @@ fn mistakes_are_found_without_running_and_say_their_cause() {
         ("kafka-transactions describe", Code::MissingArgument, "is required"),
     ] {
         // `STORY` has four lines, so the mistake is in line 5.
-        let mistakes = Story::mistakes(&format!("{STORY}\n  {line}"));
+        let mistakes = Story::find_errors(&format!("{STORY}\n  {line}"));
         assert_eq!(Vec::from_iter(mistakes.iter().map(|error| (error.code, error.line))), [(code, 5)], "{line}");
         assert_contains(&mistakes[0].to_string(), reason);
     }

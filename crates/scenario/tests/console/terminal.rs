@@ -93,7 +93,7 @@ impl Terminal {
     /// Computes the run up to `time` (in µs), and seeks there.
     fn go_ahead(&mut self, time: u64) {
         let mut end = self.session.end();
-        while end.time < time && self.session.run_on(time - end.time) != end {
+        while end.time < time && self.session.extend_by(time - end.time) != end {
             end = self.session.end();
         }
         self.session.history_mut().seek_time(SimTime(time));

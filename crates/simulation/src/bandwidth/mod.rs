@@ -312,7 +312,7 @@ impl Cluster {
         }
         if let Some((ends_at, transfer)) = first {
             bandwidth.due = Some((ends_at, seq));
-            self.queue.enter((ends_at, seq), Event::Transfer(transfer.link, transfer.direction));
+            self.queue.insert((ends_at, seq), Event::Transfer(transfer.link, transfer.direction));
         }
     }
 }

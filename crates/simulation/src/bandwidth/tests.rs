@@ -7,7 +7,7 @@ use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 
 use super::*;
-use crate::act::{Act, Links, Operation};
+use crate::act::{Act, LinkSelector, Operation};
 use crate::workload::{TOPIC, Workload, WorkloadConfig};
 use crate::world::World;
 
@@ -57,7 +57,7 @@ impl Upload {
 #[test]
 fn a_transfer_continues_where_a_fault_stopped_it() {
     let leader = Upload::start(1).leader;
-    let (node, links) = (NodeId::Broker(leader), Links::one_way(PRODUCER, NodeId::Broker(leader)));
+    let (node, links) = (NodeId::Broker(leader), LinkSelector::one_way(PRODUCER, NodeId::Broker(leader)));
     let rate = |device, rate| Operation::Bandwidth { broker: leader, device, rate };
     // Each case: an operation after 250 ms, another 500 ms later, and the time in ms at which the leader appends.
     let cases = [
@@ -81,7 +81,7 @@ fn a_transfer_continues_where_a_fault_stopped_it() {
 #[test]
 fn a_held_message_arrives_as_soon_as_it_is_released() {
     let mut upload = Upload::start(1);
-    let links = Links::one_way(PRODUCER, NodeId::Broker(upload.leader));
+    let links = LinkSelector::one_way(PRODUCER, NodeId::Broker(upload.leader));
     upload.run.operate(Operation::Hold(links));
     upload.run.run_for(Micros(3_000_000));
     assert_eq!(upload.run.history.world().cluster.transfers(), []);
@@ -92,7 +92,8 @@ fn a_held_message_arrives_as_soon_as_it_is_released() {
 #[test]
 fn a_closed_connection_discards_its_transfer() {
     let leader = NodeId::Broker(Upload::start(1).leader);
-    for fault in [Operation::Crash(leader), Operation::Crash(PRODUCER), Operation::Reset(Links::both(PRODUCER, leader))]
+    for fault in
+        [Operation::Crash(leader), Operation::Crash(PRODUCER), Operation::Reset(LinkSelector::both(PRODUCER, leader))]
     {
         let mut upload = Upload::start(1);
         upload.run.run_for(Micros(250_000));

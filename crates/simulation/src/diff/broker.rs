@@ -209,7 +209,7 @@ fn leader_changes(broker: BrokerId, partition: TopicPartition, old: &Leader, new
         if let Some(known) = old.replica(follower.broker)
             && known.log_end_offset != follower.log_end_offset
         {
-            changes.push(Change::FollowerHeard {
+            changes.push(Change::FollowerPositionUpdated {
                 leader: broker,
                 follower: follower.broker,
                 partition,

@@ -21,7 +21,7 @@ pub struct GroupTruth {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct AcknowledgedCommit {
     /// The partition of `__consumer_offsets`.
-    pub log: TopicPartition,
+    pub offsets_partition: TopicPartition,
     pub offset: Offset,
     pub leader_epoch: LeaderEpoch,
 }
@@ -35,7 +35,7 @@ impl GroundTruth {
                 // A commit writes one record per partition, at consecutive offsets.
                 for (partition, n) in commit.partitions.iter().zip(0..) {
                     let record = AcknowledgedCommit {
-                        log: commit.log,
+                        offsets_partition: commit.log,
                         offset: commit.base_offset + n,
                         leader_epoch: commit.leader_epoch,
                     };

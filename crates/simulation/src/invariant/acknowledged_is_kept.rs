@@ -1,4 +1,5 @@
-//! I-20: a record that was acknowledged with acks=all is in the current leader's log, at the acknowledged offset.
+//! Invariant I-20 (docs/invariants.md): a record that was acknowledged with acks=all is in the current leader's log, at
+//! the acknowledged offset.
 //!
 //! Not checked while the partition is exempt: outside Kafka's guarantees, as after an unclean election (`exemption.rs`).
 
@@ -17,8 +18,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a record acknowledged with acks=all is in the leader's log",
     source: "the contract of acks=all, min.insync.replicas and KIP-966",
     check: Check::WholeLog(check),
-    situation: "records were acknowledged with acks=all",
-    is_reached: |world, partition| !acknowledged(world, partition, &mut Report::default()).is_empty(),
+    exercised_when: "records were acknowledged with acks=all",
+    is_exercised: |world, partition| !acknowledged(world, partition, &mut Report::default()).is_empty(),
 };
 
 /// A batch that was acknowledged with acks=all.

@@ -1,5 +1,5 @@
-//! I-21: a record that was acknowledged with acks=all is on at least one disk, as long as fewer than
-//! `min.insync.replicas` disks have lost records.
+//! Invariant I-21 (docs/invariants.md): a record that was acknowledged with acks=all is on at least one disk, as long
+//! as fewer than `min.insync.replicas` disks have lost records.
 
 use replication::base::id::TopicPartition;
 
@@ -13,8 +13,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a record acknowledged with acks=all is on at least one disk",
     source: "NoCommittedRecordLostGlobally of the TLA+ model",
     check: Check::WholeLog(check),
-    situation: "acknowledged records are not on every disk",
-    is_reached: |world, partition| {
+    exercised_when: "acknowledged records are not on every disk",
+    is_exercised: |world, partition| {
         let logs = world.cluster.logs(partition);
         let missing = |offset| logs.iter().any(|(_, log)| log.batch_at(offset).is_none());
         acknowledged(world, partition, &mut Report::default()).last().is_some_and(|batch| missing(batch.offset))

@@ -1,4 +1,5 @@
-//! I-13: the log of every running ISR and ELR member reaches the highest high watermark so far.
+//! Invariant I-13 (docs/invariants.md): the log of every running ISR and ELR member reaches the highest high watermark
+//! so far.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -13,21 +14,23 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "every running ISR or ELR member has all committed records",
     source: "KIP-966; LeaderCandidateCompleteness of the TLA+ model",
     check: Check::State(check),
-    situation: "a partition has eligible leader replicas",
-    is_reached: |world, partition| world.cluster.registration(partition).is_some_and(|record| !record.elr.is_empty()),
+    exercised_when: "a partition has eligible leader replicas",
+    is_exercised: |world, partition| {
+        world.cluster.registration(partition).is_some_and(|registration| !registration.elr.is_empty())
+    },
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     if is_exempt(world, partition) {
         return;
     }
-    let (Some(record), Some(image), Some(tracked)) =
+    let (Some(registration), Some(image), Some(tracked)) =
         (world.cluster.registration(partition), world.cluster.metadata(), world.truth.partitions.get(&partition))
     else {
         return;
     };
     // A member whose disk has lost records is excused until the controller can know of that.
-    for member in candidates(record) {
+    for member in candidates(registration) {
         if world.cluster.node(NodeId::Broker(*member)).is_some()
             && !is_loss_unknown_to(world, image, *member, partition)
         {

@@ -1,5 +1,5 @@
-//! I-11: the log of every member of the controller's ISR and ELR reaches the high watermark of every broker that acts
-//! as leader. So no replica that lacks committed records can be elected cleanly.
+//! Invariant I-11 (docs/invariants.md): the log of every member of the controller's ISR and ELR reaches the high
+//! watermark of every broker that acts as leader. So no replica that lacks committed records can be elected cleanly.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -15,23 +15,23 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "the log of every ISR or ELR member reaches every leader's high watermark",
     source: "Partition.maybeIncrementLeaderHW; KIP-497; ValidHighWatermark of the TLA+ model",
     check: Check::State(check),
-    situation: "a follower in the ISR lacks records that its leader has",
-    is_reached: |world, partition| {
+    exercised_when: "a follower in the ISR lacks records that its leader has",
+    is_exercised: |world, partition| {
         let Some((_, leader)) = world.cluster.acting_leader(partition) else {
             return false;
         };
-        let Some(record) = world.cluster.registration(partition) else {
+        let Some(registration) = world.cluster.registration(partition) else {
             return false;
         };
         let behind = |b: &BrokerId| {
             world.cluster.log(*b, partition).is_some_and(|log| log.log_end_offset() < leader.log_end_offset)
         };
-        record.isr.iter().any(behind)
+        registration.isr.iter().any(behind)
     },
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    let (Some(record), Some(image)) = (world.cluster.registration(partition), world.cluster.metadata()) else {
+    let (Some(registration), Some(image)) = (world.cluster.registration(partition), world.cluster.metadata()) else {
         return;
     };
     if is_exempt(world, partition) {
@@ -43,7 +43,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         }
         // A member whose disk has lost records is excused until the controller can know of that.
         let is_intact = |member: &&BrokerId| !is_loss_unknown_to(world, image, **member, partition);
-        for member in candidates(record).filter(is_intact) {
+        for member in candidates(registration).filter(is_intact) {
             let end = world.cluster.log(*member, partition).map_or(0, |log| log.log_end_offset().0);
             report.expect(
                 end >= replica.high_watermark.0,

@@ -1,4 +1,5 @@
-//! I-40: the group's coordinator knows every acknowledged offset commit until a later one replaces it.
+//! Invariant I-40 (docs/invariants.md): the group's coordinator knows every acknowledged offset commit until a later
+//! one replaces it.
 //!
 //! Not checked while the group's partition of `__consumer_offsets` is *exempt*: outside Kafka's guarantees, as after an
 //! unclean election (`exemption.rs`).
@@ -14,11 +15,11 @@ pub const INVARIANT: Invariant = Invariant {
             group::check(world, truth, partition, report);
         }
     }),
-    situation: "a commit was acknowledged by an earlier coordinator",
-    is_reached: |world, partition| {
+    exercised_when: "a commit was acknowledged by an earlier coordinator",
+    is_exercised: |world, partition| {
         let mut commits = world.truth.groups.iter().flat_map(|truth| truth.acknowledged.values());
-        let epoch = world.cluster.registration(partition).map(|record| record.leader_epoch);
-        commits.any(|commit| commit.log == partition && Some(commit.leader_epoch) < epoch)
+        let current_epoch = world.cluster.registration(partition).map(|registration| registration.leader_epoch);
+        commits.any(|commit| commit.offsets_partition == partition && Some(commit.leader_epoch) < current_epoch)
     },
 };
 
@@ -31,6 +32,8 @@ mod group {
     use crate::invariant::{Report, deleted_below, is_exempt, was_lost_while_exempt};
     use crate::world::World;
 
+    /// Checks the commits that were written to the partition `id`. `truth` is the simulation's own list of the
+    /// acknowledged ones. Not inlined, which keeps it out of the code that runs without groups.
     #[inline(never)]
     pub(super) fn check(world: &World, truth: &GroupTruth, id: TopicPartition, report: &mut Report) {
         // Other topics are skipped at once: going through all commits for every partition would take quadratic time.
@@ -39,9 +42,12 @@ mod group {
         {
             return;
         }
+        // The coordinator is the partition's leader, once that broker has taken up the role and accepts requests.
         let Some((leader, _)) = world.cluster.acting_leader(id) else { return };
         let Some(log) = world.cluster.log(leader, id) else { return };
-        for ((group, partition), commit) in truth.acknowledged.iter().filter(|(_, commit)| commit.log == id) {
+        for ((group, partition), commit) in
+            truth.acknowledged.iter().filter(|(_, commit)| commit.offsets_partition == id)
+        {
             let is_in_log = log.batch_at(commit.offset).is_some_and(|batch| batch.leader_epoch == commit.leader_epoch);
             // While the coordinator loads the partition, it has no state (shard) for it that could be checked.
             let is_served = world.cluster.group_shard(id).is_none_or(|shard| {

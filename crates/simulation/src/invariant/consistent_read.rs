@@ -1,4 +1,5 @@
-//! I-25: a record that a consumer has read is at the same offset in every later leader's log.
+//! Invariant I-25 (docs/invariants.md): a record that a consumer has read is at the same offset in every later leader's
+//! log.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -13,13 +14,15 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a record that a consumer has read stays in the leader's log",
     source: "Partition.fetchRecords: consumers read below the high watermark",
     check: Check::WholeLog(check),
-    situation: "a consumer has read records of two leader epochs",
-    is_reached: |world, partition| {
-        // `reads` is keyed by consumer and partition.
-        let is_this_partition = |key: &(_, TopicPartition)| key.1 == partition;
+    exercised_when: "a consumer has read records of two leader epochs",
+    is_exercised: |world, partition| {
         let spans_two_epochs =
             |reads: &[crate::ground_truth::Read]| reads.windows(2).any(|pair| pair[0].epoch != pair[1].epoch);
-        world.truth.reads.iter().any(|(key, reads)| is_this_partition(key) && spans_two_epochs(reads))
+        world
+            .truth
+            .reads
+            .iter()
+            .any(|((_consumer, read_partition), reads)| *read_partition == partition && spans_two_epochs(reads))
     },
 };
 

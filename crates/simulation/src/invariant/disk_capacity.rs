@@ -1,4 +1,4 @@
-//! I-60: an append never takes a disk above its capacity.
+//! Invariant I-60 (docs/invariants.md): an append never takes a disk above its capacity.
 //!
 //! A disk can hold more only if its capacity was set below what it had already. Then no append may succeed.
 
@@ -12,8 +12,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "no append takes a disk above its capacity",
     source: "LogSegment.append, LogDirFailureChannel",
     check: Check::Step(check),
-    situation: "a broker has halted because its disk was full",
-    is_reached: |world, _| world.truth.ends.iter().any(|ended| ended.end == crate::cluster::End::Halted),
+    exercised_when: "a broker has halted because its disk was full",
+    is_exercised: |world, _| world.truth.ends.iter().any(|ended| ended.end == crate::cluster::End::Halted),
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {

@@ -1,6 +1,6 @@
-//! I-02: in the leader epoch cache, both epochs and start offsets rise strictly. Each epoch in the log has an entry at
-//! its first record, and no entry lies beyond the log end. An entry at the log end belongs to a leader that has
-//! appended nothing.
+//! Invariant I-02 (docs/invariants.md): in the leader epoch cache, both epochs and start offsets rise strictly. Each
+//! epoch in the log has an entry at its first record, and no entry lies beyond the log end. An entry at the log end
+//! belongs to a leader that has appended nothing.
 
 use replication::base::id::TopicPartition;
 
@@ -12,8 +12,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "the leader epoch cache rises strictly and has the first offset of each epoch in the log",
     source: "LeaderEpochFileCache.assign, truncateFromEndAsyncFlush; KIP-101",
     check: Check::State(check),
-    situation: "an epoch begins above offset 0",
-    is_reached: |world, partition| {
+    exercised_when: "an epoch begins above offset 0",
+    is_exercised: |world, partition| {
         let begins_above_zero = |entry: &replication::log::leader_epoch_cache::EpochEntry| entry.start_offset.0 > 0;
         world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().iter().any(begins_above_zero))
     },

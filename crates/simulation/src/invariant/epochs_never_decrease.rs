@@ -1,5 +1,5 @@
-//! I-04: leader epoch and partition epoch of the controller's record never decrease, each change raises the partition epoch,
-//! and a leader epoch has one leader at most.
+//! Invariant I-04 (docs/invariants.md): leader epoch and partition epoch of the controller's metadata never decrease,
+//! each change raises the partition epoch, and a leader epoch has one leader at most.
 
 use replication::base::id::TopicPartition;
 use replication::log::metadata_record::PartitionRegistration;
@@ -13,8 +13,10 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "leader epoch and partition epoch never decrease, and a leader epoch has one leader",
     source: "PartitionRegistration.merge; KIP-101, KIP-497",
     check: Check::Step(check),
-    situation: "a partition is in its second leader epoch",
-    is_reached: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.leader_epoch.0 > 0),
+    exercised_when: "a partition is in its second leader epoch",
+    is_exercised: |world, partition| {
+        world.cluster.registration(partition).is_some_and(|registration| registration.leader_epoch.0 > 0)
+    },
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
@@ -26,7 +28,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
             ("partition_epoch", i64::from(new.partition_epoch.0)),
         ];
         let have_epochs_risen = old.partition_epoch < new.partition_epoch && old.leader_epoch <= new.leader_epoch;
-        // A lost directory follows from the broker's registration; it is no change of the partition's record.
+        // A lost directory follows from the broker's registration; it is no change to the partition itself.
         let only_lost_directories_differ =
             || *old == PartitionRegistration { in_lost_directory: old.in_lost_directory.clone(), ..new.clone() };
         report.expect(old == new || have_epochs_risen || only_lost_directories_differ(), &[], &epochs);
@@ -35,8 +37,9 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     let leaderships = after.truth.partitions.get(&partition).map_or(&[][..], |tracked| &tracked.leaderships);
     for (broker, replica) in after.cluster.replicas(partition) {
         if replica.role == Role::Leader {
-            let elected =
-                leaderships.iter().any(|term| term.epoch == replica.leader_epoch && term.leader == Some(broker));
+            let elected = leaderships
+                .iter()
+                .any(|leadership| leadership.epoch == replica.leader_epoch && leadership.leader == Some(broker));
             report.expect(elected, &[broker], &[("leader_epoch", i64::from(replica.leader_epoch.0))]);
         }
     }

@@ -1,4 +1,5 @@
-//! I-22: a batch that was refused with an error that means "nothing was written" is in no log.
+//! Invariant I-22 (docs/invariants.md): a batch that was refused with an error that means "nothing was written" is in
+//! no log.
 //!
 //! Only batches with a single attempt are checked, because an earlier attempt may have been appended.
 
@@ -14,8 +15,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a batch refused before the append is in no log",
     source: "ReplicaManager.appendRecords, Partition.appendRecordsToLeader",
     check: Check::WholeLog(check),
-    situation: "a batch was refused before the append",
-    is_reached: |world, partition| {
+    exercised_when: "a batch was refused before the append",
+    is_exercised: |world, partition| {
         Report::default().sent_to(world, partition).iter().any(|batch| refused_before_append(batch))
     },
 };

@@ -1,4 +1,4 @@
-//! I-05: a broker that is fenced or shutting down is not in an ISR and leads nothing.
+//! Invariant I-05 (docs/invariants.md): a broker that is fenced or shutting down is not in an ISR and leads nothing.
 //!
 //! Without ELR the last member of an ISR stays in it when it is fenced, so that it can lead again; then nobody leads.
 //! With ELR, only a cancelled reassignment leaves that state (`Gaps::reverted_to_fenced`).
@@ -13,8 +13,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a fenced or stopping broker is in no ISR and leads nothing",
     source: "ReplicationControlManager.handleBrokerFenced, handleBrokerInControlledShutdown; KIP-841",
     check: Check::State(check),
-    situation: "a broker is fenced",
-    is_reached: |world, _| {
+    exercised_when: "a broker is fenced",
+    is_exercised: |world, _| {
         let fenced = |image: &replication::quorum::image::MetadataImage| image.brokers.values().any(|b| b.fenced);
         world.cluster.metadata().is_some_and(fenced)
     },
@@ -22,17 +22,17 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(image) = world.cluster.metadata() else { return };
-    let Some(record) = image.partitions.get(&partition) else {
+    let Some(registration) = image.partitions.get(&partition) else {
         return;
     };
-    let epoch = ("partition_epoch", i64::from(record.partition_epoch.0));
-    if let Some(leader) = record.leader {
+    let epoch = ("partition_epoch", i64::from(registration.partition_epoch.0));
+    if let Some(leader) = registration.leader {
         report.expect(image.is_active(leader), &[leader], &[epoch]);
     }
     let was_reverted = || world.truth.gaps(partition).reverted_to_fenced;
     let is_last_isr_member_kept =
-        record.isr.len() == 1 && record.leader.is_none() && (!image.elr_enabled() || was_reverted());
-    for member in record.isr.iter().filter(|_| !is_last_isr_member_kept) {
+        registration.isr.len() == 1 && registration.leader.is_none() && (!image.elr_enabled() || was_reverted());
+    for member in registration.isr.iter().filter(|_| !is_last_isr_member_kept) {
         report.expect(image.is_active(*member), &[*member], &[epoch]);
     }
 }

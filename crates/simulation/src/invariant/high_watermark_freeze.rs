@@ -1,4 +1,5 @@
-//! I-15: a leader's high watermark does not change while its ISR, as the controller has confirmed it, is below min ISR.
+//! Invariant I-15 (docs/invariants.md): a leader's high watermark does not change while its ISR, as the controller has
+//! confirmed it, is below min ISR.
 //!
 //! A broker applies the partition changes of one metadata update before its config changes. If the same update refills the
 //! ISR and raises `min.insync.replicas`, the high watermark rightly moves in between, under the old setting.
@@ -15,8 +16,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a high watermark does not move while the ISR is below min ISR",
     source: "Partition.maybeIncrementLeaderHW, isUnderMinIsr; KIP-966",
     check: Check::Step(check),
-    situation: "a leader below min ISR has records above its high watermark",
-    is_reached: |world, partition| {
+    exercised_when: "a leader below min ISR has records above its high watermark",
+    is_exercised: |world, partition| {
         world.cluster.acting_leader(partition).is_some_and(|(broker, replica)| {
             let leading = world.cluster.leading(broker, partition);
             replica.high_watermark < replica.log_end_offset && leading.is_some_and(|leading| leading.under_min_isr)

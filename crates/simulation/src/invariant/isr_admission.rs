@@ -1,6 +1,6 @@
-//! I-17: a follower joins the ISR only if it has fetched in the current epoch, at or above both the high watermark and
-//! the start of that epoch. Its broker must be unfenced, not shutting down, and registered with the broker epoch that
-//! it fetched with.
+//! Invariant I-17 (docs/invariants.md): a follower joins the ISR only if it has fetched in the current epoch, at or
+//! above both the high watermark and the start of that epoch. Its broker must be unfenced, not shutting down, and
+//! registered with the broker epoch that it fetched with.
 
 use replication::base::id::{BrokerId, TopicPartition};
 
@@ -12,8 +12,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a follower joins the ISR only if it is caught up, has its current broker epoch, and is neither fenced nor stopping",
     source: "Partition.maybeExpandIsr, ReplicationControlManager.alterPartition; KIP-841, KIP-903",
     check: Check::Step(check),
-    situation: "a follower is about to join the ISR",
-    is_reached: |world, partition| {
+    exercised_when: "a follower is about to join the ISR",
+    is_exercised: |world, partition| {
         let leader = world.cluster.acting_leader(partition);
         let leading = leader.and_then(|(broker, _)| world.cluster.leading(broker, partition));
         leading.is_some_and(|leading| leading.maximal_isr.len() > leading.isr.len())

@@ -1,4 +1,5 @@
-//! I-27: the last stable offset is neither above the high watermark nor above the first offset of an open transaction.
+//! Invariant I-27 (docs/invariants.md): the last stable offset is neither above the high watermark nor above the first
+//! offset of an open transaction.
 //!
 //! The check scans the log and does not use the broker's indexes. A transaction whose marker is above the high
 //! watermark also holds the last stable offset back, but that is not checked: a restart forgets it, in Kafka as here.
@@ -18,8 +19,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "the last stable offset does not pass the first open transaction",
     source: "UnifiedLog.lastStableOffset, ProducerStateManager.firstUnstableOffset; KIP-98",
     check: Check::WholeLog(check),
-    situation: "a transaction is open below the high watermark",
-    is_reached: |world, partition| {
+    exercised_when: "a transaction is open below the high watermark",
+    is_exercised: |world, partition| {
         let replicas = world.cluster.replicas(partition);
         replicas.iter().any(|(broker, replica)| {
             let log = world.cluster.log(*broker, partition);

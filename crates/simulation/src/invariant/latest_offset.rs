@@ -1,5 +1,6 @@
-//! I-16: the latest offset that clients see never decreases. A new leader reports it only once its high watermark has
-//! reached the start of its epoch, and by then its high watermark must be at least that of any earlier leader.
+//! Invariant I-16 (docs/invariants.md): the latest offset that clients see never decreases. A new leader reports it
+//! only once its high watermark has reached the start of its epoch, and by then its high watermark must be at least
+//! that of any earlier leader.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -14,8 +15,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "the latest offset that a leader reports to clients never decreases",
     source: "Partition.fetchOffsetForTimestamp; KIP-207",
     check: Check::State(check),
-    situation: "a new leader's high watermark is below the one its predecessor had reached",
-    is_reached: |world, partition| {
+    exercised_when: "a new leader's high watermark is below the one its predecessor had reached",
+    is_exercised: |world, partition| {
         let reached = world.truth.partitions.get(&partition).map(|tracked| tracked.true_high_watermark);
         let leader = world.cluster.acting_leader(partition);
         leader.zip(reached).is_some_and(|((_, replica), reached)| replica.high_watermark < reached)

@@ -1,5 +1,5 @@
-//! I-12: when a broker becomes leader, its log reaches the highest high watermark so far and holds every record that
-//! was acknowledged with acks=all.
+//! Invariant I-12 (docs/invariants.md): when a broker becomes leader, its log reaches the highest high watermark so far
+//! and holds every record that was acknowledged with acks=all.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -16,8 +16,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a new leader has all committed records",
     source: "ReplicationControlManager, PartitionChangeBuilder.electLeader; LeaderCompleteness of the TLA+ model",
     check: Check::Step(check),
-    situation: "a leader begins above offset 0",
-    is_reached: |world, partition| {
+    exercised_when: "a leader begins above offset 0",
+    is_exercised: |world, partition| {
         let leading = world.cluster.acting_leader(partition).and_then(|(b, _)| world.cluster.leading(b, partition));
         leading.is_some_and(|leading| leading.epoch_start_offset.0 > 0)
     },

@@ -1,4 +1,4 @@
-//! I-08: two replicas have the same records below the lower of their high watermarks.
+//! Invariant I-08 (docs/invariants.md): two replicas have the same records below the lower of their high watermarks.
 //!
 //! Not checked while the partition is *exempt*, that is outside Kafka's guarantees (`exemption.rs`): after an unclean
 //! election, a returning replica keeps its old high watermark until its first fetch.
@@ -13,10 +13,10 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "records below two replicas' high watermarks are the same",
     source: "KIP-101, KIP-279, KIP-320; LogMatching of the TLA+ model",
     check: Check::State(check),
-    situation: "two replicas have different high watermarks",
-    is_reached: |world, partition| {
+    exercised_when: "two replicas have different high watermarks",
+    is_exercised: |world, partition| {
         let replicas = world.cluster.replicas(partition);
-        replicas.windows(2).any(|pair| pair[0].1.high_watermark != pair[1].1.high_watermark)
+        replicas.array_windows().any(|[(_, one), (_, next)]| one.high_watermark != next.high_watermark)
     },
 };
 

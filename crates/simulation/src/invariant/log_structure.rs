@@ -1,5 +1,5 @@
-//! I-01: the offsets in a log are contiguous, its leader epochs never decrease, and `log_start_offset <= high_watermark
-//! <= log_end_offset`.
+//! Invariant I-01 (docs/invariants.md): the offsets in a log are contiguous, its leader epochs never decrease, and
+//! `log_start_offset <= high_watermark <= log_end_offset`.
 //!
 //! Gaps are allowed below the highest log start offset. If the leader's log starts within a batch, a follower that
 //! truncates there loses the whole batch and continues from the truncation point (LogSegment.truncateTo).
@@ -15,8 +15,10 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "offsets in a log are contiguous, epochs never decrease along it, log start <= high watermark <= log end",
     source: "UnifiedLog.append, UnifiedLog.updateHighWatermark",
     check: Check::State(check),
-    situation: "a log holds two leader epochs",
-    is_reached: |world, partition| world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().len() > 1),
+    exercised_when: "a log holds two leader epochs",
+    is_exercised: |world, partition| {
+        world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().len() > 1)
+    },
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {

@@ -77,9 +77,9 @@ pub struct Invariant {
     pub source: &'static str,
     pub check: Check,
     /// A situation that some test run must reach, so that the invariant does not hold vacuously.
-    pub situation: &'static str,
-    /// Whether `situation` holds for a partition.
-    pub is_reached: fn(&World, TopicPartition) -> bool,
+    pub exercised_when: &'static str,
+    /// Whether `exercised_when` holds for a partition.
+    pub is_exercised: fn(&World, TopicPartition) -> bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -250,7 +250,7 @@ impl Violation {
 
 /// Like `check_touched`, including the checks that read whole logs. It is meant for short runs with a safety rule
 /// switched off.
-pub fn check_closely(before: &World, after: &World) -> Vec<Violation> {
+pub fn check_touched_and_whole_logs(before: &World, after: &World) -> Vec<Violation> {
     check_touched(before, after, true)
 }
 
@@ -303,9 +303,10 @@ fn recovered_from(world: &World, partition: TopicPartition) -> Offset {
 
 /// The replicas that the controller may elect cleanly: the ISR and the ELR. This leaves out ELR members that a
 /// reassignment has removed, which can stay listed (observed on 4.3.1), and those that it is adding again.
-fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId> {
-    let stays = |member: &&BrokerId| record.replicas.contains(member) && !record.adding_replicas.contains(member);
-    record.isr.iter().chain(record.elr.iter().filter(stays))
+fn candidates(registration: &PartitionRegistration) -> impl Iterator<Item = &BrokerId> {
+    let stays =
+        |member: &&BrokerId| registration.replicas.contains(member) && !registration.adding_replicas.contains(member);
+    registration.isr.iter().chain(registration.elr.iter().filter(stays))
 }
 
 /// Whether a broker has lost records of the partition, and the metadata `image` predates its next registration. A
@@ -360,16 +361,16 @@ pub(crate) fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offs
     }
 }
 
-/// The invariants whose `situation` a test has reached.
+/// The invariants whose situation (`exercised_when`) a test has reached.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct ReachedSituations(Set<&'static str>);
+pub struct ExercisedInvariants(Set<&'static str>);
 
-impl ReachedSituations {
+impl ExercisedInvariants {
     /// Records the situations that hold in any partition of a world.
     pub fn record(&mut self, world: &World) {
         let partitions = world.cluster.partitions();
         for invariant in INVARIANTS {
-            if !self.0.contains(invariant.code) && partitions.iter().any(|p| (invariant.is_reached)(world, *p)) {
+            if !self.0.contains(invariant.code) && partitions.iter().any(|p| (invariant.is_exercised)(world, *p)) {
                 self.0.insert(invariant.code);
             }
         }
@@ -378,6 +379,6 @@ impl ReachedSituations {
     /// The situations that were never reached.
     pub fn missing(&self) -> Vec<&'static str> {
         let missing = INVARIANTS.iter().filter(|invariant| !self.0.contains(invariant.code));
-        missing.map(|invariant| invariant.situation).collect()
+        missing.map(|invariant| invariant.exercised_when).collect()
     }
 }

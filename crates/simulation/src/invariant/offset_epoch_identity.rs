@@ -1,6 +1,7 @@
-//! I-07: if two replicas hold a record of the same epoch at the same offset, it is the same record, and everything before it
-//! is the same. Holds in every configuration of brokers, also after unclean elections and lost disks, but not while a replica
-//! has lost its leader epochs or reused offsets (two of Kafka's own faults; see `gaps.rs`).
+//! Invariant I-07 (docs/invariants.md): if two replicas hold a record of the same epoch at the same offset, it is the
+//! same record, and everything before it is the same. Holds in every configuration of brokers, also after unclean
+//! elections and lost disks, but not while a replica has lost its leader epochs or reused offsets (two of Kafka's own
+//! faults; see `gaps.rs`).
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -14,8 +15,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "two logs with the same epoch at the same offset are identical up to that offset",
     source: "follows from KIP-101, KIP-279, KIP-320 and I-04",
     check: Check::State(check),
-    situation: "two logs hold different records at one offset",
-    is_reached: |world, partition| {
+    exercised_when: "two logs hold different records at one offset",
+    is_exercised: |world, partition| {
         let logs = world.cluster.logs(partition);
         let differ = |a: &Log, b: &Log| {
             let bound = a.log_end_offset().min(b.log_end_offset());

@@ -1,4 +1,4 @@
-//! I-41: a coordinator never has one partition assigned to two members.
+//! Invariant I-41 (docs/invariants.md): a coordinator never has one partition assigned to two members.
 //!
 //! A consumer that the group has removed may keep reading until it finds out. The fuzzer checks that every partition
 //! has exactly one consumer once the faults are healed.
@@ -17,10 +17,11 @@ pub const INVARIANT: Invariant = Invariant {
             group::check(world, partition, report);
         }
     }),
-    situation: "two members of a group hold partitions",
-    is_reached: |world, partition| world.truth.groups.is_some() && group::is_reached(world, partition),
+    exercised_when: "two members of a group hold partitions",
+    is_exercised: |world, partition| world.truth.groups.is_some() && group::is_exercised(world, partition),
 };
 
+/// Its functions are not inlined, which keeps them out of the code that runs without groups.
 mod group {
     use replication::base::id::{NamedPartition, TopicPartition};
     use replication::base::sort::sort;
@@ -30,7 +31,7 @@ mod group {
     use crate::world::World;
 
     /// For each group of this partition of `__consumer_offsets`: what each member holds.
-    fn holdings(world: &World, id: TopicPartition) -> impl Iterator<Item = Vec<Vec<&NamedPartition>>> {
+    fn assignments(world: &World, id: TopicPartition) -> impl Iterator<Item = Vec<Vec<&NamedPartition>>> {
         let groups = world.cluster.group_shard(id).into_iter().flat_map(|shard| shard.latest.groups.values());
         groups.map(|group| match &group.membership {
             Membership::Classic(group) => {
@@ -45,7 +46,7 @@ mod group {
 
     #[inline(never)]
     pub(super) fn check(world: &World, id: TopicPartition, report: &mut Report) {
-        for members in holdings(world, id) {
+        for members in assignments(world, id) {
             let mut held = members.concat();
             sort(&mut held);
             for pair in held.windows(2) {
@@ -55,7 +56,7 @@ mod group {
     }
 
     #[inline(never)]
-    pub(super) fn is_reached(world: &World, id: TopicPartition) -> bool {
-        holdings(world, id).any(|members| members.iter().filter(|held| !held.is_empty()).count() >= 2)
+    pub(super) fn is_exercised(world: &World, id: TopicPartition) -> bool {
+        assignments(world, id).any(|members| members.iter().filter(|held| !held.is_empty()).count() >= 2)
     }
 }

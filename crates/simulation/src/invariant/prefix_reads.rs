@@ -1,4 +1,5 @@
-//! I-26: each read of a consumer continues where the previous one ended, unless its position was set or reset.
+//! Invariant I-26 (docs/invariants.md): each read of a consumer continues where the previous one ended, unless its
+//! position was set or reset.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -13,8 +14,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a consumer neither skips nor repeats records unless its position is changed",
     source: "SubscriptionState, Fetcher; KIP-320",
     check: Check::WholeLog(check),
-    situation: "a consumer has read ten offsets in a row",
-    is_reached: |world, partition| {
+    exercised_when: "a consumer has read ten offsets in a row",
+    is_exercised: |world, partition| {
         let reads = world.truth.reads.iter().filter(|((_, of), _)| *of == partition);
         reads.flat_map(|(_, reads)| reads.iter()).any(|read| read.next.0 - read.from.0 >= 10)
     },

@@ -1,4 +1,5 @@
-//! I-24: an idempotent producer's records are in the log in the order in which they were sent.
+//! Invariant I-24 (docs/invariants.md): an idempotent producer's records are in the log in the order in which they were
+//! sent.
 //!
 //! Checked within one producer epoch, because after a bump the producer may resend batches whose result it did not
 //! learn. Duplicates accepted after the producer's state expired are allowed. Without idempotence, order holds only with
@@ -18,8 +19,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "an idempotent producer's records are in the log in the order of send()",
     source: "RecordAccumulator.insertInSequenceOrder, ProducerAppendInfo.checkSequence; KIP-98",
     check: Check::WholeLog(check),
-    situation: "an idempotent producer had two batches of a partition in flight",
-    is_reached: |world, partition| {
+    exercised_when: "an idempotent producer had two batches of a partition in flight",
+    is_exercised: |world, partition| {
         let senders = world.truth.senders.keys();
         senders
             .filter_map(|client| world.cluster.node(NodeId::Client(*client)))

@@ -1,4 +1,5 @@
-//! I-23: no sequence number of a producer is in a log twice, and within an epoch there is no gap.
+//! Invariant I-23 (docs/invariants.md): no sequence number of a producer is in a log twice, and within an epoch there
+//! is no gap.
 //!
 //! Not checked while the partition is *exempt* (outside Kafka's guarantees, see `exemption.rs`), nor for records from
 //! before the end of that period, nor where the producer's state had expired: Kafka then accepts any sequence. A batch
@@ -20,8 +21,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a producer's sequence numbers appear in a log once each, without gaps",
     source: "ProducerAppendInfo.checkSequence, UnifiedLog.analyzeAndValidateProducerState; KIP-98",
     check: Check::WholeLog(check),
-    situation: "an idempotent batch was sent twice and is in the log once",
-    is_reached: |world, partition| {
+    exercised_when: "an idempotent batch was sent twice and is in the log once",
+    is_exercised: |world, partition| {
         let logs = world.cluster.logs(partition);
         logs.iter()
             .flat_map(|(_, log)| log.batches())
@@ -103,7 +104,8 @@ pub(super) fn shortest_expiration(world: &World) -> Millis {
 
 /// What the simulation has recorded about a batch: its attempts, appends and result.
 fn truth_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<std::borrow::Cow<'a, BatchTruth>> {
-    world.truth.record(batch.records.first()?.id)?.1
+    let (_record_truth, batch_truth) = world.truth.record(batch.records.first()?.id)?;
+    batch_truth
 }
 
 /// Whether a retried batch was acknowledged without being appended twice.

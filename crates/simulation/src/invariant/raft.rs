@@ -15,8 +15,8 @@ pub const ONE_LEADER: Invariant = Invariant {
     statement: "an epoch of the controller quorum has at most one leader",
     source: "QuorumState; KIP-595",
     check: Check::Quorum(one_leader),
-    situation: "the quorum has elected a second leader",
-    is_reached: |world, _| world.cluster.quorum.as_ref().is_some_and(|quorum| quorum.leaders.len() > 1),
+    exercised_when: "the quorum has elected a second leader",
+    is_exercised: |world, _| world.cluster.quorum.as_ref().is_some_and(|quorum| quorum.leaders.len() > 1),
 };
 
 pub const COMMITTED_IS_KEPT: Invariant = Invariant {
@@ -24,8 +24,8 @@ pub const COMMITTED_IS_KEPT: Invariant = Invariant {
     statement: "every later leader of the quorum has all committed metadata records",
     source: "KafkaRaftClient.handleVoteRequest; KIP-595",
     check: Check::Quorum(committed_is_kept),
-    situation: "another controller than the first has committed records",
-    is_reached: |world, _| {
+    exercised_when: "another controller than the first has committed records",
+    is_exercised: |world, _| {
         world.cluster.quorum.as_ref().is_some_and(|quorum| quorum.committed_by != quorum.setup.first_leader)
     },
 };
@@ -35,8 +35,8 @@ pub const COMMITTED_IS_ON_A_MAJORITY: Invariant = Invariant {
     statement: "committed metadata records have reached the disks of a majority of the voters",
     source: "LeaderState.maybeUpdateHighWatermark; KIP-595",
     check: Check::Quorum(committed_is_on_a_majority),
-    situation: "the quorum has lost its majority",
-    is_reached: |world, _| world.cluster.quorum.is_some() && !world.cluster.has_majority(),
+    exercised_when: "the quorum has lost its majority",
+    is_exercised: |world, _| world.cluster.quorum.is_some() && !world.cluster.has_majority(),
 };
 
 pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
@@ -44,8 +44,8 @@ pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
     statement: "no broker or standby controller applies a metadata record before it is committed",
     source: "KafkaRaftClient.updateListenersProgress; KIP-631",
     check: Check::Quorum(applied_is_committed),
-    situation: "a controller holds records that are not committed",
-    is_reached: |world, _| {
+    exercised_when: "a controller holds records that are not committed",
+    is_exercised: |world, _| {
         world.cluster.quorum.is_some()
             && world.cluster.controllers().any(|id| !world.cluster.uncommitted(id).is_empty())
     },
@@ -53,7 +53,7 @@ pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
 
 #[inline(never)]
 pub(super) fn check(cluster: &Cluster, report: &mut Report) {
-    let Some(quorum) = cluster.quorum.as_ref().filter(|quorum| !quorum.has_amnesiac_voter) else { return };
+    let Some(quorum) = cluster.quorum.as_ref().filter(|quorum| !quorum.static_voter_lost_disk) else { return };
     report.partition = Some(METADATA_PARTITION);
     for invariant in INVARIANTS {
         if let Check::Quorum(check) = invariant.check {
@@ -65,7 +65,9 @@ pub(super) fn check(cluster: &Cluster, report: &mut Report) {
 
 fn one_leader(_: &Cluster, quorum: &Quorum, report: &mut Report) {
     // `leaders` lists the winner of each election by epoch, so two winners of one epoch are adjacent.
-    if let Some([(epoch, other), (_, leader)]) = quorum.leaders.windows(2).find(|pair| pair[0].0 == pair[1].0) {
+    if let Some([(epoch, other), (_, leader)]) =
+        quorum.leaders.array_windows().find(|[(epoch, _), (next_epoch, _)]| epoch == next_epoch)
+    {
         report.violation(
             &[],
             &[("epoch", epoch.0.into()), ("leader", leader.0.into()), ("other_leader", other.0.into())],
@@ -82,11 +84,11 @@ fn committed_is_kept(cluster: &Cluster, quorum: &Quorum, report: &mut Report) {
         let Some(stored) = cluster.raft_disk(NodeId::Controller(id)) else { continue };
         if stored.election.leader == Some(id) && stored.election.epoch > committed.epoch {
             // The offset up to which this leader's log agrees with the committed one.
-            let has = stored.log.common_end(&quorum.committed);
+            let common_end = stored.log.common_end(&quorum.committed);
             report.expect(
-                has == committed.offset,
+                common_end == committed.offset,
                 &[],
-                &[("leader", id.0.into()), ("has", has), ("committed", committed.offset)],
+                &[("leader", id.0.into()), ("has", common_end), ("committed", committed.offset)],
             );
         }
     }

@@ -1,4 +1,4 @@
-//! I-61: a replica deletes old records only below its high watermark.
+//! Invariant I-61 (docs/invariants.md): a replica deletes old records only below its high watermark.
 //!
 //! A follower may also adopt its leader's log start offset, even one above its own log end. That leader has then deleted
 //! those records before, under the same rule.
@@ -15,8 +15,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "retention and DeleteRecords delete only records below the high watermark",
     source: "UnifiedLog.deletableSegments, maybeIncrementLogStartOffset",
     check: Check::Step(check),
-    situation: "old records have been deleted",
-    is_reached: |world, partition| deleted_below(world, partition) > Offset::ZERO,
+    exercised_when: "old records have been deleted",
+    is_exercised: |world, partition| deleted_below(world, partition) > Offset::ZERO,
 };
 
 fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {

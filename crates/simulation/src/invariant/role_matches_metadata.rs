@@ -1,5 +1,5 @@
-//! I-06: a broker acts as leader only if its own metadata says so, and then fetches from nobody. A follower fetches
-//! from at most one broker, and a running broker is registered.
+//! Invariant I-06 (docs/invariants.md): a broker acts as leader only if its own metadata says so, and then fetches from
+//! nobody. A follower fetches from at most one broker, and a running broker is registered.
 
 use replication::base::id::{NodeId, TopicPartition};
 
@@ -12,8 +12,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a broker acts as leader only if its own metadata says so, and a follower fetches from one broker",
     source: "ReplicaManager.applyDelta, ReplicaFetcherManager",
     check: Check::State(check),
-    situation: "one broker leads a partition and follows another",
-    is_reached: |world, _| {
+    exercised_when: "one broker leads a partition and follows another",
+    is_exercised: |world, _| {
         let roles = |broker| {
             let mut roles: Vec<Role> = Vec::new();
             for partition in world.cluster.partitions() {
@@ -39,8 +39,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         let facts = [epoch, ("fetches_from", fetch_sources as i64)];
         match replica.role {
             Role::Leader => {
-                let is_leader_in_metadata =
-                    applied.is_some_and(|r| r.leader == Some(broker) && r.leader_epoch == replica.leader_epoch);
+                let is_leader_in_metadata = applied.is_some_and(|registration| {
+                    registration.leader == Some(broker) && registration.leader_epoch == replica.leader_epoch
+                });
                 report.expect(is_leader_in_metadata && fetch_sources == 0, &[broker], &facts);
             }
             Role::Follower => report.expect(fetch_sources <= 1, &[broker], &facts),

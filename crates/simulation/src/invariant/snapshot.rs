@@ -209,8 +209,9 @@ impl PartitionSnapshot {
         let (new, is_exempt) = (ReplicaSnapshot::of(slot, partition), is_exempt(world, partition));
         // A step that begins or ends an exemption does not count as mere growth, so all records are checked again.
         let log = slot.disk.log(partition).filter(|_| is_exempt == self.is_exempt);
-        check(self, log.and_then(|log| self.replicas[index].1.growth(&new, broker, log)));
-        self.replicas[index].1 = new;
+        let (_, old) = &self.replicas[index];
+        check(self, log.and_then(|log| old.growth(&new, broker, log)));
+        self.replicas[index] = (broker, new);
         self.deleted_below = deleted_below(world, partition);
         (self.true_high_watermark, self.is_exempt) = (true_high_watermark(world, partition), is_exempt);
     }

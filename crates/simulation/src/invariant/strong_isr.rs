@@ -1,5 +1,5 @@
-//! I-10: for every broker that acts as leader, each member of the controller's ISR has the same records below that
-//! leader's high watermark.
+//! Invariant I-10 (docs/invariants.md): for every broker that acts as leader, each member of the controller's ISR has
+//! the same records below that leader's high watermark.
 //!
 //! Not checked while the partition is *exempt*: outside Kafka's guarantees, as after an unclean election
 //! (`exemption.rs`).
@@ -16,15 +16,15 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "each member of the controller's ISR has the records below every leader's high watermark",
     source: "KIP-320; StrongIsr of the TLA+ model",
     check: Check::State(check),
-    situation: "two brokers believe that they lead",
-    is_reached: |world, partition| {
+    exercised_when: "two brokers believe that they lead",
+    is_exercised: |world, partition| {
         let replicas = world.cluster.replicas(partition);
         replicas.iter().filter(|(_, replica)| replica.role == Role::Leader).count() > 1
     },
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    let (Some(record), Some(image)) = (world.cluster.registration(partition), world.cluster.metadata()) else {
+    let (Some(registration), Some(image)) = (world.cluster.registration(partition), world.cluster.metadata()) else {
         return;
     };
     if is_exempt(world, partition) {
@@ -32,7 +32,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
     for (leader, replica) in world.cluster.replicas(partition) {
         if replica.role == Role::Leader {
-            let members = record.isr.iter().copied();
+            let members = registration.isr.iter().copied();
             holds_committed(world, image, partition, (leader, replica.high_watermark), members, report);
         }
     }

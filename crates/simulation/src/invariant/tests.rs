@@ -24,7 +24,7 @@ fn start() -> (Workload, TopicPartition, BrokerId) {
     run.run_for(Micros(1_000_000));
     let cluster = &run.history.world().cluster;
     let partition = cluster.partitions()[0];
-    let leader = cluster.acting_leader(partition).unwrap().0;
+    let (leader, _) = cluster.acting_leader(partition).unwrap();
     (run, partition, leader)
 }
 

@@ -1,4 +1,5 @@
-//! I-62: a leader that is over its throttle sends no records of a throttled partition to a follower outside the ISR.
+//! Invariant I-62 (docs/invariants.md): a leader that is over its throttle sends no records of a throttled partition to
+//! a follower outside the ISR.
 //!
 //! With n samples of length w, Kafka's quota always remembers the last (n - 1) × w, and divides by at most (n + 1) × w. So
 //! whenever the leader sends such records, it has sent at most rate × (n + 1) × w bytes of them in the last (n - 1) × w.
@@ -14,8 +15,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "a leader over its throttle sends no throttled records to a follower outside the ISR",
     source: "ReplicaManager.shouldLeaderThrottle, Rate.windowSize; KIP-73",
     check: Check::State(check),
-    situation: "a throttled leader has sent records to a follower outside the ISR",
-    is_reached: |world, _| world.truth.throttled.is_some(),
+    exercised_when: "a throttled leader has sent records to a follower outside the ISR",
+    is_exercised: |world, _| world.truth.throttled.is_some(),
 };
 
 /// Checks the partition's latest response.

@@ -13,8 +13,8 @@ pub const ONLY_COMMITTED_IS_READ: Invariant = Invariant {
             txn::only_committed_is_read(world, partition, report);
         }
     }),
-    situation: "a log holds an aborted record",
-    is_reached: |world, partition| world.truth.txn.is_some() && txn::has(world, partition, Outcome::Aborted),
+    exercised_when: "a log holds an aborted record",
+    is_exercised: |world, partition| world.truth.txn.is_some() && txn::has_outcome(world, partition, Outcome::Aborted),
 };
 
 pub const ALL_OR_NOTHING: Invariant = Invariant {
@@ -26,8 +26,10 @@ pub const ALL_OR_NOTHING: Invariant = Invariant {
             txn::all_or_nothing(world, partition, report);
         }
     }),
-    situation: "a transaction has committed",
-    is_reached: |world, partition| world.truth.txn.is_some() && txn::has(world, partition, Outcome::Committed),
+    exercised_when: "a transaction has committed",
+    is_exercised: |world, partition| {
+        world.truth.txn.is_some() && txn::has_outcome(world, partition, Outcome::Committed)
+    },
 };
 
 pub const NOTHING_HANGS: Invariant = Invariant {
@@ -39,6 +41,6 @@ pub const NOTHING_HANGS: Invariant = Invariant {
             txn::nothing_hangs(world, partition, report);
         }
     }),
-    situation: "a producer has a transaction open",
-    is_reached: |world, partition| world.truth.txn.is_some() && txn::has(world, partition, Outcome::Open),
+    exercised_when: "a producer has a transaction open",
+    is_exercised: |world, partition| world.truth.txn.is_some() && txn::has_outcome(world, partition, Outcome::Open),
 };

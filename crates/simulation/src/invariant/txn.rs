@@ -4,6 +4,8 @@
 //!
 //! A partition is *exempt* while Kafka's guarantees do not hold for it (`exemption.rs`); a *recovery* is the end of
 //! that period.
+//!
+//! The entry points are not inlined, which keeps them out of the code that runs without transactions.
 
 use replication::base::id::{BrokerId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::map::Map;
@@ -59,7 +61,7 @@ fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBat
 
 /// Whether the leader's log has a batch of a transaction with this outcome.
 #[inline(never)]
-pub(super) fn has(world: &World, partition: TopicPartition, outcome: Outcome) -> bool {
+pub(super) fn has_outcome(world: &World, partition: TopicPartition, outcome: Outcome) -> bool {
     transactional_batches(world, partition).iter().any(|written| written.outcome == outcome)
 }
 
@@ -105,7 +107,7 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
         let record = batch.records[0].id;
         let is_checked = outcome != Outcome::Open
             && producers.contains(&record.producer)
-            && !truth.ended_by_hand.contains(&producer.id);
+            && !truth.ended_by_operator.contains(&producer.id);
         if let Some((first, reported)) = truth.transaction_of(record).filter(|_| is_checked) {
             let expected = *outcomes.entry(first).or_insert_with(|| reported.unwrap_or(outcome));
             let holds = outcome == expected || is_forgotten(world, state_partition, producer);

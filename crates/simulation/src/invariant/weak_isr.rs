@@ -1,5 +1,5 @@
-//! I-09: for every broker that acts as leader, each member of that leader's own ISR has the same records below its high
-//! watermark.
+//! Invariant I-09 (docs/invariants.md): for every broker that acts as leader, each member of that leader's own ISR has
+//! the same records below its high watermark.
 //!
 //! Members that a reassignment has removed, or removed and added again, are skipped: they have deleted their logs, and
 //! the leader learns of that later.
@@ -20,8 +20,8 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "each member of a leader's own ISR has the records below that leader's high watermark",
     source: "Partition.maybeIncrementLeaderHW; WeakIsr of the TLA+ model",
     check: Check::State(check),
-    situation: "a leader has committed records",
-    is_reached: |world, partition| {
+    exercised_when: "a leader has committed records",
+    is_exercised: |world, partition| {
         world.cluster.acting_leader(partition).is_some_and(|(_, replica)| replica.high_watermark > Offset::ZERO)
     },
 };
@@ -35,10 +35,11 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             && let Some(leading) = world.cluster.leading(leader, partition)
             && let Some(image) = world.cluster.node(NodeId::Broker(leader)).and_then(image_of)
         {
-            let record = world.cluster.registration(partition);
+            let registration = world.cluster.registration(partition);
             let stays = |member: &BrokerId| {
-                record
-                    .is_some_and(|record| record.replicas.contains(member) && !record.adding_replicas.contains(member))
+                registration.is_some_and(|registration| {
+                    registration.replicas.contains(member) && !registration.adding_replicas.contains(member)
+                })
             };
             let members = leading.isr.iter().copied().filter(stays);
             holds_committed(world, image, partition, (leader, replica.high_watermark), members, report);

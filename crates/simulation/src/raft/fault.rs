@@ -41,7 +41,7 @@ impl Cluster {
             committed_by: setup.first_leader,
             leaders: Vec::new(),
             aliases: Map::new(),
-            has_amnesiac_voter: false,
+            static_voter_lost_disk: false,
             rewritten_from: None,
         }));
         Ok(())
@@ -87,7 +87,7 @@ impl Cluster {
     fn expand(&self, operation: &Operation) -> Vec<Operation> {
         // The roles of a process. The controller comes first: it stops last, so it tells whether the process is up.
         // `NodeId` sorts controllers before brokers.
-        let roles = |node: NodeId| match self.other_half(node) {
+        let roles = |node: NodeId| match self.colocated_node(node) {
             Some(other) => vec![node.min(other), node.max(other)],
             None => vec![node],
         };
@@ -95,7 +95,7 @@ impl Cluster {
         let running = |node| {
             let mut roles = roles(node);
             roles.pop_if(|role| {
-                role.broker().is_some() && self.other_half(*role).is_some() && self.node(*role).is_none()
+                role.broker().is_some() && self.colocated_node(*role).is_some() && self.node(*role).is_none()
             });
             roles.into_iter()
         };
@@ -119,7 +119,7 @@ impl Cluster {
             | Operation::Lose(links)
             | Operation::Reset(links)
             | Operation::Slow { links, .. }
-                if self.other_half(links.from) == Some(links.to) =>
+                if self.colocated_node(links.from) == Some(links.to) =>
             {
                 Vec::new()
             }
@@ -160,7 +160,7 @@ impl Cluster {
         self.format_disks();
         let quorum = self.quorum_mut();
         // A static voter keeps its vote on an empty disk, and may cast it twice in one epoch.
-        quorum.has_amnesiac_voter |= !quorum.setup.dynamic;
+        quorum.static_voter_lost_disk |= !quorum.setup.dynamic;
         Ok(())
     }
 
@@ -168,12 +168,12 @@ impl Cluster {
     /// cleanly. A controller exits first only if it has halted, and then its broker dies with it.
     /// Source: KafkaRaftServer.shutdown.
     #[inline(never)]
-    pub(crate) fn end_other_half<W: Observer>(&mut self, ended: NodeId, context: &mut StepContext<'_, '_, W>) {
-        match self.other_half(ended).filter(|other| self.node(*other).is_some()) {
+    pub(crate) fn end_colocated_node<W: Observer>(&mut self, ended: NodeId, context: &mut StepContext<'_, '_, W>) {
+        match self.colocated_node(ended).filter(|other| self.node(*other).is_some()) {
             Some(broker @ NodeId::Broker(_)) => self.kill(broker, End::Crashed, context),
             Some(controller) => {
                 let seq = self.take_seq();
-                self.queue.enter((self.now, seq), Event::Deferred(controller, Deferred::Stop));
+                self.queue.insert((self.now, seq), Event::Deferred(controller, Deferred::Stop));
             }
             None => {}
         }

@@ -48,7 +48,7 @@ pub struct Quorum {
     pub aliases: Map<Arc<str>, ControllerId>,
     /// A static voter (without `kraft.version=1`) has lost its disk and may vote twice in an epoch, so KRaft's
     /// guarantees no longer hold.
-    pub has_amnesiac_voter: bool,
+    pub static_voter_lost_disk: bool,
     /// A leader replaced committed records from this offset on.
     pub rewritten_from: Option<i64>,
 }
@@ -102,7 +102,7 @@ impl Cluster {
         };
         let leads = |id| self.raft_role(id) == Some("leader");
         // Epochs no longer tell who is the latest leader, so start the list again with the one that leads now.
-        if quorum.has_amnesiac_voter
+        if quorum.static_voter_lost_disk
             && leads(id)
             && self.latest_leader().is_none_or(|latest| latest == id || !leads(latest))
         {

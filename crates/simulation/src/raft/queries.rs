@@ -143,10 +143,10 @@ impl Cluster {
         }
     }
 
-    /// The other half of a combined node (a broker and a controller in one process): its controller for a broker, and
+    /// The other role of a combined node (a broker and a controller in one process): its controller for a broker, and
     /// its broker for a controller.
     #[inline(never)]
-    pub fn other_half(&self, node: NodeId) -> Option<NodeId> {
+    pub fn colocated_node(&self, node: NodeId) -> Option<NodeId> {
         let other = match node {
             NodeId::Broker(id) => NodeId::Controller(ControllerId(id.0)),
             NodeId::Controller(id) => NodeId::Broker(BrokerId(id.0)),
@@ -159,7 +159,7 @@ impl Cluster {
     #[inline(never)]
     pub fn is_leaving_quorum(&self, node: NodeId) -> bool {
         let is_half_down =
-            self.other_half(node).is_some_and(|other| self.node(other).is_some() != self.node(node).is_some());
+            self.colocated_node(node).is_some_and(|other| self.node(other).is_some() != self.node(node).is_some());
         is_half_down || self.raft(node).is_some_and(|client| client.is_stopping)
     }
 

@@ -28,7 +28,7 @@ impl Cluster {
     pub fn has_rejoined_quorum(&self, node: NodeId) -> bool {
         // Of a combined broker and controller, take the controller: it sorts first. A plain broker has nothing to
         // rejoin.
-        let controller = self.other_half(node).map_or(node, |other| other.min(node));
+        let controller = self.colocated_node(node).map_or(node, |other| other.min(node));
         controller.broker().is_some()
             || self.working_controller().is_some_and(|active| pending_work(self, controller, Some(active)).is_none())
     }

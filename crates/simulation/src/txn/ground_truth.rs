@@ -31,7 +31,7 @@ pub struct TxnTruth {
     /// The consumer, partition and base offset of each batch that was skipped as aborted.
     skipped: Set<(ClientId, TopicPartition, Offset)>,
     /// Producer ids for which an operator has sent a marker. Kafka promises nothing about their transactions.
-    pub ended_by_hand: Set<i64>,
+    pub ended_by_operator: Set<i64>,
     /// Consumers that have fetched with read_uncommitted; a story may change the setting later.
     pub read_uncommitted: Set<ClientId>,
     /// Log ends of restarted brokers that took up their old leadership before they accepted requests.
@@ -118,7 +118,7 @@ pub(crate) fn note(truth: &mut GroundTruth, client: ClientId, effect: &Effect) {
             Arc::make_mut(truth).read_uncommitted.insert(client);
         }
         Effect::Send(Envelope { body: Body::Request(Request::WriteTxnMarkers(request)), .. }) => {
-            Arc::make_mut(truth).ended_by_hand.extend(request.markers.iter().map(|marker| marker.producer.id));
+            Arc::make_mut(truth).ended_by_operator.extend(request.markers.iter().map(|marker| marker.producer.id));
         }
         _ => {}
     }

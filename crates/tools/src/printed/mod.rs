@@ -79,7 +79,7 @@ pub enum Tool {
         brokers: Vec<i32>,
     },
     /// The output of the admin tool that sent the request with this name.
-    Answer(String),
+    RequestOutput(String),
     /// Holds the producer's name.
     ConsoleProducer(String),
     ConsoleConsumer {
@@ -139,7 +139,7 @@ impl Tool {
                     "kafka-reassign-partitions.sh --generate --topics-to-move-json-file topics.json --broker-list ";
                 command.to_string() + &brokers.join(",")
             }
-            Tool::Answer(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
+            Tool::RequestOutput(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
         })
     }
 }
@@ -170,7 +170,7 @@ pub fn query(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
         Tool::ReassignmentList => Ok(reassignment::list(cluster)),
         Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),
         Tool::ReassignmentGenerate { topics, brokers } => generate::generate(cluster, topics, brokers),
-        Tool::Answer(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
+        Tool::RequestOutput(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
     };
     Some(Printout::of(tool.query_command()?, output))
 }
@@ -184,7 +184,7 @@ pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u3
         return printout;
     }
     match tool {
-        Tool::Answer(name) => {
+        Tool::RequestOutput(name) => {
             let position = history.position();
             let asked = tag(name).and_then(|tag| admin::printout(history, tag, position));
             asked.unwrap_or_else(|| Printout::of(String::new(), Ok(String::new())))

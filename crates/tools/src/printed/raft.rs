@@ -287,7 +287,7 @@ pub fn node_id(cluster: &Cluster, node: NodeId) -> i32 {
     let clashes = |id: ControllerId| {
         let broker = NodeId::Broker(BrokerId(id.0));
         // A combined node is one process with one id, so it is no clash.
-        cluster.slot(broker).is_some() && cluster.other_half(broker).is_none()
+        cluster.slot(broker).is_some() && cluster.colocated_node(broker).is_none()
     };
     match node {
         NodeId::Controller(id) if cluster.controllers().any(clashes) => id.0.saturating_add(CONTROLLER_ID_OFFSET),

@@ -21,7 +21,8 @@ use super::reassignment::{Plan, brokers_to_clear, is_alive, is_reassigning};
 use crate::kafka::metadata;
 
 const RATES: [&str; 2] = [LEADER_THROTTLED_RATE, FOLLOWER_THROTTLED_RATE];
-const REPLICA_LISTS: [&str; 2] = [LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS];
+/// The topic settings that list the throttled replicas.
+pub const REPLICA_LISTS: [&str; 2] = [LEADER_THROTTLED_REPLICAS, FOLLOWER_THROTTLED_REPLICAS];
 
 /// Printed by `--execute --throttle` before it sets the throttle.
 pub const VERIFY_WARNING: &str = "Warning: You must run --verify periodically, until the reassignment completes, to ensure the throttle is removed.\n";
@@ -31,33 +32,48 @@ pub fn confirmation(rate: u64) -> String {
     format!("The inter-broker throttle limit was set to {rate} B/s\n")
 }
 
+/// The replicas and brokers that a throttled reassignment concerns.
+#[derive(Debug, Default)]
+pub struct ThrottleScope {
+    /// For each topic, the `partition:broker` entries of its two `REPLICA_LISTS`: first the sources (the replicas that
+    /// exist already), then the destinations (the new ones).
+    pub lists_by_topic: Map<String, [Vec<String>; 2]>,
+    /// The brokers of all these replicas.
+    pub brokers: Set<BrokerId>,
+}
+
+impl ThrottleScope {
+    /// Adds the move of one partition. Each broker of `target` that is no source is a destination.
+    pub fn add_move(&mut self, topic: String, partition: i32, sources: &[BrokerId], target: &[BrokerId]) {
+        let [source_entries, destination_entries] = self.lists_by_topic.entry(topic).or_default();
+        for id in sources.iter().chain(target.iter().filter(|id| !sources.contains(id))) {
+            let entries = if sources.contains(id) { &mut *source_entries } else { &mut *destination_entries };
+            entries.push(format!("{partition}:{}", id.0));
+            self.brokers.insert(*id);
+        }
+    }
+}
+
 /// The config changes of `--execute --throttle`, topics first. They cover the moves in progress as well as the plan's.
 pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfigsRequest> {
     let targets = Map::from_iter(plan.iter().map(|(name, target)| (name, target)));
-    // For each topic, the `partition:broker` entries of the sources (the replicas that exist already) and of the
-    // destinations (the new ones). They become the two `REPLICA_LISTS`, in that order.
-    let mut lists: Map<String, [Set<String>; 2]> = Map::new();
-    let mut brokers = Set::new();
+    let mut scope = ThrottleScope::default();
     for (name, partition) in metadata::partitions(cluster) {
         let target = match targets.get(&name) {
             Some(target) => target.iter().copied().map(BrokerId).collect(),
             None if is_reassigning(partition) => partition.adding_replicas.clone(),
             None => continue,
         };
-        let is_source = |id: &BrokerId| partition.replicas.contains(id) && !partition.adding_replicas.contains(id);
-        let list = lists.entry(name.topic).or_default();
-        for id in partition.replicas.iter().filter(|id| is_source(id)).chain(&target) {
-            let [sources, destinations] = &mut *list;
-            let entries = if is_source(id) { sources } else { destinations };
-            entries.insert(format!("{}:{}", name.partition, id.0));
-            brokers.insert(*id);
-        }
+        let mut sources = partition.replicas.clone();
+        sources.retain(|id| !partition.adding_replicas.contains(id));
+        scope.add_move(name.topic, name.partition, &sources, &target);
     }
-    let joined = |entries: Set<String>| entries.into_iter().reduce(|all, entry| all + "," + &entry);
-    let topics =
-        lists.into_iter().map(|(topic, list)| request(topic_resource(&topic), REPLICA_LISTS, list.map(joined)));
+    // The tool sorts the entries as text.
+    let joined = |entries: Vec<String>| Set::from_iter(entries).into_iter().reduce(|all, entry| all + "," + &entry);
+    let lists = scope.lists_by_topic.into_iter();
+    let topics = lists.map(|(topic, lists)| request(topic_resource(&topic), REPLICA_LISTS, lists.map(joined)));
     let rates = || RATES.map(|_| Some(rate.to_string()));
-    topics.chain(brokers.into_iter().map(|id| request(ConfigResource::Broker(id), RATES, rates()))).collect()
+    topics.chain(scope.brokers.into_iter().map(|id| request(ConfigResource::Broker(id), RATES, rates()))).collect()
 }
 
 /// The deletions of `--verify` and `--cancel`, brokers first. A broker that is down and not in the plan keeps its rates.

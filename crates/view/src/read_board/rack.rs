@@ -3,6 +3,7 @@
 //! A rack's *controls* are the commands that the user can run on it. A *cut* link delivers nothing until it is
 //! *healed*, and a rack is *isolated* if all links between its brokers and the other brokers are cut.
 
+use replication::base::set::Set;
 use scenario::language::command::Command;
 use scenario::language::token::in_quotes;
 use scenario::session::Session;
@@ -18,25 +19,33 @@ pub fn add_racks(board: &mut Board) {
             racks.push(rack(board, name));
         }
     }
-    for index in 0..racks.len() {
-        if has_own_cut(board, &racks[index], &racks) {
-            let line = format!("heal {}", racks[index].target);
-            racks[index].controls.push(RackControl { command: "heal", line });
+    let ends = ends_of_other_cuts(board, &racks);
+    for rack in &mut racks {
+        let mut members = board.brokers.iter().filter(|broker| rack.brokers.contains(&broker.id));
+        if rack.isolated || members.any(|broker| ends.contains(&broker.node.as_str())) {
+            rack.controls.push(RackControl { command: "heal", line: format!("heal {}", rack.target) });
         }
     }
     board.racks = (!racks.is_empty()).then_some(racks);
 }
 
-/// Whether the rack is isolated, or has a cut link that does not lead to an isolated rack. Such a link does not count,
-/// because the isolated rack offers to heal it.
-fn has_own_cut(board: &Board, rack: &RackView, racks: &[RackView]) -> bool {
-    let contains = |rack: &RackView, node: &String| {
-        board.brokers.iter().any(|broker| broker.node == *node && rack.brokers.contains(&broker.id))
-    };
-    let is_isolated = |node: &String| racks.iter().any(|other| other.isolated && contains(other, node));
-    let cuts = board.links.iter().filter(|link| link.state == LinkState::Cut);
-    let mut own = cuts.filter(|link| contains(rack, &link.from) || contains(rack, &link.to));
-    rack.isolated || own.any(|link| !is_isolated(&link.from) && !is_isolated(&link.to))
+/// The nodes at both ends of each cut link that touches no isolated rack. A link that touches one is left out, because
+/// only the isolated rack offers to heal it.
+fn ends_of_other_cuts<'a>(board: &'a Board, racks: &[RackView]) -> Set<&'a str> {
+    let (mut isolated_nodes, mut ends) = (Set::new(), Set::new());
+    for broker in &board.brokers {
+        if racks.iter().any(|rack| rack.isolated && rack.brokers.contains(&broker.id)) {
+            isolated_nodes.insert(broker.node.as_str());
+        }
+    }
+    for link in board.links.iter().filter(|link| link.state == LinkState::Cut) {
+        let (from, to) = (link.from.as_str(), link.to.as_str());
+        if !isolated_nodes.contains(&from) && !isolated_nodes.contains(&to) {
+            ends.insert(from);
+            ends.insert(to);
+        }
+    }
+    ends
 }
 
 fn rack(board: &Board, name: &String) -> RackView {
@@ -66,7 +75,7 @@ fn rack(board: &Board, name: &String) -> RackView {
     }
 }
 
-/// Adds the splits (two sets of processes that cannot reach each other) that are still in force. The network knows
+/// Adds the splits (two sets of processes that cannot reach each other) that still exist. The network knows
 /// only single cuts, so the splits come from the acts up to the board's position.
 #[inline(never)]
 pub fn add_splits(board: &mut Board, session: &Session) {

@@ -54,7 +54,7 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
     Some(QuorumMemberView {
         node: node_name(id),
         // A combined node's broker has the same id as its controller.
-        broker: cluster.other_half(node).map(|_| id.0),
+        broker: cluster.colocated_node(node).map(|_| id.0),
         is_voter: cluster.voters().contains(&id),
         role: cluster.raft_role(id),
         epoch: disk.election.epoch.0,

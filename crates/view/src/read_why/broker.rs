@@ -12,28 +12,27 @@ use simulation::network::Path;
 
 use super::{Chain, WhyContext, one};
 use crate::name::numbers;
-use crate::why::Because;
+use crate::why::Fact;
 
 impl WhyContext<'_> {
     /// A broker's registration and session at the controller, and what will change them.
     pub(super) fn session(self, id: BrokerId) -> Chain {
         let Some(registration) = self.image.brokers.get(&id) else {
-            let mut chain = one(Because::BrokerNotRegistered { broker: id.0 });
+            let mut chain = one(Fact::BrokerNotRegistered { broker: id.0 });
             chain.extend(self.next_heartbeat(id));
             return chain;
         };
         let last_contact_ago = self.last_contact(id, registration).map(|at| self.time_since(at));
         if registration.fenced {
-            let mut chain =
-                one(Because::BrokerIsFenced { broker: id.0, last_contact_ago, was_heard: self.was_heard(id) });
+            let mut chain = one(Fact::BrokerIsFenced { broker: id.0, last_contact_ago, was_heard: self.was_heard(id) });
             chain.extend(self.stays_fenced(id, registration));
             return chain;
         }
         if registration.in_controlled_shutdown {
-            let mut chain = one(Because::BrokerIsShuttingDown { broker: id.0 });
+            let mut chain = one(Fact::BrokerIsShuttingDown { broker: id.0 });
             if let Some(Why::ShutdownWaits { leads, behind, .. }) = self.heartbeat_waits(id) {
                 let behind = numbers(behind.iter().map(|(broker, _)| broker));
-                chain.push(Because::ShutdownWaits { broker: id.0, leads, behind }.into());
+                chain.push(Fact::ShutdownWaits { broker: id.0, leads, behind }.into());
             }
             chain.extend(self.next_heartbeat(id));
             return chain;
@@ -41,7 +40,7 @@ impl WhyContext<'_> {
         let mut chain = Chain::new();
         if let (Some(last_contact_ago), Some(ends)) = (last_contact_ago, self.session_expiry_time(id)) {
             chain.push(
-                Because::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.time_until(ends) }
+                Fact::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.time_until(ends) }
                     .into(),
             );
         }
@@ -65,7 +64,7 @@ impl WhyContext<'_> {
         // A broker refuses to start if `replica.fetch.wait.max.ms` exceeds certain other settings.
         let down = self.slot(id).filter(|slot| slot.process.is_none());
         if let Some((setting, _)) = down.and_then(|slot| slot.config.broker().exceeded_by_fetch_wait()) {
-            return one(Because::CannotStart { broker: id.0, setting: setting.into() });
+            return one(Fact::CannotStart { broker: id.0, setting: setting.into() });
         }
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(id)).or_else(|| self.recovery(id)) {
             return one(obstacle);
@@ -79,12 +78,12 @@ impl WhyContext<'_> {
             // The new process cannot register until the old one's session has expired.
             if let Some(ends) = self.session_expiry_time(id).filter(|ends| *ends >= self.now()) {
                 let ends_in = self.time_until(ends);
-                chain.push(Because::OldSession { broker: id.0, ends_in }.into());
+                chain.push(Fact::OldSession { broker: id.0, ends_in }.into());
             }
         } else if let Some(Why::StaysFenced { metadata_offset, registration_offset, .. }) = self.heartbeat_waits(id)
             && metadata_offset < registration_offset
         {
-            chain.push(Because::NeedsOwnRegistration { broker: id.0, metadata_offset, registration_offset }.into());
+            chain.push(Fact::NeedsOwnRegistration { broker: id.0, metadata_offset, registration_offset }.into());
             chain.extend(self.metadata(id));
             return chain;
         }
@@ -116,7 +115,7 @@ impl WhyContext<'_> {
         let mut chain: Chain = self.connection_fault(connection).map(Into::into).into_iter().collect();
         chain.extend(self.process_obstacle(connection.to).map(Into::into));
         let due = self.time_until_timer(node, Timer::BrokerHeartbeat);
-        chain.extend(due.map(|ends_in| Because::NextHeartbeat { broker: id.0, ends_in }.into()));
+        chain.extend(due.map(|ends_in| Fact::NextHeartbeat { broker: id.0, ends_in }.into()));
         chain
     }
 
@@ -134,7 +133,7 @@ impl WhyContext<'_> {
     }
 
     /// The fault that blocks a connection in either direction, if any.
-    pub(super) fn connection_fault(self, Connection { from, to, purpose }: Connection) -> Option<Because> {
+    pub(super) fn connection_fault(self, Connection { from, to, purpose }: Connection) -> Option<Fact> {
         let purpose = Some(purpose);
         let outbound = self.link_fault(Path { from, to, purpose });
         outbound.or_else(|| self.link_fault(Path { from: to, to: from, purpose }))
@@ -152,7 +151,7 @@ impl WhyContext<'_> {
 
     /// When the controller will fence a broker whose heartbeats cannot arrive. `None` if they can, or if it is already
     /// fenced.
-    pub(super) fn session_end(self, id: BrokerId) -> Option<Because> {
+    pub(super) fn session_end(self, id: BrokerId) -> Option<Fact> {
         let unfenced = self.image.brokers.get(&id).is_some_and(|registration| !registration.fenced);
         if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
             return (unfenced && self.process_obstacle(NodeId::Broker(id)).is_some()).then_some(obstacle);
@@ -161,7 +160,7 @@ impl WhyContext<'_> {
         if !unfenced || !self.is_cut_off(id) || self.process_obstacle(NodeId::Controller(controller.id())).is_some() {
             return None;
         }
-        Some(Because::SessionEnds {
+        Some(Fact::SessionEnds {
             broker: id.0,
             ends_in: self.time_until(self.session_expiry_time(id)?),
             every: slot.config.controller().session_check_interval().0 as i64,
@@ -180,9 +179,9 @@ impl WhyContext<'_> {
         }
         let metadata_offset = broker.metadata.image.end_offset;
         if metadata_offset >= self.image.end_offset && broker.metadata.published {
-            return one(Because::MetadataUpToDate { broker: id.0, metadata_offset });
+            return one(Fact::MetadataUpToDate { broker: id.0, metadata_offset });
         }
-        let mut chain = one(Because::MetadataBehind {
+        let mut chain = one(Fact::MetadataBehind {
             broker: id.0,
             metadata_offset,
             newest: self.image.end_offset,
@@ -206,7 +205,7 @@ impl WhyContext<'_> {
             chain.extend(self.request(connection, correlation));
         } else if let Some(ends_in) = self.time_until_timer(node, Timer::MetadataFetchRetry) {
             chain.extend(self.process_obstacle(connection.to).map(Into::into));
-            chain.push(Because::TriesAgain { node: self.node_name(node), setting: String::new(), ends_in }.into());
+            chain.push(Fact::TriesAgain { node: self.node_name(node), setting: String::new(), ends_in }.into());
         }
         chain
     }

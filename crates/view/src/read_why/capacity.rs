@@ -20,13 +20,13 @@ use crate::capacity_fact::{CapacityFact, ResourceUser};
 use crate::name::numbers;
 use crate::read_board;
 use crate::time::Clock;
-use crate::why::Because;
+use crate::why::Fact;
 
 /// How many of a partition's newest deletions are searched for one that a retention limit caused.
 const SEARCHED_DELETIONS: usize = 8;
 
 fn fact(fact: CapacityFact) -> Chain {
-    one(Because::Capacity { fact })
+    one(Fact::Capacity { fact })
 }
 
 /// The last time that `retention.bytes` or `retention.ms` deleted segments of a partition. Followers also delete
@@ -69,8 +69,8 @@ impl WhyContext<'_> {
             return fact(CapacityFact::NoBacklog { broker: broker.0, partition: self.partition_name(id) });
         };
         let fetching = self.fetching(id, leader, broker);
-        let first = fetching.first().map(|cause| &cause.because);
-        let starts_with_backlog = matches!(first, Some(Because::Capacity { fact: CapacityFact::Backlog { .. } }));
+        let first = fetching.first().map(|cause| &cause.fact);
+        let starts_with_backlog = matches!(first, Some(Fact::Capacity { fact: CapacityFact::Backlog { .. } }));
         if starts_with_backlog { fetching } else { [backlog, fetching].concat() }
     }
 
@@ -238,21 +238,19 @@ impl WhyContext<'_> {
     pub(super) fn disk(self, broker: BrokerId) -> Chain {
         let usage = read_board::disk(self.cluster, broker).map(|disk| CapacityFact::DiskUse { broker: broker.0, disk });
         let state = self.halt(broker).or_else(|| self.recovery(broker));
-        usage.map(|fact| Because::Capacity { fact }).into_iter().chain(state).map(Into::into).collect()
+        usage.map(|fact| Fact::Capacity { fact }).into_iter().chain(state).map(Into::into).collect()
     }
 
-    pub(super) fn halt(self, broker: BrokerId) -> Option<Because> {
+    pub(super) fn halt(self, broker: BrokerId) -> Option<Fact> {
         let has_halted = read_board::has_halted(self.cluster, self.truth, broker);
-        has_halted.then_some(Because::Capacity { fact: CapacityFact::Halted { broker: broker.0 } })
+        has_halted.then_some(Fact::Capacity { fact: CapacityFact::Halted { broker: broker.0 } })
     }
 
-    pub(super) fn recovery(self, broker: BrokerId) -> Option<Because> {
+    pub(super) fn recovery(self, broker: BrokerId) -> Option<Fact> {
         let recovery = self.cluster.log_recovery(broker)?;
         let (bytes, bytes_left, rate) = (recovery.bytes, recovery.bytes_left, recovery.rate);
         let ends_in = recovery.time_left.0 as i64;
-        Some(Because::Capacity {
-            fact: CapacityFact::Recovering { broker: broker.0, bytes, bytes_left, rate, ends_in },
-        })
+        Some(Fact::Capacity { fact: CapacityFact::Recovering { broker: broker.0, bytes, bytes_left, rate, ends_in } })
     }
 
     /// The topic's retention limits, and the leader's log.

@@ -9,7 +9,7 @@ pub(super) use replication::client::network::connection_to as client_connection;
 use replication::client::network::{ConnectionState, NetworkClient, RequestKind};
 
 use super::{Chain, WhyContext, one};
-use crate::why::Because;
+use crate::why::Fact;
 
 /// The unanswered requests on a client's connections.
 pub(super) struct PendingRequests {
@@ -60,13 +60,13 @@ impl WhyContext<'_> {
         };
         match because {
             NodeNotReady::MetadataFirst => {
-                let mut chain = one(Because::MetadataFirst { node });
+                let mut chain = one(Fact::MetadataFirst { node });
                 chain.extend(self.metadata_request(pending_requests));
                 chain
             }
             NodeNotReady::Connecting => explain_request_among(&pending_requests.connecting),
             NodeNotReady::InFlightLimit => {
-                let mut chain = one(Because::InFlightLimit { node, broker: broker.0, limit: max_in_flight });
+                let mut chain = one(Fact::InFlightLimit { node, broker: broker.0, limit: max_in_flight });
                 chain.extend(explain_request_among(&pending_requests.oldest));
                 chain
             }
@@ -80,7 +80,7 @@ impl WhyContext<'_> {
         let obstacle = self
             .process_obstacle(client_connection(pending_requests.client, broker).to)
             .or_else(|| self.recovery(broker));
-        let retry = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
+        let retry = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Fact::TriesAgain {
             node: self.node_name(client),
             setting: "reconnect.backoff.ms".to_string(),
             ends_in,
@@ -95,7 +95,7 @@ impl WhyContext<'_> {
             return self.to_broker(pending_requests.client, broker, correlation);
         }
         if let Some(ends_in) = self.time_until_timer(client, Timer::MetadataRefresh) {
-            return one(Because::TriesAgain {
+            return one(Fact::TriesAgain {
                 node: self.node_name(client),
                 setting: "retry.backoff.ms".to_string(),
                 ends_in,

@@ -14,7 +14,7 @@ use replication::node::Node;
 use super::client::{PendingRequests, client_connection};
 use super::{Chain, WhyContext, branch, one};
 use crate::read_board::hosted_partition;
-use crate::why::Because;
+use crate::why::Fact;
 
 /// A consumer's limit of unanswered requests per connection. Source:
 /// ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION.
@@ -36,10 +36,10 @@ impl<'a> WhyContext<'a> {
         branches.dedup_by(|a, b| consumer.group().is_some() && a == b);
         match branches.len() {
             0 if consumer.is_subscribed() => self.member_waits(client),
-            0 => Some(one(Because::NothingWaits { node: self.node_name(node) })),
+            0 => Some(one(Fact::NothingWaits { node: self.node_name(node) })),
             1 => branches.pop(),
             _ => {
-                let head = one(Because::ConsumerAssigned {
+                let head = one(Fact::ConsumerAssigned {
                     consumer: self.node_name(node),
                     partitions: consumer.assigned().len() as u32,
                 });
@@ -67,7 +67,7 @@ impl<'a> WhyContext<'a> {
         let partition = format!("{}-{}", name.topic, name.partition);
         let pending_requests = PendingRequests::of(client, consumer.client());
         let unsettled =
-            |resets| Because::PositionUnsettled { consumer: node.clone(), partition: partition.clone(), resets };
+            |resets| Fact::PositionUnsettled { consumer: node.clone(), partition: partition.clone(), resets };
         let id = self.partition_named(&partition);
         match consumer.why_not_read(name, self.now(), config) {
             Some(NotRead::FetchInFlight { broker, since }) => {
@@ -78,10 +78,10 @@ impl<'a> WhyContext<'a> {
                 let connection = client_connection(client, broker);
                 let waits = request.map_or(Chain::new(), |request| self.request(connection, request.correlation));
                 // The chain of a parked request already begins with when it was sent.
-                if matches!(waits.first().map(|first| &first.because), Some(Because::Asked { .. })) {
+                if matches!(waits.first().map(|first| &first.fact), Some(Fact::Asked { .. })) {
                     return waits;
                 }
-                let asked = Because::Asked {
+                let asked = Fact::Asked {
                     api: "Fetch".to_string(),
                     from: node,
                     to: self.node_name(connection.to),
@@ -90,7 +90,7 @@ impl<'a> WhyContext<'a> {
                 std::iter::once(asked.into()).chain(waits).collect()
             }
             Some(NotRead::NotInMetadata) => {
-                let knows = Because::KnowsNoLeader { node, partition };
+                let knows = Fact::KnowsNoLeader { node, partition };
                 std::iter::once(knows.into()).chain(self.metadata_request(&pending_requests)).collect()
             }
             Some(NotRead::NoLeader) => {
@@ -99,7 +99,7 @@ impl<'a> WhyContext<'a> {
                     Some(id) => self.no_leader(id),
                     None => self.metadata_request(&pending_requests),
                 };
-                let knows = Because::KnowsNoLeader { node, partition };
+                let knows = Fact::KnowsNoLeader { node, partition };
                 std::iter::once(knows.into()).chain(rest).collect()
             }
             Some(because @ (NotRead::AwaitsReset | NotRead::AwaitsValidation)) => {
@@ -109,7 +109,7 @@ impl<'a> WhyContext<'a> {
             Some(NotRead::NodeNotReady { broker, because }) => {
                 self.not_ready(&pending_requests, broker, because, MAX_IN_FLIGHT_REQUESTS)
             }
-            Some(NotRead::Failed) => one(Because::ReadFailed { consumer: node, partition }),
+            Some(NotRead::Failed) => one(Fact::ReadFailed { consumer: node, partition }),
             Some(NotRead::Group) => self.member_waits(client).unwrap_or_default(),
             None => Chain::new(),
         }
@@ -119,7 +119,7 @@ impl<'a> WhyContext<'a> {
     fn position_request(self, client: ClientId, consumer: &Consumer, id: Option<TopicPartition>) -> Chain {
         let backoff = id.and_then(|id| self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id)));
         if let Some(ends_in) = backoff {
-            return one(Because::TriesAgain {
+            return one(Fact::TriesAgain {
                 node: self.node_name(NodeId::Client(client)),
                 setting: "retry.backoff.ms".to_string(),
                 ends_in,
@@ -158,11 +158,8 @@ impl<'a> WhyContext<'a> {
         let leading = hosted_partition(self.cluster, leader, id).filter(|_| isolation == Isolation::ReadCommitted)?;
         let last_stable_offset = leading.last_stable_offset(self.cluster.log(leader, id)?).0;
         (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| {
-            let head = Because::RecordNotStable {
-                consumer: self.node_name(NodeId::Client(client)),
-                offset,
-                last_stable_offset,
-            };
+            let head =
+                Fact::RecordNotStable { consumer: self.node_name(NodeId::Client(client)), offset, last_stable_offset };
             // Without a transactional producer the scenario writes the markers by hand, so there is no more to say.
             let holder = self.cluster.uses_transactions().then(|| self.stable_offset_held(id, leader));
             [one(head), holder.unwrap_or_default()].concat()
@@ -179,7 +176,7 @@ impl<'a> WhyContext<'a> {
         let (process, config) = self.consumer(client)?;
         let name = process.assigned().keys().find(|name| self.partition_named(&partition_label(name)) == Some(id));
         let Some(name) = name else {
-            return Some(one(Because::NotAssigned { consumer, partition: self.partition_name(id) }));
+            return Some(one(Fact::NotAssigned { consumer, partition: self.partition_name(id) }));
         };
         let position = process.assigned().get(name).and_then(|assigned| assigned.position());
         let position = position.map(|position| position.offset.0);
@@ -195,13 +192,13 @@ impl<'a> WhyContext<'a> {
                 return Some(left_out);
             }
             return Some(one(if has_read {
-                Because::ConsumerHasRead { consumer, offset, position }
+                Fact::ConsumerHasRead { consumer, offset, position }
             } else {
-                Because::ConsumerPassedOver { consumer, offset, position }
+                Fact::ConsumerPassedOver { consumer, offset, position }
             }));
         }
         let Some(leader) = self.leader(id) else {
-            let head = Because::RecordUndecided { partition: self.partition_name(id), offset };
+            let head = Fact::RecordUndecided { partition: self.partition_name(id), offset };
             return Some(std::iter::once(head.into()).chain(self.no_leader(id)).collect());
         };
         if let Some(deleted) = self.deleted(id, leader, offset) {
@@ -212,11 +209,11 @@ impl<'a> WhyContext<'a> {
         }
         let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         Some(if offset >= high_watermark {
-            let mut chain = one(Because::RecordNotReadable { consumer, offset, high_watermark });
+            let mut chain = one(Fact::RecordNotReadable { consumer, offset, high_watermark });
             chain.extend(self.not_committed(id, leader, offset));
             chain
         } else {
-            let mut chain = one(Because::RecordReadable { consumer, offset, high_watermark, position });
+            let mut chain = one(Fact::RecordReadable { consumer, offset, high_watermark, position });
             chain.extend(self.partition_waits(client, process, config, name));
             chain
         })

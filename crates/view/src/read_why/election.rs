@@ -14,7 +14,7 @@ use simulation::queries::Role;
 use super::{Chain, LookupCache, WhyContext, branch, one};
 use crate::name::{self, numbers};
 use crate::read_board::hosted_partition;
-use crate::why::{Because, ElectionReason, NotElectedReason};
+use crate::why::{ElectionReason, Fact, NotElectedReason};
 
 /// The leader, and why. The reason for its election is looked up in the step in which it was elected.
 pub(super) fn leadership(history: &mut History, cache: &mut LookupCache, partition: &str) -> Option<Chain> {
@@ -86,7 +86,7 @@ impl WhyContext<'_> {
         };
         let partition = self.partition_name(id);
         let epoch = record.leader_epoch.0;
-        let mut chain = one(Because::Leads {
+        let mut chain = one(Fact::Leads {
             broker: leader.0,
             partition: partition.clone(),
             epoch,
@@ -94,7 +94,7 @@ impl WhyContext<'_> {
         });
         if let Some(((term, before), ground)) = first_term {
             chain.push(
-                Because::Elected {
+                Fact::Elected {
                     broker: leader.0,
                     epoch: term.epoch.0,
                     ground,
@@ -107,7 +107,7 @@ impl WhyContext<'_> {
         let mut branches = Vec::new();
         let acting = hosted_partition(self.cluster, leader, id);
         if !acting.is_some_and(|held| held.as_leader().is_some() && held.leader_epoch == record.leader_epoch) {
-            let mut behind = one(Because::DoesNotActYet { broker: leader.0, partition: partition.clone(), epoch });
+            let mut behind = one(Fact::DoesNotActYet { broker: leader.0, partition: partition.clone(), epoch });
             behind.extend(self.metadata(leader));
             branches.push(behind);
         }
@@ -125,7 +125,7 @@ impl WhyContext<'_> {
         let others = self.cluster.replicas(id).into_iter().filter(is_deposed_but_acting);
         others
             .map(|(broker, replica)| {
-                let mut chain = one(Because::StillActs {
+                let mut chain = one(Fact::StillActs {
                     broker: broker.0,
                     partition: self.partition_name(id),
                     epoch: replica.leader_epoch.0,
@@ -159,8 +159,8 @@ impl WhyContext<'_> {
             .collect()
     }
 
-    fn not_elected(self, id: TopicPartition, broker: BrokerId, because: NotElected) -> Because {
-        Because::NotElected {
+    fn not_elected(self, id: TopicPartition, broker: BrokerId, because: NotElected) -> Fact {
+        Fact::NotElected {
             broker: broker.0,
             partition: self.partition_name(id),
             because: match because {
@@ -186,7 +186,7 @@ impl WhyContext<'_> {
         if let Some(obstacle) = self.controller_obstacle() {
             return one(obstacle);
         }
-        one(Because::PreferredCheck {
+        one(Fact::PreferredCheck {
             broker: broker.0,
             ends_in: self.time_until_timer(controller, Timer::PreferredLeaderCheck),
         })
@@ -197,10 +197,10 @@ impl WhyContext<'_> {
         let mut chain = self.session(leader);
         // While heartbeats arrive normally, one fact replaces the details of the session.
         if let [.., last] = &chain[..]
-            && matches!(last.because, Because::NextHeartbeat { .. } | Because::OnItsWay { .. })
-            && let Because::BrokerIsUnfenced { session_ends_in, .. } = chain[0].because
+            && matches!(last.fact, Fact::NextHeartbeat { .. } | Fact::OnItsWay { .. })
+            && let Fact::BrokerIsUnfenced { session_ends_in, .. } = chain[0].fact
         {
-            chain = one(Because::LeadsUntil { broker: leader.0, session_ends_in });
+            chain = one(Fact::LeadsUntil { broker: leader.0, session_ends_in });
         }
         chain
     }
@@ -212,7 +212,7 @@ impl WhyContext<'_> {
         };
         let partition = self.partition_name(id);
         if let Some(leader) = record.leader {
-            let mut chain = one(Because::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
+            let mut chain = one(Fact::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
             chain.extend(match self.process_obstacle(NodeId::Broker(leader)) {
                 // The leader is down or paused: nothing changes until its session expires.
                 Some(obstacle) => std::iter::once(obstacle).chain(self.session_end(leader)).map(Into::into).collect(),
@@ -225,7 +225,7 @@ impl WhyContext<'_> {
             [last] => Some(last),
             _ => None,
         };
-        let chain = one(Because::NoLeader {
+        let chain = one(Fact::NoLeader {
             partition,
             isr: numbers(&record.isr),
             elr: numbers(&record.elr),
@@ -264,7 +264,7 @@ impl WhyContext<'_> {
         let ends_in = self
             .controller_node()
             .and_then(|controller| self.time_until_timer(controller, Timer::PreferredLeaderCheck));
-        one(Because::AwaitsElection { broker: broker.0, ends_in })
+        one(Fact::AwaitsElection { broker: broker.0, ends_in })
     }
 
     /// Whether the topic allows an unclean election, and when the controller next checks for one.
@@ -272,6 +272,6 @@ impl WhyContext<'_> {
         let allowed = self.image.topic_config(id.topic).unclean_leader_election;
         let controller = self.controller_node();
         let ends_in = controller.and_then(|controller| self.time_until_timer(controller, Timer::UncleanElectionCheck));
-        one(Because::UncleanElection { allowed, ends_in: ends_in.filter(|_| allowed) })
+        one(Fact::UncleanElection { allowed, ends_in: ends_in.filter(|_| allowed) })
     }
 }

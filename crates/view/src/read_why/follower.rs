@@ -15,7 +15,7 @@ use simulation::cluster::Slot;
 
 use super::{Chain, WhyContext, one};
 use crate::capacity_fact::CapacityFact;
-use crate::why::{Because, Cause};
+use crate::why::{Cause, Fact};
 
 impl WhyContext<'_> {
     /// The state of a follower's fetching, down to what will happen next.
@@ -31,7 +31,7 @@ impl WhyContext<'_> {
         let partition = self.partition_name(id);
         let at_follower = broker.partitions.get(&id);
         if at_follower.is_none_or(|held| held.leader() != Some(leader) || held.leader_epoch.0 != epoch) {
-            let acts = Because::ActsInEpoch {
+            let acts = Fact::ActsInEpoch {
                 broker: follower.0,
                 partition,
                 epoch: at_follower.map_or(-1, |held| held.leader_epoch.0),
@@ -42,15 +42,15 @@ impl WhyContext<'_> {
             return std::iter::once(acts.into()).chain(self.metadata(outdated)).collect();
         }
         if slot.disk.held_back.contains(&id) {
-            return one(Because::ReplicaHeldBack { broker: follower.0, partition });
+            return one(Fact::ReplicaHeldBack { broker: follower.0, partition });
         }
         if broker.failed_partitions.contains(&id) {
-            return one(Because::FetchingStopped { broker: follower.0, partition });
+            return one(Fact::FetchingStopped { broker: follower.0, partition });
         }
         let fetcher = broker.fetchers.get(&leader);
         let Some((fetcher, state)) = fetcher.and_then(|fetcher| Some((fetcher, fetcher.state(id)?))) else {
             // A stopping broker no longer fetches partitions whose ISR it has left.
-            let stops = Because::BrokerIsShuttingDown { broker: follower.0 };
+            let stops = Fact::BrokerIsShuttingDown { broker: follower.0 };
             return std::iter::once(stops.into()).chain(self.next_heartbeat(follower)).collect();
         };
         if let Some(limited) = self.limited_follower(id, leader, follower) {
@@ -59,7 +59,7 @@ impl WhyContext<'_> {
         let node = NodeId::Broker(follower);
         let delayed = state.delayed_until.filter(|_| state.is_delayed(self.now()));
         if let Some(ends_in) = delayed.max(fetcher.sleeps_until).map(|until| self.time_until(until)) {
-            return one(Because::TriesAgain {
+            return one(Fact::TriesAgain {
                 node: self.node_name(node),
                 setting: "replica.fetch.backoff.ms".to_string(),
                 ends_in,
@@ -70,12 +70,12 @@ impl WhyContext<'_> {
         };
         let request = self.request(fetch_connection(follower, leader), awaited.correlation);
         let Some(asked_for) = fetcher.in_flight_offset(id) else {
-            let without = Because::FetchWithoutIt { broker: follower.0, leader: leader.0, partition };
+            let without = Fact::FetchWithoutIt { broker: follower.0, leader: leader.0, partition };
             return std::iter::once(without.into()).chain(request).collect();
         };
         // The fetch covers several partitions, so name the one that the question is about.
         let name_partition = |mut cause: Cause| {
-            if let Because::FetchParked { partition: of, fetch_offset, .. } = &mut cause.because {
+            if let Fact::FetchParked { partition: of, fetch_offset, .. } = &mut cause.fact {
                 (*of, *fetch_offset) = (partition.clone(), asked_for.0);
             }
             cause
@@ -86,12 +86,12 @@ impl WhyContext<'_> {
     /// Whether a chain ends in normal progress, such as a message in flight, and not in an obstacle.
     pub(super) fn is_making_progress(self, chain: &[Cause]) -> bool {
         matches!(
-            chain.last().map(|last| &last.because),
+            chain.last().map(|last| &last.fact),
             Some(
-                Because::OnItsWay { .. }
-                    | Because::FetchParked { .. }
-                    | Because::FetchWaitsForBytes { .. }
-                    | Because::Capacity { fact: CapacityFact::Saturated { .. } | CapacityFact::Throttled { .. } }
+                Fact::OnItsWay { .. }
+                    | Fact::FetchParked { .. }
+                    | Fact::FetchWaitsForBytes { .. }
+                    | Fact::Capacity { fact: CapacityFact::Saturated { .. } | CapacityFact::Throttled { .. } }
             )
         )
     }
@@ -114,15 +114,15 @@ impl WhyContext<'_> {
         }
         let partition = self.partition_name(id);
         if let Some(obstacle) = self.proposal_obstacle(leader.id) {
-            let needs = Because::IsrNeedsController { leader: leader.id.0, partition };
+            let needs = Fact::IsrNeedsController { leader: leader.id.0, partition };
             // A quorum without a leader may be both why the session does not end and the obstacle. It is told once.
-            chain.retain(|cause| discriminant(&cause.because) != discriminant(&obstacle));
+            chain.retain(|cause| discriminant(&cause.fact) != discriminant(&obstacle));
             chain.extend([needs, obstacle].map(Into::into));
             return chain;
         }
         let (to, under_min_isr) = self.high_watermark_without(id, (leader, slot), follower, check_time);
         chain.push(
-            Because::WillLeaveIsr {
+            Fact::WillLeaveIsr {
                 broker: follower.0,
                 partition,
                 lag_ends_in: self.time_until(lag_ends),
@@ -138,14 +138,14 @@ impl WhyContext<'_> {
     /// Whether a broker whose heartbeats cannot arrive will be fenced by `time`.
     fn is_fenced_by(self, broker: BrokerId, time: SimTime) -> bool {
         // The controller checks sessions once in `every` µs, so it may notice the expiry that much later.
-        let Some(Because::SessionEnds { ends_in, every, .. }) = self.session_end(broker) else {
+        let Some(Fact::SessionEnds { ends_in, every, .. }) = self.session_end(broker) else {
             return false;
         };
         ends_in + every <= self.time_until(time)
     }
 
     /// What prevents a leader's ISR proposals from being answered, if anything.
-    fn proposal_obstacle(self, leader: BrokerId) -> Option<Because> {
+    fn proposal_obstacle(self, leader: BrokerId) -> Option<Fact> {
         let connection = self.to_controller(leader, Purpose::AlterPartition)?;
         let blocked = self.connection_fault(connection);
         self.controller_obstacle().or(blocked)

@@ -15,10 +15,10 @@ use simulation::names::Label;
 
 use super::{Chain, WhyContext, branch, one};
 use crate::group_fact::GroupFact;
-use crate::why::Because;
+use crate::why::Fact;
 
 fn fact(fact: GroupFact) -> Chain {
-    one(Because::Group { fact })
+    one(Fact::Group { fact })
 }
 
 /// A fact, followed by the chain that explains it.

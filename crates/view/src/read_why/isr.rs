@@ -13,7 +13,7 @@ use simulation::cluster::Slot;
 
 use super::{Chain, WhyContext, branch, one};
 use crate::name::numbers;
-use crate::why::{Because, Cause};
+use crate::why::{Cause, Fact};
 
 /// The broker that acts as a partition's leader, with its leader state.
 struct ActingLeader<'a> {
@@ -31,7 +31,7 @@ impl<'a> WhyContext<'a> {
             return Chain::new();
         };
         if !record.replicas.contains(&replica) {
-            return one(Because::NotAReplica { broker: replica.0, partition, assigned: numbers(&record.replicas) });
+            return one(Fact::NotAReplica { broker: replica.0, partition, assigned: numbers(&record.replicas) });
         }
         let on_record = record.isr.contains(&replica);
         let Some(acting) = self.acting_leader(id) else {
@@ -44,13 +44,13 @@ impl<'a> WhyContext<'a> {
         }
         let state = &acting.leader.isr_state;
         if state.is_joining(replica) {
-            return std::iter::once(Cause::from(Because::Joining { broker: replica.0, partition }))
+            return std::iter::once(Cause::from(Fact::Joining { broker: replica.0, partition }))
                 .chain(self.proposal(id, acting.broker.id))
                 .collect();
         }
         if state.is_leaving(replica) {
             let known = acting.leader.replica(replica);
-            return std::iter::once(Cause::from(Because::Leaving {
+            return std::iter::once(Cause::from(Fact::Leaving {
                 broker: replica.0,
                 partition,
                 log_end_offset: known.map_or(-1, |known| known.log_end_offset.0),
@@ -75,14 +75,14 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The fact that a replica is in, or not in, the ISR of the controller's metadata.
-    fn member_on_record(self, id: TopicPartition, replica: BrokerId, on_record: bool) -> Because {
+    fn member_on_record(self, id: TopicPartition, replica: BrokerId, on_record: bool) -> Fact {
         let partition = self.partition_name(id);
         if !on_record {
-            return Because::NotInIsr { broker: replica.0, partition };
+            return Fact::NotInIsr { broker: replica.0, partition };
         }
         let known = self.acting_leader(id).and_then(|acting| acting.broker.remote_replica(id, replica));
         let log_end_offset = self.cluster.log(replica, id).map_or(0, |log| log.log_end_offset().0);
-        Because::InIsr {
+        Fact::InIsr {
             broker: replica.0,
             partition,
             log_end_offset: known.as_ref().map_or(log_end_offset, |known| known.log_end_offset.0),
@@ -94,7 +94,7 @@ impl<'a> WhyContext<'a> {
     fn leader_as_member(self, id: TopicPartition, acting: &ActingLeader<'_>, on_record: bool) -> Chain {
         let broker = acting.broker.id;
         if on_record {
-            return one(Because::LeaderIsInIsr { broker: broker.0, partition: self.partition_name(id) });
+            return one(Fact::LeaderIsInIsr { broker: broker.0, partition: self.partition_name(id) });
         }
         let head = self.member_on_record(id, broker, on_record);
         std::iter::once(head.into()).chain(self.leader_has_other_isr(id, acting)).collect()
@@ -102,7 +102,7 @@ impl<'a> WhyContext<'a> {
 
     fn leader_has_other_isr(self, id: TopicPartition, acting: &ActingLeader<'_>) -> Chain {
         let record = self.image.partitions.get(&id);
-        let other = Because::LeaderHasOtherIsr {
+        let other = Fact::LeaderHasOtherIsr {
             leader: acting.broker.id.0,
             isr: numbers(acting.leader.isr_state.isr()),
             on_record: record.map_or(Vec::new(), |record| numbers(&record.isr)),
@@ -124,7 +124,7 @@ impl<'a> WhyContext<'a> {
             // The member is at the leader's log end, so only the end of its session can remove it.
             let session = self.session_end(replica);
             return session.map_or_else(
-                || one(Because::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),
+                || one(Fact::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),
                 |ends| {
                     let mut chain: Chain =
                         self.process_obstacle(NodeId::Broker(replica)).map(Into::into).into_iter().collect();
@@ -136,8 +136,7 @@ impl<'a> WhyContext<'a> {
         let mut chain = self.fetching(id, acting.broker.id, replica);
         if self.is_making_progress(&chain) {
             chain.push(
-                Because::MayLag { broker: replica.0, limit: max_lag.0 as i64, ends_in: self.time_until(lag_ends) }
-                    .into(),
+                Fact::MayLag { broker: replica.0, limit: max_lag.0 as i64, ends_in: self.time_until(lag_ends) }.into(),
             );
         } else {
             chain.extend(self.predict_isr_exit(id, leader, replica));
@@ -150,26 +149,26 @@ impl<'a> WhyContext<'a> {
         let leader = acting.broker.id;
         let why = acting.broker.why_not_in_isr(id, replica, self.now(), &acting.slot.config);
         let Some(Why::NotYetInSync { because, .. }) = why else {
-            let joins = one(Because::JoinsWithNextFetch { broker: replica.0, partition: self.partition_name(id) });
+            let joins = one(Fact::JoinsWithNextFetch { broker: replica.0, partition: self.partition_name(id) });
             let fetching = self.fetching(id, leader, replica);
             return branch(joins, vec![fetching]);
         };
         let unmet_condition = match because {
-            NotInSync::BelowHighWatermark { log_end_offset, high_watermark } => Because::NeedsHighWatermark {
+            NotInSync::BelowHighWatermark { log_end_offset, high_watermark } => Fact::NeedsHighWatermark {
                 broker: replica.0,
                 log_end_offset: log_end_offset.0,
                 high_watermark: high_watermark.0,
             },
-            NotInSync::BelowEpochStart { log_end_offset, epoch_start_offset } => Because::NeedsEpochStart {
+            NotInSync::BelowEpochStart { log_end_offset, epoch_start_offset } => Fact::NeedsEpochStart {
                 broker: replica.0,
                 log_end_offset: log_end_offset.0,
                 epoch_start_offset: epoch_start_offset.0,
             },
-            NotInSync::NeverFetched => Because::NeverFetchedInEpoch {
+            NotInSync::NeverFetched => Fact::NeverFetchedInEpoch {
                 broker: replica.0,
                 epoch: acting.broker.partitions.get(&id).map_or(-1, |held| held.leader_epoch.0),
             },
-            NotInSync::StaleBrokerEpoch => Because::FetchedAsFormer { broker: replica.0 },
+            NotInSync::StaleBrokerEpoch => Fact::FetchedAsFormer { broker: replica.0 },
             NotInSync::ProposalPending => return self.proposal(id, leader),
             // The leader goes by its metadata, which may be behind.
             NotInSync::Fenced | NotInSync::ShuttingDown | NotInSync::NotAssigned => {
@@ -191,7 +190,7 @@ impl<'a> WhyContext<'a> {
         let queued = broker.alter_partition.queued.contains_key(&id);
         let refused = broker.alter_partition.last_answer.get(&id).filter(|error| !queued && error.is_error());
         let refused = refused.map(|error| error.name().to_string());
-        let mut chain = one(Because::ProposalPending { partition: self.partition_name(id), leader: leader.0, refused });
+        let mut chain = one(Fact::ProposalPending { partition: self.partition_name(id), leader: leader.0, refused });
         if let Some(no_controller) =
             self.with_quorum().filter(|_| queued).and_then(|context| context.missing_controller(leader))
         {
@@ -203,7 +202,7 @@ impl<'a> WhyContext<'a> {
             purpose: Purpose::AlterPartition,
         };
         let retries = self.time_until_timer(NodeId::Broker(leader), Timer::AlterPartitionRetry).map(|ends_in| {
-            Because::TriesAgain { node: self.node_name(NodeId::Broker(leader)), setting: String::new(), ends_in }
+            Fact::TriesAgain { node: self.node_name(NodeId::Broker(leader)), setting: String::new(), ends_in }
         });
         chain.extend(match (self.unanswered(connection), retries) {
             (Some(correlation), _) if queued => self.request(connection, correlation),

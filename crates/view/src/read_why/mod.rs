@@ -44,7 +44,7 @@ use crate::board::ProcessState;
 use crate::capacity_fact::CapacityFact;
 use crate::name;
 use crate::read_board::{as_broker, hosted_partition, process_state};
-use crate::why::{Because, Branch, Cause, ElectionReason, Question};
+use crate::why::{Branch, Cause, ElectionReason, Fact, Question};
 
 /// Facts in order, each explaining the one before it.
 type Chain = Vec<Cause>;
@@ -86,15 +86,15 @@ fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -
 /// The result means nothing: it is an `Option` only for the sake of `?`.
 fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -> Option<()> {
     // `index` is where the deletion goes in the chain. The offset -1 is below every log start offset.
-    let (partition, offset, index) = match (question, &chain.first()?.because) {
+    let (partition, offset, index) = match (question, &chain.first()?.fact) {
         (Question::Retention { partition }, _) => (partition, -1, 0),
-        (_, Because::RecordDeleted { partition, offset, .. }) => (partition, *offset, 1),
+        (_, Fact::RecordDeleted { partition, offset, .. }) => (partition, *offset, 1),
         _ => return None,
     };
     let id = name::find_partition(history.world().cluster.metadata()?, partition)?;
     let fact = capacity::last_deletion(history, id)?;
     if matches!(fact, CapacityFact::SegmentsDeleted { log_start_offset, .. } if offset < log_start_offset) {
-        chain.insert(index, Because::Capacity { fact }.into());
+        chain.insert(index, Fact::Capacity { fact }.into());
     }
     Some(())
 }
@@ -221,7 +221,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// What prevents the controller from making decisions, if anything.
-    fn controller_obstacle(self) -> Option<Because> {
+    fn controller_obstacle(self) -> Option<Fact> {
         if self.cluster.quorum.is_some() {
             self.quorum_obstacle()
         } else {
@@ -236,12 +236,12 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The fact that a process is down, halted or paused, if it is.
-    fn process_obstacle(self, node: NodeId) -> Option<Because> {
+    fn process_obstacle(self, node: NodeId) -> Option<Fact> {
         let slot = self.cluster.slot(node)?;
         let state = process_state(slot, ProcessState::Running);
         let halt = node.broker().and_then(|broker| self.halt(broker));
         matches!(state, ProcessState::Down | ProcessState::Paused)
-            .then(|| halt.unwrap_or_else(|| Because::ProcessIs { node: self.node_name(node), state }))
+            .then(|| halt.unwrap_or_else(|| Fact::ProcessIs { node: self.node_name(node), state }))
     }
 
     /// The broker that acts as the partition's leader, preferring the one that the controller elected.
@@ -267,8 +267,8 @@ fn branch(mut chain: Chain, branches: Vec<Chain>) -> Chain {
 }
 
 /// A chain of a single fact.
-fn one(because: Because) -> Chain {
-    vec![because.into()]
+fn one(fact: Fact) -> Chain {
+    vec![fact.into()]
 }
 
 /// The leader in the controller's metadata if it acts as one, and otherwise any replica that still does.

@@ -15,7 +15,7 @@ use replication::node::Node;
 
 use super::client::{PendingRequests, client_connection};
 use super::{Chain, WhyContext, branch, one};
-use crate::why::Because;
+use crate::why::Fact;
 
 /// A Produce request without an answer: its broker, its correlation id, when it was sent, and its batches.
 type InFlight<'a> = (BrokerId, CorrelationId, SimTime, &'a [ProducerBatch]);
@@ -31,7 +31,7 @@ impl<'a> WhyContext<'a> {
         };
         let records = self.records_wait(client, producer, config);
         let waits = if producer.txn().is_some() { self.transaction_waits(client, producer, records) } else { records };
-        waits.or_else(|| Some(one(Because::NothingWaits { node: self.node_name(node) })))
+        waits.or_else(|| Some(one(Fact::NothingWaits { node: self.node_name(node) })))
     }
 
     /// What a producer's records wait for, with a branch for each queue and request. `None` if all have a result.
@@ -47,7 +47,7 @@ impl<'a> WhyContext<'a> {
         if waiting + sent == 0 {
             return None;
         }
-        let head = one(Because::ProducerHas { producer: self.node_name(node), waiting, in_flight: sent });
+        let head = one(Fact::ProducerHas { producer: self.node_name(node), waiting, in_flight: sent });
         let mut branches = vec![self.call_waits(client, producer, config)];
         let queues = producer.accumulator().queues();
         let partitions = queues.iter().filter(|(_, queue)| !queue.batches.is_empty());
@@ -75,9 +75,9 @@ impl<'a> WhyContext<'a> {
         let branches: Vec<Chain> =
             open.map(|(connection, correlation)| self.request(connection, correlation)).collect();
         let head = one(if branches.is_empty() {
-            Because::NothingWaits { node: self.node_name(node) }
+            Fact::NothingWaits { node: self.node_name(node) }
         } else {
-            Because::ProducerHas { producer: self.node_name(node), waiting: 0, in_flight: branches.len() as u32 }
+            Fact::ProducerHas { producer: self.node_name(node), waiting: 0, in_flight: branches.len() as u32 }
         });
         Some(branch(head, branches))
     }
@@ -90,7 +90,7 @@ impl<'a> WhyContext<'a> {
         let Some(Why::SendWaitsForMetadata { topic, until }) = producer.why_send_waits(config) else {
             return Chain::new();
         };
-        let mut chain = one(Because::SendWaitsForMetadata {
+        let mut chain = one(Fact::SendWaitsForMetadata {
             producer: self.node_name(NodeId::Client(client)),
             topic: topic.to_string(),
             ends_in: self.time_until(until),
@@ -115,7 +115,7 @@ impl<'a> WhyContext<'a> {
         };
         let node = self.node_name(NodeId::Client(client));
         let partition = self.partition_name(id);
-        let mut chain = one(Because::BatchQueued {
+        let mut chain = one(Fact::BatchQueued {
             partition: partition.clone(),
             records: batch.records().len() as u32,
             attempts: batch.attempts,
@@ -127,7 +127,7 @@ impl<'a> WhyContext<'a> {
         let pending_requests = PendingRequests::of(client, producer.client());
         chain.extend(match because {
             BatchWaits::NoLeader => {
-                let knows = Because::KnowsNoLeader { node, partition };
+                let knows = Fact::KnowsNoLeader { node, partition };
                 let record = self.image.partitions.get(&id);
                 // If the partition really has no leader, a metadata update would not help.
                 let rest = match record.is_some_and(|record| record.leader.is_none()) {
@@ -136,15 +136,15 @@ impl<'a> WhyContext<'a> {
                 };
                 std::iter::once(knows.into()).chain(rest).collect()
             }
-            BatchWaits::Lingers { until } => one(Because::Lingers { partition, ends_in: self.time_until(until) }),
+            BatchWaits::Lingers { until } => one(Fact::Lingers { partition, ends_in: self.time_until(until) }),
             BatchWaits::BacksOff { .. } => {
                 let timer = self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id));
                 timer.map_or(Chain::new(), |ends_in| {
-                    one(Because::TriesAgain { node, setting: "retry.backoff.ms".to_string(), ends_in })
+                    one(Fact::TriesAgain { node, setting: "retry.backoff.ms".to_string(), ends_in })
                 })
             }
             BatchWaits::NoProducerId => {
-                let head = one(Because::NoProducerId { node });
+                let head = one(Fact::NoProducerId { node });
                 if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
                     return [head, one(obstacle)].concat();
                 }
@@ -156,7 +156,7 @@ impl<'a> WhyContext<'a> {
             | BatchWaits::EarlierSequenceInFlight { .. } => {
                 let of_partition = |(.., batches): &InFlight<'_>| batches.iter().any(|batch| batch.partition == id);
                 let before = in_flight(producer).find(of_partition);
-                let behind = Because::BatchBehindAnother { partition, numbered: because != BatchWaits::Muted };
+                let behind = Fact::BatchBehindAnother { partition, numbered: because != BatchWaits::Muted };
                 let rest = before.map_or(Chain::new(), |request| self.in_flight(client, request));
                 std::iter::once(behind.into()).chain(rest).collect()
             }
@@ -204,7 +204,7 @@ impl<'a> WhyContext<'a> {
             Some(IdState::BackingOff) => {
                 let timer = self.time_until_timer(node, Timer::ProducerIdRetry);
                 timer.map_or(Chain::new(), |ends_in| {
-                    one(Because::TriesAgain {
+                    one(Fact::TriesAgain {
                         node: self.node_name(node),
                         setting: "retry.backoff.ms".to_string(),
                         ends_in,
@@ -232,10 +232,10 @@ impl<'a> WhyContext<'a> {
         let connection = client_connection(client, broker);
         let waits = self.request(connection, correlation);
         // The chain of a parked request already begins with when it was sent.
-        if matches!(waits.first().map(|first| &first.because), Some(Because::Asked { .. })) {
+        if matches!(waits.first().map(|first| &first.fact), Some(Fact::Asked { .. })) {
             return waits;
         }
-        let asked = Because::Asked {
+        let asked = Fact::Asked {
             api: "Produce".to_string(),
             from: self.node_name(connection.from),
             to: self.node_name(connection.to),

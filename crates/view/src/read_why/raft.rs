@@ -10,10 +10,10 @@ use replication::quorum::raft::Role;
 
 use super::{Chain, WhyContext, branch, one};
 use crate::raft_fact::QuorumFact;
-use crate::why::Because;
+use crate::why::Fact;
 
 fn fact(fact: QuorumFact) -> Chain {
-    one(Because::Quorum { fact })
+    one(Fact::Quorum { fact })
 }
 
 impl WhyContext<'_> {
@@ -38,8 +38,8 @@ impl WhyContext<'_> {
 
     /// Why nothing can be decided now, if that is so.
     #[inline(never)]
-    pub(super) fn quorum_obstacle(self) -> Option<Because> {
-        self.cluster.working_controller().is_none().then(|| Because::Quorum { fact: self.quorum_fact() })
+    pub(super) fn quorum_obstacle(self) -> Option<Fact> {
+        self.cluster.working_controller().is_none().then(|| Fact::Quorum { fact: self.quorum_fact() })
     }
 
     /// The quorum's state, with a branch for each voter.

@@ -16,14 +16,14 @@ use super::producer::in_flight;
 use super::{Chain, WhyContext, branch, one};
 use crate::read_board::{self, hosted_partition};
 use crate::read_ledger;
-use crate::why::{Because, LossKind};
+use crate::why::{Fact, LossKind};
 
 impl<'a> WhyContext<'a> {
     /// Whether the record at an offset is committed, according to the acting leader.
     pub(super) fn record(self, id: TopicPartition, offset: i64) -> Chain {
         let partition = self.partition_name(id);
         let Some(leader) = self.leader(id) else {
-            let head = Because::RecordUndecided { partition, offset };
+            let head = Fact::RecordUndecided { partition, offset };
             return branch(one(head), vec![self.no_leader(id), one(self.stored_on(id, offset))]);
         };
         if let Some(deleted) = self.deleted(id, leader, offset) {
@@ -31,16 +31,16 @@ impl<'a> WhyContext<'a> {
         }
         let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         if offset < high_watermark {
-            let committed = Because::RecordCommitted { partition, offset, high_watermark };
+            let committed = Fact::RecordCommitted { partition, offset, high_watermark };
             return vec![committed.into(), self.stored_on(id, offset).into()];
         }
         self.not_committed(id, leader, offset)
     }
 
     /// The fact that an offset is below the leader's log start offset, if it is.
-    pub(super) fn deleted(self, id: TopicPartition, leader: BrokerId, offset: i64) -> Option<Because> {
+    pub(super) fn deleted(self, id: TopicPartition, leader: BrokerId, offset: i64) -> Option<Fact> {
         let log_start_offset = self.cluster.log(leader, id)?.log_start_offset().0;
-        (offset < log_start_offset).then(|| Because::RecordDeleted {
+        (offset < log_start_offset).then(|| Fact::RecordDeleted {
             partition: self.partition_name(id),
             offset,
             log_start_offset,
@@ -53,16 +53,16 @@ impl<'a> WhyContext<'a> {
         let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         let log_end_offset = self.cluster.log(leader, id).map_or(0, |log| log.log_end_offset().0);
         if offset >= log_end_offset {
-            let head = Because::RecordNotThere { partition, offset, log_end_offset };
+            let head = Fact::RecordNotThere { partition, offset, log_end_offset };
             return vec![head.into(), self.stored_on(id, offset).into()];
         }
-        let mut chain = one(Because::RecordNotCommitted { partition, offset, high_watermark });
+        let mut chain = one(Fact::RecordNotCommitted { partition, offset, high_watermark });
         chain.extend(self.high_watermark(id, Some(offset)));
         chain
     }
 
     /// The replicas that have the leader's record at this offset. Without a leader, those that have any record there.
-    fn stored_on(self, id: TopicPartition, offset: i64) -> Because {
+    fn stored_on(self, id: TopicPartition, offset: i64) -> Fact {
         let epoch_in = |log: &Log| log.batch_at(Offset(offset)).map(|batch| batch.leader_epoch);
         let leaders_epoch = self.leader(id).and_then(|leader| self.cluster.log(leader, id)).and_then(epoch_in);
         let logs = self.cluster.logs(id);
@@ -77,12 +77,12 @@ impl<'a> WhyContext<'a> {
     }
 
     /// `holders` are the brokers that have the record, each with whether it is flushed there.
-    fn holders_fact(self, id: TopicPartition, offset: i64, holders: &[(BrokerId, bool)]) -> Because {
+    fn holders_fact(self, id: TopicPartition, offset: i64, holders: &[(BrokerId, bool)]) -> Fact {
         if holders.is_empty() {
-            return Because::LiesNowhere { partition: self.partition_name(id), offset };
+            return Fact::LiesNowhere { partition: self.partition_name(id), offset };
         }
         let flushed = holders.iter().filter(|(_, flushed)| *flushed);
-        Because::LiesOn {
+        Fact::LiesOn {
             brokers: holders.iter().map(|(broker, _)| broker.0).collect(),
             flushed: flushed.map(|(broker, _)| broker.0).collect(),
             all_flushed: holders.iter().all(|(_, flushed)| *flushed),
@@ -109,7 +109,7 @@ impl<'a> WhyContext<'a> {
         let Some(result) = batch.and_then(|batch| batch.result) else {
             // A record that is in no batch yet gets the producer's configured acks.
             let acks = ledger::acks(ledger.world, id.producer, batch);
-            let mut chain = one(Because::NotToldYet {
+            let mut chain = one(Fact::NotToldYet {
                 producer,
                 acks: acks.map(read_board::acks).unwrap_or_default(),
                 sent_ago: self.time_since(record.sent_at),
@@ -122,7 +122,7 @@ impl<'a> WhyContext<'a> {
         Some(match result.outcome {
             Outcome::Acknowledged { base_offset } => {
                 let first = batch.map_or(id.n, |batch| batch.first.n);
-                one(Because::Acknowledged {
+                one(Fact::Acknowledged {
                     producer,
                     acks: acks.map(read_board::acks).unwrap_or_default(),
                     partition,
@@ -131,7 +131,7 @@ impl<'a> WhyContext<'a> {
                 })
             }
             Outcome::Failed(error) => {
-                let failed = Because::ToldFailed {
+                let failed = Fact::ToldFailed {
                     producer,
                     error: simulation::names::send_error(error).to_string(),
                     ever_sent: error.may_have_been_sent(),
@@ -140,11 +140,11 @@ impl<'a> WhyContext<'a> {
                 std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()
             }
             Outcome::Refused(code) => {
-                let failed = Because::ToldFailed { producer, error: code.name().to_string(), ever_sent: true, after };
+                let failed = Fact::ToldFailed { producer, error: code.name().to_string(), ever_sent: true, after };
                 std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()
             }
             Outcome::Unknown => std::iter::once(
-                Because::ToldFailed { producer, error: "disconnected".to_string(), ever_sent: true, after }.into(),
+                Fact::ToldFailed { producer, error: "disconnected".to_string(), ever_sent: true, after }.into(),
             )
             .chain(self.stored(ledger, id, batch))
             .collect(),
@@ -172,7 +172,7 @@ impl<'a> WhyContext<'a> {
                 request.map_or(Chain::new(), |request| self.in_flight(client, request))
             }
             // The producer's process has ended, so no result will be reported.
-            None => one(Because::SenderGone { producer: self.node_name(NodeId::Client(client)) }),
+            None => one(Fact::SenderGone { producer: self.node_name(NodeId::Client(client)) }),
         })
     }
 
@@ -180,10 +180,10 @@ impl<'a> WhyContext<'a> {
     fn stored(self, ledger: &Ledger<'_>, id: RecordId, batch: Option<&'a BatchTruth>) -> Chain {
         let appended = batch.and_then(|batch| Some((batch, batch.append?, batch.partition?)));
         let Some((batch, append, partition)) = appended else {
-            return one(Because::NeverStored { producer: self.node_name(NodeId::Client(id.producer)) });
+            return one(Fact::NeverStored { producer: self.node_name(NodeId::Client(id.producer)) });
         };
         let offset = append.base_offset.0 + i64::from(id.n - batch.first.n);
-        let stored = Because::StoredBy {
+        let stored = Fact::StoredBy {
             broker: append.broker.0,
             partition: self.partition_name(partition),
             offset,
@@ -236,7 +236,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     chain.truncate(1);
     let lost = ledger.explain_loss(batch);
     chain.push(
-        Because::Lost {
+        Fact::Lost {
             cause: read_ledger::cause(lost.cause),
             committed: batch.committed.is_some(),
             ago: context.time_since(lost.at),
@@ -244,7 +244,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
         .into(),
     );
     chain.extend(ledger.removals(batch).into_iter().map(|removal| {
-        Because::LostFrom {
+        Fact::LostFrom {
             broker: removal.broker.0,
             cause: match removal.cause {
                 LossCause::Truncation => LossKind::Truncation,
@@ -256,7 +256,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
         .into()
     }));
     let acks = ledger::acks(world, id.producer, Some(batch)).map(read_board::acks);
-    chain.push(Because::Promised { acks: acks.unwrap_or_default() }.into());
-    chain.push(Because::KeptWith { ways: read_ledger::alternatives(&lost.kept_with), promised: lost.promised }.into());
+    chain.push(Fact::Promised { acks: acks.unwrap_or_default() }.into());
+    chain.push(Fact::KeptWith { ways: read_ledger::alternatives(&lost.kept_with), promised: lost.promised }.into());
     Some(chain)
 }

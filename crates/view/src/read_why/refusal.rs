@@ -20,7 +20,7 @@ use simulation::track::MomentKind;
 use super::{Chain, LookupCache, WhyContext, branch, one};
 use crate::name::{self, numbers};
 use crate::read_board::hosted_partition;
-use crate::why::{Because, ProducerFaultView, Question};
+use crate::why::{Fact, ProducerFaultView, Question};
 
 /// How many of the newest refusals are searched for the last one of a process.
 const SEARCHED_REFUSALS: usize = 32;
@@ -73,7 +73,7 @@ fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
     let among_last = refusals(history).nth(SEARCHED_REFUSALS).map(|_| SEARCHED_REFUSALS as u32);
     let cluster = &history.world().cluster;
     let exists = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
-    exists.then(|| one(Because::NoneRefused { node: node.to_string(), among_last }))
+    exists.then(|| one(Fact::NoneRefused { node: node.to_string(), among_last }))
 }
 
 /// Explains the refusal in the step that led to a position. With `node`, only a request of that process counts.
@@ -175,7 +175,7 @@ impl WhyContext<'_> {
                 Some(chain)
             }
             Change::ProposalRefused { broker, partition, error } => {
-                let mut chain = one(Because::ProposalRefused {
+                let mut chain = one(Fact::ProposalRefused {
                     leader: broker.0,
                     partition: self.partition_name(*partition),
                     error: error.name().into(),
@@ -191,8 +191,8 @@ impl WhyContext<'_> {
         }
     }
 
-    fn refusal_of(self, api: &str, from: NodeId, broker: BrokerId, id: TopicPartition, error: ErrorCode) -> Because {
-        Because::Refused {
+    fn refusal_of(self, api: &str, from: NodeId, broker: BrokerId, id: TopicPartition, error: ErrorCode) -> Fact {
+        Fact::Refused {
             broker: broker.0,
             api: api.to_string(),
             from: self.node_name(from),
@@ -211,11 +211,8 @@ impl WhyContext<'_> {
         let Some((isr, min_insync_replicas)) = recorded else {
             return Chain::new();
         };
-        let head = one(Because::NotEnoughReplicas {
-            partition: self.partition_name(id),
-            isr: numbers(isr),
-            min_insync_replicas,
-        });
+        let head =
+            one(Fact::NotEnoughReplicas { partition: self.partition_name(id), isr: numbers(isr), min_insync_replicas });
         let replicas = self.image.partitions.get(&id).into_iter().flat_map(|record| &record.replicas);
         let missing = replicas.filter(|replica| !isr.contains(replica));
         branch(head, missing.map(|replica| self.membership(id, *replica)).collect())
@@ -229,7 +226,7 @@ impl WhyContext<'_> {
             _ => None,
         });
         recorded.map_or_else(Chain::new, |(producer, sequence, fault)| {
-            one(Because::ProducerFault {
+            one(Fact::ProducerFault {
                 partition: self.partition_name(id),
                 producer_id: producer.id,
                 epoch: i32::from(producer.epoch),
@@ -242,8 +239,7 @@ impl WhyContext<'_> {
     /// Explains a produce that timed out, by the high watermark of the broker that gave up on it.
     fn produce_timed_out(self, broker: BrokerId, id: TopicPartition, offset: i64) -> Chain {
         let high_watermark = hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.high_watermark.0);
-        let mut chain =
-            one(Because::HighWatermarkTooLate { partition: self.partition_name(id), offset, high_watermark });
+        let mut chain = one(Fact::HighWatermarkTooLate { partition: self.partition_name(id), offset, high_watermark });
         chain.extend(self.high_watermark_of(id, broker, Some(offset)));
         chain
     }
@@ -267,7 +263,7 @@ impl WhyContext<'_> {
 
     fn does_not_lead(self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
         let replica = hosted_partition(self.cluster, broker, id);
-        let mut chain = one(Because::DoesNotLead {
+        let mut chain = one(Fact::DoesNotLead {
             broker: broker.0,
             partition: self.partition_name(id),
             leader: replica.and_then(|held| held.leader()).map(|leader| leader.0),
@@ -279,7 +275,7 @@ impl WhyContext<'_> {
             Some(follower) => self.outdated_metadata(follower, broker, id),
             None => {
                 let record = self.image.partitions.get(&id);
-                one(Because::AsksForMetadata {
+                one(Fact::AsksForMetadata {
                     node: self.node_name(from),
                     leader: record.and_then(|record| record.leader).map(|leader| leader.0),
                 })
@@ -296,14 +292,14 @@ impl WhyContext<'_> {
         let caught_up = from.broker().is_some_and(|follower| epoch_of(follower) == brokers);
         let mut chain = sent.map_or_else(Chain::new, |epoch| {
             let (node, partition) = (self.node_name(from), self.partition_name(id));
-            one(Because::SpokeOfEpoch { node, partition, epoch, broker: broker.0, brokers, caught_up })
+            one(Fact::SpokeOfEpoch { node, partition, epoch, broker: broker.0, brokers, caught_up })
         });
         match from.broker() {
             Some(_) if caught_up => {}
             Some(follower) => chain.extend(self.outdated_metadata(follower, broker, id)),
             None => {
                 let leader = self.image.partitions.get(&id).and_then(|record| record.leader).map(|leader| leader.0);
-                chain.extend(one(Because::AsksForMetadata { node: self.node_name(from), leader }));
+                chain.extend(one(Fact::AsksForMetadata { node: self.node_name(from), leader }));
             }
         }
         chain

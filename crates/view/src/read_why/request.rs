@@ -18,7 +18,7 @@ use simulation::network::{Condition, Content, Link, Path};
 use super::{Chain, WhyContext, branch, one};
 use crate::board::LinkState;
 use crate::read_message;
-use crate::why::Because;
+use crate::why::Fact;
 
 impl WhyContext<'_> {
     /// Explains a message by its key on the board, such as `b2>b1:fetch:17`.
@@ -61,12 +61,12 @@ impl WhyContext<'_> {
         let path = link.path(direction);
         let mut chain = Chain::new();
         if queue_index > 0 && !lane.is_blocked() {
-            chain.push(Because::Behind { api: api.clone(), before: queue_index as u32 }.into());
+            chain.push(Fact::Behind { api: api.clone(), before: queue_index as u32 }.into());
         }
         let receiver = link.receiver(direction);
         if lane.is_blocked() {
             chain.push(
-                Because::NotArrived {
+                Fact::NotArrived {
                     api,
                     answer: direction == Direction::Response,
                     from: self.node_name(path.from),
@@ -78,11 +78,11 @@ impl WhyContext<'_> {
             chain.push(self.link_fault(path)?.into());
             chain.extend(self.request_timeout(link.connection, correlation).map(Into::into));
         } else if lane.in_socket {
-            chain.push(Because::WaitsInSocket { api, node: self.node_name(receiver) }.into());
+            chain.push(Fact::WaitsInSocket { api, node: self.node_name(receiver) }.into());
             chain.extend(self.process_obstacle(receiver).map(Into::into));
         } else if let Some(busy_with) = blocking_request(link, direction) {
             chain.push(
-                Because::AnswersOneAtATime {
+                Fact::AnswersOneAtATime {
                     node: self.node_name(receiver),
                     api,
                     answers_first: self.api_at(link.connection, busy_with),
@@ -95,13 +95,13 @@ impl WhyContext<'_> {
         } else {
             if let Condition { slow: Some(by), .. } = self.cluster.network.condition_of(path) {
                 chain.push(
-                    Because::LinkSlow { from: self.node_name(path.from), to: self.node_name(path.to), by: by.0 as i64 }
+                    Fact::LinkSlow { from: self.node_name(path.from), to: self.node_name(path.to), by: by.0 as i64 }
                         .into(),
                 );
             }
             // A message to a process that is down still travels. Its connection is refused when it arrives.
             chain.push(
-                Because::OnItsWay {
+                Fact::OnItsWay {
                     api,
                     from: self.node_name(path.from),
                     to: self.node_name(path.to),
@@ -162,7 +162,7 @@ impl WhyContext<'_> {
         };
         let waits = process.why_produce_waits(key).into_iter().filter_map(|why| match why {
             Why::ProduceWaits { partition, required_offset, high_watermark, until, .. } => {
-                let mut chain = one(Because::ProduceWaits {
+                let mut chain = one(Fact::ProduceWaits {
                     partition: self.partition_name(partition),
                     required_offset: required_offset.0,
                     high_watermark: high_watermark.0,
@@ -213,7 +213,7 @@ impl WhyContext<'_> {
             if parked.request.partitions.iter().any(has_new_records) {
                 return one(self.too_few_bytes(parked, "replica.fetch.min.bytes"));
             }
-            return one(Because::FetchParked {
+            return one(Fact::FetchParked {
                 broker: follower.0,
                 leader: broker.0,
                 partition: self.partition_name(asked.partition),
@@ -223,7 +223,7 @@ impl WhyContext<'_> {
         }
         let waits = process.why_fetch_waits(key).into_iter().filter_map(|why| match why {
             Why::FetchWaits { partition, fetch_offset, until } => {
-                let waits = Because::FetchWaits {
+                let waits = Fact::FetchWaits {
                     partition: self.partition_name(partition),
                     fetch_offset: fetch_offset.0,
                     ends_in: self.time_until(until),
@@ -241,7 +241,7 @@ impl WhyContext<'_> {
                 Some(if log_end_offset <= fetch_offset {
                     one(waits)
                 } else if fetch_offset >= high_watermark {
-                    let mut chain = one(Because::RecordNotReadable {
+                    let mut chain = one(Fact::RecordNotReadable {
                         consumer: self.node_name(from),
                         offset: fetch_offset.0,
                         high_watermark: high_watermark.0,
@@ -257,8 +257,8 @@ impl WhyContext<'_> {
         self.asked("Fetch", parked.requester, parked.since, waits.collect())
     }
 
-    fn too_few_bytes(self, parked: &ParkedFetch, setting: &str) -> Because {
-        Because::FetchWaitsForBytes {
+    fn too_few_bytes(self, parked: &ParkedFetch, setting: &str) -> Fact {
+        Fact::FetchWaitsForBytes {
             node: self.node_name(parked.requester.connection.from),
             setting: setting.to_string(),
             min_bytes: parked.request.effective_min_bytes(),
@@ -268,7 +268,7 @@ impl WhyContext<'_> {
 
     /// The fact that a request was sent, followed by what it waits for.
     fn asked(self, api: &str, requester: Requester, since: SimTime, waits: Vec<Chain>) -> Chain {
-        let head = one(Because::Asked {
+        let head = one(Fact::Asked {
             api: api.to_string(),
             from: self.node_name(requester.connection.from),
             to: self.node_name(requester.connection.to),
@@ -278,17 +278,17 @@ impl WhyContext<'_> {
     }
 
     /// The fault that blocks a link, if any.
-    pub(super) fn link_fault(self, path: Path) -> Option<Because> {
+    pub(super) fn link_fault(self, path: Path) -> Option<Fact> {
         let state = match self.cluster.network.condition_of(path) {
             Condition { cut: true, .. } => LinkState::Cut,
             Condition { held: true, .. } => LinkState::Held,
             _ => return None,
         };
-        Some(Because::LinkIs { from: self.node_name(path.from), to: self.node_name(path.to), state })
+        Some(Fact::LinkIs { from: self.node_name(path.from), to: self.node_name(path.to), state })
     }
 
     /// The fact of when, and by which setting, a request times out. If its sender is down or paused, that fact instead.
-    fn request_timeout(self, connection: Connection, correlation: CorrelationId) -> Option<Because> {
+    fn request_timeout(self, connection: Connection, correlation: CorrelationId) -> Option<Fact> {
         if let Some(obstacle) = self.process_obstacle(connection.from) {
             return Some(obstacle);
         }
@@ -313,7 +313,7 @@ impl WhyContext<'_> {
                 (setting, self.time_until_timer(from, Timer::RequestTimeout(correlation))?)
             }
         };
-        Some(Because::GivesUp { node: self.node_name(connection.from), setting: setting.to_string(), ends_in })
+        Some(Fact::GivesUp { node: self.node_name(connection.from), setting: setting.to_string(), ends_in })
     }
 
     /// Whether a client's TCP connection is still being set up.

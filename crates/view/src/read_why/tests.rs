@@ -6,7 +6,7 @@ use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
 use replication::base::time::{Micros, SimTime};
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
-use simulation::act::{Act, ClientKind, Links, Operation};
+use simulation::act::{Act, ClientKind, LinkSelector, Operation};
 use simulation::bandwidth::Device;
 use simulation::history::History;
 use simulation::workload::{TOPIC, Workload, WorkloadConfig};
@@ -16,12 +16,12 @@ use crate::capacity_fact::CapacityFact;
 use crate::read_board::board;
 use crate::time::Clock;
 use crate::viewport::Viewport;
-use crate::why::{Because, Cause, NotElectedReason, Question};
+use crate::why::{Cause, Fact, NotElectedReason, Question};
 
 /// Whether a fact may end a chain: it has no further cause, or it says what will change the situation.
-fn is_root(because: &Because) -> bool {
-    use Because::*;
-    match because {
+fn is_root(fact: &Fact) -> bool {
+    use Fact::*;
+    match fact {
         FetchWaitsForBytes { .. }
         | KeptWith { .. }
         | RecordDeleted { .. }
@@ -85,7 +85,7 @@ fn ends_in_roots(chain: &[Cause]) -> bool {
         Some((last, before)) => {
             before.iter().all(|cause| cause.branches.is_empty())
                 && if last.branches.is_empty() {
-                    is_root(&last.because)
+                    is_root(&last.fact)
                 } else {
                     last.branches.iter().all(|branch| ends_in_roots(&branch.chain))
                 }
@@ -191,8 +191,8 @@ impl Run {
 
     fn inject_fault(&mut self) {
         let node = self.node();
-        let links = Links::both(node, self.node());
-        let one_way = Links::one_way(node, self.node());
+        let links = LinkSelector::both(node, self.node());
+        let one_way = LinkSelector::one_way(node, self.node());
         let broker = BrokerId(1 + self.dice.roll(BROKERS as u64) as i32);
         let fault = match self.dice.roll(18) {
             0 | 1 => Operation::Crash(node),
@@ -323,7 +323,7 @@ fn everything_that_can_be_asked_in_a_random_state_has_an_answer_that_ends_in_a_r
 pub(super) fn chain_text(chain: &[Cause]) -> String {
     let one = |cause: &Cause| {
         let branches: Vec<String> = cause.branches.iter().map(|branch| chain_text(&branch.chain)).collect();
-        let text = format!("{:?}", cause.because);
+        let text = format!("{:?}", cause.fact);
         if branches.is_empty() { text } else { format!("{text} [{}]", branches.join(" | ")) }
     };
     chain.iter().map(one).collect::<Vec<_>>().join(" -> ")

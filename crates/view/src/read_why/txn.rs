@@ -21,10 +21,10 @@ use super::client::{PendingRequests, client_connection};
 use super::{Chain, WhyContext, branch, one};
 use crate::name::numbers;
 use crate::txn_fact::TxnFact;
-use crate::why::Because;
+use crate::why::Fact;
 
 fn fact(fact: TxnFact) -> Chain {
-    one(Because::Transaction { fact })
+    one(Fact::Transaction { fact })
 }
 
 /// A fact, followed by the chain that explains it.
@@ -132,7 +132,7 @@ impl WhyContext<'_> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let isr = self.cluster.leading(leader, id).filter(|leading| leading.under_min_isr)?.isr;
         let min_insync_replicas = self.image.effective_min_insync_replicas(id);
-        let head = one(Because::NotEnoughReplicas {
+        let head = one(Fact::NotEnoughReplicas {
             partition: self.partition_name(id),
             isr: numbers(&isr),
             min_insync_replicas,
@@ -206,7 +206,7 @@ impl WhyContext<'_> {
         };
         let backs_off = || {
             let ends_in = self.time_until_timer(node, Timer::Txn(TxnTimer::RequestRetry))?;
-            Some(one(Because::TriesAgain { node: self.node_name(node), setting: "retry.backoff.ms".into(), ends_in }))
+            Some(one(Fact::TriesAgain { node: self.node_name(node), setting: "retry.backoff.ms".into(), ends_in }))
         };
         let found = self.coordinator_obstacle(kind, key).or_else(in_flight).or_else(earlier_markers).or_else(backs_off);
         found.unwrap_or_else(|| self.metadata_request(&PendingRequests::of(client, process.client())))

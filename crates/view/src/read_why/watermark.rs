@@ -13,7 +13,7 @@ use simulation::cluster::Slot;
 use super::{Chain, WhyContext, branch, one};
 use crate::name::numbers;
 use crate::read_board::hosted_partition;
-use crate::why::{Because, CountedAs, ReplicaPosition};
+use crate::why::{CountedAs, Fact, ReplicaPosition};
 
 /// The replicas that the high watermark waits for, with their log end offsets as the leader knows them.
 type Counted = Vec<(BrokerId, Offset)>;
@@ -36,7 +36,7 @@ impl WhyContext<'_> {
         let partition = self.partition_name(id);
         match broker.why_high_watermark(&slot.disk, id, self.now(), &slot.config) {
             Some(Why::HighWatermarkAtLogEnd { high_watermark, .. }) => {
-                let at_end = Because::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 };
+                let at_end = Fact::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 };
                 // A paused leader appends nothing, which is worth adding.
                 let obstacle = self.process_obstacle(NodeId::Broker(leader));
                 let ends = obstacle.as_ref().and_then(|_| self.session_end(leader));
@@ -44,7 +44,7 @@ impl WhyContext<'_> {
                 all.map(Into::into).collect()
             }
             Some(Why::HighWatermarkFrozen { high_watermark, isr, min_insync_replicas, .. }) => {
-                let frozen = one(Because::HighWatermarkFrozen {
+                let frozen = one(Fact::HighWatermarkFrozen {
                     partition,
                     high_watermark: high_watermark.0,
                     isr: numbers(&isr),
@@ -85,13 +85,13 @@ impl WhyContext<'_> {
         let positions = std::iter::once(&leaders_end).chain(&counted).map(position).collect();
         let smallest_end = counted.iter().map(|(_, at)| *at).min().unwrap_or(end).min(end);
         if smallest_end > high_watermark {
-            return one(Because::HighWatermarkMayMove { partition, to: smallest_end.0 });
+            return one(Fact::HighWatermarkMayMove { partition, to: smallest_end.0 });
         }
         let high_watermark = high_watermark.0;
         let head = if smallest_end.0 == high_watermark {
-            Because::HighWatermarkIsSmallest { partition, high_watermark, counted: positions }
+            Fact::HighWatermarkIsSmallest { partition, high_watermark, counted: positions }
         } else {
-            Because::HighWatermarkDoesNotGoBack { partition, high_watermark, counted: positions }
+            Fact::HighWatermarkDoesNotGoBack { partition, high_watermark, counted: positions }
         };
         let holders = blockers.iter().map(|(holder, _)| self.held_back_by(id, (leader, slot), *holder));
         branch(one(head), holders.collect())
@@ -104,7 +104,7 @@ impl WhyContext<'_> {
             return Chain::new();
         };
         let partition = self.partition_name(id);
-        let mut chain = one(Because::HeldBackBy {
+        let mut chain = one(Fact::HeldBackBy {
             broker: follower.0,
             partition: partition.clone(),
             log_end_offset: known.log_end_offset.0,
@@ -118,7 +118,7 @@ impl WhyContext<'_> {
             }
         };
         if let Some(because) = counted_as {
-            chain.push(Because::CountedThough { broker: follower.0, because }.into());
+            chain.push(Fact::CountedThough { broker: follower.0, because }.into());
         }
         if counted_as == Some(CountedAs::Leaving) {
             chain.extend(self.proposal(id, leader.id));
@@ -127,7 +127,7 @@ impl WhyContext<'_> {
         let log_end_offset = self.cluster.log(follower, id).map_or(0, |log| log.log_end_offset().0);
         if log_end_offset > known.log_end_offset.0 {
             chain.push(
-                Because::HasMoreThanLeaderKnows {
+                Fact::HasMoreThanLeaderKnows {
                     broker: follower.0,
                     partition,
                     log_end_offset,
@@ -160,9 +160,9 @@ impl WhyContext<'_> {
         let leaders = hosted_partition(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
         let (partition, high_watermark) = (self.partition_name(id), replica.high_watermark.0);
         if high_watermark >= leaders.0 {
-            return one(Because::FollowerHasHighWatermark { broker: broker.0, partition, high_watermark });
+            return one(Fact::FollowerHasHighWatermark { broker: broker.0, partition, high_watermark });
         }
-        let mut chain = one(Because::FollowerHighWatermark {
+        let mut chain = one(Fact::FollowerHighWatermark {
             broker: broker.0,
             partition,
             high_watermark,
@@ -173,7 +173,7 @@ impl WhyContext<'_> {
         if self.cluster.log(broker, id).is_some_and(|log| log.log_end_offset() >= leaders)
             && self.cluster.session_omits_watermarks(leader, broker, id)
         {
-            chain.extend(one(Because::ToldWithDivergence {
+            chain.extend(one(Fact::ToldWithDivergence {
                 broker: broker.0,
                 partition: self.partition_name(id),
                 leader: leader.0,

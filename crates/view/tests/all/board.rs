@@ -43,15 +43,15 @@ fn a_small_board_is_whole_and_a_large_one_is_paginated() {
     let (mut session, end) = at_end(LARGE);
     let whole = session.board(end, &Viewport { pagination_threshold: 65, ..Viewport::default() });
     assert_eq!((whole.partitions.len(), whole.topics.len()), (65, 0));
-    let folded = session.board(end, &Viewport::default());
-    assert_eq!((folded.partitions.len(), folded.partition_count), (0, 65));
-    let in_sight = Viewport {
+    let paginated = session.board(end, &Viewport::default());
+    assert_eq!((paginated.partitions.len(), paginated.partition_count), (0, 65));
+    let scrolled = Viewport {
         rows: 58..62,
         expanded_topics: vec!["a".into(), "b".into()],
         open_partitions: vec!["a-7".into()],
         ..Viewport::default()
     };
-    let board = session.board(end, &in_sight);
+    let board = session.board(end, &scrolled);
     assert_eq!(
         names(&board),
         [("a-7", Some(7)), ("a-58", Some(58)), ("a-59", Some(59)), ("b-0", Some(60)), ("b-1", Some(61))]
@@ -75,17 +75,17 @@ fn a_paginated_board_summarises_the_health_of_each_topic() {
 #[test]
 fn a_filter_expands_topics_and_numbers_only_the_matching_rows() {
     let (mut session, end) = at_end(LARGE);
-    let sought = |find: &str, troubled| Viewport {
+    let filtered = |name: &str, unhealthy_only| Viewport {
         rows: 0..3,
-        name_filter: find.into(),
-        unhealthy_only: troubled,
+        name_filter: name.into(),
+        unhealthy_only,
         ..Viewport::default()
     };
-    let board = session.board(end, &sought("a-5", false));
+    let board = session.board(end, &filtered("a-5", false));
     assert_eq!(names(&board), [("a-5", Some(0)), ("a-50", Some(1)), ("a-51", Some(2))]);
     let matching: Vec<u32> = board.topics.iter().map(|topic| topic.matching).collect();
     assert_eq!(matching, [11, 0, 0]);
-    let board = session.board(end, &sought("c", true));
+    let board = session.board(end, &filtered("c", true));
     assert_eq!(names(&board), [("c-0", Some(0))]);
 }
 
@@ -109,10 +109,10 @@ fn a_session_ends_its_whole_length_after_the_last_heartbeat() {
     let (mut session, end) = at_end(story);
     let board = session.board(end, &Viewport::default());
     let broker = &board.brokers[1];
-    let (heard, ends) = (broker.last_heartbeat.unwrap(), broker.session_ends.unwrap());
-    assert_eq!(ends - heard, 4_000_000);
+    let (last_heartbeat, ends) = (broker.last_heartbeat.unwrap(), broker.session_ends.unwrap());
+    assert_eq!(ends - last_heartbeat, 4_000_000);
     // A heartbeat every two seconds, the last one before the crash at 3 s.
-    assert!((1_000_000..=3_000_000).contains(&heard), "{heard}");
+    assert!((1_000_000..=3_000_000).contains(&last_heartbeat), "{last_heartbeat}");
 }
 
 #[test]
@@ -138,7 +138,7 @@ fn a_log_diverges_from_the_first_record_that_the_leader_does_not_have() {
     let board = session.board(at("start"), &Viewport::default());
     assert_eq!(diverges(&board), [Some(2), None, None]);
     let board = session.board(at("compared"), &Viewport::default());
-    assert_eq!(diverges(&board), [None, None, None], "a log that is shorter is not another one");
+    assert_eq!(diverges(&board), [None, None, None], "a log that is only shorter does not diverge");
 }
 
 #[test]
@@ -195,18 +195,18 @@ fn a_board_shows_isr_health_and_which_followers_the_high_watermark_waits_for() {
     assert_eq!(health(&board, "small-0"), (false, false, 3, 2), "two are assigned");
     assert_eq!(health(&board, "t-0"), (true, true, 3, 3));
     // Role, elected as leader, waited for by the high watermark, records behind, has a time since which it lags.
-    let of = |board: &Board, broker| -> (RoleStatus, bool, bool, i64, bool) {
+    let status = |board: &Board, broker| -> (RoleStatus, bool, bool, i64, bool) {
         let at = board.partitions.iter().position(|partition| partition.name == "t-0").unwrap();
         let one = replica(board, at, broker);
-        (one.standing, one.named, one.counts, one.behind, one.behind_since.is_some())
+        (one.role_status, one.is_recorded_leader, one.counts_for_high_watermark, one.behind, one.behind_since.is_some())
     };
-    assert_eq!(of(&board, 1), (RoleStatus::Leads, true, false, 0, false));
-    assert_eq!(of(&board, 2), (RoleStatus::Follows, false, true, 0, false));
-    assert_eq!(of(&board, 3), (RoleStatus::Follows, false, false, 1, true));
+    assert_eq!(status(&board, 1), (RoleStatus::Leads, true, false, 0, false));
+    assert_eq!(status(&board, 2), (RoleStatus::Follows, false, true, 0, false));
+    assert_eq!(status(&board, 3), (RoleStatus::Follows, false, false, 1, true));
     let lagging = session.position_at(1_000_000).position;
     let board = session.board(lagging, &open("t-0"));
     assert_eq!(health(&board, "t-0"), (false, false, 3, 3), "broker 3 is a member still");
-    assert_eq!(of(&board, 3), (RoleStatus::Follows, false, true, 1, true));
+    assert_eq!(status(&board, 3), (RoleStatus::Follows, false, true, 1, true));
     let records = |broker| -> Vec<Option<bool>> {
         let at = board.partitions.iter().position(|partition| partition.name == "t-0").unwrap();
         let records = &replica(&board, at, broker).records;
@@ -223,11 +223,11 @@ fn each_replicas_own_role_is_compared_with_the_controllers_metadata() {
     let (mut session, end) = at_end(story);
     let standing = |board: &Board| -> Vec<(RoleStatus, bool)> {
         let replicas = board.partitions[0].replicas.iter();
-        replicas.map(|replica| (replica.standing, replica.named)).collect()
+        replicas.map(|replica| (replica.role_status, replica.is_recorded_leader)).collect()
     };
-    let at_last = standing(&session.board(end, &Viewport::default()));
+    let final_roles = standing(&session.board(end, &Viewport::default()));
     assert_eq!(
-        at_last,
+        final_roles,
         [(RoleStatus::BelievesToLead, false), (RoleStatus::Offline, true), (RoleStatus::Follows, false)]
     );
     let elected = (0..=end)

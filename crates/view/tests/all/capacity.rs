@@ -7,7 +7,7 @@ use view::board::{BacklogView, Board, Bottleneck, BottleneckKind, MessageKind, O
 use view::capacity_fact::CapacityFact;
 use view::session_view::SessionView;
 use view::viewport::Viewport;
-use view::why::{Because, Cause, Question};
+use view::why::{Cause, Fact, Question};
 
 const SECOND: i64 = 1_000_000;
 const MB: u64 = 1_000_000;
@@ -41,7 +41,7 @@ fn isr_join_time(session: &mut SessionView) -> Option<i64> {
 fn capacity_facts(chain: Vec<Cause>) -> Vec<CapacityFact> {
     let mut all = Vec::new();
     for cause in chain {
-        if let Because::Capacity { fact } = cause.because {
+        if let Fact::Capacity { fact } = cause.fact {
             all.push(fact);
         }
         all.extend(cause.branches.into_iter().flat_map(|branch| capacity_facts(branch.chain)));

@@ -35,10 +35,10 @@ fn completion_proposes_commands_keys_values_and_the_names_declared_above() {
 /// Checks that `names` are replaced with neutral ones. `texts` makes a story, and the commands that a user adds to it,
 /// from the names of two topics, a rack and a group.
 fn assert_renamed(texts: impl Fn([&str; 4]) -> (String, String), names: [&str; 4]) {
-    let (story, by_hand) = texts(names);
-    let (renamed, renamed_by_hand) = with_replaced_names(&format!("# Missing: {}\n{story}", names[0]), &by_hand);
-    let without_first_line = renamed.split_once('\n').unwrap().1.to_string();
-    assert_eq!((without_first_line, renamed_by_hand), texts(["topic1", "topic2", "rack1", "group1"]));
+    let (story, user_acts) = texts(names);
+    let (renamed, renamed_acts) = with_replaced_names(&format!("# Missing: {}\n{story}", names[0]), &user_acts);
+    let (_, without_first_line) = renamed.split_once('\n').unwrap();
+    assert_eq!((without_first_line.to_string(), renamed_acts), texts(["topic1", "topic2", "rack1", "group1"]));
     assert_eq!([&story, &renamed].map(|text| has_pasted_names(text)), [true, false]);
 }
 
@@ -50,13 +50,13 @@ fn names_are_replaced_even_where_they_are_words_of_the_language() {
              given partition {other}-0 replicas=1\nrestore\ngiven offsets {group} {one}-1@0\n\
              say answer \"What if rack {rack} crashes?\" \"1 partition: {other}-0.\"\nreassign plan {one}-1=2,1\n"
         );
-        let by_hand = format!(
+        let user_acts = format!(
             "produce {one} partition=1\nexpect b1.{other}-0 leo=3\nconsumer m group.id={group} client.rack={rack}\n\
              subscribe {one} {other} by=m\ngroups reset-offsets {group} {one},{other}-0 to=0\nget-offsets {other}\n\
              describe-configs topics {one}\nkafka-topics.sh --bootstrap-server b:9092 --describe --topic='{other}'\n\
              kafka-consumer-groups.sh --bootstrap-server b:9092 --describe --group {group}"
         );
-        (story, by_hand)
+        (story, user_acts)
     };
     assert_renamed(texts, ["partition", "a.b-2", "1", "to"]);
     assert_renamed(texts, ["Payments", "ship_ments", "eu-west-1a", "billing.v2"]);
@@ -67,7 +67,7 @@ fn names_are_replaced_in_a_story_as_people_type_it() {
     let typed = "cluster brokers=2 RACKS = east, west\r\nGiven Topic “secret” # secret\r\ngiven partition secret-0 replicas=1\r\nrestore";
     let (story, _) = with_replaced_names(typed, "");
     assert!(has_pasted_names(typed) && !["secret", "east", "west"].iter().any(|name| story.contains(name)), "{story}");
-    assert_eq!(view::session_view::mistakes(&story), []);
+    assert_eq!(view::session_view::find_errors(&story), []);
 }
 
 #[test]

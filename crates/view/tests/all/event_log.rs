@@ -30,9 +30,9 @@ fn open() -> (SessionView, u64) {
 fn a_window_of_the_log_keeps_simultaneous_events_together() {
     let (mut session, end) = open();
     let all = session.latest_events(end, 1_000);
-    let acts = |happened: &[view::event::TimedEvent]| {
+    let acts = |events: &[view::event::TimedEvent]| {
         let acted = |one: &&view::event::TimedEvent| matches!(one.event, Event::Acted { .. }) && one.time == 0;
-        happened.iter().filter(acted).count()
+        events.iter().filter(acted).count()
     };
     assert_eq!(acts(&all), 4);
     let mut extended_windows = 0;

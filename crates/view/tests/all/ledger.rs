@@ -122,8 +122,8 @@ fn a_power_loss_loses_no_record_that_an_eligible_replica_holds() {
     assert_eq!(held(of_key(&start, "m1")), [(1, true), (2, true), (3, true)], "flush.messages=2");
     assert_eq!(held(of_key(&start, "m2")), [(1, false), (2, false), (3, false)]);
 
-    let dark = at_caption(&mut session, "dark");
-    let row = of_key(&dark, "m2");
+    let without_power = at_caption(&mut session, "dark");
+    let row = of_key(&without_power, "m2");
     assert_eq!((row.fate, held(row)), (Fate::Undecided, vec![(2, false), (3, false)]));
     assert_eq!((row.removed[0].broker, row.removed[0].by), (1, RemovalCause::PowerLoss));
 

@@ -13,7 +13,7 @@ fn open(name: &str) -> (SessionView, u64, u64) {
 }
 
 fn of_kind(kind: MessageKind, list: &[MessageTrace]) -> Vec<&MessageTrace> {
-    list.iter().filter(|one| one.message.kind == kind).collect()
+    list.iter().filter(|trace| trace.message.kind == kind).collect()
 }
 
 #[test]
@@ -34,12 +34,12 @@ fn a_batch_is_sent_once_and_arrives() {
     let arrived = produce.ended.expect("it arrives");
     assert!(begin < arrived && arrived < crash);
     assert_eq!(session.board(arrived, &Viewport::default()).time, produce.message.deliver_at.unwrap());
-    assert!(list.iter().all(|one| !one.message.idle));
-    let keys: Vec<_> = list.iter().map(|one| (&one.message.key, one.message.sent_at)).collect();
+    assert!(list.iter().all(|trace| !trace.message.idle));
+    let keys: Vec<_> = list.iter().map(|trace| (&trace.message.key, trace.message.sent_at)).collect();
     for (n, key) in keys.iter().enumerate() {
         assert!(!keys[..n].contains(key), "{key:?} twice");
     }
-    let sent: Vec<i64> = list.iter().map(|one| one.message.sent_at).collect();
+    let sent: Vec<i64> = list.iter().map(|trace| trace.message.sent_at).collect();
     assert!(sent.is_sorted(), "{sent:?}");
 }
 

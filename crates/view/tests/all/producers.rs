@@ -2,21 +2,21 @@
 
 use view::event::{Event, TimedEvent};
 use view::session_view::{SessionView, story_text};
-use view::why::{Because, ProducerFaultView, Question};
+use view::why::{Fact, ProducerFaultView, Question};
 
 /// Opens one of the stories (scenarios) that come with Highwater, and returns it with its events.
 fn events_of_story(name: &str) -> (SessionView, Vec<TimedEvent>) {
     let mut session = SessionView::open(&story_text(name).unwrap()).unwrap();
     let end = session.timeline(0).end.position;
-    let happened = session.latest_events(end, 10_000);
-    (session, happened)
+    let events = session.latest_events(end, 10_000);
+    (session, events)
 }
 
 #[test]
 fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
-    let (_, happened) = events_of_story("a_retry_after_a_lost_answer_is_recognised");
+    let (_, events) = events_of_story("a_retry_after_a_lost_answer_is_recognised");
     let duplicates: Vec<&TimedEvent> =
-        happened.iter().filter(|one| matches!(one.event, Event::DuplicateRecognised { .. })).collect();
+        events.iter().filter(|logged| matches!(logged.event, Event::DuplicateRecognised { .. })).collect();
     let first = Event::DuplicateRecognised {
         broker: 1,
         partition: "orders.placed-0".into(),
@@ -34,28 +34,28 @@ fn a_duplicate_is_reported_with_its_sequence_and_original_offset() {
 
 #[test]
 fn an_out_of_order_refusal_gives_the_expected_sequence() {
-    let (mut session, happened) = events_of_story("a_gap_in_the_sequence_is_refused");
-    let refused = happened
-        .iter()
-        .find(|one| matches!(&one.event, Event::Refused { error, .. } if error == "OUT_OF_ORDER_SEQUENCE_NUMBER"));
+    let (mut session, events) = events_of_story("a_gap_in_the_sequence_is_refused");
+    let refused = events.iter().find(
+        |logged| matches!(&logged.event, Event::Refused { error, .. } if error == "OUT_OF_ORDER_SEQUENCE_NUMBER"),
+    );
     let refused = refused.expect("a gap is refused");
     assert_eq!(refused.rule, "next-in-sequence");
     let position = refused.position;
     let chain = session.why(&Question::Refusal { position });
-    let expected = Because::ProducerFault {
+    let expected = Fact::ProducerFault {
         partition: "orders.placed-0".into(),
         producer_id: 7,
         epoch: 0,
         sequence: 3,
         fault: ProducerFaultView::NotNext { expected: 2 },
     };
-    assert_eq!(chain.last().map(|cause| &cause.because), Some(&expected), "{chain:?}");
+    assert_eq!(chain.last().map(|cause| &cause.fact), Some(&expected), "{chain:?}");
 }
 
 #[test]
 fn an_epoch_bump_is_an_event() {
-    let (_, happened) = events_of_story("a_batch_given_up_ends_the_epoch_of_its_producer");
+    let (_, events) = events_of_story("a_batch_given_up_ends_the_epoch_of_its_producer");
     let bumped = Event::ProducerEpochBumped { producer: "order-service".into(), epoch: Some(1) };
-    let bumped = happened.iter().find(|one| one.event == bumped);
-    assert_eq!(bumped.expect("it is told").rule, "new-producer-epoch");
+    let bumped = events.iter().find(|logged| logged.event == bumped);
+    assert_eq!(bumped.expect("the bump is in the log").rule, "new-producer-epoch");
 }

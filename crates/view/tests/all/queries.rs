@@ -1,14 +1,15 @@
 //! Queries on a session: "why?", tool output and events, also after an act has changed the run.
 //!
 //! A session is an open story (a scenario as text), and an act is something done to its cluster. A position is a number
-//! of steps, and `session.board` seeks to one and returns the cluster's snapshot there.
+//! of steps, and `session.board` seeks to one and returns the cluster's snapshot there. `session.timeline(0)` describes
+//! the whole run, from position 0 on.
 
 use simulation::observe::field::{Fields, Value};
 use view::board::{Board, ReplicaRole};
 use view::event::{Event, PlainEvent};
 use view::session_view::{SessionView, story_text};
 use view::viewport::Viewport;
-use view::why::{Because, Question};
+use view::why::{Fact, Question};
 
 const PARTITION: &str = "orders.placed-0";
 
@@ -22,19 +23,19 @@ fn go_to(session: &mut SessionView, wanted: impl Fn(&Board) -> bool) -> Board {
     let mut positions = timeline.begin.position..=timeline.end.position;
     positions
         .find_map(|position| Some(session.board(position, &Viewport::default())).filter(|board| wanted(board)))
-        .expect("the story comes to it")
+        .expect("no position of the story meets the condition")
 }
 
 #[test]
-fn without_a_leader_membership_continues_with_why_there_is_none() {
+fn why_a_broker_is_not_in_the_isr_leads_on_to_why_there_is_no_leader() {
     let mut session = open("every_replica_down_then_back");
     go_to(&mut session, |board| {
         let partition = &board.partitions[0];
         partition.leader.is_none() && partition.replicas.iter().all(|replica| replica.role != ReplicaRole::Leader)
     });
     let chain = session.why(&Question::Membership { partition: PARTITION.into(), broker: 3 });
-    assert!(matches!(chain[0].because, Because::NotInIsr { broker: 3, .. }), "{chain:?}");
-    assert!(matches!(chain[1].because, Because::NoLeader { .. }), "{chain:?}");
+    assert!(matches!(chain[0].fact, Fact::NotInIsr { broker: 3, .. }), "{chain:?}");
+    assert!(matches!(chain[1].fact, Fact::NoLeader { .. }), "{chain:?}");
 }
 
 #[test]
@@ -55,36 +56,37 @@ fn an_act_changes_only_its_own_clone_of_the_session() {
     let mut session = open("the_life_of_a_batch");
     let begin = session.timeline(0).begin.position;
     let original = session.text();
-    let mut kept = session.clone();
+    let mut untouched_clone = session.clone();
     session.act(begin, "crash b3").unwrap();
     assert_ne!(session.text(), original);
-    assert_eq!(kept.text(), original);
-    let acted = session.text();
+    assert_eq!(untouched_clone.text(), original);
+    let text_with_crash = session.text();
     assert!(session.act(begin, "crash b9").is_err());
-    assert_eq!(session.text(), acted, "a mistake changes nothing");
+    assert_eq!(session.text(), text_with_crash, "a mistake changes nothing");
     assert_eq!(session.undo_to(begin).position, begin);
     assert_eq!(session.timeline(0).end.position, begin);
 }
 
+/// This story switches a safety rule off, so two logs come to differ although their epochs agree. That violates invariant
+/// I-07 (docs/invariants.md). The time line and the event log call a violation a "finding".
 #[test]
 fn a_violation_is_an_event_and_disappears_when_the_run_is_changed() {
     let mut session = open("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
-    let findings = |session: &mut SessionView| -> Vec<u64> {
-        let findings = session.timeline(0).findings;
-        findings.iter().map(|violation| violation.position).collect()
+    let violation_positions = |session: &mut SessionView| -> Vec<u64> {
+        session.timeline(0).findings.iter().map(|violation| violation.position).collect()
     };
-    let [at] = findings(&mut session)[..] else { panic!("one finding") };
-    let events = session.latest_events(at, 1);
+    let [position] = violation_positions(&mut session)[..] else { panic!("expected one violation") };
+    let events = session.latest_events(position, 1);
     assert!(
         matches!(&events.last().unwrap().event, Event::Finding { invariant, text, .. } if invariant == "I-07" && text.ends_with("; b1, b2; offset 1")),
         "{events:?}"
     );
-    session.act(at - 1, "crash b2").unwrap();
-    assert_eq!(findings(&mut session), []);
+    session.act(position - 1, "crash b2").unwrap();
+    assert_eq!(violation_positions(&mut session), []);
 }
 
 #[test]
-fn a_console_shows_what_was_run_so_far_and_a_client_what_it_has_printed() {
+fn consumer_output_and_admin_commands_are_printed_up_to_the_current_position() {
     let story = "cluster brokers=3
 topic t assignment=1,2,3
 consumer reporting
@@ -99,24 +101,22 @@ produce t key=b value=v2
 run 500ms
 ";
     let mut session = SessionView::open(story).unwrap();
-    let end = session.timeline(0).end.position;
-    let acts: Vec<u64> = session.timeline(0).acts.iter().map(|act| act.position).collect();
-    let begin = session.timeline(0).begin.position;
-    // What `line` prints at a position: for each command its command line, its output, and whether it has ended.
-    let mut at = |position: u64, line: &str| {
+    let timeline = session.timeline(0);
+    let (begin, end) = (timeline.begin.position, timeline.end.position);
+    // The acts after `begin` are: produce, elect, reassign, produce.
+    let election = timeline.acts[1].position;
+    // What `line` prints at a position, with one entry for each command.
+    let mut print_at = |position: u64, line: &str| {
         session.board(position, &Viewport::default());
-        let printed = session.print(line).unwrap();
-        printed.into_iter().map(|printed| (printed.command, printed.output, printed.done)).collect::<Vec<_>>()
+        session.print(line).unwrap()
     };
-    let values = |printed: Vec<(String, String, bool)>| printed[0].1.clone();
     // Forwards, backwards and forwards again: what was printed by then, no more and no less.
-    for (position, expected) in [(end, "v1\nv2\n"), (begin, ""), (acts[1], "v1\n"), (end, "v1\nv2\n")] {
-        assert_eq!(values(at(position, "print reporting")), expected, "at {position}");
+    for (position, expected) in [(end, "v1\nv2\n"), (begin, ""), (election, "v1\n"), (end, "v1\nv2\n")] {
+        assert_eq!(print_at(position, "print reporting")[0].output, expected, "at {position}");
     }
-    let command_at = |n: usize, transcript: &[(String, String, bool)]| transcript[n].0.clone();
     // An empty line prints all admin commands so far.
-    let transcript = at(end, "");
-    let commands: Vec<String> = (0..transcript.len()).map(|n| command_at(n, &transcript)).collect();
+    let transcript = print_at(end, "");
+    let commands = Vec::from_iter(transcript.iter().map(|printed| printed.command.as_str()));
     assert_eq!(
         commands,
         [
@@ -126,13 +126,13 @@ run 500ms
             "kafka-reassign-partitions.sh --execute --reassignment-json-file plan.json",
         ]
     );
-    assert_eq!(transcript[1].1, "Valid replica already elected for partitions t-0\n");
-    assert!(transcript[3].1.ends_with("Successfully started partition reassignment for t-0\n"));
-    assert!(transcript.iter().all(|(.., done)| *done));
-    // Right after the request there is no output yet.
-    let asked = at(acts[1] + 1, "");
-    assert_eq!((asked[1].1.as_str(), asked[1].2), ("", false));
-    assert_eq!(at(begin, "").len(), 1);
+    assert_eq!(transcript[1].output, "Valid replica already elected for partitions t-0\n");
+    assert!(transcript[3].output.ends_with("Successfully started partition reassignment for t-0\n"));
+    assert!(transcript.iter().all(|printed| printed.done));
+    // Right after its request, the election has no output yet.
+    let running_election = print_at(election + 1, "").remove(1);
+    assert_eq!((running_election.output.as_str(), running_election.done), ("", false));
+    assert_eq!(print_at(begin, "").len(), 1);
 }
 
 #[test]
@@ -152,20 +152,20 @@ expect b3 state=running
 ";
     let mut session = SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
-    let happened = session.latest_events(end, 200);
-    let is_logged = |event: &Event| happened.iter().any(|happened| happened.event == *event);
+    let events = session.latest_events(end, 200);
+    let is_logged = |event: &Event| events.iter().any(|logged| logged.event == *event);
     let plain = |kind, fields| Event::Plain(PlainEvent(Fields { kind, fields }));
     let added =
         vec![("topic", Value::Text(Some("t".into()))), ("first", Value::Number(1)), ("count", Value::Number(2))];
     assert!(is_logged(&plain("partitions-added", added)));
     assert!(is_logged(&plain("broker-unregistered", vec![("broker", Value::Number(3))])));
     // The unregistered process does not register again; only its next process does.
-    let crashed = session.timeline(0).acts[2].position;
+    let crash_position = session.timeline(0).acts[2].position;
     let mut registered = |position: u64| {
-        let happened = session.latest_events(position, 200);
+        let events = session.latest_events(position, 200);
         let of_b3 = |event: &Event| event.is("broker-registered", 3);
-        happened.iter().any(|happened| of_b3(&happened.event))
+        events.iter().any(|logged| of_b3(&logged.event))
     };
-    assert!(!registered(crashed));
+    assert!(!registered(crash_position));
     assert!(registered(end));
 }

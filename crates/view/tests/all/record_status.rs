@@ -20,7 +20,8 @@ fn at_end(text: &str) -> (SessionView, Board) {
 
 /// The board after `THREE_BROKERS` and these lines.
 fn after(lines: &str) -> Board {
-    at_end(&format!("{THREE_BROKERS}{lines}")).1
+    let (_, board) = at_end(&format!("{THREE_BROKERS}{lines}"));
+    board
 }
 
 /// A name with its mark, if any: `B` or `B:Lost`.

@@ -3,7 +3,7 @@
 //! A `say` line is a caption. A `focus` line after it names what to look at, including signs: details of the page's
 //! picture, such as the ISR.
 
-use view::session_view::{SessionView, mistakes};
+use view::session_view::{SessionView, find_errors};
 use view::timeline::{Caption, TimelinePart};
 
 fn timeline(cluster: &str, lines: &str) -> TimelinePart {
@@ -21,7 +21,7 @@ fn focus_names_signs_in_any_language() {
     let Caption { focus, subjects, .. } = caption("", &format!("{say}\nfocus b2 Controller orders-0 isr"));
     assert_eq!(focus, ["b2", "orders-0"]);
     assert_eq!(subjects.signs, ["controller", "isr"]);
-    assert!(mistakes(&format!("cluster brokers=1\n{say}\nfocus isrs"))[0].expected.contains("high-watermark, isr"));
+    assert!(find_errors(&format!("cluster brokers=1\n{say}\nfocus isrs"))[0].expected.contains("high-watermark, isr"));
 }
 
 #[test]

@@ -1,7 +1,8 @@
 //! The time line: parts of it, lanes, client marks, violations, extending a run, and scheduled events.
 //!
 //! A lane is one partition's row, and its bands are the periods with the same leader and ISR. A client mark shows an
-//! activity such as sending, which its `sign` names. A position is a number of steps, and times are in µs.
+//! activity such as sending, which its `sign` names. A position is a number of steps, and times are in µs. The
+//! time line calls the violation of an invariant a "finding".
 
 use view::lane::{ClientMark, Columns, Lanes};
 use view::read_timeline::moment_kinds;
@@ -9,7 +10,7 @@ use view::session_view::{SessionView, story_text};
 use view::timeline::{ScheduledEvent, TimelinePart};
 use view::viewport::Viewport;
 
-const HEAD: &str = "\
+const SET_UP: &str = "\
 # A world to look at.
 # Source: none.
 cluster brokers=3
@@ -19,7 +20,7 @@ begin
 ";
 
 fn open(lines: &str) -> SessionView {
-    SessionView::open(&format!("{HEAD}{lines}")).unwrap_or_else(|error| panic!("{}", error.message))
+    SessionView::open(&format!("{SET_UP}{lines}")).unwrap_or_else(|error| panic!("{}", error.message))
 }
 
 fn shipped(name: &str) -> SessionView {
@@ -47,7 +48,7 @@ fn next(session: &mut SessionView, position: u64, kind: &str) -> ScheduledEvent 
 }
 
 #[test]
-fn what_is_scheduled_next_names_the_timer_and_whose_it_is() {
+fn a_scheduled_event_names_its_timer_and_its_process() {
     let mut session = open("run 1s\n");
     let end = session.timeline(0).end;
     // leader.imbalance.check.interval.seconds is 300, counted from when the controller became active, before `begin`.
@@ -76,15 +77,15 @@ fn a_clients_retry_is_not_routine() {
 fn an_idle_run_is_extended_in_pieces_up_to_its_limit() {
     let mut session = open("run 1s\n");
     let before = session.timeline(0).end;
-    let played = session.run_on(5_000_000);
-    assert!(!played.over);
-    assert_eq!(played.time, before.time + 5_000_000);
-    assert!(played.end.time <= played.time && played.end.time > played.time - 1_000_000);
-    let reached = session.reach(played.end.position + 10);
-    assert_eq!(reached.end.position, played.end.position + 10);
+    let extension = session.extend_by(5_000_000);
+    assert!(!extension.over);
+    assert_eq!(extension.time, before.time + 5_000_000);
+    assert!(extension.end.time <= extension.time && extension.end.time > extension.time - 1_000_000);
+    let reached = session.extend_to_position(extension.end.position + 10);
+    assert_eq!(reached.end.position, extension.end.position + 10);
     let mut latest = reached;
     while !latest.over {
-        let next = session.run_on(600_000_000);
+        let next = session.extend_by(600_000_000);
         assert!(next.over || next.end.position > latest.end.position);
         latest = next;
     }
@@ -96,11 +97,11 @@ fn an_idle_run_is_extended_in_pieces_up_to_its_limit() {
 fn where_everything_is_down_nothing_is_scheduled() {
     let mut session = open("crash b1\ncrash b2\ncrash b3\ncrash c1\nrun 2min\n");
     let end = session.timeline(0).end;
-    let played = session.run_on(60_000_000);
-    session.board(played.end.position, &Viewport::default());
+    let extension = session.extend_by(60_000_000);
+    session.board(extension.end.position, &Viewport::default());
     let left = session.scheduled();
     assert!(left.iter().all(|entry| entry.node == "p" || entry.node == "admin"), "{left:?}");
-    assert!(played.end.time >= end.time);
+    assert!(extension.end.time >= end.time);
 }
 
 #[test]
@@ -109,29 +110,29 @@ fn client_marks_are_at_the_times_of_the_results() {
         open("produce t key={n} count=3 from=p\nrun 1s\ncrash b2\ncrash b3\nrun 40s\nproduce t late from=p\nrun 40s\n");
     let [sent, ..] = &marks(&mut session, "sent")[..] else { panic!("it was sent") };
     assert_eq!((sent.count, sent.records, sent.partition), (1, 3, Some(0)));
-    let [acknowledged_mark] = &marks(&mut session, "acknowledged")[..] else { panic!("once") };
+    let [acknowledged_mark] = &marks(&mut session, "acknowledged")[..] else { panic!("expected one mark") };
     assert_eq!((acknowledged_mark.count, acknowledged_mark.records), (1, 3));
     assert!(acknowledged_mark.time > sent.time && acknowledged_mark.position > sent.position);
     // retries=3: four attempts, each refused with NOT_ENOUGH_REPLICAS; then the call fails.
     let refused = marks(&mut session, "refused");
     assert_eq!(refused.len(), 4, "{refused:?}");
-    let [failed] = &marks(&mut session, "failed")[..] else { panic!("once") };
+    let [failed] = &marks(&mut session, "failed")[..] else { panic!("expected one mark") };
     assert_eq!(failed.records, 1);
     assert!(refused.iter().all(|mark| mark.position <= failed.position));
 }
 
 #[test]
-fn marks_that_cannot_be_told_apart_are_one_with_a_count() {
+fn marks_that_are_too_close_to_draw_are_merged_and_counted() {
     let mut session = open("produce t key={n} count=500 rate=100 from=p\nrun 6s\n");
     let end = session.timeline(0).end;
-    let single: u32 = marks(&mut session, "acknowledged").iter().map(|mark| mark.count).sum();
+    let unmerged_count: u32 = marks(&mut session, "acknowledged").iter().map(|mark| mark.count).sum();
     // 640 pixel columns, with at most one mark of a kind in every 4, give at most 160 marks.
     let edges = (0..=640).map(|column| (end.time * column / 640, 0));
     let columns = Columns { edges: edges.collect(), per_mark: 4 };
     let lanes = session.lanes(&columns, &[0], &[]);
     let merged_marks: Vec<&ClientMark> = lanes.clients.iter().filter(|mark| mark.sign == "acknowledged").collect();
     assert!(merged_marks.len() <= 160 && merged_marks.len() > 100, "{}", merged_marks.len());
-    assert_eq!(merged_marks.iter().map(|mark| mark.count).sum::<u32>(), single);
+    assert_eq!(merged_marks.iter().map(|mark| mark.count).sum::<u32>(), unmerged_count);
     assert_eq!(merged_marks.iter().map(|mark| mark.records).sum::<u64>(), 500);
     let offsets = &lanes.lanes[0].offsets;
     assert!(offsets.len() <= 2 * 640);
@@ -162,10 +163,10 @@ fn bands_say_who_led_and_who_was_in_sync() {
 }
 
 #[test]
-fn a_finding_stands_where_the_rule_was_broken() {
+fn a_violation_is_marked_at_the_position_where_it_arose() {
     let mut session = shipped("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
     let timeline = session.timeline(0);
-    let [violation] = &timeline.findings[..] else { panic!("one finding") };
+    let [violation] = &timeline.findings[..] else { panic!("expected one violation") };
     assert_eq!((violation.invariant.as_str(), violation.partition.as_str()), ("I-07", "orders.placed-0"));
     assert_eq!(violation.time, session.board(violation.position, &Viewport::default()).time);
     assert!(!violation.statement.is_empty());
@@ -189,7 +190,7 @@ fn a_part_of_the_time_line_goes_on_where_the_one_before_ended() {
     assert_eq!(positions(&part), tail);
     assert_eq!(part.captions, whole.captions[3..]);
     assert!(part.acts.iter().all(|act| act.position >= from));
-    // What an act in the past changes lies at its position and after.
+    // An act at an earlier position leaves the moments before that position unchanged.
     let before = session.timeline(0);
     session.act(from, "crash b3").unwrap();
     let after = session.timeline(0);
@@ -198,5 +199,5 @@ fn a_part_of_the_time_line_goes_on_where_the_one_before_ended() {
         moments.flatten().copied().collect()
     };
     assert_eq!(until(&before), until(&after));
-    assert_eq!(after.acts.last().map(|act| (act.line.as_str(), act.by_hand)), Some(("crash b3", true)));
+    assert_eq!(after.acts.last().map(|act| (act.line.as_str(), act.is_user_action)), Some(("crash b3", true)));
 }

@@ -8,7 +8,7 @@ use view::board::{Board, LinkState, ProcessState};
 use view::event::Event;
 use view::session_view::{SessionView, story_text};
 use view::viewport::Viewport;
-use view::why::{Because, Cause, ElectionReason, NotElectedReason, Question};
+use view::why::{Cause, ElectionReason, Fact, NotElectedReason, Question};
 
 const PARTITION: &str = "orders.placed-0";
 
@@ -29,23 +29,23 @@ fn seek_until(session: &mut SessionView, from: u64, wanted: impl Fn(&Board) -> b
     let end = session.timeline(0).end.position;
     (from..=end)
         .find_map(|position| Some(session.board(position, &Viewport::default())).filter(&wanted))
-        .expect("the run comes to it")
+        .expect("no position of the run meets the condition")
 }
 
-/// When an event happened first after a position.
-fn when(session: &mut SessionView, after: u64, wanted: impl Fn(&Event) -> bool) -> i64 {
+/// The time of the first matching event after a position.
+fn time_of_event(session: &mut SessionView, after: u64, wanted: impl Fn(&Event) -> bool) -> i64 {
     let end = session.timeline(0).end.position;
-    let happened = session.latest_events(end, 10_000);
-    let found = happened.iter().find(|one| one.position > after && wanted(&one.event));
-    found.expect("it happens").time
+    let events = session.latest_events(end, 10_000);
+    let found = events.iter().find(|logged| logged.position > after && wanted(&logged.event));
+    found.expect("the event is in the log").time
 }
 
-fn facts_of(chain: &[Cause]) -> Vec<Because> {
-    chain.iter().map(|cause| cause.because.clone()).collect()
+fn facts_of(chain: &[Cause]) -> Vec<Fact> {
+    chain.iter().map(|cause| cause.fact.clone()).collect()
 }
 
-fn last(chain: &[Cause]) -> &Because {
-    &chain.last().expect("a chain").because
+fn last(chain: &[Cause]) -> &Fact {
+    &chain.last().expect("a chain").fact
 }
 
 fn high_watermark() -> Question {
@@ -72,23 +72,26 @@ fn a_record_waits_for_a_cut_off_member_which_leaves_the_isr_at_the_predicted_tim
     let board = at_caption(&mut session, "held");
     let chain = session.why(&record(1));
     let facts = facts_of(&chain);
-    assert!(matches!(&facts[0], Because::RecordNotCommitted { offset: 1, high_watermark: 1, .. }), "{facts:?}");
-    let Because::HighWatermarkIsSmallest { high_watermark: 1, counted, .. } = &facts[1] else { panic!("{facts:?}") };
+    assert!(matches!(&facts[0], Fact::RecordNotCommitted { offset: 1, high_watermark: 1, .. }), "{facts:?}");
+    let Fact::HighWatermarkIsSmallest { high_watermark: 1, counted, .. } = &facts[1] else { panic!("{facts:?}") };
     let counted: Vec<(i32, i64)> = counted.iter().map(|at| (at.broker, at.log_end_offset)).collect();
     assert_eq!(counted, [(1, 2), (2, 2), (3, 1)]);
-    assert!(matches!(facts[2], Because::HeldBackBy { broker: 3, log_end_offset: 1, .. }), "{facts:?}");
-    let cut = |because: &Because| matches!(because, Because::LinkIs { state: LinkState::Cut, .. });
+    assert!(matches!(facts[2], Fact::HeldBackBy { broker: 3, log_end_offset: 1, .. }), "{facts:?}");
+    let cut = |fact: &Fact| matches!(fact, Fact::LinkIs { state: LinkState::Cut, .. });
     assert!(facts.iter().any(cut), "{facts:?}");
-    let Because::WillLeaveIsr { broker: 3, checked_in, lag_ends_in, to: Some(2), under_min_isr: false, .. } =
+    let Fact::WillLeaveIsr { broker: 3, checked_in, lag_ends_in, to: Some(2), under_min_isr: false, .. } =
         *last(&chain)
     else {
         panic!("{facts:?}")
     };
     assert!(lag_ends_in < 30_000_000 && (lag_ends_in..=lag_ends_in + 15_000_000).contains(&checked_in));
-    let proposed =
-        when(&mut session, board.position, |event| matches!(event, Event::IsrProposed { to, .. } if to == &[1, 2]));
+    let proposed = time_of_event(
+        &mut session,
+        board.position,
+        |event| matches!(event, Event::IsrProposed { to, .. } if to == &[1, 2]),
+    );
     assert_eq!(proposed, board.time + checked_in);
-    let moved = when(&mut session, board.position, |event| {
+    let moved = time_of_event(&mut session, board.position, |event| {
         matches!(event, Event::HighWatermarkMoved { leader: true, from: 1, to: 2, .. })
     });
     assert!((proposed..proposed + 5_000).contains(&moved));
@@ -102,13 +105,13 @@ fn a_frozen_high_watermark_has_a_branch_for_each_replica_outside_the_isr() {
     let chain = session.why(&record(2));
     let facts = facts_of(&chain);
     assert!(
-        matches!(&facts[1], Because::HighWatermarkFrozen { high_watermark: 1, isr, min_insync_replicas: 2, .. } if isr == &[1]),
+        matches!(&facts[1], Fact::HighWatermarkFrozen { high_watermark: 1, isr, min_insync_replicas: 2, .. } if isr == &[1]),
         "{facts:?}"
     );
     let branches = &chain[1].branches;
     assert_eq!(branches.len(), 2, "brokers 2 and 3 are missing");
     for (branch, missing) in branches.iter().zip([2, 3]) {
-        assert!(matches!(branch.chain[0].because, Because::NotInIsr { broker, .. } if broker == missing));
+        assert!(matches!(branch.chain[0].fact, Fact::NotInIsr { broker, .. } if broker == missing));
     }
 }
 
@@ -121,22 +124,21 @@ fn a_not_enough_replicas_refusal_names_the_isr_of_that_time() {
     let facts = facts_of(&chain);
     // What the producer was told last: with retries=0 the refusal is the failure.
     assert!(
-        facts
-            .iter()
-            .any(|because| matches!(because, Because::ToldFailed { error, .. } if error == "NOT_ENOUGH_REPLICAS")),
+        facts.iter().any(|fact| matches!(fact, Fact::ToldFailed { error, .. } if error == "NOT_ENOUGH_REPLICAS")),
         "{facts:?}"
     );
-    let happened = session.latest_events(board.position, 10_000);
-    let refused = happened.iter().find(|one| matches!(&one.event, Event::Refused { from, .. } if from == "careful"));
+    let events = session.latest_events(board.position, 10_000);
+    let refused =
+        events.iter().find(|logged| matches!(&logged.event, Event::Refused { from, .. } if from == "careful"));
     let position = refused.expect("the broker refused it").position;
     let chain = session.why(&Question::Refusal { position });
     let facts = facts_of(&chain);
     assert!(
-        matches!(&facts[0], Because::Refused { broker: 1, from, error, .. } if from == "careful" && error == "NOT_ENOUGH_REPLICAS"),
+        matches!(&facts[0], Fact::Refused { broker: 1, from, error, .. } if from == "careful" && error == "NOT_ENOUGH_REPLICAS"),
         "{facts:?}"
     );
     assert!(
-        matches!(&facts[1], Because::NotEnoughReplicas { isr, min_insync_replicas: 2, .. } if isr == &[1]),
+        matches!(&facts[1], Fact::NotEnoughReplicas { isr, min_insync_replicas: 2, .. } if isr == &[1]),
         "{facts:?}"
     );
     assert_eq!(chain[1].branches.len(), 2);
@@ -147,12 +149,12 @@ fn a_not_enough_replicas_refusal_names_the_isr_of_that_time() {
 fn a_produce_to_a_follower_is_refused_because_another_leads() {
     let mut session = open("produce_to_a_follower_finds_the_leader");
     let board = at_caption(&mut session, "refused");
-    let happened = session.latest_events(board.position, 10_000);
-    let refused = happened.iter().rfind(|one| matches!(one.event, Event::Refused { broker: 3, .. }));
+    let events = session.latest_events(board.position, 10_000);
+    let refused = events.iter().rfind(|logged| matches!(logged.event, Event::Refused { broker: 3, .. }));
     let position = refused.expect("broker 3 refused it").position;
     let facts = facts_of(&session.why(&Question::Refusal { position }));
-    assert!(matches!(facts[1], Because::DoesNotLead { broker: 3, leader: Some(2), epoch: 0, .. }), "{facts:?}");
-    assert!(matches!(facts[2], Because::AsksForMetadata { leader: Some(2), .. }), "{facts:?}");
+    assert!(matches!(facts[1], Fact::DoesNotLead { broker: 3, leader: Some(2), epoch: 0, .. }), "{facts:?}");
+    assert!(matches!(facts[2], Fact::AsksForMetadata { leader: Some(2), .. }), "{facts:?}");
 }
 
 /// KIP-966: with an empty ISR, a member of the ELR has to come back. A running replica outside the ELR is not elected.
@@ -166,21 +168,15 @@ fn an_offline_partition_names_who_may_lead_and_what_keeps_each() {
     });
     assert_eq!((&board.partitions[0].elr[..], board.partitions[0].isr.len()), (&[1, 2][..], 0));
     let chain = session.why(&leadership());
-    assert!(
-        matches!(&chain[0].because, Because::NoLeader { isr, elr, .. } if isr.is_empty() && elr == &[1, 2]),
-        "{chain:?}"
-    );
-    let heads: Vec<Because> = chain[0].branches.iter().map(|branch| branch.chain[0].because.clone()).collect();
+    assert!(matches!(&chain[0].fact, Fact::NoLeader { isr, elr, .. } if isr.is_empty() && elr == &[1, 2]), "{chain:?}");
+    let heads: Vec<Fact> = chain[0].branches.iter().map(|branch| branch.chain[0].fact.clone()).collect();
     let unelected = |broker, why| {
-        let is = move |because: &Because| matches!(because, Because::NotElected { broker: b, because, .. } if *b == broker && *because == why);
+        let is = move |fact: &Fact| matches!(fact, Fact::NotElected { broker: b, because, .. } if *b == broker && *because == why);
         heads.iter().any(is)
     };
     assert!(unelected(1, NotElectedReason::Fenced) && unelected(2, NotElectedReason::Fenced), "{heads:?}");
     assert!(unelected(3, NotElectedReason::NotInIsr), "{heads:?}");
-    assert!(
-        heads.iter().any(|because| matches!(because, Because::UncleanElection { allowed: false, .. })),
-        "{heads:?}"
-    );
+    assert!(heads.iter().any(|fact| matches!(fact, Fact::UncleanElection { allowed: false, .. })), "{heads:?}");
 }
 
 /// Who leads after a failure, and when leadership goes back by itself.
@@ -190,29 +186,29 @@ fn leadership_names_the_election_and_why_the_preferred_replica_does_not_lead() {
     at_caption(&mut session, "not-available");
     let chain = session.why(&leadership());
     let facts = facts_of(&chain);
-    assert!(matches!(facts[0], Because::Leads { broker: 2, epoch: 1, preferred: false, .. }), "{facts:?}");
+    assert!(matches!(facts[0], Fact::Leads { broker: 2, epoch: 1, preferred: false, .. }), "{facts:?}");
     assert!(
         matches!(
             facts[1],
-            Because::Elected { broker: 2, epoch: 1, ground: ElectionReason::FirstInIsr, before: Some(1), .. }
+            Fact::Elected { broker: 2, epoch: 1, ground: ElectionReason::FirstInIsr, before: Some(1), .. }
         ),
         "{facts:?}"
     );
-    let of_preferred = |chain: &[Cause]| -> Vec<Because> {
+    let of_preferred = |chain: &[Cause]| -> Vec<Fact> {
         let branches = chain.last().expect("a chain").branches.iter();
-        let about = |because: &Because| matches!(because, Because::NotElected { broker: 1, .. });
-        let mut branches = branches.filter(|branch| about(&branch.chain[0].because));
-        facts_of(&branches.next().expect("broker 1 is spoken of").chain)
+        let about = |fact: &Fact| matches!(fact, Fact::NotElected { broker: 1, .. });
+        let mut branches = branches.filter(|branch| about(&branch.chain[0].fact));
+        facts_of(&branches.next().expect("a branch is about broker 1").chain)
     };
     let preferred = of_preferred(&chain);
-    assert!(matches!(preferred[0], Because::NotElected { because: NotElectedReason::Fenced, .. }), "{preferred:?}");
-    assert!(matches!(preferred.last(), Some(Because::ProcessIs { state: ProcessState::Down, .. })), "{preferred:?}");
+    assert!(matches!(preferred[0], Fact::NotElected { because: NotElectedReason::Fenced, .. }), "{preferred:?}");
+    assert!(matches!(preferred.last(), Some(Fact::ProcessIs { state: ProcessState::Down, .. })), "{preferred:?}");
     at_caption(&mut session, "follower");
     let preferred = of_preferred(&session.why(&leadership()));
-    assert!(matches!(preferred[0], Because::NotElected { because: NotElectedReason::Eligible, .. }), "{preferred:?}");
+    assert!(matches!(preferred[0], Fact::NotElected { because: NotElectedReason::Eligible, .. }), "{preferred:?}");
     // leader.imbalance.check.interval.seconds is 300.
     assert!(
-        matches!(preferred[1], Because::PreferredCheck { ends_in: Some(ends_in), .. } if ends_in <= 300_000_000),
+        matches!(preferred[1], Fact::PreferredCheck { ends_in: Some(ends_in), .. } if ends_in <= 300_000_000),
         "{preferred:?}"
     );
 }
@@ -225,14 +221,15 @@ fn a_follower_that_has_not_heard_of_the_high_watermark_has_its_fetch_parked() {
     let question = Question::HighWatermark { partition: PARTITION.into(), broker: Some(3) };
     let facts = facts_of(&session.why(&question));
     assert!(
-        matches!(facts[0], Because::FollowerHighWatermark { broker: 3, high_watermark: 0, leader: 1, leaders: 2, .. }),
+        matches!(facts[0], Fact::FollowerHighWatermark { broker: 3, high_watermark: 0, leader: 1, leaders: 2, .. }),
         "{facts:?}"
     );
-    let Because::FetchParked { fetch_offset: 2, leader: 1, ends_in, .. } = facts[1] else { panic!("{facts:?}") };
-    let heard =
-        when(&mut session, board.position, |event| matches!(event, Event::HighWatermarkMoved { broker: 3, to: 2, .. }));
-    let way = heard - (board.time + ends_in);
-    assert!((0..1_000).contains(&way), "the answer leaves then and takes a way of {way} µs");
+    let Fact::FetchParked { fetch_offset: 2, leader: 1, ends_in, .. } = facts[1] else { panic!("{facts:?}") };
+    let learnt_at = time_of_event(&mut session, board.position, |event| {
+        matches!(event, Event::HighWatermarkMoved { broker: 3, to: 2, .. })
+    });
+    let latency = learnt_at - (board.time + ends_in);
+    assert!((0..1_000).contains(&latency), "the response arrives {latency} µs after the predicted end of the wait");
 }
 
 /// The controller's session timeout (9 s) expires before the leader's lag time (30 s).
@@ -241,15 +238,15 @@ fn a_paused_member_is_fenced_at_the_predicted_time() {
     let mut session = open("a_paused_follower_is_fenced_first");
     let board = at_caption(&mut session, "waiting");
     let facts = facts_of(&session.why(&high_watermark()));
-    let paused = |because: &Because| matches!(because, Because::ProcessIs { state: ProcessState::Paused, .. });
+    let paused = |fact: &Fact| matches!(fact, Fact::ProcessIs { state: ProcessState::Paused, .. });
     assert!(facts.iter().any(paused), "{facts:?}");
-    let session_end = facts.iter().find_map(|because| match because {
-        Because::SessionEnds { broker: 3, ends_in, every } => Some((*ends_in, *every)),
+    let session_end = facts.iter().find_map(|fact| match fact {
+        Fact::SessionEnds { broker: 3, ends_in, every } => Some((*ends_in, *every)),
         _ => None,
     });
     let (ends_in, every) = session_end.expect("the answer mentions its session");
     assert_eq!(every, 1_125_000, "an eighth of broker.session.timeout.ms");
-    let fenced = when(&mut session, board.position, |event| event.is("broker-fenced", 3));
+    let fenced = time_of_event(&mut session, board.position, |event| event.is("broker-fenced", 3));
     let ends = board.time + ends_in;
     assert!((ends..=ends + every).contains(&fenced), "{fenced} {ends}");
 }
@@ -261,17 +258,16 @@ fn a_leader_that_was_deposed_still_acts_because_its_metadata_is_behind() {
     at_caption(&mut session, "elected");
     let chain = session.why(&leadership());
     let branches = &chain.last().expect("a chain").branches;
-    let zombie = branches
-        .iter()
-        .find(|branch| matches!(branch.chain[0].because, Because::StillActs { broker: 1, epoch: 0, .. }));
-    let zombie = facts_of(&zombie.expect("broker 1 is spoken of").chain);
-    assert!(matches!(zombie[1], Because::MetadataBehind { broker: 1, .. }), "{zombie:?}");
-    let cut = |because: &Because| matches!(because, Because::LinkIs { state: LinkState::Cut, .. });
+    let zombie =
+        branches.iter().find(|branch| matches!(branch.chain[0].fact, Fact::StillActs { broker: 1, epoch: 0, .. }));
+    let zombie = facts_of(&zombie.expect("a branch is about broker 1").chain);
+    assert!(matches!(zombie[1], Fact::MetadataBehind { broker: 1, .. }), "{zombie:?}");
+    let cut = |fact: &Fact| matches!(fact, Fact::LinkIs { state: LinkState::Cut, .. });
     assert!(zombie.iter().any(cut), "{zombie:?}");
     let facts = facts_of(&session.why(&membership(1)));
-    assert!(matches!(facts[0], Because::NotInIsr { broker: 1, .. }), "{facts:?}");
+    assert!(matches!(facts[0], Fact::NotInIsr { broker: 1, .. }), "{facts:?}");
     let facts = facts_of(&session.why(&Question::Session { broker: 1 }));
-    assert!(matches!(facts[0], Because::BrokerIsFenced { broker: 1, .. }), "{facts:?}");
+    assert!(matches!(facts[0], Fact::BrokerIsFenced { broker: 1, .. }), "{facts:?}");
 }
 
 /// The story's consumer reads up to the high watermark, 42, and not beyond.
@@ -282,16 +278,16 @@ fn a_consumer_may_not_read_what_is_not_committed() {
     seek_until(&mut session, begin, |board| board.partitions[0].replicas[0].log_end_offset == 45);
     let readable = |offset| Question::Readable { consumer: "reporting".into(), partition: PARTITION.into(), offset };
     let facts = facts_of(&session.why(&readable(44)));
-    assert!(matches!(facts[0], Because::RecordNotReadable { offset: 44, high_watermark: 42, .. }), "{facts:?}");
+    assert!(matches!(facts[0], Fact::RecordNotReadable { offset: 44, high_watermark: 42, .. }), "{facts:?}");
     // The consumer started at offset 42, so it skipped the earlier records.
     let facts = facts_of(&session.why(&readable(41)));
-    assert!(matches!(facts[..], [Because::ConsumerPassedOver { position: 42, .. }]), "{facts:?}");
+    assert!(matches!(facts[..], [Fact::ConsumerPassedOver { position: 42, .. }]), "{facts:?}");
     let facts = facts_of(&session.why(&Question::Readable {
         consumer: "reporting".into(),
         partition: "orders.placed-1".into(),
         offset: 0,
     }));
-    assert!(matches!(facts[..], [Because::NotAssigned { .. }]), "{facts:?}");
+    assert!(matches!(facts[..], [Fact::NotAssigned { .. }]), "{facts:?}");
 }
 
 /// Three records were appended at offset 42 with acks=all. As far as the leader knows, both followers are still at 42.
@@ -304,13 +300,13 @@ fn an_unanswered_produce_waits_for_the_followers_that_have_not_asked_yet() {
     let key = parked.expect("the produce is parked").key.clone();
     let chain = session.why(&Question::Parked { key });
     let facts = facts_of(&chain);
-    assert!(matches!(&facts[0], Because::Asked { api, .. } if api == "Produce"), "{facts:?}");
-    assert!(matches!(facts[1], Because::ProduceWaits { required_offset: 45, high_watermark: 42, .. }), "{facts:?}");
+    assert!(matches!(&facts[0], Fact::Asked { api, .. } if api == "Produce"), "{facts:?}");
+    assert!(matches!(facts[1], Fact::ProduceWaits { required_offset: 45, high_watermark: 42, .. }), "{facts:?}");
     let holders: Vec<i32> = chain[2]
         .branches
         .iter()
-        .filter_map(|branch| match branch.chain[0].because {
-            Because::HeldBackBy { broker, log_end_offset: 42, .. } => Some(broker),
+        .filter_map(|branch| match branch.chain[0].fact {
+            Fact::HeldBackBy { broker, log_end_offset: 42, .. } => Some(broker),
             _ => None,
         })
         .collect();
@@ -323,11 +319,11 @@ fn with_the_controller_down_leadership_is_traced_to_the_controller() {
     let mut session = SessionView::open(text).unwrap();
     let end = session.timeline(0).end.position;
     let board = session.board(end, &Viewport::default());
-    assert_eq!(board.partitions[0].leader, Some(1), "nobody is left to change the record");
+    assert_eq!(board.partitions[0].leader, Some(1), "without a controller the metadata cannot change");
     let facts = facts_of(&session.why(&leadership()));
-    assert!(matches!(facts[0], Because::Leads { broker: 1, .. }), "{facts:?}");
+    assert!(matches!(facts[0], Fact::Leads { broker: 1, .. }), "{facts:?}");
     let facts = facts_of(&session.why(&record(0)));
-    assert!(matches!(facts[0], Because::RecordUndecided { .. }), "{facts:?}");
+    assert!(matches!(facts[0], Fact::RecordUndecided { .. }), "{facts:?}");
 }
 
 /// KIP-320: FENCED_LEADER_EPOCH means that the request's epoch is older than the broker's, UNKNOWN_LEADER_EPOCH newer.
@@ -336,11 +332,11 @@ fn a_fetch_refused_for_its_epoch_names_the_epoch_that_it_carried() {
     let mut fenced = 0;
     for story in ["the_life_of_a_batch", "every_replica_down_then_back"] {
         let mut session = open(story);
-        for happened in session.events_between(0, u64::MAX, usize::MAX) {
-            let Event::Refused { error, .. } = &happened.event else { continue };
+        for logged in session.events_between(0, u64::MAX, usize::MAX) {
+            let Event::Refused { error, .. } = &logged.event else { continue };
             if error.ends_with("_LEADER_EPOCH") {
-                let facts = facts_of(&session.why(&Question::Refusal { position: happened.position }));
-                let Because::SpokeOfEpoch { epoch, brokers, .. } = facts[1] else { panic!("{facts:?}") };
+                let facts = facts_of(&session.why(&Question::Refusal { position: logged.position }));
+                let Fact::SpokeOfEpoch { epoch, brokers, .. } = facts[1] else { panic!("{facts:?}") };
                 assert!(if error == "FENCED_LEADER_EPOCH" { epoch < brokers } else { epoch > brokers }, "{facts:?}");
                 fenced += 1;
             }

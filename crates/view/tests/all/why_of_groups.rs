@@ -16,7 +16,7 @@ fn check(lines: &str, question: &Question, parts: &[&str]) {
     let end = session.timeline(0).end.position;
     session.board(end, &Viewport::default());
     let answer = format!("{:?}", session.why(question));
-    let found = parts.iter().try_fold(answer.as_str(), |rest, part| Some(rest.split_once(part)?.1));
+    let found = parts.iter().try_fold(answer.as_str(), |rest, part| rest.split_once(part).map(|(_, after)| after));
     assert!(found.is_some(), "{lines}\nexpected {parts:?} in {answer}");
 }
 

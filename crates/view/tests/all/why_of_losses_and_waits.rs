@@ -6,9 +6,9 @@ use view::event::Event;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::session_view::{SessionView, story_text};
 use view::viewport::Viewport;
-use view::why::{Because, Question};
+use view::why::{Fact, Question};
 
-/// At the end of a story of three brokers, of which broker 1 leads `t-0`.
+/// Plays these lines on three brokers, of which broker 1 leads `t-0`, and seeks to the end.
 fn at_end(lines: &str) -> SessionView {
     let story = format!("cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\n{lines}");
     let mut session = SessionView::open(&story).unwrap_or_else(|error| panic!("{}", error.message));
@@ -17,9 +17,9 @@ fn at_end(lines: &str) -> SessionView {
     session
 }
 
-fn why(session: &mut SessionView, question: &Question) -> Vec<Because> {
+fn why(session: &mut SessionView, question: &Question) -> Vec<Fact> {
     let chain = session.why(question);
-    chain.into_iter().map(|cause| cause.because).collect()
+    chain.into_iter().map(|cause| cause.fact).collect()
 }
 
 fn high_watermark() -> Question {
@@ -35,14 +35,14 @@ fn a_batch_that_lingers_says_what_it_will_wait_for_when_it_is_sent() {
         ));
         let chain = why(&mut session, &Question::Acknowledgement { producer: "slow".into(), n: 1 });
         let [
-            Because::NotToldYet { acks: said, sent_ago, .. },
-            Because::BatchQueued { records: 1, attempts: 0, .. },
-            Because::Lingers { ends_in, .. },
+            Fact::NotToldYet { acks: reported_acks, sent_ago, .. },
+            Fact::BatchQueued { records: 1, attempts: 0, .. },
+            Fact::Lingers { ends_in, .. },
         ] = &chain[..]
         else {
             panic!("{chain:?}")
         };
-        assert_eq!((said.as_str(), *sent_ago, *ends_in), (acks, 300_000, 700_000));
+        assert_eq!((reported_acks.as_str(), *sent_ago, *ends_in), (acks, 300_000, 700_000));
     }
 }
 
@@ -60,17 +60,17 @@ fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all
         let mut session = lost_with_its_leader(acks);
         let chain = why(&mut session, &Question::Loss { producer: "p".into(), n: 1 });
         let [
-            Because::StoredBy { broker: 1, offset: 1, epoch: 0, .. },
-            Because::Lost { cause, committed: false, .. },
-            Because::Promised { acks: said },
-            Because::KeptWith { ways, promised: true },
+            Fact::StoredBy { broker: 1, offset: 1, epoch: 0, .. },
+            Fact::Lost { cause, committed: false, .. },
+            Fact::Promised { acks: reported_acks },
+            Fact::KeptWith { ways, promised: true },
         ] = &chain[..]
         else {
             panic!("{chain:?}")
         };
         let crashed = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
         let all = SettingValue { name: "acks".into(), value: Some("all".into()) };
-        assert_eq!((cause, said.as_str()), (&crashed, acks));
+        assert_eq!((cause, reported_acks.as_str()), (&crashed, acks));
         assert_eq!(ways, &[vec![all]]);
     }
 }
@@ -80,7 +80,7 @@ fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all
 fn the_setting_that_would_have_kept_a_record_keeps_it() {
     let mut session = lost_with_its_leader("all");
     let chain = why(&mut session, &Question::Loss { producer: "p".into(), n: 1 });
-    assert!(matches!(chain.last(), Some(Because::LiesOn { brokers, .. }) if brokers.contains(&2)), "{chain:?}");
+    assert!(matches!(chain.last(), Some(Fact::LiesOn { brokers, .. }) if brokers.contains(&2)), "{chain:?}");
 }
 
 /// With acks=0, a request is lost with its connection: no leader ever had it, and the producer expects no answer.
@@ -91,10 +91,10 @@ fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
     );
     let chain = why(&mut session, &Question::Loss { producer: "p".into(), n: 1 });
     let [
-        Because::NeverStored { .. },
-        Because::Lost { cause: LossCause::NeverAppended { sent_to: Some(1), read_by: None, .. }, .. },
-        Because::Promised { acks },
-        Because::KeptWith { ways, .. },
+        Fact::NeverStored { .. },
+        Fact::Lost { cause: LossCause::NeverAppended { sent_to: Some(1), read_by: None, .. }, .. },
+        Fact::Promised { acks },
+        Fact::KeptWith { ways, .. },
     ] = &chain[..]
     else {
         panic!("{chain:?}")
@@ -102,7 +102,7 @@ fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
     assert_eq!((acks.as_str(), ways[0][0].value.as_deref()), ("0", Some("1")));
 }
 
-/// Broker 2 has copied the record; the fetch that would tell its leader so is held, or its way is cut.
+/// Broker 2 has copied the record; the fetch that would tell its leader so is held, or its link is cut.
 #[test]
 fn a_blocked_fetch_is_traced_to_its_link_and_predicts_the_isr_shrink() {
     for (fault, state) in [("hold", LinkState::Held), ("cut", LinkState::Cut)] {
@@ -116,32 +116,32 @@ fn a_blocked_fetch_is_traced_to_its_link_and_predicts_the_isr_shrink() {
         let board = session.board(position, &Viewport::default());
         let chain = why(&mut session, &high_watermark());
         let [
-            Because::HighWatermarkIsSmallest { high_watermark: 1, .. },
-            Because::HeldBackBy { broker: 2, log_end_offset: 1, .. },
-            Because::HasMoreThanLeaderKnows { broker: 2, log_end_offset: 2, leader_knows: 1, .. },
+            Fact::HighWatermarkIsSmallest { high_watermark: 1, .. },
+            Fact::HeldBackBy { broker: 2, log_end_offset: 1, .. },
+            Fact::HasMoreThanLeaderKnows { broker: 2, log_end_offset: 2, leader_knows: 1, .. },
             rest @ ..,
         ] = &chain[..]
         else {
             panic!("{fault}: {chain:?}")
         };
         // Messages do not cross a cut, and the follower is not told about it.
-        let link = rest.iter().any(|because| matches!(because, Because::LinkIs { state: is, .. } if *is == state));
+        let link = rest.iter().any(|fact| matches!(fact, Fact::LinkIs { state: is, .. } if *is == state));
         assert!(link, "{fault}: {chain:?}");
         if fault == "hold" {
             assert!(
-                matches!(&rest[0], Because::NotArrived { api, answer: false, from, to, .. }
+                matches!(&rest[0], Fact::NotArrived { api, answer: false, from, to, .. }
                     if (api.as_str(), from.as_str(), to.as_str()) == ("Fetch", "b2", "b1")),
                 "{chain:?}"
             );
         }
-        let Some(Because::WillLeaveIsr { broker: 2, checked_in, to: Some(2), under_min_isr: false, .. }) = rest.last()
+        let Some(Fact::WillLeaveIsr { broker: 2, checked_in, to: Some(2), under_min_isr: false, .. }) = rest.last()
         else {
             panic!("{fault}: {chain:?}")
         };
         let proposed = session.latest_events(end, 10_000).into_iter().find(
-            |one| matches!(&one.event, Event::IsrProposed { to, .. } if one.position > position && to == &[1, 3]),
+            |logged| matches!(&logged.event, Event::IsrProposed { to, .. } if logged.position > position && to == &[1, 3]),
         );
-        assert_eq!(proposed.map(|one| one.time), Some(board.time + checked_in), "{fault}");
+        assert_eq!(proposed.map(|logged| logged.time), Some(board.time + checked_in), "{fault}");
     }
 }
 
@@ -153,15 +153,15 @@ fn time_of_line(session: &mut SessionView, begins: &str) -> i64 {
 
 /// A paused follower keeps its connections; the controller notices before the leader does: 9 s against 30 s.
 #[test]
-fn a_paused_follower_stands_still_until_its_session_ends() {
+fn a_paused_follower_holds_the_high_watermark_back_until_its_session_ends() {
     let mut session =
         at_end("produce t one acks=1\nsettle\nbegin\nrun 1s\npause b2\nproduce t two acks=1\nrun 100ms\n");
     let chain = why(&mut session, &high_watermark());
     let [
-        Because::HighWatermarkIsSmallest { .. },
-        Because::HeldBackBy { broker: 2, .. },
-        Because::ProcessIs { node, state: ProcessState::Paused },
-        Because::SessionEnds { broker: 2, ends_in, .. },
+        Fact::HighWatermarkIsSmallest { .. },
+        Fact::HeldBackBy { broker: 2, .. },
+        Fact::ProcessIs { node, state: ProcessState::Paused },
+        Fact::SessionEnds { broker: 2, ends_in, .. },
     ] = &chain[..]
     else {
         panic!("{chain:?}")
@@ -179,9 +179,9 @@ fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
         matches!(
             &chain[..],
             [
-                Because::HighWatermarkAtLogEnd { high_watermark: 1, .. },
-                Because::ProcessIs { state: ProcessState::Paused, .. },
-                Because::SessionEnds { broker: 1, .. }
+                Fact::HighWatermarkAtLogEnd { high_watermark: 1, .. },
+                Fact::ProcessIs { state: ProcessState::Paused, .. },
+                Fact::SessionEnds { broker: 1, .. }
             ]
         ),
         "{chain:?}"
@@ -202,17 +202,14 @@ fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
         offset: 3,
     };
     let chain = why(&mut session, &readable("careful"));
-    assert!(matches!(&chain[..], [Because::RecordNotStable { offset: 3, last_stable_offset: 1, .. }]), "{chain:?}");
+    assert!(matches!(&chain[..], [Fact::RecordNotStable { offset: 3, last_stable_offset: 1, .. }]), "{chain:?}");
     let chain = why(&mut session, &readable("eager"));
-    assert!(matches!(chain[0], Because::ConsumerHasRead { offset: 3, .. }), "{chain:?}");
+    assert!(matches!(chain[0], Fact::ConsumerHasRead { offset: 3, .. }), "{chain:?}");
     let board = session.board(open, &Viewport::default());
     let careful = board.parked.iter().find(|parked| parked.from == "careful").unwrap();
     let chain = why(&mut session, &Question::Parked { key: careful.key.clone() });
     assert!(
-        matches!(
-            &chain[..],
-            [Because::Asked { .. }, Because::RecordNotStable { offset: 1, last_stable_offset: 1, .. }]
-        ),
+        matches!(&chain[..], [Fact::Asked { .. }, Fact::RecordNotStable { offset: 1, last_stable_offset: 1, .. }]),
         "{chain:?}"
     );
 }
@@ -225,7 +222,7 @@ fn a_record_that_was_deleted_is_not_called_readable() {
     );
     let record = Question::Record { partition: "t-0".into(), offset: 1 };
     let chain = why(&mut session, &record);
-    assert!(matches!(chain[0], Because::RecordDeleted { offset: 1, log_start_offset: 2, .. }), "{chain:?}");
+    assert!(matches!(chain[0], Fact::RecordDeleted { offset: 1, log_start_offset: 2, .. }), "{chain:?}");
 }
 
 /// fetch.min.bytes=100000: there are records, and they are too few.
@@ -239,16 +236,16 @@ fn a_fetch_that_asks_for_more_bytes_than_there_are_waits_for_them() {
     let parked = board.parked.iter().find(|parked| parked.from == "patient").unwrap();
     let chain = why(&mut session, &Question::Parked { key: parked.key.clone() });
     assert!(
-        matches!(&chain[..], [Because::Asked { .. }, Because::FetchWaitsForBytes { min_bytes: 100_000, ends_in, .. }] if *ends_in <= 5_000_000),
+        matches!(&chain[..], [Fact::Asked { .. }, Fact::FetchWaitsForBytes { min_bytes: 100_000, ends_in, .. }] if *ends_in <= 5_000_000),
         "{chain:?}"
     );
 }
 
 /// Every fact of an answer, those in its branches too.
-fn all_facts(chain: Vec<view::why::Cause>) -> Vec<Because> {
+fn all_facts(chain: Vec<view::why::Cause>) -> Vec<Fact> {
     let mut facts = Vec::new();
     for cause in chain {
-        facts.push(cause.because);
+        facts.push(cause.fact);
         facts.extend(cause.branches.into_iter().flat_map(|branch| all_facts(branch.chain)));
     }
     facts
@@ -265,11 +262,11 @@ fn a_refused_proposal_is_named_with_its_error_and_waits_for_metadata() {
     let chain = why(&mut session, &Question::Membership { partition: partition.clone(), broker: 3 });
     assert_eq!(
         chain[1],
-        Because::ProposalPending { partition: partition.clone(), leader: 1, refused: Some(error.clone()) }
+        Fact::ProposalPending { partition: partition.clone(), leader: 1, refused: Some(error.clone()) }
     );
-    assert!(matches!(chain[2], Because::MetadataBehind { broker: 1, .. }), "{chain:?}");
+    assert!(matches!(chain[2], Fact::MetadataBehind { broker: 1, .. }), "{chain:?}");
     let chain = why(&mut session, &Question::LastRefusal { node: "b1".into() });
-    assert_eq!(chain[0], Because::ProposalRefused { leader: 1, partition, error });
+    assert_eq!(chain[0], Fact::ProposalRefused { leader: 1, partition, error });
 }
 
 #[test]
@@ -277,7 +274,7 @@ fn an_unclean_election_is_offered_only_if_it_would_find_a_replica() {
     for (then, is_offered) in [("", false), ("start b3\nrun 5s\n", true)] {
         let mut session = at_end(&format!("begin\nstop b3\nrun 12s\ncrash b1 b2\nrun 12s\n{then}"));
         let facts = all_facts(session.why(&Question::Leadership { partition: "t-0".into() }));
-        assert!(matches!(facts[0], Because::NoLeader { .. }), "{facts:?}");
-        assert_eq!(facts.iter().any(|fact| matches!(fact, Because::UncleanElection { .. })), is_offered, "{facts:?}");
+        assert!(matches!(facts[0], Fact::NoLeader { .. }), "{facts:?}");
+        assert_eq!(facts.iter().any(|fact| matches!(fact, Fact::UncleanElection { .. })), is_offered, "{facts:?}");
     }
 }

@@ -3,7 +3,7 @@
 use view::raft_fact::QuorumFact;
 use view::session_view::SessionView;
 use view::viewport::Viewport;
-use view::why::{Because, Cause, Question};
+use view::why::{Cause, Fact, Question};
 
 /// Plays these lines of a story (see docs/stories.md) on three brokers and three controllers, and seeks to the end.
 fn at_the_end(lines: &str) -> SessionView {
@@ -18,7 +18,7 @@ fn at_the_end(lines: &str) -> SessionView {
 fn quorum_facts(chain: &[Cause]) -> Vec<QuorumFact> {
     let mut facts = Vec::new();
     for cause in chain {
-        if let Because::Quorum { fact } = &cause.because {
+        if let Fact::Quorum { fact } = &cause.fact {
             facts.push(fact.clone());
         }
         facts.extend(cause.branches.iter().flat_map(|branch| quorum_facts(&branch.chain)));
@@ -46,9 +46,9 @@ fn whatever_waits_for_a_lost_quorum_says_so_once() {
         ] {
             let chain = session.why(&question);
             let facts = quorum_facts(&chain).into_iter();
-            let said =
+            let mentions =
                 facts.filter(|fact| *fact == QuorumFact::NoMajority { reached: 1, voters: 3, needed: 2 }).count();
-            assert_eq!(said, 1, "{question:?} after {wait}: {chain:?}");
+            assert_eq!(mentions, 1, "{question:?} after {wait}: {chain:?}");
         }
     }
 }
@@ -67,8 +67,8 @@ fn a_follower_asks_for_pre_votes_at_the_predicted_time() {
 #[test]
 fn sessions_are_those_of_the_new_active_controller() {
     let chain = at_the_end("crash c1\nsettle\nstart c1\ncrash b3\nrun 1s").why(&Question::Session { broker: 3 });
-    let last = chain.last().map(|cause| &cause.because);
-    assert!(matches!(last, Some(Because::SessionEnds { ends_in: 7_000_000..=8_000_000, .. })), "{chain:?}");
+    let last = chain.last().map(|cause| &cause.fact);
+    assert!(matches!(last, Some(Fact::SessionEnds { ends_in: 7_000_000..=8_000_000, .. })), "{chain:?}");
 }
 
 #[test]

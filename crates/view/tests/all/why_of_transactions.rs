@@ -4,7 +4,7 @@
 use view::session_view::SessionView;
 use view::txn_fact::TxnFact::{self, *};
 use view::viewport::Viewport;
-use view::why::{Because, Question};
+use view::why::{Fact, Question};
 
 /// Broker 1 leads `t-0`, broker 2 coordinates, and `p` has written one record in an open transaction.
 const OPEN: &str = "cluster brokers=3 transaction.state.log.num.partitions=1
@@ -32,9 +32,9 @@ fn after(lines: &str) -> SessionView {
 /// The facts about transactions in the answer, and whether it goes on: its last fact is not about transactions.
 fn why(lines: &str, question: &Question) -> (Vec<TxnFact>, bool) {
     let chain = after(lines).why(question);
-    let goes_on = !matches!(chain.last().expect("there is an answer").because, Because::Transaction { .. });
-    let facts = chain.into_iter().filter_map(|cause| match cause.because {
-        Because::Transaction { fact } => Some(fact),
+    let goes_on = !matches!(chain.last().expect("there is an answer").fact, Fact::Transaction { .. });
+    let facts = chain.into_iter().filter_map(|cause| match cause.fact {
+        Fact::Transaction { fact } => Some(fact),
         _ => None,
     });
     (facts.collect(), goes_on)
@@ -83,6 +83,6 @@ fn an_aborted_record_is_stored_and_read_by_read_uncommitted_only() {
 #[test]
 fn a_call_that_throws_at_once_is_an_event() {
     let story = scenario::story::Story::parse(&format!("{OPEN}transaction begin p")).unwrap();
-    let happened = scenario::recording::recording(&mut scenario::runner::run(&story).unwrap(), false);
-    assert!(happened.contains("p beginTransaction(): IllegalStateException"), "{happened}");
+    let output = scenario::recording::recording(&mut scenario::runner::run(&story).unwrap(), false);
+    assert!(output.contains("p beginTransaction(): IllegalStateException"), "{output}");
 }

@@ -27,7 +27,7 @@ impl User {
     /// urgent suggestion.
     fn acts(&mut self, line: &str, seconds: u64) -> &mut User {
         let from = self.view.act(self.position, line).unwrap().position;
-        let to = self.view.run_on(seconds * 1_000_000).end.position;
+        let to = self.view.extend_by(seconds * 1_000_000).end.position;
         self.captions.clear();
         for position in from..=to {
             self.position = position;

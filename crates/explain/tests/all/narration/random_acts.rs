@@ -183,11 +183,11 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
             }
         };
         let wait = dice.pick(&WAITS_MILLIS).unwrap();
-        let (mut end, before) = (view.run_on(1000 * wait).end.position, oracle.clone());
+        let (mut end, before) = (view.extend_by(1000 * wait).end.position, oracle.clone());
         oracle.watch(view.session().history(), position, end);
         // A request that is still open after one of the long waits seems stuck: watch again, until it has timed out.
         if oracle.open_request.is_some() && wait > 10_000 {
-            (end, oracle) = (view.run_on(1000 * API_TIMEOUT_MILLIS).end.position, before);
+            (end, oracle) = (view.extend_by(1000 * API_TIMEOUT_MILLIS).end.position, before);
             oracle.watch(view.session().history(), position, end);
         }
         let moments = view.session().history().track().moments_from(acted);
@@ -235,8 +235,12 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: F
                 );
             }
             if !problems.is_empty() {
-                let acts =
-                    view.by_hand().lines().filter(|line| !line.starts_with("run to")).collect::<Vec<_>>().join("; ");
+                let acts = view
+                    .user_acts_text()
+                    .lines()
+                    .filter(|line| !line.starts_with("run to"))
+                    .collect::<Vec<_>>()
+                    .join("; ");
                 return Err(format!("seed {seed}, position {at}, after {acts}\n{}\n{narrated}", problems.join("\n")));
             }
             let sentences = headline(&narration).into_iter().chain(&narration.text).chain(&narration.changes);
@@ -285,7 +289,7 @@ fn keeps_its_promise(mut view: SessionView, position: u64, suggestion: &Suggesti
         return false;
     }
     // A little longer than the 20 s in which a suggestion has to reach its goal.
-    let end = view.run_on(21_000_000).end.position;
+    let end = view.extend_by(21_000_000).end.position;
     view.seek(end);
     let history = view.session().history();
     let cluster = &history.world().cluster;

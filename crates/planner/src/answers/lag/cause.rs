@@ -1,28 +1,35 @@
-//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows. The "saved offset"
-//! is the group's committed offset.
+//! What keeps a consumer group from catching up in one partition, as far as the pasted text shows. The texts for the
+//! user say "saved offset" for the group's committed offset.
 
 use paste::group::{Group, Owner, Progress};
 
 use crate::answer::Tone;
 
-/// The causes of lag, the most severe first. `words` explains each.
+/// The causes of lag, the most severe first. `wording` explains each.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Cause {
     CannotCommit,
     NoLeader,
-    Hanging,
-    BeyondTheEnd,
+    HangingTransaction,
+    CommittedPastLogEnd,
     Rebalancing,
     NoMember,
-    StandsStill,
+    CommittedOffsetStuck,
     NeverCommitted,
     TooSlow,
     /// There is lag, but a single output cannot show whether it changes.
-    Behind,
+    TrendUnknown,
     /// A lag of 1, which may be only a transaction marker.
-    Marker,
+    TransactionMarker,
     Falling,
     CaughtUp,
+}
+
+/// How an answer describes a cause.
+pub(super) struct Wording {
+    /// A few words, without a full stop.
+    pub verdict: &'static str,
+    pub explanation: &'static str,
 }
 
 /// What the paste says about a partition, apart from the group's offsets.
@@ -31,7 +38,7 @@ pub(super) struct PartitionContext {
     pub cannot_commit: bool,
     pub is_offline: bool,
     /// The first offset of a hanging transaction.
-    pub hangs_at: Option<i64>,
+    pub hanging_transaction_start: Option<i64>,
 }
 
 impl Cause {
@@ -39,23 +46,23 @@ impl Cause {
     pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, context: PartitionContext) -> Cause {
         let lag = now.lag();
         let has_advanced = earlier.map(|earlier| now.committed > earlier.committed);
-        // A hanging transaction stops neither a consumer that has passed it nor one that has yet to reach it. The saved
-        // offset may stand one marker before it.
+        // A hanging transaction stops neither a consumer that has passed it nor one that has yet to reach it. The
+        // committed offset may stand one marker before it.
         let is_at_hanging = context
-            .hangs_at
+            .hanging_transaction_start
             .zip(now.committed)
-            .is_some_and(|(start, at)| start == at || start.checked_sub(1) == Some(at));
+            .is_some_and(|(start, committed)| start == committed || start.checked_sub(1) == Some(committed));
         match lag {
             _ if context.is_offline || now.end.is_none() && now.committed.is_some() => Cause::NoLeader,
             // A negative lag.
-            Some(..=-1) => Cause::BeyondTheEnd,
+            Some(..=-1) => Cause::CommittedPastLogEnd,
             _ if lag == Some(0) || now.end == Some(0) => Cause::CaughtUp,
             _ if context.cannot_commit => Cause::CannotCommit,
-            _ if is_at_hanging => Cause::Hanging,
-            Some(1) => Cause::Marker,
+            _ if is_at_hanging => Cause::HangingTransaction,
+            Some(1) => Cause::TransactionMarker,
             // Consumers that assign partitions themselves commit without being members.
             _ if has_advanced == Some(true) => match earlier.and_then(|earlier| earlier.lag()) {
-                None => Cause::Behind,
+                None => Cause::TrendUnknown,
                 // `before` is the lag in the earlier output.
                 before if lag < before => Cause::Falling,
                 _ => Cause::TooSlow,
@@ -63,23 +70,22 @@ impl Cause {
             _ if group.is_rebalancing => Cause::Rebalancing,
             _ if group.is_empty || *owner == Owner::Nobody => Cause::NoMember,
             None => Cause::NeverCommitted,
-            _ if has_advanced.is_some() => Cause::StandsStill,
-            _ => Cause::Behind,
+            _ if has_advanced.is_some() => Cause::CommittedOffsetStuck,
+            _ => Cause::TrendUnknown,
         }
     }
 
     /// The severity. It relies on the order in which the causes are declared.
     pub fn tone(self) -> Tone {
         match self {
-            _ if self <= Cause::StandsStill => Tone::Bad,
-            _ if self <= Cause::Marker => Tone::Warning,
+            _ if self <= Cause::CommittedOffsetStuck => Tone::Bad,
+            _ if self <= Cause::TransactionMarker => Tone::Warning,
             _ => Tone::Good,
         }
     }
 
-    /// The answer's short verdict, without its full stop, and the explanation.
-    pub fn words(self) -> (&'static str, &'static str) {
-        match self {
+    pub fn wording(self) -> Wording {
+        let (verdict, explanation) = match self {
             Cause::CannotCommit => (
                 "Its commits fail",
                 "The group's partition of __consumer_offsets has no leader or too few replicas in sync. Members may read on, but no offset is saved.",
@@ -88,11 +94,11 @@ impl Cause {
                 "No leader answers",
                 "A partition without a leader cannot be read, and the tool prints no log end for it.",
             ),
-            Cause::Hanging => (
+            Cause::HangingTransaction => (
                 "A transaction hangs there",
                 "read_committed consumers stop at its first record, and no coordinator will ever end it.",
             ),
-            Cause::BeyondTheEnd => (
+            Cause::CommittedPastLogEnd => (
                 "The saved offset is beyond the log's end",
                 "Either the log lost records, as after an unclean election, or the offset was committed for another log. A member that starts there has to reset its position.",
             ),
@@ -104,7 +110,7 @@ impl Cause {
                 "No member reads it",
                 "The consumers are down, have left, or no longer subscribe to the topic. Only consumers that use assign() read without being listed.",
             ),
-            Cause::StandsStill => (
+            Cause::CommittedOffsetStuck => (
                 "The saved offset stands still",
                 "It is the same or lower in the later output. The consumer is stuck on a record, does not commit, or is read_committed and waits for an open transaction.",
             ),
@@ -113,16 +119,17 @@ impl Cause {
                 "The tool computes lag from commits alone. The consumer may be reading; after a restart, auto.offset.reset decides where it begins.",
             ),
             Cause::TooSlow => ("Producers keep ahead", "The saved offset moves, but the log grows at least as fast."),
-            Cause::Behind => (
+            Cause::TrendUnknown => (
                 "One output cannot tell",
                 "The consumer may be slow, stuck, or between two commits, or wait for an open transaction. A second output shows whether it moves.",
             ),
-            Cause::Marker => (
+            Cause::TransactionMarker => (
                 "A lag of 1 need not be a record",
                 "A transaction ends with a marker, which takes an offset but reaches no application. One that commits its last record's offset plus 1 stays just before the marker.",
             ),
             Cause::Falling => ("It does fall", "The lag is lower in the later output."),
             Cause::CaughtUp => ("There is no lag", "The group has saved the end of every log."),
-        }
+        };
+        Wording { verdict, explanation }
     }
 }

@@ -10,7 +10,7 @@ use paste::group::{Group, PartitionName};
 use paste::words::count;
 use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
 
-use self::cause::{Cause, PartitionContext};
+use self::cause::{Cause, PartitionContext, Wording};
 use crate::Planner;
 use crate::answer::Answer;
 use crate::model::partition::Partition;
@@ -29,10 +29,11 @@ impl Planner {
         let offsets_partition = offsets_partition.as_ref();
         let mut causes: BTreeMap<Cause, Vec<&PartitionName>> = BTreeMap::new();
         for (partition, progress) in &group.partitions {
+            let (topic, number) = partition;
             let context = PartitionContext {
                 cannot_commit: offsets_partition.is_some_and(|found| !found.state.is_writable()),
-                is_offline: pasted_partition(&partition.0, partition.1).is_some_and(|found| found.leader().is_none()),
-                hangs_at: self.layout.hanging.get(partition).copied(),
+                is_offline: pasted_partition(topic, *number).is_some_and(|found| found.leader().is_none()),
+                hanging_transaction_start: self.layout.hanging.get(partition).copied(),
             };
             causes.entry(Cause::of(group, progress, context)).or_default().push(partition);
         }
@@ -42,7 +43,7 @@ impl Planner {
             partitions.sort_by_key(|partition| std::cmp::Reverse(group.partitions[*partition].now.lag()));
             answer.add_finding(
                 cause.tone(),
-                cause.words().0,
+                cause.wording().verdict,
                 partitions.iter().map(|(topic, n)| format!("{topic}-{n}")),
             );
             self.add_lag_steps(&mut answer, name, *cause, partitions[0], offsets_partition);
@@ -50,7 +51,7 @@ impl Planner {
         let mut scenes = Vec::new();
         match causes.first_key_value() {
             Some((cause, partitions)) => {
-                let (verdict, explanation) = cause.words();
+                let Wording { verdict, explanation } = cause.wording();
                 answer.conclude(
                     cause.tone(),
                     format!("{verdict}."),
@@ -60,23 +61,24 @@ impl Planner {
                 // __consumer_offsets must be writable. If the paste lacks that topic altogether, the story creates it.
                 let can_coordinate =
                     offsets_partition.map_or(!self.layout.has_topic(OFFSETS_TOPIC), |found| found.state.is_writable());
-                let playable_partition = pasted_partition(&partitions[0].0, partitions[0].1)
-                    .filter(|found| can_coordinate && found.state.is_writable());
+                let (topic, number) = partitions[0];
+                let playable_partition =
+                    pasted_partition(topic, *number).filter(|found| can_coordinate && found.state.is_writable());
                 scenes.extend(playable_partition.and_then(|found| {
-                    let lines = play::lines(name, partitions[0], found.state.end, *cause)?;
+                    let lines = play::story_lines(name, partitions[0], found.state.end, *cause)?;
                     Some(Scene::Group(
                         [found.index].into_iter().chain(offsets_partition.map(|found| found.index)).collect(),
                         lines,
                     ))
                 }));
                 // A single output cannot show whether the lag changes.
-                if *cause == Cause::Behind {
+                if *cause == Cause::TrendUnknown {
                     answer.outcome = crate::answer::Outcome::Unknown;
                 }
             }
             None if group.is_rebalancing || group.is_empty => {
                 let cause = if group.is_empty { Cause::NoMember } else { Cause::Rebalancing };
-                answer.conclude(cause.tone(), format!("{}.", cause.words().0), cause.words().1);
+                answer.conclude(cause.tone(), format!("{}.", cause.wording().verdict), cause.wording().explanation);
             }
             None => answer.conclude_unknown("The text has no offsets of this group."),
         }
@@ -111,11 +113,11 @@ impl Planner {
                 self.tool("topics", &format!("--describe --topic {OFFSETS_TOPIC}")),
             ),
             Cause::NoLeader => answer.lookup("See which broker the partition waits for.", self.describe("unavailable")),
-            Cause::Hanging => answer.lookup(
+            Cause::HangingTransaction => answer.lookup(
                 "Abort the transaction. read_committed consumers then skip its records for good.",
                 format!("{} --start-offset {}", transactions("abort"), self.layout.hanging[partition]),
             ),
-            Cause::BeyondTheEnd => answer.lookup(
+            Cause::CommittedPastLogEnd => answer.lookup(
                 "Stop the members and choose where they go on. This shows a reset to the start; --execute in place of --dry-run does it.",
                 self.group_tool(name, &format!("--reset-offsets --topic {topic}:{number} --to-earliest --dry-run")),
             ),
@@ -123,7 +125,7 @@ impl Planner {
                 "Check that the consumers run. One that takes longer than max.poll.interval.ms between two polls leaves the group, and logs that.",
                 self.group_tool(name, "--describe --members --verbose"),
             ),
-            Cause::StandsStill | Cause::Behind => {
+            Cause::CommittedOffsetStuck | Cause::TrendUnknown => {
                 answer.lookup(
                     format!("If a CurrentTransactionStartOffset is at the saved offset of {topic}-{number}, that producer holds read_committed consumers back."),
                     transactions("describe-producers"),
@@ -135,7 +137,7 @@ impl Planner {
                 let partitions = count(group.partitions.keys().filter(|(other, _)| other == topic).count(), "partition");
                 answer.lookup(format!("Process faster, or add members. {topic} has {partitions} here, and each keeps at most one member busy."), None);
             }
-            Cause::Marker => {
+            Cause::TransactionMarker => {
                 let offset = group.partitions[partition].now.committed.unwrap_or_default();
                 answer.lookup(
                     format!("Read offset {offset} of {topic}-{number}. If nothing with that offset comes, it is a marker and nothing is unread. If it is a record that was processed, the application commits without adding 1."),
@@ -151,10 +153,11 @@ impl Planner {
 fn describe_offsets(group: &Group, partitions: &[&PartitionName]) -> String {
     let (topic, number) = partitions[0];
     let now = group.partitions[partitions[0]].now;
-    let [saved, end] = [now.committed, now.end].map(|offset| offset.map_or("none".into(), |offset| offset.to_string()));
+    let [committed, end] =
+        [now.committed, now.end].map(|offset| offset.map_or("none".into(), |offset| offset.to_string()));
     let others = match partitions.len() - 1 {
         0 => String::new(),
         more => format!("; {} alike", count(more, "more partition")),
     };
-    format!("{topic}-{number}: saved offset {saved}, log end {end}{others}.")
+    format!("{topic}-{number}: saved offset {committed}, log end {end}{others}.")
 }

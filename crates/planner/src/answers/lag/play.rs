@@ -9,9 +9,20 @@ use crate::story::caption;
 /// A story line that waits longer than a group's first rebalance and an automatic commit together.
 const WAIT_LINE: &str = "run 12s\n";
 
-/// `end` is the log end offset in the story. `None` if the cause cannot be played, or the group name is not a plain
-/// word of at most 60 characters.
-pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, cause: Cause) -> Option<String> {
+/// A longer group name is not written into a story.
+const MAX_GROUP_NAME_LENGTH: usize = 60;
+
+/// The story lines in which one member of `group` reads the partition to its end, and then runs into `cause`.
+/// `log_end_offset` is the partition's when the story begins. `None` if this cause has no story, or if the group's name is
+/// too long or has characters that a topic's name may not have.
+///
+/// The captions say "saved offset" for the group's committed offset, as the rest of the answer does.
+pub(super) fn story_lines(
+    group: &str,
+    (topic, number): &PartitionName,
+    log_end_offset: i64,
+    cause: Cause,
+) -> Option<String> {
     let partition = format!("{topic}-{number}");
     // A caption, which highlights the partition.
     let say = |id, headline, text| format!("{}focus {partition}\n", caption(id, headline, text));
@@ -20,13 +31,13 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
         format!("producer writer transactional.id=writer\ntransaction begin writer\n{}", produce("writer"));
     // `auto_commit` is the member's enable.auto.commit; `scene` is played after it has joined and read to the end.
     let (auto_commit, scene) = match cause {
-        // The transaction has two records, so `end + 2` is the offset of its marker.
-        Cause::Marker => (
+        // The transaction has two records, and its marker follows them. The member commits the offset of the marker.
+        Cause::TransactionMarker => (
             false,
             format!(
                 "{transaction}transaction commit writer\n{WAIT_LINE}commit {partition} offset={} by=member\nrun 1s\n",
-                end + 2
-            ) + &say("answer", "Every record is read, and the lag is 1.", cause.words().1),
+                log_end_offset + 2
+            ) + &say("answer", "Every record is read, and the lag is 1.", cause.wording().explanation),
         ),
         Cause::NoMember => (
             true,
@@ -40,9 +51,10 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
         Cause::NeverCommitted => (
             false,
             format!("producer writer\n{}run 1s\n", produce("writer"))
-                + &say("answer", "It reads on, and saves nothing.", cause.words().1),
+                + &say("answer", "It reads on, and saves nothing.", cause.wording().explanation),
         ),
-        Cause::Hanging | Cause::StandsStill | Cause::Behind => (
+        // An open transaction is one possible reason for each of these three.
+        Cause::HangingTransaction | Cause::CommittedOffsetStuck | Cause::TrendUnknown => (
             true,
             format!("{transaction}{WAIT_LINE}")
                 + &say(
@@ -59,10 +71,10 @@ pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, caus
         ),
         _ => return None,
     };
-    let is_plain = group.len() <= 60 && group.chars().all(paste::is_name_character);
+    let is_name_usable = group.len() <= MAX_GROUP_NAME_LENGTH && group.chars().all(paste::is_name_character);
     let settings =
         format!("isolation.level=read_committed auto.offset.reset=earliest enable.auto.commit={auto_commit}");
-    is_plain.then(|| {
+    is_name_usable.then(|| {
         say("question", "This is your cluster, with a few assumed records.", "One member stands in for your group.")
             + &format!("consumer member group.id={group} {settings}\nsubscribe {topic} by=member\n{WAIT_LINE}")
             + &say(

@@ -201,10 +201,10 @@ impl ConsumerGroup {
         if self.assignment_epoch >= self.epoch || self.assigned_at.is_some_and(|last| context.at < last + interval) {
             return;
         }
-        let members = self
-            .members
-            .values()
-            .map(|member| (&member.metadata.subscription.topics, member.target.clone().unwrap_or_default()));
+        let members = self.members.values().map(|member| uniform_assignor::Member {
+            subscribed: &member.metadata.subscription.topics,
+            target: member.target.clone().unwrap_or_default(),
+        });
         let targets = uniform_assignor::assign(members.collect(), &self.topics);
         for (id, target) in Vec::from_iter(self.members.keys().copied().zip(targets)) {
             if self.members[&id].target.as_ref() != Some(&target) {

@@ -9,8 +9,10 @@ use crate::base::group::{Assignment, Topics};
 use crate::base::id::NamedPartition;
 use crate::log::group_record::SubscribedTopics;
 
-/// A member's subscription and its target assignment.
-type Member<'a> = (&'a Topics, Assignment);
+pub(super) struct Member<'a> {
+    pub subscribed: &'a Topics,
+    pub target: Assignment,
+}
 
 /// The new target of each member, in the order given.
 pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) -> Vec<Assignment> {
@@ -18,18 +20,18 @@ pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) ->
         (0..layout.partitions).map(|partition| NamedPartition { topic: topic.clone(), partition })
     });
     let all: Assignment = all.collect();
-    for (subscribed, target) in &mut members {
+    for Member { subscribed, target } in &mut members {
         target.retain(|partition| subscribed.contains(&partition.topic) && all.contains(partition));
     }
     let free = Vec::from_iter(
-        all.iter().filter(|partition| !members.iter().any(|(_, target)| target.contains(*partition))).cloned(),
+        all.iter().filter(|partition| !members.iter().any(|member| member.target.contains(*partition))).cloned(),
     );
-    if members.iter().all(|(subscribed, _)| *subscribed == members[0].0) {
+    if members.iter().all(|member| member.subscribed == members[0].subscribed) {
         fill_quotas(&mut members, free, all.len());
     } else {
         balance(&mut members, free);
     }
-    members.into_iter().map(|(_, target)| target).collect()
+    members.into_iter().map(|member| member.target).collect()
 }
 
 /// For equal subscriptions: gives each member an equal share of the `partitions`. A member keeps what fits into its
@@ -38,7 +40,7 @@ fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partit
     let count = members.len();
     let (min_quota, mut extras_left) = (partitions / count, partitions % count);
     let mut quotas = Vec::new();
-    for (index, (_, target)) in members.iter_mut().enumerate() {
+    for (index, Member { target, .. }) in members.iter_mut().enumerate() {
         // An extra partition stays with a member that has it; the remaining ones go to the last members.
         let extra = usize::from(extras_left > 0 && (target.len() > min_quota || count - index <= extras_left));
         extras_left -= extra;
@@ -48,7 +50,7 @@ fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partit
         free.extend(held);
     }
     let mut free = free.into_iter();
-    for ((_, target), quota) in members.iter_mut().zip(quotas) {
+    for (Member { target, .. }, quota) in members.iter_mut().zip(quotas) {
         target.extend(free.by_ref().take(quota - target.len()));
     }
 }
@@ -59,26 +61,26 @@ fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
     loop {
         for partition in free.drain(..) {
             if let Some(to) = least_loaded(members, &partition) {
-                members[to].1.insert(partition);
+                members[to].target.insert(partition);
             }
         }
         // A partition to take from its owner, with the owner's index. The next round hands it out again.
-        let movable = members.iter().enumerate().find_map(|(from, (_, target))| {
+        let movable = members.iter().enumerate().find_map(|(from, Member { target, .. })| {
             let evens_out = |partition: &&NamedPartition| {
-                least_loaded(members, partition).is_some_and(|to| members[to].1.len() + 1 < target.len())
+                least_loaded(members, partition).is_some_and(|to| members[to].target.len() + 1 < target.len())
             };
             Some((from, target.iter().rfind(evens_out)?.clone()))
         });
         let Some((from, partition)) = movable else { return };
-        members[from].1.remove(&partition);
+        members[from].target.remove(&partition);
         free.push(partition);
     }
 }
 
 /// The index of the member with the fewest partitions among those that subscribe to this partition's topic.
 fn least_loaded(members: &[Member<'_>], partition: &NamedPartition) -> Option<usize> {
-    let subscribers = members.iter().enumerate().filter(|(_, (subscribed, _))| subscribed.contains(&partition.topic));
-    subscribers.min_by_key(|(_, (_, target))| target.len()).map(|(index, _)| index)
+    let subscribers = members.iter().enumerate().filter(|(_, member)| member.subscribed.contains(&partition.topic));
+    subscribers.min_by_key(|(_, member)| member.target.len()).map(|(index, _)| index)
 }
 
 #[cfg(test)]
@@ -98,7 +100,8 @@ mod tests {
         };
         let topics =
             Vec::from_iter(members.iter().map(|(topics, _)| Topics::from_iter(topics.split(' ').map(Into::into))));
-        let members = topics.iter().zip(members.iter().map(|(_, held)| partitions(held))).collect();
+        let members = topics.iter().zip(members);
+        let members = members.map(|(subscribed, (_, held))| Member { subscribed, target: partitions(held) }).collect();
         let sizes = sizes
             .iter()
             .map(|&(name, partitions)| (name.into(), TopicLayout { id: TopicId(0), partitions, racks: Vec::new() }))

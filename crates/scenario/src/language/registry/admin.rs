@@ -32,7 +32,10 @@ const THROTTLE: Arg = optional(
 const ELECT: Spec = Spec {
     name: "elect",
     group: Group::Administration,
-    words: &[ELECTION, optional("partition", Kind::Partition, "default: every partition")],
+    words: &[
+        ELECTION,
+        optional("partition", Kind::Partition, "the partition that elects a leader; default: every partition"),
+    ],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "Asks the controller for an election, like kafka-leader-election. `preferred` elects the first replica of the \
@@ -61,7 +64,7 @@ fn elect(args: &mut Args<'_>) -> BuildResult {
     let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named_partition)));
     // `None` asks for an election in every partition.
     let partitions = (!partitions.is_empty()).then_some(partitions);
-    ask_controller(args, "elect leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
+    ask_controller(args, Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
 }
 
 const REASSIGN: Spec = Spec {
@@ -139,7 +142,7 @@ const UNREGISTER: Spec = Spec {
 
 fn unregister(args: &mut Args<'_>) -> BuildResult {
     let broker = unwrap_required(args.broker("broker"));
-    ask_controller(args, "unregister the broker", Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
+    ask_controller(args, Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
 }
 
 /// Builds the request. `None` in place of a partition's replicas cancels its reassignment.
@@ -152,7 +155,7 @@ fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec
         allow_replication_factor_change: args.bool("allow-replication-factor-change").unwrap_or(true),
         partitions: partitions.collect(),
     };
-    ask_controller(args, "reassign the partition", Request::AlterPartitionReassignments(request))
+    ask_controller(args, Request::AlterPartitionReassignments(request))
 }
 
 fn named_partition(name: PartitionName) -> NamedPartition {

@@ -8,10 +8,10 @@ use replication::message::Request;
 
 use crate::language::amount::{Amount, bytes_per_second};
 use crate::language::command::{AdminRequest, Command, Records};
-use crate::language::error::{Code, StoryError, choices};
+use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
-use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_duration, quoted};
+use crate::language::value::{Kind, NodeName, PartitionName, Value, print_duration, quoted};
 
 /// `as=`: the name under which later lines find a request's answer. The story goes on if such a request is refused.
 pub const ANSWER_NAME: Arg = optional(
@@ -55,12 +55,12 @@ pub fn apply_settings(
     Ok(())
 }
 
-/// The command that sends `request` to the controller. `action` names it in error messages, as in "cannot add
-/// partitions". Takes the line's `as=` and, for a reassignment, its `additional=` and `throttle=`.
-pub fn ask_controller(args: &mut Args<'_>, action: &'static str, request: Request) -> BuildResult {
+/// The command that sends `request` to the controller. Takes the line's `as=` and, for a reassignment, its
+/// `additional=` and `throttle=`.
+pub fn ask_controller(args: &mut Args<'_>, request: Request) -> BuildResult {
     let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
     let additional = args.bool("additional").unwrap_or(true);
-    Ok(Command::Admin(AdminRequest { request, action, name, additional, throttle: args.amount("throttle").flatten() }))
+    Ok(Command::Admin(AdminRequest { request, name, additional, throttle: args.amount("throttle").flatten() }))
 }
 
 pub fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
@@ -81,7 +81,11 @@ pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryEr
 
 /// Derives a producer's implied settings, or reports their conflict at `at`, as the Java client would.
 /// `given` names the settings that were written explicitly.
-pub fn resolve_producer(mut config: ProducerConfig, given: &[&str], at: At) -> Result<Box<ProducerConfig>, StoryError> {
+pub fn resolve_producer(
+    mut config: ProducerConfig,
+    given: &[&str],
+    at: SourceLocation,
+) -> Result<Box<ProducerConfig>, StoryError> {
     let conflict = |exception: ConfigException| {
         let found = match exception {
             ConfigException::IdempotenceNeedsAcksAll | ConfigException::IdempotenceNeedsRetries => {
@@ -190,7 +194,13 @@ fn describe_setting_kind(kind: SettingKind) -> String {
     }
 }
 
-fn setting_error(error: ConfigError, name: &str, text: &str, key_at: At, text_at: At) -> StoryError {
+fn setting_error(
+    error: ConfigError,
+    name: &str,
+    text: &str,
+    key_at: SourceLocation,
+    text_at: SourceLocation,
+) -> StoryError {
     match error {
         ConfigError::UnknownName { known } => {
             StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(known)))

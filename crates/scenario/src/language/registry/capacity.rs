@@ -21,7 +21,7 @@ const BANDWIDTH: Spec = Spec {
         BROKERS,
         required("rate", Kind::Amount(Amount { least: 1_000, is_rate: true, ..BYTES_OR_OFF }), "bytes per second"),
     ],
-    keys: &[optional("only", Kind::Word(&["network", "disk"]), "default: both")],
+    keys: &[optional("only", Kind::Word(&["network", "disk"]), "the one device to limit; default: both")],
     extra: Extra::Nothing,
     help: "Limits how fast a broker's network and disk move records. Producers, replication and consumers share the rate.",
     example: "bandwidth b1 10MB/s",

@@ -26,7 +26,10 @@ const TEXT: Arg = required("text", Kind::Text, "");
 const CHALLENGE: Spec = Spec {
     name: "challenge",
     group: Group::Challenges,
-    words: &[required("task", Kind::Text, "in one sentence"), optional("text", Kind::Text, "the situation")],
+    words: &[
+        required("task", Kind::Text, "what the player has to achieve, in one sentence"),
+        optional("text", Kind::Text, "a description of the situation"),
+    ],
     keys: &[optional("shortest", Kind::Bool, "if true, `check` searches for a solution with fewer moves")],
     extra: Extra::Nothing,
     help: "Makes the story a challenge. From here on, only the moves that its `move` lines allow can change the \
@@ -48,7 +51,7 @@ fn challenge(args: &mut Args<'_>) -> BuildResult {
 }
 
 /// Adds this line's `(moves, goals)` to the challenge's counts. Fails outside a challenge, or above the limit.
-fn count_challenge_parts(args: &mut Args<'_>, added: (usize, usize)) -> Result<(), StoryError> {
+fn count_challenge_parts(args: &mut Args<'_>, (added_moves, added_goals): (usize, usize)) -> Result<(), StoryError> {
     let Some((moves, goals)) = args.declared.lesson.challenge else {
         let is_quoted = args.declared.lesson.is_quoted;
         return Err(misplaced(
@@ -56,14 +59,14 @@ fn count_challenge_parts(args: &mut Args<'_>, added: (usize, usize)) -> Result<(
             if is_quoted { "it needs a line of its own" } else { "no `challenge` comes before it" },
         ));
     };
-    let counts = (moves + added.0, goals + added.1);
-    if counts.0.max(counts.1) > limits::CHALLENGE_PARTS {
+    let (moves, goals) = (moves + added_moves, goals + added_goals);
+    if moves.max(goals) > limits::CHALLENGE_PARTS {
         return Err(misplaced(
             args,
             &format!("a challenge has at most {0} moves and {0} goals", limits::CHALLENGE_PARTS),
         ));
     }
-    args.declared.lesson.challenge = Some(counts);
+    args.declared.lesson.challenge = Some((moves, goals));
     Ok(())
 }
 
@@ -152,7 +155,7 @@ const CLOSING: Spec = Spec {
 
 const SOLUTION: Spec = Spec {
     name: "solution",
-    words: &[required("lines", Kind::Text, "separated by `;`")],
+    words: &[required("lines", Kind::Text, "story lines, separated by `;`")],
     help: "Moves and waits that solve the challenge. A further `solution` line continues them.",
     example: "solution \"crash b1; run 20s\"",
     build: |args| Ok(LessonCommand::Solution(moves_and_waits(args)?).into()),

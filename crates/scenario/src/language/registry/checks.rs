@@ -25,7 +25,7 @@ const EXPECT: Spec = Spec {
 const EXPECT_FINDING: Spec = Spec {
     name: "expect finding",
     group: Group::Checking,
-    words: &[repeated("invariant", Kind::Text, "a number such as I-10")],
+    words: &[repeated("invariant", Kind::Text, "the invariant's number, such as I-10")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Fails unless these invariants have been violated by now. A story that switches a rule off must list every violation.",

@@ -108,18 +108,22 @@ pub(super) fn configure_consumer(args: &mut Args<'_>, name: &str) -> Result<Cons
 const PRODUCE: Spec = Spec {
     name: "produce",
     group: Group::Clients,
-    words: &[required("topic", Kind::Topic, ""), optional("key", Kind::Text, "the same as key=")],
+    words: &[required("topic", Kind::Topic, ""), optional("key", Kind::Text, "the record's key, the same as key=")],
     keys: &[
         optional("key", Kind::Text, ""),
-        optional("value", Kind::Text, "default: the key's text"),
+        optional("value", Kind::Text, "the record's value; default: the key's text"),
         optional("headers", Kind::Headers, ""),
-        optional("partition", count(0, u16::MAX as i64), "default: chosen by the partitioner"),
+        optional(
+            "partition",
+            count(0, u16::MAX as i64),
+            "the partition to write to; default: chosen by the partitioner",
+        ),
         optional(
             "acks",
             Kind::Acks,
             "if it differs from the producer's setting, a second producer named like shop-acks-1 sends the records",
         ),
-        optional("enable.idempotence", Kind::Bool, "applies to a producer that this line starts"),
+        optional("enable.idempotence", Kind::Bool, "whether a producer that this line starts is idempotent"),
         RECORD_SIZE,
         RECORD_COUNT,
         RECORD_FIRST,
@@ -161,7 +165,7 @@ const RATE: Spec = Spec {
     group: Group::Clients,
     words: &[
         required("producer", Kind::Producer, ""),
-        required("per-second", count(0, limits::RATE), "0 pauses the sending"),
+        required("per-second", count(0, limits::RATE), "records per second; 0 pauses the sending"),
     ],
     keys: &[],
     extra: Extra::Nothing,
@@ -233,12 +237,16 @@ const COMMIT: Spec = Spec {
     words: &[optional(
         "partition",
         Kind::Partition,
-        "a consumer with a group.id may omit it to commit all its partitions",
+        "the partition to commit; a consumer with a group.id may omit it to commit all its partitions",
     )],
     keys: &[
-        optional("offset", count(0, i64::MAX), "default: its position"),
+        optional("offset", count(0, i64::MAX), "the offset to commit; default: the consumer's position"),
         optional("by", Kind::Consumer, "the consumer; default: `consumer`"),
-        optional("mode", Kind::Word(&["sync", "async"]), "commitSync(), the default, or commitAsync()"),
+        optional(
+            "mode",
+            Kind::Word(&["sync", "async"]),
+            "whether to call commitSync() or commitAsync(); default: sync",
+        ),
     ],
     extra: Extra::Nothing,
     help: "Saves the consumer's position. With a group.id it commits to the group, otherwise to the consumer's own \

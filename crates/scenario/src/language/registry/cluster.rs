@@ -39,7 +39,11 @@ const CLUSTER: Spec = Spec {
             Kind::Word(&["controller", "broker,controller", "controller,broker"]),
             "the controllers' roles; with both roles, c1 and b1 are one process",
         ),
-        optional("kraft.version", count(0, 1), "1 lets voters be added and removed; default: 0"),
+        optional(
+            "kraft.version",
+            count(0, 1),
+            "the feature level of KRaft: 1 lets voters be added and removed; default: 0",
+        ),
         optional("active", Kind::Text, "the controller that wins the first election; default: the first"),
         optional("quorum-epoch", count(1, 2_000_000_000), "the epoch of that election; default: 1"),
         optional("seed", count(0, i64::MAX), "the seed for random latencies and time-outs; default: 1"),
@@ -120,7 +124,7 @@ fn broker_ids(args: &mut Args<'_>) -> Result<Vec<i32>, StoryError> {
 const ADD_BROKER: Spec = Spec {
     name: "add-broker",
     group: Group::Processes,
-    words: &[optional("id", Kind::Text, "such as b4 or 1004; default: one above the highest")],
+    words: &[optional("id", Kind::Text, "the new broker's id, such as b4 or 1004; default: one above the highest")],
     keys: &[optional("rack", Kind::Rack, "the broker's rack")],
     extra: Extra::Nothing,
     help: "Starts an empty broker. It has the cluster's settings, and gets replicas only from new partitions and \

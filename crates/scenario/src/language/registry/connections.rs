@@ -78,7 +78,7 @@ const CUT: Spec = Spec {
 const HEAL: Spec = Spec {
     name: "heal",
     group: Group::Connections,
-    words: &[optional("connection", Kind::Links, "default: all")],
+    words: &[optional("connection", Kind::Links, "the connections to restore; default: all")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Removes cuts and added latency. It undoes `cut`, `isolate`, `split` and `slow`.",

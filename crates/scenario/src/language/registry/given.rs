@@ -10,10 +10,10 @@ use simulation::restore::{GivenPartition, GivenTopic, WRITER};
 use super::arguments::{apply_settings, broker_ids, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required};
-use crate::language::value::{At, Kind, Value, check_new_topic, quoted};
+use crate::language::value::{Kind, Value, check_new_topic, quoted};
 
 pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
 
@@ -46,11 +46,11 @@ fn given_topic(args: &mut Args<'_>) -> BuildResult {
 const GIVEN_PARTITION: Spec = Spec {
     name: "given partition",
     group: Group::SetUp,
-    words: &[required("name", Kind::Text, "such as payments-0; numbers may be skipped")],
+    words: &[required("name", Kind::Text, "the partition's name, such as payments-0; numbers may be skipped")],
     keys: &[
-        required("replicas", Kind::Replicas, "the preferred leader first"),
-        optional("leader", Kind::Text, "a broker id or none; default: the first of the ISR"),
-        optional("isr", Kind::Ids, "default: all replicas"),
+        required("replicas", Kind::Replicas, "the assigned replicas, the preferred leader first"),
+        optional("leader", Kind::Text, "the leader's broker id, or none; default: the first of the ISR"),
+        optional("isr", Kind::Ids, "the in-sync replicas; default: all replicas"),
         optional("elr", Kind::Ids, "eligible leader replicas"),
         optional("last-known-elr", Kind::Ids, "for a partition without a leader: its last known leader"),
         optional("adding", Kind::Ids, "replicas that a running reassignment adds"),
@@ -99,13 +99,17 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Given)
 }
 
-fn take_word(args: &mut Args<'_>, name: &str) -> (String, At) {
+fn take_word(args: &mut Args<'_>, name: &str) -> (String, SourceLocation) {
     let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required word") };
     (text, at)
 }
 
 /// The given topic of this name. Its first mention declares it.
-fn find_or_declare_topic<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Result<&'a mut GivenTopic, StoryError> {
+fn find_or_declare_topic<'a>(
+    args: &'a mut Args<'_>,
+    name: &str,
+    at: SourceLocation,
+) -> Result<&'a mut GivenTopic, StoryError> {
     let declared = &mut *args.declared;
     let place = declared.given.iter().rposition(|topic| topic.name == name).unwrap_or(declared.given.len());
     if place == declared.given.len() {
@@ -165,7 +169,7 @@ fn restore(args: &mut Args<'_>) -> BuildResult {
 
 const REPLICA: &[Arg] = &[
     required("broker", Kind::Broker, "the broker that has the replica"),
-    optional("partition", Kind::Partition, "default: all that the broker follows"),
+    optional("partition", Kind::Partition, "the replica's partition; default: all that the broker follows"),
 ];
 
 const HOLD_REPLICA: Spec = Spec {

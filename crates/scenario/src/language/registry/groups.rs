@@ -2,10 +2,10 @@
 
 use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::group::GroupCommand;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
-use crate::language::value::{At, Kind, Value, partition, quoted};
+use crate::language::value::{Kind, Value, partition, quoted};
 use crate::printed::Tool;
 use crate::printed::groups::{GroupsTool, Reset, ResetTo, Show};
 
@@ -13,11 +13,11 @@ pub static COMMANDS: &[Spec] =
     &[SUBSCRIBE, UNSUBSCRIBE, STOP_POLLING, RESUME_POLLING, GIVEN_OFFSETS, LIST, DESCRIBE, RESET_OFFSETS, DELETE];
 
 const BY: Arg = required("by", Kind::Consumer, "a consumer with a group.id");
-const GROUP: Arg = required("group", Kind::Text, "its group.id");
+const GROUP: Arg = required("group", Kind::Text, "the group's group.id");
 
 /// The Java client's error for a consumer without a group.id.
 /// Source: ClassicKafkaConsumer.throwIfGroupIdNotDefined.
-pub(super) fn no_group_id(consumer: &str, at: At) -> StoryError {
+pub(super) fn no_group_id(consumer: &str, at: SourceLocation) -> StoryError {
     let message = "To use the group management or offset commit APIs, you must provide a valid group.id in the consumer configuration.";
     StoryError::new(Code::ConfigConflict, at, consumer, message)
 }
@@ -131,9 +131,9 @@ const LIST: Spec = Spec {
 
 const DESCRIBE: Spec = Spec {
     name: "groups describe",
-    words: &[optional("group", Kind::Text, "default: every group")],
+    words: &[optional("group", Kind::Text, "the group to describe; default: every group")],
     keys: &[
-        optional("show", Kind::Word(&["offsets", "members", "state"]), "default: offsets"),
+        optional("show", Kind::Word(&["offsets", "members", "state"]), "the table to print; default: offsets"),
         optional("verbose", Kind::Bool, "adds epochs and assignments"),
     ],
     help: "Prints what kafka-consumer-groups --describe prints.",
@@ -159,7 +159,7 @@ const RESET_OFFSETS: Spec = Spec {
         optional("of", Kind::Text, "topics or partitions, separated by commas; default: all that have an offset"),
     ],
     keys: &[
-        optional("to", Kind::Text, "earliest, latest, current or an offset"),
+        optional("to", Kind::Text, "the new offset: earliest, latest, current or a number"),
         optional(
             "shift-by",
             count(i32::MIN as i64, i32::MAX as i64),

@@ -7,11 +7,11 @@ use simulation::raft::Setup;
 
 use super::arguments::{ANSWER_NAME, request_name, unwrap_required};
 use crate::language::command::{Command, Group, Lab};
-use crate::language::error::{Code, StoryError, choices};
+use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
 use crate::language::raft::{DeclaredQuorum, QuorumCommand};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required};
-use crate::language::value::{At, Kind, NodeName, Value, quoted};
+use crate::language::value::{Kind, NodeName, Value, quoted};
 use crate::printed::Tool;
 use crate::printed::raft::Report;
 
@@ -70,7 +70,7 @@ pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> 
 }
 
 /// Takes an optional id, written as `c2` or `2`, with its location. The controller need not exist.
-fn take_controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, At)>, StoryError> {
+fn take_controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, SourceLocation)>, StoryError> {
     let Some((Value::Text(text), at)) = args.take(name) else { return Ok(None) };
     match text.trim_start_matches(['c', 'C']).parse() {
         Ok(id @ 0..) => Ok(Some((id, at))),
@@ -130,7 +130,7 @@ fn alias(args: &mut Args<'_>) -> BuildResult {
 const ADD_CONTROLLER: Spec = Spec {
     name: "add-controller",
     group: Group::Processes,
-    words: &[optional("id", Kind::Text, "such as c4; default: one above the highest")],
+    words: &[optional("id", Kind::Text, "the new controller's id, such as c4; default: one above the highest")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Starts one more controller with an empty disk. It is an observer until `add-voter`. Needs kraft.version=1.",
@@ -194,7 +194,7 @@ fn change_voter(args: &mut Args<'_>, add: bool) -> BuildResult {
 const DESCRIBE_QUORUM: Spec = Spec {
     name: "describe-quorum",
     group: Group::Checking,
-    words: &[optional("report", Kind::Word(&["status", "replication"]), "default: status")],
+    words: &[optional("report", Kind::Word(&["status", "replication"]), "the report to print; default: status")],
     keys: &[optional("human-readable", Kind::Bool, "in the replication report, prints times as `12 ms ago`")],
     extra: Extra::Nothing,
     help: "Prints what kafka-metadata-quorum describe prints. If separate controllers share ids with brokers, which Kafka does \

@@ -31,7 +31,7 @@ const LEADER_EPOCH: Arg = optional(
 );
 const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
 const REQUEST_NAME: Arg = optional("as", Kind::Name, "names the answer for `expect`; default: `answer`");
-const ISOLATION: Arg = optional("isolation", Kind::Isolation, "default: read_uncommitted");
+const ISOLATION: Arg = optional("isolation", Kind::Isolation, "the isolation level; default: read_uncommitted");
 const TO_NODE: Arg = required("node", Kind::Broker, "the broker to ask");
 
 const REQUEST_PRODUCE: Spec = Spec {
@@ -39,15 +39,15 @@ const REQUEST_PRODUCE: Spec = Spec {
     group: Group::Clients,
     words: &[TO_NODE, PARTITION_ARG],
     keys: &[
-        optional("acks", Kind::Text, "0, 1, all, or any other number; default: all"),
+        optional("acks", Kind::Text, "the request's acks: 0, 1, all, or any other number; default: all"),
         optional("key", Kind::Text, ""),
-        optional("value", Kind::Text, "default: the key's text"),
+        optional("value", Kind::Text, "the record's value; default: the key's text"),
         RECORD_SIZE,
         RECORD_COUNT,
         RECORD_FIRST,
         optional("timeout", Kind::Duration, "how long the broker may wait before it answers; default: 30s"),
-        optional("producer-id", count(0, i64::MAX), "makes the batch idempotent"),
-        optional("producer-epoch", PRODUCER_EPOCH, "needs producer-id; default: 0"),
+        optional("producer-id", count(0, i64::MAX), "the batch's producer id, which makes it idempotent"),
+        optional("producer-epoch", PRODUCER_EPOCH, "the batch's producer epoch; needs producer-id; default: 0"),
         optional(
             "sequence",
             count(0, i32::MAX as i64),
@@ -100,7 +100,7 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     words: &[TO_NODE, PARTITION_ARG],
     keys: &[
         required("producer-id", count(0, i64::MAX), "the producer whose transaction ends"),
-        optional("producer-epoch", PRODUCER_EPOCH, "default: 0"),
+        optional("producer-epoch", PRODUCER_EPOCH, "the marker's producer epoch; default: 0"),
         required("result", Kind::Word(&["commit", "abort"]), ""),
         optional("coordinator-epoch", count(0, i32::MAX as i64), "the transaction coordinator's epoch; default: 0"),
         optional(
@@ -142,7 +142,11 @@ const REQUEST_FETCH: Spec = Spec {
         required("offset", count(0, i64::MAX), "first offset wanted"),
         LEADER_EPOCH,
         ISOLATION,
-        optional("reader", Kind::Word(&["consumer", "debugging"]), "debugging reads to the log end, from any replica"),
+        optional(
+            "reader",
+            Kind::Word(&["consumer", "debugging"]),
+            "who fetches; `debugging` reads to the log end, from any replica",
+        ),
         optional("wait", Kind::Duration, "how long the broker may wait for records; default: 0"),
         optional(
             "last-fetched-epoch",
@@ -150,7 +154,11 @@ const REQUEST_FETCH: Spec = Spec {
             "epoch of the record before the offset, to detect divergence",
         ),
         optional("rack", Kind::Text, "the client.rack of the reader"),
-        optional("min-bytes", count(0, i32::MAX as i64), "default: 1"),
+        optional(
+            "min-bytes",
+            count(0, i32::MAX as i64),
+            "the bytes that the broker waits for before it answers; default: 1",
+        ),
         REQUEST_NAME,
     ],
     extra: Extra::Nothing,

@@ -231,5 +231,5 @@ fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
     })?;
     let settings = given_settings(args)?.into_iter();
     let configs = settings.map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))).collect();
-    ask_controller(args, "change the settings", Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
+    ask_controller(args, Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
 }

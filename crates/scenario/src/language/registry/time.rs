@@ -23,7 +23,7 @@ const RUN: Spec = Spec {
 const RUN_TO: Spec = Spec {
     name: "run to",
     group: Group::Time,
-    words: &[required("time", Kind::Duration, "since begin")],
+    words: &[required("time", Kind::Duration, "the time to run to, counted from `begin`")],
     keys: &[optional("steps", count(0, i64::MAX), "take only this many of the steps due at exactly that time")],
     extra: Extra::Nothing,
     help: "Runs to a point in time. The page writes such lines to record when you acted.",

@@ -26,12 +26,11 @@ pub static COMMANDS: &[Spec] = &[
 ];
 
 const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
-const PRINT_FLAG_HELP: &str = "true prints it; default: false";
 
 const DESCRIBE: Spec = Spec {
     name: "describe",
     group: Group::Checking,
-    words: &[optional("topic", Kind::Topic, "default: every topic")],
+    words: &[optional("topic", Kind::Topic, "the topic to describe; default: every topic")],
     keys: &[
         optional(
             "only",
@@ -42,7 +41,7 @@ const DESCRIBE: Spec = Spec {
                 "at-min-isr-partitions",
                 "topics-with-overrides",
             ]),
-            "a filter, by the name of Kafka's option",
+            "prints only what this option of kafka-topics selects",
         ),
         EXCLUDE_INTERNAL,
         optional(
@@ -187,7 +186,7 @@ const REASSIGN_GENERATE: Spec = Spec {
     name: "reassign generate",
     group: Group::Checking,
     words: &[repeated("topic", Kind::Topic, "")],
-    keys: &[required("brokers", Kind::Replicas, "the brokers to spread them over")],
+    keys: &[required("brokers", Kind::Replicas, "the brokers to spread the replicas over")],
     extra: Extra::Nothing,
     help: "Prints what kafka-reassign-partitions --generate prints: the current assignment and a proposed one.",
     example: "reassign generate orders brokers=1,2,3",
@@ -211,7 +210,11 @@ const REASSIGN_VERIFY: Spec = Spec {
         Kind::Partition,
         "instead of a plan: checks this partition against the target of its running move, or else its current replicas",
     )],
-    keys: &[optional("preserve-throttles", Kind::Bool, "if true, it only prints; default: false")],
+    keys: &[optional(
+        "preserve-throttles",
+        Kind::Bool,
+        "whether the throttles stay after the reassignment has finished; default: false",
+    )],
     extra: Extra::Plan,
     help: "Reports on a plan, and clears its throttles if no reassignment is running. It works like \
            kafka-reassign-partitions --verify.",
@@ -241,14 +244,14 @@ const PRINT: Spec = Spec {
     group: Group::Checking,
     words: &[required("name", Kind::Name, "a producer, a consumer, or a request named with as=")],
     keys: &[
-        optional("print.timestamp", Kind::Bool, PRINT_FLAG_HELP),
-        optional("print.partition", Kind::Bool, PRINT_FLAG_HELP),
-        optional("print.offset", Kind::Bool, PRINT_FLAG_HELP),
-        optional("print.epoch", Kind::Bool, PRINT_FLAG_HELP),
-        optional("print.headers", Kind::Bool, PRINT_FLAG_HELP),
-        optional("print.key", Kind::Bool, PRINT_FLAG_HELP),
-        optional("print.value", Kind::Bool, "default: true"),
-        optional("max-messages", count(1, limits::RECORDS as i64), "the consumer exits after this many"),
+        optional("print.timestamp", Kind::Bool, "prints each record's timestamp; default: false"),
+        optional("print.partition", Kind::Bool, "prints each record's partition; default: false"),
+        optional("print.offset", Kind::Bool, "prints each record's offset; default: false"),
+        optional("print.epoch", Kind::Bool, "prints each record's leader epoch; default: false"),
+        optional("print.headers", Kind::Bool, "prints each record's headers; default: false"),
+        optional("print.key", Kind::Bool, "prints each record's key; default: false"),
+        optional("print.value", Kind::Bool, "prints each record's value; default: true"),
+        optional("max-messages", count(1, limits::RECORDS as i64), "the consumer exits after this many records"),
     ],
     extra: Extra::Nothing,
     help: "Prints the output so far of Kafka's matching tool: kafka-console-producer for a producer, \
@@ -283,7 +286,7 @@ fn print(args: &mut Args<'_>) -> BuildResult {
     match args.declared.clients.get(&name) {
         Some(Client::Producer(_)) => Ok(Command::Print(Tool::ConsoleProducer(name))),
         Some(Client::Consumer) => Ok(Command::Print(Tool::ConsoleConsumer { name, formatter })),
-        _ if args.declared.requests.contains(&name) => Ok(Command::Print(Tool::Answer(name))),
+        _ if args.declared.requests.contains(&name) => Ok(Command::Print(Tool::RequestOutput(name))),
         _ => {
             let clients = args.declared.clients.iter();
             let clients = clients.filter(|(_, client)| **client != Client::Admin);

@@ -25,8 +25,12 @@ const TOPIC: Spec = Spec {
     words: &[required("name", Kind::NewTopic, "")],
     keys: &[
         optional("assignment", Kind::Assignment, ""),
-        optional("partitions", count(1, limits::PARTITIONS), "default: num.partitions"),
-        optional("replication-factor", count(1, limits::BROKERS), "default: default.replication.factor"),
+        optional("partitions", count(1, limits::PARTITIONS), "the number of partitions; default: num.partitions"),
+        optional(
+            "replication-factor",
+            count(1, limits::BROKERS),
+            "the number of replicas of each partition; default: default.replication.factor",
+        ),
         ANSWER_NAME,
     ],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
@@ -85,15 +89,22 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
     };
     declare_partitions(args, &name, count)?;
     let topics = vec![CreatableTopic { name: name.into(), placement, configs }];
-    ask_controller(args, "create the topic", Request::CreateTopics(CreateTopicsRequest { topics }))
+    ask_controller(args, Request::CreateTopics(CreateTopicsRequest { topics }))
 }
 
 const CREATE_PARTITIONS: Spec = Spec {
     name: "create-partitions",
     group: Group::Administration,
-    words: &[required("topic", Kind::Topic, ""), required("count", count(1, limits::PARTITIONS), "the new total")],
+    words: &[
+        required("topic", Kind::Topic, ""),
+        required("count", count(1, limits::PARTITIONS), "the number of partitions afterwards"),
+    ],
     keys: &[
-        optional("assignment", Kind::Assignment, "for the new partitions only; default: chosen by the controller"),
+        optional(
+            "assignment",
+            Kind::Assignment,
+            "the replicas of the new partitions only; default: chosen by the controller",
+        ),
         ANSWER_NAME,
     ],
     extra: Extra::Nothing,
@@ -114,7 +125,7 @@ fn create_partitions(args: &mut Args<'_>) -> BuildResult {
         _ => None,
     };
     let request = CreatePartitionsRequest { topic: topic.into(), count, assignments };
-    ask_controller(args, "add partitions", Request::CreatePartitions(request))
+    ask_controller(args, Request::CreatePartitions(request))
 }
 
 /// Lets later lines name `count` partitions of the topic. It never lowers the number, since the request may be refused.
@@ -142,7 +153,7 @@ const DELETE_TOPIC: Spec = Spec {
 fn delete_topic(args: &mut Args<'_>) -> BuildResult {
     let topic = unwrap_required(args.text("topic"));
     args.declared.deleted_topics.insert(topic.clone());
-    ask_controller(args, "delete the topic", Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
+    ask_controller(args, Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
 }
 
 /// Fails if `more` partitions would exceed the limit of all topics together.

@@ -34,7 +34,7 @@ const ANSWER_NAME: Arg = optional("as", Kind::Name, "names the answer for `expec
 const BEGIN: Spec = Spec {
     name: "transaction begin",
     group: Group::Clients,
-    words: &[required("producer", Kind::Producer, "it must have a transactional.id")],
+    words: &[required("producer", Kind::Producer, "a producer with a transactional.id")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Calls beginTransaction(). A producer's calls run in order, each when the one before has returned; the story does not wait for them.",
@@ -169,10 +169,14 @@ const DESCRIBE_PRODUCERS: Spec = Spec {
 const FIND_HANGING: Spec = Spec {
     name: "kafka-transactions find-hanging",
     keys: &[
-        optional("topic", Kind::Topic, "required unless broker= is given"),
+        optional("topic", Kind::Topic, "the topic to search; required unless broker= is given"),
         optional("partition", count(0, u16::MAX as i64), "only this partition of the topic"),
         optional("broker", Kind::Broker, "searches the replicas on this broker; default: each partition's leader"),
-        optional("max-transaction-timeout", count(0, i32::MAX as i64), "in minutes; default: 15"),
+        optional(
+            "max-transaction-timeout",
+            count(0, i32::MAX as i64),
+            "the minutes that a transaction must have been idle to count as hanging; default: 15",
+        ),
     ],
     help: "Prints the open transactions that have been idle for longer than the time-out and that no coordinator will end.",
     example: "kafka-transactions find-hanging topic=orders",

@@ -141,9 +141,9 @@ pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> Stri
 /// An empty line, the header and the rows.
 /// Each column is given as its title, its least width (0: not padded), and whether it is shown.
 fn table<const N: usize>(columns: [(&str, usize, bool); N], rows: Vec<[String; N]>) -> String {
-    let widths: [usize; N] = std::array::from_fn(|n| match columns[n].1 {
-        0 => 0,
-        min => rows.iter().map(|row| row[n].chars().count()).fold(min, usize::max),
+    let widths: [usize; N] = std::array::from_fn(|n| match columns[n] {
+        (_, 0, _) => 0,
+        (_, min, _) => rows.iter().map(|row| row[n].chars().count()).fold(min, usize::max),
     });
     let is_shown = columns.map(|(_, _, is_shown)| is_shown);
     let line = |row: &[String; N]| {

@@ -18,15 +18,15 @@ use super::snapshot::{ActingLeader, Snapshot};
 use crate::board::{LinkState, ProcessState};
 use crate::name;
 use crate::read_board::as_broker;
-use crate::why::{Because, CountedAs, NotElectedReason};
+use crate::why::{CountedAs, Fact, NotElectedReason};
 
 /// Whether a fact is true. `None` for kinds of fact that are not checked here.
-pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
-    use Because::*;
+pub fn holds(snapshot: Snapshot<'_>, fact: &Fact) -> Option<bool> {
+    use Fact::*;
     let counted = |counted: &[crate::why::ReplicaPosition]| -> BTreeSet<(i32, i64)> {
         counted.iter().map(|at| (at.broker, at.log_end_offset)).collect()
     };
-    Some(match because {
+    Some(match fact {
         RecordCommitted { partition, offset, high_watermark } => {
             let leader = snapshot.leader(snapshot.partition(partition)).unwrap();
             leader.high_watermark() == *high_watermark && offset < high_watermark
@@ -54,7 +54,7 @@ pub fn holds(snapshot: Snapshot<'_>, because: &Because) -> Option<bool> {
             let id = snapshot.partition(partition);
             let claimed = counted(claimed);
             let smallest = claimed.iter().map(|(_, at)| *at).min().unwrap();
-            let is_ahead_of_slowest = matches!(because, HighWatermarkDoesNotGoBack { .. });
+            let is_ahead_of_slowest = matches!(fact, HighWatermarkDoesNotGoBack { .. });
             snapshot.acting(id).iter().any(|acting_leader| {
                 let mut all = acting_leader.counted(snapshot, id);
                 all.insert((acting_leader.broker.0, acting_leader.end(id)));

@@ -14,17 +14,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::tests::{FIRST_LIMITED_SEED, Run, chain_text};
 use super::{LookupCache, why};
-use crate::why::{Because, Cause, Question};
+use crate::why::{Cause, Fact, Question};
 use holds::holds;
 use prediction::{Prediction, failed_predictions, prediction_of};
 use record::{loss_errors, offset_errors};
 use snapshot::Snapshot;
 
 /// All facts of a chain and of what branches off it.
-fn facts(chain: &[Cause]) -> Vec<&Because> {
+fn facts(chain: &[Cause]) -> Vec<&Fact> {
     let mut all = Vec::new();
     for cause in chain {
-        all.push(&cause.because);
+        all.push(&cause.fact);
         for branch in &cause.branches {
             all.extend(facts(&branch.chain));
         }
@@ -95,24 +95,24 @@ fn facts_in_random_states_are_true_and_predictions_come_true() {
         for question in run.questions().into_iter().filter(is_about_current_state) {
             let chain = why(&mut run.history, &mut cache, &question);
             let snapshot = Snapshot::at(run.history.world());
-            for because in facts(&chain) {
-                if !seen.insert(format!("{because:?}")) {
+            for fact in facts(&chain) {
+                if !seen.insert(format!("{fact:?}")) {
                     continue;
                 }
                 // The variant's name, cut from the `Debug` text. For a capacity fact it is that of the inner variant.
-                let kind = format!("{because:?}")
+                let kind = format!("{fact:?}")
                     .trim_start_matches("Capacity { fact: ")
                     .split([' ', '{'])
                     .next()
                     .unwrap()
                     .to_string();
-                if let Some(is_true) = holds(snapshot, because) {
+                if let Some(is_true) = holds(snapshot, fact) {
                     *judged.entry(kind.clone()).or_insert(0) += 1;
                     if !is_true {
-                        wrong.push(format!("{seed} {question:?}: untrue: {because:?}\n    {}", chain_text(&chain)));
+                        wrong.push(format!("{seed} {question:?}: untrue: {fact:?}\n    {}", chain_text(&chain)));
                     }
                 }
-                if let Some(mut one) = prediction_of(snapshot, because) {
+                if let Some(mut one) = prediction_of(snapshot, fact) {
                     one.text = format!("{question:?}: {}", chain_text(&chain));
                     *judged.entry(format!("{kind} comes")).or_insert(0) += 1;
                     predictions.push(one);

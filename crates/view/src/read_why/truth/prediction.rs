@@ -10,7 +10,7 @@ use simulation::history::History;
 use super::super::tests::BROKERS;
 use super::snapshot::{ActingLeader, Snapshot};
 use crate::board::ProcessState;
-use crate::why::Because;
+use crate::why::Fact;
 
 const SECOND: i64 = 1_000_000;
 
@@ -23,13 +23,13 @@ pub struct Prediction {
 }
 
 /// The prediction that a fact makes, if any.
-pub fn prediction_of(snapshot: Snapshot<'_>, because: &Because) -> Option<Prediction> {
-    use Because::*;
+pub fn prediction_of(snapshot: Snapshot<'_>, fact: &Fact) -> Option<Prediction> {
+    use Fact::*;
     let now = snapshot.cluster.now;
     let after = |ends_in: i64| SimTime(now.0 + ends_in as u64);
-    let text = format!("{because:?}");
+    let text = format!("{fact:?}");
     let predict = |at: SimTime, came_true: Box<dyn Fn(Snapshot<'_>) -> bool>| Some(Prediction { at, text, came_true });
-    match because.clone() {
+    match fact.clone() {
         // By then the message has been read, refused, or lost with its connection.
         OnItsWay { api, from, to, arrives_in } if snapshot.down(&to) != Some(ProcessState::Paused) => {
             let at = after(arrives_in);

@@ -8,7 +8,7 @@ use replication::log::log::Log;
 
 use super::facts;
 use super::snapshot::Snapshot;
-use crate::why::{Because, Cause, Question};
+use crate::why::{Cause, Fact, Question};
 
 /// The errors in an answer about an offset: which followers hold back its commit, and which logs have it.
 pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause]) -> Vec<String> {
@@ -20,16 +20,14 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
     let all = facts(chain);
     let held_back: BTreeSet<i32> = all
         .iter()
-        .filter_map(|because| match because {
-            Because::HeldBackBy { broker, .. } => Some(*broker),
+        .filter_map(|fact| match fact {
+            Fact::HeldBackBy { broker, .. } => Some(*broker),
             _ => None,
         })
         .collect();
     // The first fact is about the record; the second says whether the high watermark waits for followers.
-    let waits = matches!(
-        all.get(1),
-        Some(Because::HighWatermarkIsSmallest { .. } | Because::HighWatermarkDoesNotGoBack { .. })
-    );
+    let waits =
+        matches!(all.get(1), Some(Fact::HighWatermarkIsSmallest { .. } | Fact::HighWatermarkDoesNotGoBack { .. }));
     if let (true, Some(leader)) = (waits, snapshot.leader(id)) {
         let counted = leader.counted(snapshot, id).into_iter();
         let missing: BTreeSet<i32> = counted.filter(|(_, at)| at <= offset).map(|(broker, _)| broker).collect();
@@ -37,9 +35,9 @@ pub fn offset_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause
             wrong.push(format!("held back by {held_back:?}, and {missing:?} lack it"));
         }
     }
-    let claimed_holders = all.iter().find_map(|because| match because {
-        Because::LiesOn { brokers, flushed, .. } => Some((brokers.clone(), flushed.clone())),
-        Because::LiesNowhere { .. } => Some((Vec::new(), Vec::new())),
+    let claimed_holders = all.iter().find_map(|fact| match fact {
+        Fact::LiesOn { brokers, flushed, .. } => Some((brokers.clone(), flushed.clone())),
+        Fact::LiesNowhere { .. } => Some((Vec::new(), Vec::new())),
         _ => None,
     });
     if let (Some((brokers, flushed)), Some(leader)) = (claimed_holders, snapshot.leader(id)) {
@@ -91,12 +89,12 @@ pub fn loss_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause])
         actual_holders.extend(logs.iter().filter(|(_, log)| has(log)).map(|(broker, _)| broker.0));
     }
     let mut wrong = Vec::new();
-    for because in facts(chain) {
-        let is_true = match because {
-            Because::LiesOn { brokers, .. } => actual_holders == brokers.iter().copied().collect(),
-            Because::LiesNowhere { .. } | Because::NeverStored { .. } => actual_holders.is_empty(),
+    for fact in facts(chain) {
+        let is_true = match fact {
+            Fact::LiesOn { brokers, .. } => actual_holders == brokers.iter().copied().collect(),
+            Fact::LiesNowhere { .. } | Fact::NeverStored { .. } => actual_holders.is_empty(),
             // No leader of the current epoch has it. A deposed leader still may.
-            Because::Lost { .. } => snapshot.ids().into_iter().all(|id| {
+            Fact::Lost { .. } => snapshot.ids().into_iter().all(|id| {
                 let leader = snapshot.leader(id).filter(|acting_leader| {
                     let record = snapshot.record(id);
                     record.leader == Some(acting_leader.broker)
@@ -107,7 +105,7 @@ pub fn loss_errors(snapshot: Snapshot<'_>, question: &Question, chain: &[Cause])
             _ => true,
         };
         if !is_true {
-            wrong.push(format!("{because:?}, and {actual_holders:?} have it"));
+            wrong.push(format!("{fact:?}, and {actual_holders:?} have it"));
         }
     }
     wrong
