@@ -11,7 +11,7 @@ import { change, Slots } from './change.mjs';
 import { narrationWithText, withText } from './sentences.mjs';
 import { wholeBoard } from './whole_board.mjs';
 
-/** µs of model time before and after whatever happens. Event pace folds only waits longer than their sum. */
+/** µs of model time before and after whatever happens. Event pace skips only waits longer than their sum. */
 const BEFORE = 5_000;
 const AFTER = 40_000;
 /** How many positions of a wait are kept, and their minimum distance in µs. */
