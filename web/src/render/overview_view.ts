@@ -32,7 +32,7 @@ import { styled } from './styled';
 /** A viewport says which part of the board the engine should send. These are the fields that the overview sets. */
 export type OverviewViewport = Pick<Viewport, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
 
-/** Widths in em: of a partition's column, of the column of broker names, and the overview's least width for wide names. */
+/** Widths in em: of a partition's column, of the column of broker names, and the overview's minimum width for wide names. */
 const COLUMN_WIDTH = { min: 2.1, withWarning: 11, max: 12 };
 const NAMES_WIDTH = { narrow: 6.3, wide: 14 };
 const MIN_WIDE_WIDTH = 50;
@@ -54,7 +54,7 @@ export class OverviewView {
   #size = { width: 0, em: 14 };
   #page: OverviewPage = { first: 0, count: 1, topic: null, find: '', troubled: false };
   #frame: Frame | null = null;
-  #stagedPartitions: readonly string[] = [];
+  #partitionsOnStage: readonly string[] = [];
   /** The partition on the stage that the overview last paged to. */
   #pagedTo: string | undefined;
 
@@ -67,17 +67,17 @@ export class OverviewView {
     this.#resizeObserver.observe(this.#root);
   }
 
-  update(frame: Frame, stagedPartitions: readonly string[]): void {
+  update(frame: Frame, partitionsOnStage: readonly string[]): void {
     const before = this.#frame;
     const isSame =
       before?.board === frame.board &&
       before.selected === frame.selected &&
       before.alsoSelected === frame.alsoSelected &&
-      stagedPartitions.join() === this.#stagedPartitions.join();
+      partitionsOnStage.join() === this.#partitionsOnStage.join();
     this.#frame = frame;
-    this.#stagedPartitions = stagedPartitions;
+    this.#partitionsOnStage = partitionsOnStage;
     if (before === null) this.#measure();
-    else if (stagedPartitions[0] !== this.#pagedTo) this.#pageToStagedPartition(frame.board);
+    else if (partitionsOnStage[0] !== this.#pagedTo) this.#goToPageOfStage(frame.board);
     else if (!isSame) this.#draw();
   }
 
@@ -97,14 +97,14 @@ export class OverviewView {
     this.#size = size;
     const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / COLUMN_WIDTH.min));
     this.#page = { ...this.#page, count };
-    this.#pageToStagedPartition(this.#frame.board);
+    this.#goToPageOfStage(this.#frame.board);
   }
 
   /** Goes to the page of the partition that is on the stage, unless a search is active. */
-  #pageToStagedPartition({ partitions, topics }: Board): void {
-    const staged = partitions.find(({ name }) => name === this.#stagedPartitions[0]);
+  #goToPageOfStage({ partitions, topics }: Board): void {
+    const staged = partitions.find(({ name }) => name === this.#partitionsOnStage[0]);
     const { count } = this.#page;
-    this.#pagedTo = this.#stagedPartitions[0];
+    this.#pagedTo = this.#partitionsOnStage[0];
     // A small cluster lists all its partitions together, and a large one those of one topic.
     const index = (topics.length === 0 ? staged?.row : staged?.partition) ?? 0;
     const staysOnPage = staged === undefined || isSearch(this.#page);
@@ -173,9 +173,9 @@ export class OverviewView {
 
   #pager({ partitionCount: total }: OverviewScene): TemplateResult {
     const { first, count } = this.#page;
-    const button = (label: string, sign: string, newFirst: number) => {
+    const button = (label: string, symbol: string, newFirst: number) => {
       const hasPage = newFirst > -count && newFirst < total;
-      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ first: Math.max(0, newFirst) })}>${sign}</button>`;
+      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ first: Math.max(0, newFirst) })}>${symbol}</button>`;
     };
     return html`<div class="ov-pager">${button(text.previous, '‹', first - count)}
       ${text.pageRange(first + 1, Math.min(total, first + count), total)} ${button(text.next, '›', first + count)}</div>`;
@@ -186,7 +186,7 @@ export class OverviewView {
     const columnEm = Math.min(COLUMN_WIDTH.max, freeEm / Math.max(1, columns.length));
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
-      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#stagedPartitions.includes(name)} ?data-warns=${warning !== ''}
+      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#partitionsOnStage.includes(name)} ?data-warns=${warning !== ''}
         .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && columnEm > COLUMN_WIDTH.withWarning ? ` · ${warning}` : ''}</span>`;
     };
     return html`<div class="ov-grid" role="grid" aria-label=${text.label} ?data-dense=${rows.length > MAX_STAGE_BROKERS} ?data-narrow=${this.#namesWidth === NAMES_WIDTH.narrow}

@@ -1,5 +1,5 @@
 // A frame is the input of rendering: the engine's snapshot of the cluster (the board), a time, and the user's selection and
-// options. `internals` and `diskLayer` switch on layers of detail, and `idleMessages` shows routine traffic.
+// options. `internals` and `diskLayer` switch on layers of detail, and `idleMessages` shows routine traffic such as heartbeats.
 
 import type { Board } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
@@ -20,7 +20,7 @@ const OPTIONS = [
 
 type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'>;
 
-/** `focus` lists the partitions, processes and records (`orders-0@42`) that the caption mentions. */
+/** `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions. */
 export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   /** The partitions, captions and acts of the whole run, not only of this position. */
   timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts'>;

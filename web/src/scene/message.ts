@@ -28,7 +28,7 @@ export function endpointsOf(message: MessageView) {
   return { requester, responder };
 }
 
-/** A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit, `transfer` has it in thousandths at the board's time. */
+/** A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit it starts from `transfer.progress`, in thousandths. */
 export function routeProgress(flight: Flight, time: number, reducedMotion: boolean): number {
   const { transfer, sentAt, deliverAt, held } = flight.view;
   const [since, startProgress] = transfer ? [flight.boardTime, transfer.progress / 1000] : [sentAt, 0];
@@ -42,16 +42,17 @@ export function positionAt(flight: Flight, time: number, reducedMotion: boolean)
   return { x: roundPx(x), y: roundPx(y), angle: isReversed ? angle + 180 : angle };
 }
 
+/** A fetch response without records brings only the high watermark, so it is drawn as that flag. */
 export function glyphOf(message: MessageView, part: MessagePartView | null): Glyph {
   const { kind } = message;
   const isAnswer = isResponse(message);
   if (part?.error) return 'error';
   if (kind.startsWith('produce')) return isAnswer ? 'done' : 'records';
-  if (kind.startsWith('heartbeat')) return 'pulse';
-  if (/^(alter-partition|registration)/.test(kind)) return isAnswer ? 'done' : 'proposal';
+  if (kind.startsWith('heartbeat')) return 'smallDot';
+  if (/^(alter-partition|registration)/.test(kind)) return isAnswer ? 'done' : 'diamond';
   if (kind.endsWith('fetch')) return 'request';
-  if (/^(consumer-)?fetch/.test(kind)) return part?.records ? 'records' : 'news';
-  return isAnswer ? 'answer' : 'question';
+  if (/^(consumer-)?fetch/.test(kind)) return part?.records ? 'records' : 'flag';
+  return isAnswer ? 'solidDot' : 'hollowDot';
 }
 
 /** A short label for what a message says about one partition. Messages without a partition show their API name. */
@@ -69,7 +70,7 @@ export function messageLabel({ kind, api }: MessageView, part: MessagePartView |
 export const describeMessage = (view: MessageView, part: MessagePartView | null): string =>
   text.messageDescription(view.api, nodeName(view.from), nodeName(view.to), messageLabel(view, part));
 
-/** The connections that are cut, held or slow. The small delay that free play adds to every connection is not a fault. */
+/** The connections (links) that are cut, slow or held (paused). The small delay that free play adds to every connection is not a fault. */
 export const faultyLinks = ({ board, isFreePlay }: Frame): LinkView[] =>
   board.links.filter(({ state, delay = 0 }) => !isFreePlay || state !== 'slow' || delay > USUAL_DELAY_MICROS);
 

@@ -4,18 +4,18 @@ import type { LinkState } from '../engine/view';
 
 const circle = (r: number) => `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
 
-// The symbols of messages. Paths are keyed by style: `solid` is filled, `stroke` a line, `paper` outlined, and `little` a small record.
-// `request` is a fetch, `news` its response without records, `pulse` a heartbeat, and `proposal` a registration or an ISR change.
+// A glyph is the symbol of a message; `glyphOf` in message.ts chooses it. Its paths are keyed by style: `solid` is filled, `stroke`
+// a line, `outline` a line around the background colour, and `miniature` the outline of a small record.
 export const glyphs = {
-  request: { solid: 'M7 0L-5 -6V6Z' },
-  records: { little: 'M-4 -4h8v8h-8Z' },
-  news: { stroke: 'M-3 7V-7', solid: 'M-3 -7L6 -3L-3 1Z' },
-  done: { paper: circle(7), stroke: 'M-3.5 0L-1 3L4 -3' },
-  error: { paper: circle(7), stroke: 'M-3-3L3 3M-3 3L3-3' },
-  proposal: { paper: 'M-7 0L0 -6L7 0L0 6Z' },
-  pulse: { solid: circle(3) },
-  question: { paper: circle(5) },
-  answer: { solid: circle(5) },
+  request: { solid: 'M8 0L-6 -6L-3 0L-6 6Z' },
+  records: { miniature: 'M-4 -4h8v8h-8Z' },
+  flag: { stroke: 'M-3 7V-7', solid: 'M-3 -7L6 -3L-3 1Z' },
+  done: { outline: circle(7), stroke: 'M-3.5 0L-1 3L4 -3' },
+  error: { outline: circle(7), stroke: 'M-3-3L3 3M-3 3L3-3' },
+  diamond: { outline: 'M-7 0L0 -6L7 0L0 6Z' },
+  smallDot: { solid: circle(3) },
+  hollowDot: { outline: circle(5) },
+  solidDot: { solid: circle(5) },
 };
 
 export type Glyph = keyof typeof glyphs;

@@ -24,7 +24,7 @@ export function parse(json: string): LinkContent | { invalidKey: string } {
   }
 }
 
-/** The object that a link stores; `done` is the user's acts. A key with its default value is undefined, so JSON leaves it out. */
+/** The object that a link stores. `done` (from `byHand`) is the user's acts as story lines. Defaults are undefined, so JSON omits them. */
 export function toStored({ story, at, pace, whatIf, ...content }: LinkContent) {
   return {
     engine: content.engine,

@@ -1,4 +1,4 @@
-// Makes the link to what is on screen.
+// Makes the link to what is on screen. A link holds the run's inputs, which are the story and the user's acts, and a time to show.
 
 import { captionAtPosition } from '../engine/timeline';
 import type { LinkContent } from '../model/link_content';
@@ -17,7 +17,7 @@ export async function makeLink(store: Store, failedCall: Store['failedCall'] = n
   const content = store.read((run) => {
     const content = linkContentOf(run, store);
     if (content === null || failedCall === null) return content;
-    // The call either ran a story line, which joins the user's acts (`byHand`), or played until a time.
+    // The call either ran a story line, which is appended to the user's acts (`byHand`), or played until a time.
     if ('line' in failedCall)
       return { ...content, at: { ...content.at, caption: null }, byHand: run.userActsTextWith(failedCall) };
     const time = Math.min(MAX_TIME_MICROS, Math.floor(failedCall.until) - run.timeline.begin.time);
@@ -31,7 +31,7 @@ function linkContentOf(run: Run, { state, engine }: Store): LinkContent | null {
   const { shownRun: onScreen, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
   if (onScreen === null) return null;
   const { position, time, timeline } = onScreen;
-  // `outcome` is the outcome digest. `back` counts the later steps that have the same time.
+  // `outcome` is a hash by which the link checks that it replays the same run. `back` counts the later steps with the same time.
   const { outcome, back } = run.outcomeAt(onScreen);
   const caption = captionAtPosition(timeline, position)?.id ?? null;
   const shipped = state.stories.find(({ name }) => name === state.story?.name);

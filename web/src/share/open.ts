@@ -23,7 +23,7 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   return {
     content: result.linked,
     text,
-    head: shippedStory ?? { name: null, title, summary: '' },
+    metadata: shippedStory ?? { name: null, title, summary: '' },
     isUnchanged: isSameStory && linkVersion === engine.engineVersion(),
     noticeForOutcome: (outcome) => linkDifferenceNotice({ ...differences, isSameOutcome: outcome === linkOutcome }),
     noticeForError: ({ code, message }) =>
@@ -31,7 +31,7 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   };
 }
 
-/** The shipped story that a link names, if any. Without acts of the user, its reel may be enough to show the link. */
+/** The shipped story that a link names, if any. Without acts of the user, the story's recording can show it before the engine loads. */
 export async function shippedStoryIn(fragment: string): Promise<{ name: string; hasActs: boolean } | null> {
   const result = await readLink(fragment);
   if ('trouble' in result) return null;

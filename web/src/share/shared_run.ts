@@ -1,8 +1,8 @@
 // The run and the moment that the Share dialog exports. They are read once, because playback is paused while it is open.
 // While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
 
-import type { Mark } from '../engine/view';
-import { markAt } from '../model/comparison';
+import type { Place } from '../engine/view';
+import { placeAtTime } from '../model/comparison';
 import type { Run } from '../model/run';
 import type { ShownRun } from '../model/state';
 import type { Store } from '../model/store';
@@ -27,7 +27,7 @@ export class SharedRun {
   readonly textTimes: RunTimes;
   readonly pictureTimes: RunTimes;
   /** The position and time on screen, for the camera: the object that captures the moments that a picture shows. */
-  readonly place: Mark;
+  readonly place: Place;
   /** The link's URL fragment. It is empty until the dialog has made it, and null if it would be too long. */
   link: string | null = '';
   #camera: Camera | null = null;
@@ -51,7 +51,7 @@ export class SharedRun {
     this.pictureTimes = comparison
       ? { begin: 0, end: comparison.end, now: comparison.time, captionStart: 0 }
       : { ...this.textTimes, end: Math.max(onScreen.end.time, now) };
-    this.place = comparison ? markAt(comparison.time) : { position, time };
+    this.place = comparison ? placeAtTime(comparison.time) : { position, time };
   }
 
   /** Returns what `work` makes with the run's camera. A picture that exceeds a limit gives an `error` for the user instead. */
@@ -76,6 +76,7 @@ export class SharedRun {
     if (this.#camera instanceof RunCamera) this.#camera.run.free();
   }
 
+  /** What an embed of this moment needs: the story's text, the time to open at, and a picture and description as its fallback. */
   embedContent() {
     const { comparison, state, storyText } = this.store;
     const { result: shots } = this.withCamera((camera) => [camera.shot(this.place)]);

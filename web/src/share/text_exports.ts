@@ -24,5 +24,5 @@ export function formatMermaid(title: string, lines: readonly DiagramLine[]): str
 
 /** Writes all but plain words as Mermaid entities, so that no text can end its line or start a statement. */
 function escapeMermaid(text: string): string {
-  return replaceUnsafeCharacters(text).replace(/[^\p{L}\p{N} ,.()=→–-]/gu, (letter) => `#${letter.codePointAt(0)};`);
+  return replaceUnsafeCharacters(text).replace(/[^\p{L}\p{N} ,.()=→–-]/gu, (char) => `#${char.codePointAt(0)};`);
 }

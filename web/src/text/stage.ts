@@ -50,6 +50,7 @@ export const stageText = {
   leader: '★ leader',
   /** The broker is down, but the controller still lists it as the leader. */
   stillNamed: 'still named leader',
+  named: 'named leader',
   leaderInOldEpoch: (epoch: number) => `★ leader, still in epoch ${epoch}`,
   down: 'down',
   /** By how the process ended. `halted` (its disk is full) gives no reason, because the disk gauge shows it. */
@@ -97,6 +98,7 @@ export const stageText = {
     duplicate: (names: readonly string[]) => `${abbreviatedList(names)} twice`,
     reordered: (names: readonly string[]) => `${abbreviatedList(names)} out of order`,
   },
+  reused: (names: readonly string[]) => `${abbreviatedList(names)} lost, offset reused`,
   lag: (node: string, records: number) => `${node} lag ${records}`,
   behind: (records: number) => `${plural(records, 'record')} behind`,
 

@@ -84,7 +84,7 @@ test('a member waits for a transaction, and 100 internal partitions leave the st
 
 test('the keyboard reaches a group, whose member can crash and return', () =>
   visit('?story=a_commit_marker_leaves_a_lag_of_1&at=stuck', async (page) => {
-    const member = page.locator('[data-look~="member"] > div');
+    const member = page.locator('[data-variant~="member"] > div');
     await member.press('ArrowUp');
     await page.keyboard.press('Enter');
     await entry(page, /^Describe/).click();

@@ -8,14 +8,17 @@
 import { describe, expect, it } from 'vitest';
 import type { Board, Caption, LinkState, ReplicaView } from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
-import { right } from '../../src/scene/geometry';
+import { bottom, freeStretches, right } from '../../src/scene/geometry';
 import { positionAt, routeProgress } from '../../src/scene/message';
 import { nearestInDirection } from '../../src/scene/navigate';
 import { pointAlong, roundedRoute } from '../../src/scene/route';
-import { bandsOf, factsOf, trafficOf, withInternals } from '../../src/scene/stage/internals';
+import { bandOf, messageEntriesOf, stateEntriesOf, withInternals } from '../../src/scene/stage/internals';
 import { stageLayout } from '../../src/scene/stage/layout';
+import { messagePosition } from '../../src/scene/stage/messages';
 import { arrangeRecords } from '../../src/scene/stage/record_list';
+import type { PanelScene } from '../../src/scene/stage/replica';
 import { resourcesOf, withResourceSpace, withResources } from '../../src/scene/stage/resources';
+import { rolePieces } from '../../src/scene/stage/role';
 import { contentsOf, stageScene } from '../../src/scene/stage/scene';
 import { isRowAbove, partitionsOnStage } from '../../src/scene/stage/selection';
 import { remainingShare } from '../../src/scene/timer';
@@ -83,11 +86,31 @@ describe('logs', () => {
     ).toEqual([42, 43]);
   });
 
+  it('keep the last record of a shorter log in sight', () => {
+    const firstOffset = (end: number, followerEnd: number) => {
+      const replicas = [boards.replica(1, end, end, { role: 'leader' }), boards.replica(2, followerEnd, followerEnd)];
+      const board = { ...boards.start, partitions: [boards.partition('a-0', [1, 2], replicas)] };
+      return drawnLog(board, 1)?.grid.firstOffset ?? 0;
+    };
+    // The window advances by several cells at once, so for some of these lengths it has a cell to spare.
+    const cellsGivenBack = [40, 41, 42].map((end) => firstOffset(end, end) - firstOffset(end, firstOffset(end, end)));
+    expect(cellsGivenBack).toContain(1);
+  });
+
+  it('bracket the offset of a lost record only until another record takes it', () => {
+    const spans = (offset: number) => {
+      const partitions = boards.start.partitions.map((partition) => ({ ...partition, lost: [{ name: 'k', offset }] }));
+      return drawnLog({ ...boards.start, partitions }, 1)?.spans.map(({ label, width }) => [label, width > 0]);
+    };
+    expect(spans(42)).toEqual([['k lost', true]]);
+    expect(spans(41)).toEqual([['k lost, offset reused', false]]);
+  });
+
   it('distinguish a replaced leader from its successor, while neither knows of the change', () => {
     const replicas = [boards.replica(1, 45, 45, { role: 'leader' }), boards.replica(2, 45, 45)];
     const partitions = [boards.partition('a-0', [1, 2], replicas, { leader: 2, leaderEpoch: 1 })];
     const roles = [1, 2].map((broker) => drawnLog({ ...boards.start, partitions }, broker)?.role);
-    expect(roles).toEqual(['believes it leads, epoch 0', 'named leader, unaware']);
+    expect(roles).toEqual(['believes it leads, epoch 0', 'elected, not told yet']);
   });
 
   it('stand in the order of their racks', () => {
@@ -139,8 +162,20 @@ describe('messages', () => {
   it('that are idle are hidden unless asked for, and an error has its name', () => {
     const board = { ...boards.start, messages: [boards.message('heartbeat', 'b1', 'c1', 0, 10)] };
     expect(scene(board).messages).toEqual([]);
-    expect(scene(board, { idleMessages: true }).messages.map(({ glyph }) => glyph)).toEqual(['pulse']);
+    expect(scene(board, { idleMessages: true }).messages.map(({ glyph }) => glyph)).toEqual(['smallDot']);
     expect(scene(boards.followerCutOff).messages.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
+  });
+
+  it('that are held queue without overlapping, with the oldest nearest to the broker', () => {
+    const messages = [0, 1, 2, 3, 4].map((sentAt) => ({
+      ...boards.message('produce', 'order-service', 'b1', sentAt, 10, { records: 1, names: [`p${sentAt}`] }),
+      key: `p${sentAt}`,
+      held: true,
+    }));
+    const queue = scene({ ...boards.start, messages }).messages;
+    const xs = queue.map((message) => positionAt(message, 0, FULL_MOTION).x);
+    const gaps = queue.slice(1).map(({ cell }, index) => (xs[index] ?? 0) - (xs[index + 1] ?? 0) - cell.width);
+    expect(gaps.map((gap) => gap >= 0)).toEqual([true, true, true, true]);
   });
 
   it('that refuse a whole request say so', () => {
@@ -178,6 +213,47 @@ describe('messages', () => {
   });
 });
 
+describe('fetch arrows', () => {
+  it('leave the stretches of a line between them free', () => {
+    const line = { x: 0, y: 0, width: 100, height: 10 };
+    const obstacles = [20, 25, 60].map((x) => ({ ...line, x, width: 10 })).concat({ ...line, y: 10 });
+    const ends = freeStretches(line, obstacles).flatMap((stretch) => [stretch.x, right(stretch)]);
+    expect(ends).toEqual([0, 20, 35, 60, 70, 100]);
+  });
+
+  it('break the line of a role, which goes on after them or below the records, and loses no detail', () => {
+    const panel = { ...(drawnLog(boards.start, 2) as PanelScene), roleDetails: ' · in sync · epoch 2' };
+    const { rect, grid } = panel;
+    const piecesAround = (width: number, height: number) =>
+      rolePieces({ ...panel, obstacles: [{ x: rect.x + 100, y: rect.y, width, height }] }).map(
+        ({ x, y, bold, plain }) => [bold + plain, x >= rect.x + 100 + width, y > rect.y + grid.cellsTop],
+      );
+    const role = ['follower', false, false];
+    expect(piecesAround(10, rect.height)).toEqual([role, ['in sync · epoch 2', true, false]]);
+    expect(piecesAround(rect.width, grid.cellsTop)).toEqual([role, ['in sync · epoch 2', false, true]]);
+    expect(piecesAround(rect.width, rect.height)).toEqual([['follower · in sync · epoch 2', false, false]]);
+  });
+
+  it('point at the ellipsis if their offset is out of view', () => {
+    const messages = [boards.message('fetch', 'b3', 'b1', 0, 10, { fetchOffset: 0 })];
+    const arrow = scene({ ...boards.start, messages }).arrows.find(({ label }) => label === 'fetch 0');
+    expect(arrow?.leader.hasHiddenRecords).toBe(true);
+    expect(arrow?.route.points.at(-1)?.x).toBeLessThan(arrow?.leader.grid.xOf(0) ?? 0);
+  });
+
+  it('keep a held fetch and its label in the row of its follower', () => {
+    const followers = ['b2', 'b3'];
+    const messages = followers.map((from) => ({
+      ...boards.message('fetch', from, 'b1', 0, 10, { fetchOffset: 42 }),
+      held: true,
+    }));
+    const drawn = scene({ ...boards.start, messages });
+    const rowAt = (y: number) => drawn.rows.find(({ card }) => card.y < y && y < bottom(card))?.broker.node;
+    expect(drawn.messages.map((message) => rowAt(messagePosition(message, drawn.frame).y))).toEqual(followers);
+    expect(drawn.messages.map(({ label }) => label)).toEqual(['fetch held', 'fetch held']);
+  });
+});
+
 describe('a countdown on the stage', () => {
   const timers = (board: Board) =>
     scene(board).waits.flatMap(({ kind, key, since, until }) => (kind === 'timer' ? [[key, since, until]] : []));
@@ -193,6 +269,13 @@ describe('a countdown on the stage', () => {
     const descriptions = (board: Board) => scene(board).waits.map(({ description }) => description);
     expect(descriptions(boards.start).join()).toMatch(/from broker 2/i);
     expect(descriptions({ ...boards.start, brokers }).join()).not.toMatch(/from broker 2/i);
+  });
+
+  it('leaves out the parked fetch of a follower whose replica has been moved away', () => {
+    const partitions = boards.start.partitions.map((partition) => ({ ...partition, assigned: [1, 3] }));
+    const descriptions = scene({ ...boards.start, partitions }).waits.map(({ description }) => description);
+    expect(descriptions.join()).toMatch(/from broker 3/i);
+    expect(descriptions.join()).not.toMatch(/from broker 2/i);
   });
 
   it('shows the session of a silent broker, until it is fenced', () => {
@@ -270,6 +353,16 @@ describe('when the stage is short of room', () => {
     expect(lines(1, ['A'])).toEqual([['ABC', 'after']]);
   });
 
+  it("a client's lost records share a line, with their warning below it", () => {
+    const lost = { epochColor: 0, mark: 'lost', label: 'written, but lost', isWarning: true, isDone: true } as const;
+    const records = [...'ABCD'].map((name) => ({ ...lost, name }));
+    const lines = arrangeRecords(records, { width: 150, maxLines: 2, fontSize: 14 });
+    expect(lines.map(({ records, label }) => records.map(({ name }) => name).join('') + label)).toEqual([
+      'ABCD',
+      'written, but lost',
+    ]);
+  });
+
   it('of more than eight brokers, those stay that hold the partition or that the caption names', () => {
     const { rows } = scene(boards.largeBoard(12, 12, 0), { focus: ['big-4', 'b11'] });
     expect(rows.map(({ broker }) => broker.id)).toEqual([5, 6, 7, 11]);
@@ -335,7 +428,9 @@ describe('the layer of internals', () => {
   };
   // A band is the strip of internals that belongs to one replica's log. These are the bands of partition 0.
   const bands = (board: Board) =>
-    bandsOf(sceneWithInternals(board)).filter(({ panel }) => panel.partition.partition === 0);
+    sceneWithInternals(board)
+      .panels.map(bandOf)
+      .filter(({ panel }) => panel.partition.partition === 0);
   const lines = (facts: { name: string; details: string }[]) =>
     facts.map(({ name, details }) => `${name} ${details}`.trim());
 
@@ -367,13 +462,13 @@ describe('the layer of internals', () => {
       brokers: [1, 2, 3].map((id) => boards.broker(id, { metadataBehind: id === 2 ? 2 : 0 })),
     };
     expect(sceneWithInternals(board).rows.map(({ stateLabel }) => stateLabel)).toEqual(['', 'metadata −2', '']);
-    expect(lines(factsOf(sceneWithInternals(board))).join('\n')).toMatch(
+    expect(lines(stateEntriesOf(sceneWithInternals(board))).join('\n')).toMatch(
       /^metadata offset \d+ · broker 2 lacks 2 records$/m,
     );
   });
 
   it('lists partitions, clients and broken connections', () => {
-    const facts = lines(factsOf(sceneWithInternals(boards.followerCutOff))).join('\n');
+    const facts = lines(stateEntriesOf(sceneWithInternals(boards.followerCutOff))).join('\n');
     expect(facts).toMatch(/^orders.placed-0 epoch \d · ISR [\d, ]+ · min.insync.replicas 2/);
     expect(facts).toMatch(/^order-service acks=all · sent \d+/m);
     expect(facts).toMatch(/^reporting orders.placed-0: position \d+, saved 30/m);
@@ -384,10 +479,16 @@ describe('the layer of internals', () => {
     const fetch = boards.message('fetch', 'b3', 'b1', 0, 10, { fetchOffset: 42 }, { partition: 'orders.placed-1' });
     const beat = boards.message('heartbeat', 'b1', 'c1', 0, 10);
     const board = { ...boards.start, messages: [{ ...fetch, idle: false }, beat], parked: [] };
-    expect(lines(trafficOf(sceneWithInternals(board)))).toEqual(['Fetch from broker 3 to broker 1: fetch at 42']);
-    expect(trafficOf(sceneWithInternals(board, { idleMessages: true }))).toHaveLength(2);
-    expect(trafficOf(sceneWithInternals(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(2);
-    expect(lines(trafficOf(sceneWithInternals(boards.start)))[0]).toMatch(/: fetch at 42 waits, for 100 ms so far$/);
+    expect(lines(messageEntriesOf(sceneWithInternals(board)))).toEqual([
+      'Fetch from broker 3 to broker 1: fetch at 42',
+    ]);
+    expect(messageEntriesOf(sceneWithInternals(board, { idleMessages: true }))).toHaveLength(2);
+    expect(messageEntriesOf(sceneWithInternals(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(
+      2,
+    );
+    expect(lines(messageEntriesOf(sceneWithInternals(boards.start)))[0]).toMatch(
+      /: fetch at 42 waits, for 100 ms so far$/,
+    );
   });
 });
 

@@ -25,7 +25,7 @@ export function clients(scene: StageScene, context: RenderContext): TemplateResu
 }
 
 function client({ kind, node, name, lines, recordLines = [], rect, isHighlighted, variant }: ClientScene) {
-  return html`<div class="st-client" data-kind=${kind} data-look=${variant ?? nothing} ${styled(rectStyle(rect))}>
+  return html`<div class="st-client" data-kind=${kind} data-variant=${variant ?? nothing} ${styled(rectStyle(rect))}>
     <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${isHighlighted} .interaction=${{ entity: { kind, node } }}>
       <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}${recordLines.map(recordLine)}
     </div>

@@ -1,5 +1,5 @@
-// The controls of free play on the stage: steppers (− and + buttons) for the topic's settings, and buttons at each fetch arrow
-// that slow, cut or heal its connection (link).
+// The controls on the stage in free play, the mode without a story to follow: steppers (− and + buttons) for the topic's settings,
+// and buttons at each fetch arrow that slow, cut or heal its connection (link). `send` passes a request to the page's model.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -23,8 +23,8 @@ export function topicControls({ layout, headings }: StageScene, { frame, send }:
 /** A button at its limit stays focusable, so that the keyboard does not lose its place. */
 function stepper({ name, value, decrease, increase }: Stepper, send: Send): TemplateResult {
   const labels = text.steppers[name];
-  const button = (sign: string, label: string, intent: Intent | null) =>
-    html`<button type="button" aria-label=${label} title=${label} aria-disabled=${intent === null} @click=${() => intent && send(intent)}>${sign}</button>`;
+  const button = (symbol: string, label: string, intent: Intent | null) =>
+    html`<button type="button" aria-label=${label} title=${label} aria-disabled=${intent === null} @click=${() => intent && send(intent)}>${symbol}</button>`;
   return html`<div class="st-stepper">
     ${button('−', labels.less, decrease)}<span><b>${value}</b> <i>${labels.unit(value)}</i></span>${button('+', labels.more, increase)}
   </div>`;

@@ -8,23 +8,23 @@ import * as internals from '../../scene/stage/internals';
 import type { StageScene } from '../../scene/stage/scene';
 import { internalsText as text } from '../../text/internals';
 import { styled } from '../styled';
-import { type RenderContext, rectStyle, type StageVariant } from './parts';
+import { type RenderContext, rectStyle, type StageBuilder } from './parts';
 import { recycled } from './recycled';
 
 export { default as style } from './internals.css?inline';
 
-/** Wraps a variant of the stage so that it also draws the layer. */
-export const extend = ({ contents, scene, extras }: StageVariant): StageVariant => ({
+/** Wraps the stage's builder so that it also draws the layer. */
+export const extend = ({ contents, scene, drawLayers }: StageBuilder): StageBuilder => ({
   contents,
   scene: (layout) => internals.withInternals(scene(layout)),
-  extras: (builtScene, context) => html`${extras?.(builtScene, context)}${layer(builtScene, context)}`,
+  drawLayers: (builtScene, context) => html`${drawLayers?.(builtScene, context)}${layer(builtScene, context)}`,
 });
 
 function layer(scene: StageScene, context: RenderContext): TemplateResult {
-  const traffic = internals.trafficOf(scene);
-  return html`${internals.bandsOf(scene).map(band)}
+  const traffic = internals.messageEntriesOf(scene);
+  return html`${scene.panels.map(internals.bandOf).map(band)}
     <section class="st-internals" tabindex="0" aria-label=${text.title}>
-      <ul>${recycled(internals.factsOf(scene), (entry) => line(entry, context))}</ul>
+      <ul>${recycled(internals.stateEntriesOf(scene), (entry) => line(entry, context))}</ul>
       <div>
         <b>${text.messagesHeading}</b>${traffic.length === 0 ? `: ${text.noMessages}` : nothing}
         <ul class="st-traffic">${recycled(traffic, (entry) => line(entry, context))}</ul>

@@ -1,9 +1,9 @@
-// When playback rests at a caption, a message may cover some text. `keepClear` moves the message's element (its sprite) along its
-// route to the nearest free place. Measuring the DOM is slow, so it does so only at such stops. A changed element gets
+// When playback pauses for a story's caption, a message may cover some text. `keepClear` moves the message's element (its sprite)
+// along its route to the nearest free place. Measuring the DOM is slow, so it does so only in such pauses. A changed element gets
 // `data-moved`, whose value is `small` if it was shrunk, `away` if it was hidden, and otherwise empty.
 
 import { captionStop } from '../../engine/timeline';
-import type { Mark } from '../../engine/view';
+import type { Place } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
 import type { Rect } from '../../scene/geometry';
 import { freeSpace, placementPriority } from '../../scene/stage/free_space';
@@ -11,20 +11,21 @@ import type { MessageScene } from '../../scene/stage/messages';
 import type { StageScene } from '../../scene/stage/scene';
 
 /** Besides text, messages must not cover these elements. */
-const OBSTACLES = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
+const OBSTACLES =
+  '.st-panel .st-record, .st-fetch, .st-wait, .st-link, .st-flag, .st-span, .st-tile, .st-client > div, button';
 
-/** Whether playback rests at a caption: where Next and Back stop, or at its beginning, where a link or an embed may open. */
-function isAtStop({ timeline, board, time, animates }: Frame): boolean {
-  const isHere = (mark: Mark) => mark.position === board.position && mark.time === Math.round(time);
+/** Whether playback is paused for a caption: where Next and Back stop, or at its beginning, where a link or an embed may open. */
+function isPausedAtCaption({ timeline, board, time, animates }: Frame): boolean {
+  const isHere = (mark: Place) => mark.position === board.position && mark.time === Math.round(time);
   return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(captionStop(caption)));
 }
 
-export function keepClear(stage: HTMLElement, { messages, layout }: StageScene, frame: Frame): void {
+export function keepClear(stage: HTMLElement, scene: StageScene, frame: Frame): void {
   for (const moved of stage.querySelectorAll<HTMLElement>('[data-moved]')) {
     delete moved.dataset.moved;
     moved.style.transform = '';
   }
-  if (messages.length === 0 || !isAtStop(frame)) return;
+  if (scene.messages.length === 0 || !isPausedAtCaption(frame)) return;
 
   const origin = stage.getBoundingClientRect();
   // The embedding page may scale the stage.
@@ -37,7 +38,7 @@ export function keepClear(stage: HTMLElement, { messages, layout }: StageScene, 
   });
   const measure = (element: Element) => toStageRect(element.getBoundingClientRect());
   const occupied = [...stage.querySelectorAll(OBSTACLES)].map(measure).concat(textBoxes(stage).map(toStageRect));
-  const space = freeSpace(layout, occupied);
+  const space = freeSpace(scene, occupied);
   const sprites = [...stage.querySelectorAll<HTMLElement & { scene: MessageScene }>('.st-mover')];
   for (const sprite of sprites.sort((a, b) => placementPriority(b.scene) - placementPriority(a.scene))) {
     const [body, label] = [...sprite.children] as [Element, HTMLElement?];

@@ -12,11 +12,11 @@ export interface RenderContext {
   send: Send;
 }
 
-/** The stage for one frame: `contents` is what needs space, `scene` lays it out, and `extras` draws what optional layers add. */
-export interface StageVariant {
+/** Builds the stage for one frame: `contents` is what needs space, `scene` lays it out, and `drawLayers` draws the optional layers. */
+export interface StageBuilder {
   contents: StageContents;
   scene(layout: StageLayout): StageScene;
-  extras?(scene: StageScene, context: RenderContext): unknown;
+  drawLayers?(scene: StageScene, context: RenderContext): unknown;
 }
 
 /** The style that puts an element at a rectangle of the stage; `origin` is the corner of its parent. */

@@ -9,31 +9,31 @@ import { type ResourceScene, resourcesOf, withResourceSpace, withResources } fro
 import { styled } from '../styled';
 import { divider } from './divider';
 import dividerStyle from './divider.css?inline';
-import { type RenderContext, rectStyle, type StageVariant } from './parts';
+import { type RenderContext, rectStyle, type StageBuilder } from './parts';
 import gaugeStyle from './resources.css?inline';
 
 export const style = dividerStyle + gaugeStyle;
 
-/** Wraps a variant of the stage so that it also reserves space for, lays out and draws dividers and gauges. */
-export function extend({ contents, scene, extras }: StageVariant, frame: Frame): StageVariant {
+/** Wraps the stage's builder so that it also reserves space for, lays out and draws dividers and gauges. */
+export function extend({ contents, scene, drawLayers }: StageBuilder, frame: Frame): StageBuilder {
   const resources = resourcesOf(frame);
   return {
     contents: withResourceSpace(contents, resources),
     scene: (layout) => withResources(scene(layout), resources),
-    extras: (builtScene: ResourceScene, context) => html`${extras?.(builtScene, context)}
+    drawLayers: (builtScene: ResourceScene, context) => html`${drawLayers?.(builtScene, context)}
       ${builtScene.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(rectStyle(area))}></div>` : nothing))}
       ${builtScene.dividers.map((heading) => divider(heading, rectStyle(heading.rect), context))}${builtScene.gauges.map((gaugeScene) => gauge(gaugeScene, context))}`,
   };
 }
 
 function gauge(scene: ResourceScene['gauges'][number], { frame, send }: RenderContext): TemplateResult {
-  const { broker, rect, label, description, shares, color, question } = scene;
+  const { broker, rect, label, indent, description, shares, color, question } = scene;
   const onActivate = question && frame.canAct ? () => send({ kind: 'ask', question }) : undefined;
   // `shares` are the filled fractions of the bar. Only a bandwidth gauge has two: clients' traffic, then replication.
   const replicationShare = shares[1] ?? 0;
   const barStyle = `background-size:${100 * replicationShare}% 100%,${100 * sum(shares)}% 100%`;
   return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${color} data-of-broker=${broker}
     ${styled(rectStyle(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
-    <span>${label}</span><i ?hidden=${shares.length === 0} ${styled(barStyle)}></i>
+    <span ${styled(`left:${indent}px`)}>${label}</span><i ?hidden=${shares.length === 0} ${styled(barStyle)}></i>
   </div>`;
 }

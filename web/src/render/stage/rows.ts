@@ -1,6 +1,6 @@
 // Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full description. A card is
-// a broker's row, a panel the box of one replica's log, and a span a labelled bracket along a log. A tile is a replica drawn
-// without its records, and a verb the action on a broker's button, such as crash. `.interaction` tells input.ts what a node stands for.
+// the box of a broker's row, a panel the box of one replica's log, and a span a labelled bracket along a log. A tile is a replica
+// drawn without its records. `.interaction` tells input.ts what a node stands for, and the class `unseen` is for screen readers only.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -9,6 +9,7 @@ import { isSelected } from '../../scene/frame';
 import type { Rect } from '../../scene/geometry';
 import { roundPx } from '../../scene/route';
 import type { CellName, PanelScene } from '../../scene/stage/replica';
+import { rolePieces } from '../../scene/stage/role';
 import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
 import type { SpanScene } from '../../scene/stage/spans';
 import { boardText } from '../../text/board';
@@ -42,18 +43,18 @@ function heading(scene: HeadingScene, hidden: StageScene['hiddenPartitions'], { 
 }
 
 function row(scene: RowScene, context: RenderContext): TemplateResult {
-  const { broker, card, name, panels, replicas, tiles, stateLabel, verb, isHighlighted } = scene;
+  const { broker, card, header, panels, replicas, tiles, stateLabel, command, isHighlighted } = scene;
   const entity: Entity = { kind: 'broker', id: broker.id };
   const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
   const emptyCell = (column: number, label: string) =>
     html`<div class="st-empty" role="gridcell" ${styled(rectStyle(panels[column] as Rect, card))}><span>${label}</span></div>`;
   return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${isHighlighted} ${styled(rectStyle(card))}>
-    <div class="st-broker" role="rowheader" aria-selected=${isSelected(context.frame, entity) || nothing} ${styled(rectStyle(name, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} .interaction=${{ entity }}>
+    <div class="st-broker" role="rowheader" aria-selected=${isSelected(context.frame, entity) || nothing} ${styled(rectStyle(header, card))}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${command === null ? nothing : 'dialog'} .interaction=${{ entity }}>
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state ${scene.hidesState ? 'unseen' : ''}" title=${stateLabel}>${stateLabel}</span>
       </span>
-      <span class="st-verbs">${verbButton(verb, broker.node, context)}${verb === 'crash' ? menuButton : nothing}</span>
+      <span class="st-verbs">${commandButton(command, broker.node, context)}${command === 'crash' ? menuButton : nothing}</span>
     </div>
     ${repeat(
       replicas,
@@ -69,13 +70,13 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
 export const elapsed = ({ elapsed }: StageScene): unknown =>
   elapsed ? html`<span class="st-elapsed" ${styled(rectStyle(elapsed.rect))}>${elapsed.label}</span>` : nothing;
 
-export function verbButton(verb: RowScene['verb'], node: string, { send }: RenderContext): unknown {
-  if (verb === null) return nothing;
-  return html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], node)} @click=${() => send({ kind: 'act', line: `${verb} ${node}` })}>${text.verbs[verb]}</button>`;
+export function commandButton(command: RowScene['command'], node: string, { send }: RenderContext): unknown {
+  if (command === null) return nothing;
+  return html`<button type="button" class="st-verb" data-verb=${command} aria-label=${text.verbOn(text.verbs[command], node)} @click=${() => send({ kind: 'act', line: `${command} ${node}` })}>${text.verbs[command]}</button>`;
 }
 
 const cellText = ({ name, fontSize, offset }: CellName & { offset: number }) =>
-  html`<b ${styled(`font-size:${roundPx(fontSize)}px`)}>${name}</b> <small>${offset}</small>`;
+  html`<b ?hidden=${name === ''} ${styled(`font-size:${roundPx(fontSize)}px`)}>${name}</b> <small>${offset}</small>`;
 
 /** One replica's log. The visible text is hidden from screen readers, which get the description instead. */
 function panel(scene: PanelScene, card: Rect): TemplateResult {
@@ -98,10 +99,10 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
   return html`<div class="st-panel epoch-${scene.epochColor}" role="gridcell" tabindex="-1" aria-selected=${isSelected(frame, entity) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.isHighlighted} ?data-inline=${grid.isInline}
     ${styled(`${rectStyle(rect, card)};${sizes}`)} .interaction=${{ entity }}>
-    <span class="st-said" role="img" aria-label=${scene.description}></span>
+    <span class="st-description" role="img" aria-label=${scene.description}></span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
-      <span class="st-role" ?data-warns=${scene.isWarning} ${styled(`--indent:${scene.roleIndent}px`)}><b>${scene.role}</b>${scene.roleDetails}</span>
+      ${rolePieces(scene).map(({ x, y, bold, plain }) => html`<span class="st-role" ?data-warns=${scene.isWarning} ${styled(`--indent:${roundPx(x - rect.x)}px;top:${roundPx(y - rect.y)}px`)}><b>${bold}</b>${plain}</span>`)}
       ${scene.truncatedRecords.map((truncated) => html`<span class="st-record" data-state="truncated" data-name=${truncated.fullName ?? nothing} ${styled(cellStyleAt(truncated.x))}>${cellText(truncated)}</span>`)}
       ${scene.hasHiddenRecords ? html`<span class="st-earlier" ${styled(styleAt(grid.xOf(grid.firstOffset)))}>…</span>` : nothing}
       ${scene.spans.map(span)}

@@ -13,7 +13,7 @@ import { adoptStyle, createElement } from '../nodes';
 import { clients } from './clients';
 import { linkControls, topicControls } from './controls';
 import { keepClear } from './keep_clear';
-import type { StageVariant } from './parts';
+import type { StageBuilder } from './parts';
 import { elapsed, rows } from './rows';
 import { arrows, motion } from './traffic';
 
@@ -34,7 +34,7 @@ const LAYERS = [
   { name: 'internals', isNeeded: ({ internals }: Frame) => internals, load: () => import('./internals') },
 ] as const;
 
-type LayerScript = { style: string; extend(inner: StageVariant, frame: Frame): StageVariant };
+type LayerScript = { style: string; extend(inner: StageBuilder, frame: Frame): StageBuilder };
 
 export class StageView {
   readonly #stillParts = createElement('div', '');
@@ -67,16 +67,16 @@ export class StageView {
     const before = this.#frame;
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
-      const variant = this.#variant(frame);
-      const scene = variant.scene(this.#layoutFor(variant.contents));
+      const builder = this.#builder(frame);
+      const scene = builder.scene(this.#layoutFor(builder.contents));
       this.#scene = null;
       this.#requestViewport(frame, scene);
       // Requesting another viewport may call `update` again at once. If so, a newer frame is drawn already.
       if (this.#frame !== frame) return;
-      this.#draw(frame, scene, variant);
+      this.#draw(frame, scene, builder);
     } else render(motion(this.#scene, frame), this.#movingParts);
-    this.#root.toggleAttribute('data-glides', frame.animates);
-    this.#root.toggleAttribute('data-rushes', frame.skipsWait);
+    this.#root.toggleAttribute('data-animates', frame.animates);
+    this.#root.toggleAttribute('data-skips-wait', frame.skipsWait);
     if (this.#scene !== null) keepClear(this.#root, this.#scene, frame);
   }
 
@@ -92,13 +92,13 @@ export class StageView {
   }
 
   /** The plain stage, extended by those layers that the frame needs and that have loaded. */
-  #variant(frame: Frame): StageVariant {
-    let variant: StageVariant = { contents: contentsOf(frame), scene: (layout) => stageScene(frame, layout) };
+  #builder(frame: Frame): StageBuilder {
+    let builder: StageBuilder = { contents: contentsOf(frame), scene: (layout) => stageScene(frame, layout) };
     for (const layer of LAYERS.filter(({ isNeeded }) => isNeeded(frame))) {
       if (!this.#layers.has(layer.name)) void this.#load(layer);
-      variant = this.#layers.get(layer.name)?.extend(variant, frame) ?? variant;
+      builder = this.#layers.get(layer.name)?.extend(builder, frame) ?? builder;
     }
-    return variant;
+    return builder;
   }
 
   async #load(layer: (typeof LAYERS)[number]): Promise<void> {
@@ -120,8 +120,8 @@ export class StageView {
   /** Sets the minimum and preferred heights as CSS variables on the parent element, and lays the stage out in the size it then has. */
   #layoutFor(contents: StageContents) {
     const { minimum, preferred } = heightsFor(this.#availableSize ?? this.#measure(), contents);
-    this.#root.parentElement?.style.setProperty('--least', `${minimum}`);
-    this.#root.parentElement?.style.setProperty('--liked', `${preferred}`);
+    this.#root.parentElement?.style.setProperty('--stage-min-height', `${minimum}`);
+    this.#root.parentElement?.style.setProperty('--stage-preferred-height', `${preferred}`);
     this.#availableSize ??= this.#measure();
     return stageLayout(this.#availableSize, contents);
   }
@@ -138,9 +138,9 @@ export class StageView {
   }
 
   #requestViewport(frame: Frame, { panels, headings }: StageScene): void {
-    const cellsPerLog = panels.map(({ rect, grid }) => Math.floor((rect.width - grid.labelWidth) / grid.cellWidth));
+    const cellCounts = panels.map(({ rect, grid }) => Math.floor((rect.width - grid.fetchLabelWidth) / grid.cellWidth));
     // The count never shrinks: cell widths vary with the offsets, and each change would cost a second board.
-    this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cellsPerLog) / RECORDS_STEP) * RECORDS_STEP;
+    this.#recordsPerLog = Math.ceil(Math.max(this.#recordsPerLog, ...cellCounts) / RECORDS_STEP) * RECORDS_STEP;
     const partitions = [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)];
     const viewport = viewportOf(frame, partitions, this.#recordsPerLog);
     if (JSON.stringify(viewport) === this.#viewportJson) return;
@@ -148,15 +148,15 @@ export class StageView {
     this.#intents.setViewport(viewport);
   }
 
-  #draw(frame: Frame, scene: StageScene, { extras }: StageVariant): void {
+  #draw(frame: Frame, scene: StageScene, { drawLayers }: StageBuilder): void {
     const { layout } = scene;
     const context = { frame, send: this.#intents.send };
     this.#scene = scene;
     this.#root.style.setProperty('--em', `${layout.em}`);
     this.#root.style.setProperty('--small-em', `${smallFontSize(layout.em)}`);
-    Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlightedSigns.join(' ') });
-    this.#root.toggleAttribute('data-flat', layout.hasLowRows);
-    const stillParts = html`${elapsed(scene)}${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${extras?.(scene, context)}${arrows(scene)}${linkControls(scene, context)}`;
+    Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlightedSubjects.join(' ') });
+    this.#root.toggleAttribute('data-compact', layout.isCompact);
+    const stillParts = html`${elapsed(scene)}${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${drawLayers?.(scene, context)}${arrows(scene)}${linkControls(scene, context)}`;
     this.#redraw(() => {
       render(stillParts, this.#stillParts);
       render(motion(scene, frame), this.#movingParts);

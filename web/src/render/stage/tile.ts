@@ -5,7 +5,7 @@ import { html, type TemplateResult } from 'lit/html.js';
 import type { TileScene } from '../../scene/tile';
 import { styled } from '../styled';
 
-/** `position` is the inline style that places the tile. A folded tile is a slim column on the stage, and shows its partition's name. */
+/** `position` is the inline style that places the tile. A folded tile is in a slim column of the stage, and names its partition. */
 export function tile(scene: TileScene, position: string, text: string, { isFolded = false } = {}): TemplateResult {
   const { partition, broker, description } = scene;
   // Users of voice control say the text that they see, so a visible name must be part of the label.

@@ -6,10 +6,10 @@ import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import { type Frame, isSelected, TOOLTIP_FIELDS } from '../../scene/frame';
 import { rectAround } from '../../scene/geometry';
 import { describeMessage } from '../../scene/message';
-import { roundPx, svgPath } from '../../scene/route';
-import { type ArrowLine, type ArrowScene, arrowSigns } from '../../scene/stage/arrows';
+import { pointAlong, roundPx, svgPath } from '../../scene/route';
+import type { ArrowLine, ArrowScene } from '../../scene/stage/arrows';
 import type { StageLayout } from '../../scene/stage/layout';
-import { type MessageScene, spritePosition } from '../../scene/stage/messages';
+import { type MessageScene, messagePosition } from '../../scene/stage/messages';
 import type { StageScene } from '../../scene/stage/scene';
 import { type WaitScene, waitLabel } from '../../scene/stage/waits';
 import { ARROW_HEAD, glyphs, linkSymbols } from '../../scene/symbols';
@@ -29,19 +29,17 @@ export function arrows({ arrows, messages, layout }: StageScene): TemplateResult
     html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${description} data-phase=${phase} data-link=${linkFault ?? nothing} ${styled(rectStyle(labelRect))} .interaction=${{ entity }}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
       <path class="st-trail" d=${messages.map(({ hasTrail, route }) => (hasTrail ? svgPath(route) : '')).join('')} />
-      ${repeat(arrows, byKey, (line) => arrow(line, layout.em / SYMBOL_FONT_SIZE))}
+      ${repeat(arrows, byKey, (line) => arrow(line, layout.em))}
     </svg>
     ${repeat(arrows, byKey, label)}`;
 }
 
-export function arrow(scene: ArrowLine, scale: number) {
-  const { phase, linkFault, entity } = scene;
-  const { tip, faultSign } = arrowSigns(scene);
-  const line = svgPath(scene.route);
+export function arrow({ route, phase, linkFault, faultSymbol, entity }: ArrowLine, em: number) {
+  const [line, tip, scale] = [svgPath(route), pointAlong(route, 1), em / SYMBOL_FONT_SIZE];
   return svg`<g class="st-arrow" data-phase=${phase} data-link=${linkFault ?? nothing} .interaction=${{ entity }}>
     <path class="st-arrow-hit" d=${line} /><path class="st-arrow-line" d=${line} />
     <path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${roundPx(tip.x)} ${roundPx(tip.y)}) rotate(${roundPx(tip.angle)}) scale(${scale})" />
-    ${linkFault === null ? nothing : svg`<g class="st-link" transform="translate(${roundPx(faultSign.x)} ${roundPx(faultSign.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[linkFault]} /></g>`}
+    ${linkFault === null ? nothing : svg`<g class="st-link" transform="translate(${roundPx(faultSymbol.x)} ${roundPx(faultSymbol.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[linkFault]} /></g>`}
   </g>`;
 }
 
@@ -53,14 +51,14 @@ export function motion({ messages, waits, layout }: StageScene, frame: Frame): T
 /** One message: its records or else its symbol (glyph), and its label. `view` is the engine's message; `part` is one partition's share. */
 function sprite(scene: MessageScene, layout: StageLayout, frame: Frame): TemplateResult {
   const { view, part, glyph, recordLabels, cell, label } = scene;
-  const { x, y, angle } = spritePosition(scene, frame);
+  const { x, y, angle } = messagePosition(scene, frame);
   const maxLabelWidth = 18 * layout.em;
   const isLabelOnLeft = x > Math.max(layout.width / 2, layout.width - maxLabelWidth);
   const entity = { kind: 'message', key: view.key } as const;
   const description = describeMessage(view, part);
   const fields = view.fields.slice(0, TOOLTIP_FIELDS).map(({ name, value }) => `${name} ${value}`);
   const records = () =>
-    html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${roundPx(cell.fontSize)}px`)}>${recordLabels.map((name, index) => html`<span class="st-record" data-name=${part?.names?.[index] ?? nothing} data-state=${scene.recordState}>${name}</span>`)}</span>`;
+    html`<span class="st-payload" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${roundPx(cell.fontSize)}px`)}>${recordLabels.map((name, index) => html`<span class="st-record" data-name=${part?.names?.[index] ?? nothing} data-state=${scene.recordState}>${name}</span>`)}</span>`;
   const symbol = () =>
     html`<svg viewBox="-10 -10 20 20" ${styled(glyph === 'request' ? `rotate:${Math.round(angle)}deg` : '')}>${Object.entries(glyphs[glyph]).map(([style, d]) => svg`<path class="hw-${style}" d=${d} />`)}</svg>`;
   return html`<span class="st-mover epoch-${scene.epochColor}" role="button" tabindex="-1" aria-label=${[description, ...recordLabels, label].join(' ')} data-glyph=${glyph} ?data-held=${view.held} ?data-transfer=${view.transfer} ?data-selected=${isSelected(frame, entity)}

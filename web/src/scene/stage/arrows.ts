@@ -5,18 +5,20 @@ import type { LinkState } from '../../engine/view';
 import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
-import { bottom, clamp, middle, type Point, type Rect, right } from '../geometry';
+import { bottom, clamp, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { faultyLinks, linkState } from '../message';
-import { pointAlong, type Route, roundedRoute } from '../route';
+import { pointAlong, type Route, roundedRoute, segmentBoxes } from '../route';
 import { type BaseScene, cellRect, findPanel } from './base_scene';
 import { labelWidth, smallFontSize } from './layout';
 import type { PanelScene } from './replica';
 
 export interface ArrowLine {
   route: Route;
-  /** `asking`: the request travels. `waiting`: it is parked at the leader. `answered`: the response travels. `resting`: no fetch. */
+  /** `asking`: the request travels. `waiting`: the leader holds it. `answered`: the response travels. `resting`: no fetch. */
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
   linkFault: LinkState | null;
+  /** Where the symbol of `linkFault` goes. */
+  faultSymbol: Point;
   entity: Entity;
 }
 
@@ -35,9 +37,12 @@ export interface ArrowScene extends ArrowLine {
 }
 
 const MIN_CLICKABLE_PX = 24;
-
-/** Where an arrow's head goes, and the symbol of a fault on its connection. */
-export const arrowSigns = ({ route }: ArrowLine) => ({ tip: pointAlong(route, 1), faultSign: pointAlong(route, 0.2) });
+/** In multiples of the small font size: the largest size of a connection's buttons, and the height of the line with the role. */
+const [MAX_CONTROLS_WIDTH, MAX_CONTROLS_HEIGHT, ROLE_HEIGHT] = [6.4, 1.9, 1.8];
+/** How far into the leader's cell an arrow points: a share of the cell's width, but at least `minEm`. */
+const TIP = { direct: { share: 0.45, minEm: 1.1 }, detour: { share: 0.8, minEm: 2 } };
+/** In em: the size of a fault's symbol with a gap around it, and the space between an arrow and a text beside it. */
+const [SYMBOL_SIZE, CLEARANCE] = [1.6, 0.3];
 
 /** One arrow for each follower whose leader is on the stage and online. */
 export function arrowsOf(scene: BaseScene): ArrowScene[] {
@@ -57,6 +62,7 @@ export function arrowsOf(scene: BaseScene): ArrowScene[] {
       controlsRect: frame.isFreePlay && frame.canAct ? controlsRect(follower, leader, routes.labelRect) : null,
       label,
       phase: fetch.phase,
+      faultSymbol: faultSymbolOf(routes, follower.em),
       linkFault: linkState({ links: faultyLinks(frame) }, to.node, from.node, 'fetch'),
       entity: { kind: 'connection', from: from.node, to: to.node },
       description: `${label}: ${boardText.connection(boardText.broker(from.id), boardText.broker(to.id))}`,
@@ -64,26 +70,24 @@ export function arrowsOf(scene: BaseScene): ArrowScene[] {
   });
 }
 
-/** Moves a panel's role to the right of the arrows that would cross it, if it fits there. */
-export function withRoleClearOfArrows(panel: PanelScene, arrows: readonly ArrowScene[]): PanelScene {
-  const { rect, em, role, roleDetails, roleIndent } = panel;
-  const isBelowRole = (point?: Point) => point && point.y > rect.y + em;
-  const crossingXs = arrows.flatMap(({ route: { points } }) =>
-    points.slice(1).flatMap((point, index) => (isBelowRole(point) === isBelowRole(points[index]) ? [] : point.x)),
-  );
-  const width = labelWidth(role, em, { bold: true }) + labelWidth(roleDetails, em) * 1.05 + em;
-  const start = rect.x + roleIndent;
-  const isClear = (left: number) => crossingXs.every((x) => x <= left || x > left + width);
-  const left = [start, ...crossingXs.filter((x) => x > start).sort((a, b) => a - b)].find(isClear) ?? start;
-  return left + width + em < right(rect) ? { ...panel, roleIndent: left - rect.x } : panel;
+const faultSymbolBox = (centre: Point, em: number) => rectAround(centre, SYMBOL_SIZE * em, SYMBOL_SIZE * em);
+
+/** A fault's symbol stands just past the fetch label, so that it is in the row of the follower that it concerns. */
+function faultSymbolOf({ route, labelRect }: Pick<ArrowScene, 'route' | 'labelRect'>, em: number): Point {
+  const pointAt = (ems: number) => pointAlong(route, (ems * em) / (route.lengths.at(-1) ?? 1));
+  return overlaps(faultSymbolBox(pointAt(0.9), em), labelRect) ? pointAt(2.2) : pointAt(0.9);
 }
+
+/** The boxes that a text must keep clear of: the arrow's line and the symbol of a fault on it. */
+export const boxesAroundArrow = ({ route, linkFault, faultSymbol }: ArrowLine, em: number): Rect[] =>
+  segmentBoxes(route, CLEARANCE * em).concat(linkFault === null ? [] : faultSymbolBox(faultSymbol, em));
 
 /** Places the connection's buttons on the side of the fetch label opposite the arrow. Null if they would cover other text. */
 function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Rect | null {
-  const { rect: panel, grid, role, roleDetails, roleIndent, notes, em } = follower;
+  const { rect: panel, grid, role, roleDetails, notes, em } = follower;
   const smallEm = smallFontSize(em);
-  const width = Math.min(label.width + 1.5 * em, 6.4 * smallEm);
-  const height = clamp(grid.cellHeight / 2, MIN_CLICKABLE_PX, 1.9 * smallEm);
+  const width = Math.min(label.width + 1.5 * em, MAX_CONTROLS_WIDTH * smallEm);
+  const height = clamp(grid.cellHeight / 2, MIN_CLICKABLE_PX, MAX_CONTROLS_HEIGHT * smallEm);
   const x = Math.min(label.x, right(panel) - width - 0.7 * em);
   const cell = cellRect(follower, 0);
   const isLeaderInNextRow = leader.row === follower.row + 1;
@@ -92,8 +96,7 @@ function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Re
     return y >= bottom(label) && notes.every(({ endsAtX }) => endsAtX) ? { x, y, width, height } : null;
   }
   const y = Math.max(panel.y, cell.y - height - 2);
-  const isClearOfRole =
-    y > panel.y + 1.8 * smallEm || x > panel.x + em + roleIndent + labelWidth(role + roleDetails, em);
+  const isClearOfRole = y > panel.y + ROLE_HEIGHT * smallEm || x > panel.x + em + labelWidth(role + roleDetails, em);
   return y + height <= label.y && isClearOfRole ? { x, y, width, height } : null;
 }
 
@@ -107,7 +110,7 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
     if (part && kind === 'fetch' && from === broker.node) return fetch(to, 'asking', part.fetchOffset ?? undefined);
     if (part && kind === 'fetch-answer' && to === broker.node) return fetch(from, 'answered');
   }
-  // The newest comes first, because an earlier fetch may still be parked at a former leader.
+  // `parked` has the requests that brokers hold. The newest comes first, because a former leader may still hold an earlier one.
   for (const { kind, from, broker: parkedAt, parts } of board.parked.toSorted((a, b) => b.since - a.since)) {
     const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(`b${parkedAt}`, 'waiting', part.offset);
@@ -120,28 +123,29 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
 }
 
 /** An arrow to a neighbouring row goes directly. Others detour around the rows between, so that no follower seems to relay records. */
-function arrowRoutes({ panels }: BaseScene, follower: PanelScene, leader: PanelScene, offset: number) {
+function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader: PanelScene, offset: number) {
   const { grid, em, rect: panel, replica, truncatedRecords } = follower;
   const [followerCell, leaderCell] = [cellRect(follower, offset), cellRect(leader, offset)];
   const { y } = middle(followerCell);
   const height = clamp(grid.cellHeight, MIN_CLICKABLE_PX, 1.9 * em);
   const afterLog = grid.xOf(replica.logEndOffset) + truncatedRecords.length * grid.cellWidth + 0.35 * em;
-  const labelX = Math.min(afterLog, right(panel) - grid.labelWidth);
-  const labelRect = { x: labelX, y: y - height / 2, width: grid.labelWidth, height };
+  const labelX = Math.min(afterLog, right(panel) - grid.fetchLabelWidth);
+  const labelRect = { x: labelX, y: y - height / 2, width: grid.fetchLabelWidth, height };
   // The arrow turns between the rows, and leaves a straight piece for its head.
   const [goesUp, headLength] = [leader.row < follower.row, 1.4 * em];
   const tipY = goesUp ? bottom(leaderCell) + 1 : leaderCell.y - 1;
-  const turnY = goesUp
-    ? Math.max(bottom(leader.rect) + 0.7 * em, tipY + headLength)
-    : Math.min(leader.rect.y + 0.3 * em, tipY - headLength);
+  const card = cards.get(leader.broker.node) as Rect;
+  const turnY = goesUp ? Math.max(bottom(card) + 0.3 * em, tipY + headLength) : card.y - 0.3 * em;
+  // An arrow for an offset that is out of view points at the ellipsis.
+  const tipX = (inCell: number) => leaderCell.x + (offset < leader.grid.firstOffset ? -0.4 * em : inCell);
   if (Math.abs(leader.row - follower.row) === 1) {
-    const x = leaderCell.x + Math.max(leaderCell.width * 0.45, 1.1 * em);
+    const x = tipX(Math.max(leaderCell.width * TIP.direct.share, TIP.direct.minEm * em));
     const start = { x: Math.max(x, labelX + 0.7 * em), y: goesUp ? labelRect.y : bottom(labelRect) };
     const route = roundedRoute([start, { x: start.x, y: turnY }, { x, y: turnY }, { x, y: tipY }], em);
     return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
   }
   // The tip is further right than that of a direct arrow, and the detour keeps clear of records that were just truncated.
-  const x = leaderCell.x + Math.max(leaderCell.width * 0.8, 2 * em);
+  const x = tipX(Math.max(leaderCell.width * TIP.detour.share, TIP.detour.minEm * em));
   const truncatedWidth = Math.max(...panels.map((other) => other.truncatedRecords.length)) * grid.cellWidth;
   const detourX = clamp(grid.detourX + truncatedWidth, right(labelRect) + 0.4 * em, right(panel));
   const detour = [...[y, turnY].map((cornerY) => ({ x: detourX, y: cornerY })), { x, y: turnY }];

@@ -1,6 +1,6 @@
 // Places everything around the brokers: producers, consumers, a single controller, and the send form (the send button with its
 // choice of acks). Each client has a name, some lines of text and a list of records. `em` is the font size in px.
-// `layout.body` is the area of the brokers' rows. `hasSign(frame, x)` says whether the caption is about x.
+// `layout.body` is the area of the brokers' rows. The caption is the text that explains the picture.
 
 import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
@@ -12,7 +12,7 @@ import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Point, type Rect, right, sum } from '../geometry';
 import { CLIENTS_HEIGHT, labelWidth, type StageLayout, smallFontSize } from './layout';
 import * as lists from './record_list';
-import { hasSign, isHighlighted, namesSetting } from './subjects';
+import { captionMentions, isCaptionAbout, isHighlighted } from './subjects';
 
 export interface Client {
   kind: 'producer' | 'consumer' | 'controller';
@@ -41,15 +41,15 @@ export interface ClientsScene {
 
 type Arrangement = Pick<ClientsScene, 'sendForm' | 'defaultAnchor'> & { placed: PlacedClient[]; resultsRect?: Rect };
 
-/** What the clients are placed around. */
-export interface Surroundings {
+/** The parts of the stage that are laid out already, and the space that others have reserved. */
+export interface ClientsContext {
   frame: Frame;
   layout: StageLayout;
   /** The rectangle of each broker's row, by node. */
   cards: ReadonlyMap<string, Rect>;
   /** The partitions on the stage. Consumers list only records of these. */
   partitionNames: readonly string[];
-  /** Where the cards of consumer groups end. */
+  /** The bottom edge of the cards of consumer groups. Other consumers go below it. */
   groupsBottom?: number;
   /** px reserved in the producers' column for the buttons of transactions. */
   buttonsHeight?: number;
@@ -60,13 +60,14 @@ const SEND_FORM_HEIGHT = { buttonOnly: 3.4, withAcks: 14.6, minInFreePlay: 13, m
 /** In em: the gaps between two clients and between producers and brokers, and the controller's width. */
 const [CLIENT_GAP, COLUMN_GAP, CONTROLLER_WIDTH] = [0.3, 1.1, 10.6];
 /** In em of the small text: the height of a line of text, and a client's vertical and horizontal padding. */
-const [TEXT_LINE, PADDING_Y, PADDING_X] = [1.3, 1.2, 0.6];
+const [LINE_HEIGHT, PADDING_Y, PADDING_X] = [1.3, 1.2, 0.6];
 const MAX_RECORD_LINES = 8;
+/** Text widths are estimates, so they are enlarged by this factor. */
 const WIDTH_SAFETY_FACTOR = 1.07;
 
 /** `reword` lets a caller change the text of each producer and consumer. */
-export function clientsScene(surroundings: Surroundings, reword = (client: Client) => client): ClientsScene {
-  const { frame, layout } = surroundings;
+export function clientsScene(context: ClientsContext, reword = (client: Client) => client): ClientsScene {
+  const { frame, layout } = context;
   const { board } = frame;
   const { body, em, shape } = layout;
   const hasFreePlayForm = frame.isFreePlay && frame.canAct;
@@ -74,31 +75,31 @@ export function clientsScene(surroundings: Surroundings, reword = (client: Clien
   const formProducers = board.producers.filter(({ node }) => hasFreePlayForm && FREE_PLAY_PRODUCERS.includes(node));
   const producers = [
     ...board.producers.flatMap((view) => (formProducers.includes(view) ? [] : reword(producerOf(view)))),
-    ...(board.rawClients ?? []).flatMap((view) => rawProducerOf(view, surroundings)),
+    ...(board.rawClients ?? []).flatMap((view) => rawProducerOf(view, context)),
   ];
-  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, surroundings)));
-  // The controller is above the brokers, except on a narrow stage.
-  const controllers = controllersOf(surroundings);
+  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, context)));
+  // The controller is above the brokers. On a narrow stage it is below them, between producers and consumers.
+  const controllers = controllersOf(context);
   const controllerRect = { x: body.x, y: 0, width: CONTROLLER_WIDTH * em, height: body.y - CLIENT_GAP * em };
   const above = shape === 'narrow' ? [] : controllers.map((client) => ({ ...client, rect: controllerRect }));
   const below = [...producers, ...(shape === 'narrow' ? controllers : []), ...consumers];
   const { placed, resultsRect, ...arrangement } =
-    shape === 'wide' ? placeBeside(surroundings, producers, consumers) : placeBelow(surroundings, below);
+    shape === 'wide' ? placeBeside(context, producers, consumers) : placeBelow(context, below);
 
   const fontSize = smallFontSize(em);
   const captionText = language ? englishTextOf(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
   const namesInCaption = frame.isFreePlay ? [] : (captionText.match(/[\w-]+/g) ?? []);
   /** `textHeight` is what the text above the records takes, in em of the small text. */
-  const recordLinesIn = ({ width, height }: Rect, records: lists.ListedRecord[] = [], textHeight = TEXT_LINE) => {
+  const recordLinesIn = ({ width, height }: Rect, records: lists.ListedRecord[] = [], textHeight = LINE_HEIGHT) => {
     const maxLines = Math.floor((height / fontSize - textHeight) / lists.RECORD_LINE_HEIGHT + 0.01);
     return lists.arrangeRecords(records, { width: width - PADDING_X * fontSize, maxLines, fontSize, namesInCaption });
   };
   const clients = [...placed, ...above].map((client): ClientScene => {
     const { kind, node, rect, records, lines } = client;
     const isOnlyOne = placed.filter((other) => other.kind === kind).length === 1;
-    const isInCaption = isHighlighted(frame, node) || (isOnlyOne && kind !== 'controller' && hasSign(frame, kind));
-    const textHeight = shape === 'wide' ? (1 + lines.length) * TEXT_LINE + 0.7 : TEXT_LINE;
-    const scene = { ...client, isHighlighted: isInCaption, recordLines: recordLinesIn(rect, records, textHeight) };
+    const isSubject = isHighlighted(frame, node) || (isOnlyOne && kind !== 'controller' && isCaptionAbout(frame, kind));
+    const textHeight = shape === 'wide' ? (1 + lines.length) * LINE_HEIGHT + 0.7 : LINE_HEIGHT;
+    const scene = { ...client, isHighlighted: isSubject, recordLines: recordLinesIn(rect, records, textHeight) };
     return shape === 'wide' ? scene : { ...scene, lines: linesFittingBelow(scene, layout) };
   });
   const results = lists.sentRecords(formProducers.flatMap(sentSinceBegin));
@@ -106,7 +107,7 @@ export function clientsScene(surroundings: Surroundings, reword = (client: Clien
   return { ...arrangement, clients, sendResults };
 }
 
-/** Below the brokers, a client's lines follow its name. A narrow stage has room only for them or for records. */
+/** Below the brokers, a client's lines follow its name. A narrow stage has space for either the lines or the records. */
 function linesFittingBelow({ name, lines, rect, recordLines }: ClientScene, { shape, em }: StageLayout): string[] {
   const fits = (label: string) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR + PADDING_X * em <= rect.width;
   if (shape === 'narrow') return recordLines?.length ? [] : lines.filter(fits);
@@ -118,13 +119,13 @@ export function clientAnchor(scene: ClientsScene & { layout: StageLayout }, node
   const { rect, kind } = scene.clients.find((client) => client.node === node) ?? {};
   const { shape, em } = scene.layout;
   if (rect === undefined) return scene.defaultAnchor;
-  if (kind === 'controller' && shape !== 'narrow') return { x: rect.x + em, y: bottom(rect) };
+  if (kind === 'controller' && shape !== 'narrow') return { x: rect.x, y: middle(rect).y };
   if (shape !== 'wide') return { x: middle(rect).x, y: rect.y };
   return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
 }
 
 const textHeightOf = ({ lines }: Client, em: number) =>
-  ((1 + lines.length) * TEXT_LINE + PADDING_Y) * smallFontSize(em);
+  ((1 + lines.length) * LINE_HEIGHT + PADDING_Y) * smallFontSize(em);
 
 /** Stacks as many clients as fit into a column. Each gets the height of its text, and an equal share of the rest for records. */
 function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
@@ -145,10 +146,10 @@ function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
 }
 
 /** On the right, each consumer is level with the broker that it reads from, as far as those above and below it allow. */
-function placeConsumers({ layout, cards, groupsBottom = 0 }: Surroundings, consumers: Client[]): PlacedClient[] {
-  const { body, em, width, besideRows } = layout;
+function placeConsumers({ layout, cards, groupsBottom = 0 }: ClientsContext, consumers: Client[]): PlacedClient[] {
+  const { body, em, width, quorumWidth } = layout;
   const sourceY = ({ sourceBroker = '' }: Client) => (cards.get(sourceBroker) ?? body).y;
-  const x = right(body) + besideRows + 0.4 * em;
+  const x = right(body) + quorumWidth + 0.4 * em;
   let freeY = Math.max(body.y, groupsBottom);
   const column = { x, y: freeY, width: width - x, height: bottom(body) - freeY };
   const topFirst = consumers.toSorted((a, b) => sourceY(a) - sourceY(b));
@@ -161,13 +162,13 @@ function placeConsumers({ layout, cards, groupsBottom = 0 }: Surroundings, consu
 }
 
 /** On a wide stage, producers and the send form share the left column. The form is at its top in free play, else at its bottom. */
-function placeBeside(surroundings: Surroundings, producers: Client[], consumers: Client[]): Arrangement {
-  const { frame, buttonsHeight = 0 } = surroundings;
-  const { body, em } = surroundings.layout;
+function placeBeside(context: ClientsContext, producers: Client[], consumers: Client[]): Arrangement {
+  const { frame, buttonsHeight = 0 } = context;
+  const { body, em } = context.layout;
   const { buttonOnly, withAcks, minInFreePlay, maxInFreePlay } = SEND_FORM_HEIGHT;
   const column = (y: number, height: number) => ({ x: 0, y, width: body.x - COLUMN_GAP * em, height });
   const withProducersIn = (y: number, height: number) => ({
-    placed: [...stack(producers, column(y, height), em), ...placeConsumers(surroundings, consumers)],
+    placed: [...stack(producers, column(y, height), em), ...placeConsumers(context, consumers)],
     defaultAnchor: { x: body.x - COLUMN_GAP * em, y: body.y + (buttonOnly / 2) * em },
   });
   if (frame.isFreePlay && frame.canAct) {
@@ -189,7 +190,7 @@ function placeBeside(surroundings: Surroundings, producers: Client[], consumers:
 }
 
 /** On a medium or narrow stage: one line of clients below the brokers. In free play the send form is below them. */
-function placeBelow({ frame, layout, groupsBottom = 0 }: Surroundings, clients: Client[]): Arrangement {
+function placeBelow({ frame, layout, groupsBottom = 0 }: ClientsContext, clients: Client[]): Arrangement {
   const { body, em, width, height } = layout;
   const hasForm = frame.isFreePlay && frame.canAct;
   const top = Math.max(bottom(body), groupsBottom);
@@ -211,8 +212,8 @@ function placeBelow({ frame, layout, groupsBottom = 0 }: Surroundings, clients: 
   return { placed, defaultAnchor, sendForm, resultsRect: { ...line, width: width - clientsWidth } };
 }
 
-/** A story's set-up runs before time 0 and only prepares the log. Its records (in `told`) are listed only if marked, for example as lost. */
-const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
+/** `told` has a producer's records with their results. Those of a story's set-up (before time 0) are listed only if lost or the like. */
+export const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
   told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null);
 
 function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
@@ -222,35 +223,35 @@ function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
   return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records };
 }
 
-/** A client that sends bare requests. Their acks, and the sequence numbers of the last one, are shown while the caption is about them. */
-function rawProducerOf(client: RawClientView, { frame, layout }: Surroundings): Client[] {
-  // A record's `act` is the position before the act that sent it; the time line lists that act at the position after.
+/** A raw client sends single Produce requests that a story spells out. Their acks and sequence numbers show if the caption names them. */
+function rawProducerOf(client: RawClientView, { frame, layout }: ClientsContext): Client[] {
+  // Reads an option from the story line that sent a record. The record's `act` is the position just before that line ran.
   const optionOf = (name: string, act = 0) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
-  // A marked record's label is long, and could push others out of the list. It gets only acks that the caption names.
+  // The label of a lost or duplicated record (one with a `mark`) is long already, so it gets its acks only if the caption names them.
   const acksOf = ({ act, mark, result }: SentRecordView) => {
     const acks = optionOf('acks', act);
-    const isWorthTheRoom = layout.shape === 'wide' && result === 'written' && namesSetting(frame, `acks=${acks}`);
-    return mark === null || isWorthTheRoom ? acks : undefined;
+    const isAcksInCaption = layout.shape === 'wide' && result === 'written' && captionMentions(frame, `acks=${acks}`);
+    return mark === null || isAcksInCaption ? acks : undefined;
   };
   const sent = sentSinceBegin(client);
-  const records = lists.sentRecords(sent, namesSetting(frame, 'acks=') ? acksOf : undefined);
+  const records = lists.sentRecords(sent, captionMentions(frame, 'acks=') ? acksOf : undefined);
   const lastAct = sent.at(-1)?.act;
-  const firstSequence = layout.shape === 'wide' && hasSign(frame, 'sequences') && optionOf('sequence', lastAct);
+  const firstSequence = layout.shape === 'wide' && isCaptionAbout(frame, 'sequences') && optionOf('sequence', lastAct);
   const lastBatch = firstSequence ? records.slice(-Number(optionOf('count', lastAct) ?? 1)) : [];
   for (const [index, record] of lastBatch.entries()) record.label += ` ${text.sequence(Number(firstSequence) + index)}`;
   return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];
 }
 
 /** A consumer's text: its next offsets, and its broker and committed offsets if the caption is about them. */
-function consumerOf(consumer: ConsumerView, { frame, partitionNames }: Surroundings): Client {
+function consumerOf(consumer: ConsumerView, { frame, partitionNames }: ClientsContext): Client {
   const { node, partitions } = consumer;
   const records = lists.readRecords(consumer, partitionNames);
   const source = partitions[0]?.readsFrom;
-  const savedOffsets = hasSign(frame, 'saved-offsets') ? partitions.flatMap(({ saved }) => saved ?? []) : [];
+  const savedOffsets = isCaptionAbout(frame, 'saved-offsets') ? partitions.flatMap(({ saved }) => saved ?? []) : [];
   const lines = [
     records.length === 0 && node !== text.consumer ? text.consumer : '',
-    source && hasSign(frame, 'racks') ? text.readsFrom(source) : '',
+    source && isCaptionAbout(frame, 'racks') ? text.readsFrom(source) : '',
     frame.isFreePlay ? '' : text.readsNext(partitions.flatMap(({ position }) => position ?? [])),
     ...savedOffsets.map(boardText.savedOffset),
     records.length > 0 ? text.hasRead : '',
@@ -259,13 +260,13 @@ function consumerOf(consumer: ConsumerView, { frame, partitionNames }: Surroundi
 }
 
 /** A single controller is drawn only while it matters. Those of a quorum are drawn by the extended stage. */
-function controllersOf({ frame, layout }: Surroundings): Client[] {
+function controllersOf({ frame, layout }: ClientsContext): Client[] {
   const { quorum, controllers, messages } = frame.board;
-  const changesIsr = messages.some(({ kind }) => kind.startsWith('alter-partition'));
-  const isWanted = layout.shape !== 'narrow' && (frame.idleMessages || hasSign(frame, 'controller') || changesIsr);
+  const altersIsr = messages.some(({ kind }) => kind.startsWith('alter-partition'));
+  const isWanted = frame.idleMessages || isCaptionAbout(frame, 'controller') || altersIsr;
   return (quorum === undefined ? controllers : []).flatMap(({ node, state }) => {
     const lines = state === 'running' ? [] : [boardText.state[state]];
-    const isShown = isWanted || state !== 'running' || frame.focus.includes(node);
+    const isShown = (isWanted && layout.shape !== 'narrow') || state !== 'running' || frame.focus.includes(node);
     return isShown ? { kind: 'controller', node, name: text.controller, lines } : [];
   });
 }

@@ -2,28 +2,30 @@
 
 import { bottom, distance, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { pointAlong } from '../route';
-import type { StageLayout } from './layout';
+import { findPanel } from './base_scene';
 import type { MessageScene } from './messages';
+import type { StageScene } from './scene';
 
 /** The number of candidate places along a route. */
-const CANDIDATE_COUNT = 60;
+const CANDIDATE_COUNT = 90;
 /** How far beside its route a shrunken message is tried, in em (multiples of the font size). */
 const SHIFTS_EM = [0, 0.5, -0.5, 1, -1, 2, -2];
 const LABEL_GAP_PX = 4;
 
 /** Each method returns a free place and adds it to `occupied`, or returns undefined if there is none. */
-export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) {
+export function freeSpace({ layout: { width, height, em }, arrowBoxes, panels }: StageScene, occupied: Rect[]) {
   const isOnStage = (rect: Rect) => rect.x >= 0 && rect.y >= 0 && right(rect) <= width && bottom(rect) <= height;
   const isFree = (rect: Rect) => isOnStage(rect) && !occupied.some((other) => overlaps(rect, other));
-  const claimFirstFree = (box: Rect, centres: Point[]): Rect | undefined => {
-    const boxAt = (centre: Point) => rectAround(centre, box.width, box.height);
-    const free = isFree(box) ? box : centres.map(boxAt).find(isFree);
+  const boxAround = (centre: Point, box: Rect) => rectAround(centre, box.width, box.height);
+  const claimFirstFree = (box: Rect, centres: Point[], avoided: Rect[] = []): Rect | undefined => {
+    const fits = (rect: Rect) => isFree(rect) && !avoided.some((other) => overlaps(rect, other));
+    const free = fits(box) ? box : centres.map((centre) => boxAround(centre, box)).find(fits);
     if (free) occupied.push(free);
     return free;
   };
   return {
     /** The nearest free place on a message's route. Failing that, `shrink` gives a smaller box, which may also go beside the route. */
-    placeMessage({ route, recordLabels, view }: MessageScene, box: Rect, shrink: () => Rect) {
+    placeMessage({ route, recordLabels, view, part, hasTrail, maxX }: MessageScene, box: Rect, shrink: () => Rect) {
       const origin = middle(box);
       const points = Array.from({ length: CANDIDATE_COUNT + 1 }, (_, i) => pointAlong(route, i / CANDIDATE_COUNT));
       const nearestFirst = points.sort((a, b) => distance(a, origin) - distance(b, origin));
@@ -34,24 +36,27 @@ export function freeSpace({ width, height, em }: StageLayout, occupied: Rect[]) 
           { ...point, x: point.x + ems * em },
           { ...point, y: point.y + ems * em },
         ]);
-      // Held Produce requests form a queue, in which all are equally small.
-      const fullSize =
-        view.held && view.kind === 'produce' ? undefined : claimFirstFree(box, nearestFirst.filter(isNear));
-      return fullSize ?? claimFirstFree(shrink(), SHIFTS_EM.flatMap(shiftedBy));
+      // Records in their sender's panel would look stored there, and a message on another's arrow would seem to follow it.
+      const sender = recordLabels.length > 0 && findPanel(panels, view.from, part?.partition ?? '');
+      const beyondColumn = { x: maxX, y: 0, width, height };
+      const misleading = [...(sender ? [sender.rect, beyondColumn] : []), ...(hasTrail ? arrowBoxes : [])];
+      const fullSize = claimFirstFree(box, nearestFirst.filter(isNear), misleading);
+      if (fullSize) return fullSize;
+      const [small, centres] = [boxAround(origin, shrink()), SHIFTS_EM.flatMap(shiftedBy)];
+      return claimFirstFree(small, centres, misleading) ?? claimFirstFree(small, centres);
     },
-    /** A free place for a label next to its message. */
+    /** A free place for a label next to its message, off the arrows if possible. */
     placeLabel(label: Rect, message: Rect) {
       const { x, y } = middle(message);
       const shiftX = (message.width + label.width) / 2 + LABEL_GAP_PX;
       const shiftY = (message.height + label.height) / 2;
-      const centresInRow = (dy: number) => [shiftX, -shiftX, 0].map((dx) => ({ x: x + dx, y: y + dy }));
-      return claimFirstFree(label, [0, -shiftY, shiftY].flatMap(centresInRow));
+      const shiftsX = [shiftX, -shiftX, 0, shiftX + em, shiftX + 2 * em];
+      const centres = [0, -shiftY, shiftY].flatMap((dy) => shiftsX.map((dx) => ({ x: x + dx, y: y + dy })));
+      return claimFirstFree(label, centres, arrowBoxes) ?? claimFirstFree(label, centres);
     },
   };
 }
 
-export type FreeSpace = ReturnType<typeof freeSpace>;
-
-/** Messages with records or an error matter most, so they are placed first. */
-export const placementPriority = ({ recordLabels, glyph }: MessageScene) =>
-  Number(recordLabels.length > 0 || glyph === 'error');
+/** Messages with records or an error matter most, so they are placed first. Among equals, a label must not take another's place. */
+export const placementPriority = ({ recordLabels, glyph, label }: MessageScene) =>
+  2 * Number(recordLabels.length > 0 || glyph === 'error') + Number(label === '');

@@ -11,11 +11,16 @@ import { labelWidth, type StageLayout, smallFontSize } from './layout';
 
 /** In px: the width of a cell's margins, borders and padding, and the minimum height for two lines of text. */
 export const [CELL_EDGES, TWO_LINES_HEIGHT] = [12, 37];
-/** In em: the panel heights that have room for one and two lines of notes, and the widths of kinds of panel. */
+/** In em: the panel heights that have space for one and two lines of notes, and the widths of kinds of panel. */
 const MIN_PANEL_HEIGHT = { oneNote: 5.7, twoNotes: 8.4 };
+/** In em: the limits of a cell's size, by the width of the stage or the panel. */
+const CELL_SIDE = { narrowStageMin: 1.9, narrowStageMax: 3.6, narrowPanelMin: 2.4, min: 3.25, maxHeight: 4.4 };
 const PANEL_WIDTH = { narrow: 17, wide: 28, withWaitLabel: 34 };
-/** Cells shrink, and long names are shortened, until this many cells fit into a panel. */
+/** Cells shrink, and long names are shortened, until this many cells fit into a panel, or else the whole log. */
 const MIN_CELLS = 4;
+/** The font size in a cell as a share of its height, and the share of a panel's spare height that goes above the cells. */
+const [FONT_SHARE, SPARE_SHARE_ABOVE] = [0.34, 0.6];
+export const MAX_NAME_LENGTH = 10;
 
 /** Shortens a name to `maxLength` characters. A name that ends in a digit keeps its end, which tells neighbours apart. */
 export function shortName(name: string, maxLength: number): string {
@@ -33,21 +38,22 @@ export interface Grid {
   cellWidth: number;
   cellHeight: number;
   fontSize: number;
-  /** The cells are too low for a name above the offset, so the two stand side by side. */
+  /** The cells lack the height for a record's name above its offset, so the two stand side by side. */
   isInline: boolean;
   maxNameLength: number;
   /** From the top of a panel to its cells. */
   cellsTop: number;
+  /** The panel has the height for notes. */
   hasNotes: boolean;
   /** The width of a label such as "fetch 42". */
-  labelWidth: number;
+  fetchLabelWidth: number;
   /** Where arrows pass other rows: right of every log and label. */
   detourX: number;
   /** The left edge of an offset's column, kept within the panel. */
   xOf(offset: number): number;
 }
 
-/** A replica with the index of its row, its panel's rectangle and its columns. */
+/** A replica with the index of its broker's row, its panel's rectangle and its columns. */
 export interface PlacedReplica {
   frame: Frame;
   em: number;
@@ -61,19 +67,22 @@ export interface PlacedReplica {
 
 /** The heights above and below the cells, for the role, notes, and marks (labels that point at offsets). */
 function marginsOf({ height }: Rect, { em, markLines }: StageLayout): [above: number, below: number] {
-  if (height < MIN_PANEL_HEIGHT.oneNote * em) return [1.65 * em, 0.3 * em];
+  const [compactRoleHeight, bottomPadding] = [1.65 * em, 0.3 * em];
+  if (height < MIN_PANEL_HEIGHT.oneNote * em) return [compactRoleHeight, bottomPadding];
   const [roleHeight, roleAndMarkHeight, noteHeight] = [2.05 * em, 3.7 * em, 1.55 * em];
   if (markLines === 0) return [roleHeight, noteHeight];
   const marksHeight = (markLines > 1 && height >= MIN_PANEL_HEIGHT.twoNotes * em ? 3.8 : 2) * smallFontSize(em);
-  const hasRoomForMarkAbove = height - marksHeight >= 6.5 * em;
-  return [hasRoomForMarkAbove ? roleAndMarkHeight : roleHeight, marksHeight];
+  const hasSpaceForMarkAbove = height - marksHeight >= 6.5 * em;
+  return [hasSpaceForMarkAbove ? roleAndMarkHeight : roleHeight, marksHeight];
 }
 
 /** The side of a square cell that suits the panel's width. */
 function squareSide({ width }: Rect, { em, shape }: StageLayout): number {
   const widthBesideCells = 8.2 * em;
-  if (shape === 'narrow') return clamp((width - widthBesideCells) / MIN_CELLS, 1.9 * em, 3.6 * em);
-  return Math.max((width < PANEL_WIDTH.narrow * em ? 2.4 : 3.25) * em, width / 10);
+  const { narrowStageMin, narrowStageMax, narrowPanelMin, min } = CELL_SIDE;
+  const fittingSide = (width - widthBesideCells) / MIN_CELLS;
+  if (shape === 'narrow') return clamp(fittingSide, narrowStageMin * em, narrowStageMax * em);
+  return Math.max((width < PANEL_WIDTH.narrow * em ? narrowPanelMin : min) * em, width / 10);
 }
 
 /** Chooses the cell size and the window of visible offsets for a panel. `focus` names records to keep visible (`orders-0@42`). */
@@ -85,7 +94,7 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const [above, below] = marginsOf(panel, layout);
   const freeHeight = panel.height - above - below;
   const side = squareSide(panel, layout);
-  const cellHeight = Math.floor(Math.min(freeHeight, 4.4 * em, Math.max(side, TWO_LINES_HEIGHT)));
+  const cellHeight = Math.floor(Math.min(freeHeight, CELL_SIDE.maxHeight * em, Math.max(side, TWO_LINES_HEIGHT)));
   const isInline = cellHeight < TWO_LINES_HEIGHT;
 
   const fetchLabelWidth =
@@ -94,13 +103,15 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const logWidth = panel.width - fetchLabelWidth - paddingAndWaitLabelWidth;
   const charWidth = MONO_CHAR_WIDTH * smallEm;
   const widthBesideName = CELL_EDGES + (isInline ? (String(endOffset).length + 0.5) * charWidth : 0);
+  const maxShortWidth = Math.floor(logWidth / MIN_CELLS);
   const isWide = panel.width > PANEL_WIDTH.wide * em;
-  const [maxNameLength, wordWidth] = isWide ? [10, 4.9 * smallEm] : [5, 3.9 * smallEm];
-  // A cell needs `wordWidth` if it shows its record's kind: always for a coordinator's (`gist`), in a wide panel for a transaction's (`nature`).
+  const [maxNameLength, kindLabelWidth] = isWide ? [MAX_NAME_LENGTH, 4.9 * smallEm] : [5, 3.9 * smallEm];
+  // A cell also fits a word for the kind of a coordinator's record (`gist`) and, in a wide panel, of a transaction's (`nature`).
   const widthFor = ({ name = '', gist, nature }: RecordView) => {
-    const nameWidth = Math.min(name.length, maxNameLength) * charWidth + widthBesideName;
-    const limit = name.length > 2 ? Math.floor(logWidth / MIN_CELLS) : logWidth;
-    return Math.max(Math.min(nameWidth, limit), (gist ?? (isWide && nature)) ? wordWidth : 0);
+    const widthOf = (maxLength: number) => Math.min(name.length, maxLength) * charWidth + widthBesideName;
+    const [whole, short] = [widthOf(MAX_NAME_LENGTH), Math.min(widthOf(maxNameLength), maxShortWidth)];
+    const staysWhole = name.length <= 2 || Math.ceil(whole) * (endOffset - startOffset) <= logWidth;
+    return Math.max(staysWhole ? whole : short, (gist ?? (isWide && nature)) ? kindLabelWidth : 0);
   };
   const offsetWidth = labelWidth(String(endOffset), em, { mono: true }) + 0.7 * em;
   const recordWidths = replicas.flatMap(({ records }) => records.map(widthFor));
@@ -115,24 +126,26 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
 
   const visibleCells = Math.max(1, Math.floor(logWidth / cellWidth));
   const hiddenCells = Math.max(0, endOffset - startOffset - visibleCells);
+  const minFirstOffset = startOffset + hiddenCells;
   const ellipsisWidth = hiddenCells > 0 ? clamp(logWidth - visibleCells * cellWidth + 0.2 * em, 0.2 * em, 0.6 * em) : 0;
   const left = panel.x + 0.65 * em + ellipsisWidth;
   // The window over a long log advances by several cells at once, so that most new records do not move the others.
   const stride = Math.max(1, Math.floor(visibleCells / 3));
   const firstByStride = startOffset + Math.ceil(hiddenCells / stride) * stride;
-  // A record that the caption names stays in sight as long as the end of the log does.
-  const firstOffset = Math.max(startOffset + hiddenCells, Math.min(firstByStride, ...focusedOffsets));
+  // A record that the caption names, and the last of each log, stay in sight as long as the end of the longest log does.
+  const lastOffsets = replicas.map(({ logEndOffset }) => logEndOffset - 1).filter((last) => last >= minFirstOffset);
+  const firstOffset = Math.max(minFirstOffset, Math.min(firstByStride, ...focusedOffsets, ...lastOffsets));
   const xOf = (offset: number) => left + clamp(offset - firstOffset, 0, visibleCells) * cellWidth;
   return {
     firstOffset,
     cellWidth,
     cellHeight,
-    fontSize: Math.max(smallEm, cellHeight * 0.34),
+    fontSize: Math.max(smallEm, cellHeight * FONT_SHARE),
     isInline,
     maxNameLength: Math.floor((cellWidth - widthBesideName) / charWidth),
-    cellsTop: above + (freeHeight - cellHeight) * 0.6,
+    cellsTop: above + (freeHeight - cellHeight) * SPARE_SHARE_ABOVE,
     hasNotes: panel.height >= MIN_PANEL_HEIGHT.oneNote * em,
-    labelWidth: fetchLabelWidth,
+    fetchLabelWidth,
     detourX: Math.min(right(panel) - 0.4 * em, xOf(endOffset) + fetchLabelWidth + 2.2 * em),
     xOf,
   };

@@ -63,9 +63,7 @@ export function withInternals<Scene extends StageScene>(scene: Scene): Scene {
   return { ...scene, rows, messages: dedupeLabels(messages) };
 }
 
-export const bandsOf = ({ panels }: StageScene): BandScene[] => panels.map(bandOf);
-
-function bandOf(panel: PanelScene): BandScene {
+export function bandOf(panel: PanelScene): BandScene {
   const { frame, em, partition, replica, grid } = panel;
   const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
   const lateness = behindSince === null ? 0 : frame.board.time - behindSince;
@@ -93,34 +91,29 @@ function bandOf(panel: PanelScene): BandScene {
 }
 
 /** The list below the stage: partitions, metadata, controllers, clients, groups and faulty connections. */
-export function factsOf({ headings, frame }: StageScene): ListEntry[] {
+export function stateEntriesOf({ headings, frame }: StageScene): ListEntry[] {
   const { quorum, controllers, producers, consumers, groups = [] } = frame.board;
   return [
-    ...headings.map(({ partition }) => partitionFact(partition)),
-    metadataFact(frame.board),
+    ...headings.map(({ partition }) => partitionEntry(partition)),
+    metadataEntry(frame.board),
     ...controllers.map((controller) => {
       const { node, active, state } = controller;
       const member = quorum?.members.find((member) => member.node === node);
       const role = quorum && member && controllerRoleLabel(controller, member, quorum);
-      return entry(
-        { kind: 'controller', node },
-        nodeName(node),
-        role ?? joinDetails(active && text.active, boardText.state[state]),
-      );
+      const details = role ?? joinDetails(active && text.active, boardText.state[state]);
+      return entry({ kind: 'controller', node }, nodeName(node), details);
     }),
-    ...producers.map(producerFact),
-    ...consumers.map(consumerFact),
-    ...groups.map(groupFact),
-    ...faultyLinks(frame).map(({ from, to, state, purpose }) =>
-      entry(
-        { kind: 'connection', from, to },
-        joinDetails(text.connectionState(nodeName(from), nodeName(to), state), purpose),
-      ),
-    ),
+    ...producers.map(producerEntry),
+    ...consumers.map(consumerEntry),
+    ...groups.map(groupEntry),
+    ...faultyLinks(frame).map(({ from, to, state, purpose }) => {
+      const fault = text.connectionState(nodeName(from), nodeName(to), state);
+      return entry({ kind: 'connection', from, to }, joinDetails(fault, purpose));
+    }),
   ];
 }
 
-function partitionFact(partition: PartitionView): ListEntry {
+function partitionEntry(partition: PartitionView): ListEntry {
   const { name, leader, leaderEpoch, isr, elr, minInsyncReplicas, underMinIsr, underReplicated } = partition;
   const details = joinDetails(
     leader === null && boardText.noLeader,
@@ -133,7 +126,7 @@ function partitionFact(partition: PartitionView): ListEntry {
   return entry({ kind: 'partition', name }, name, details);
 }
 
-function metadataFact({ brokers, controllers, quorum }: Board): ListEntry {
+function metadataEntry({ brokers, controllers, quorum }: Board): ListEntry {
   const active = controllers.find((controller) => controller.active);
   const running = brokers.filter(({ state }) => state !== 'down');
   const behind = running.filter(({ metadataBehind }) => metadataBehind > 0);
@@ -146,7 +139,7 @@ function metadataFact({ brokers, controllers, quorum }: Board): ListEntry {
   return entry(null, text.metadata, details);
 }
 
-function producerFact(producer: ProducerView): ListEntry {
+function producerEntry(producer: ProducerView): ListEntry {
   const { node, acks, state, transaction } = producer;
   // With acks=0 no broker answers; the producer only counts what it has sent.
   const counts = (['sent', 'waiting', 'inFlight', 'acknowledged', 'failed'] as const)
@@ -156,26 +149,23 @@ function producerFact(producer: ProducerView): ListEntry {
   return entry({ kind: 'producer', node }, node, joinDetails(boardText.acks(acks), ...states, ...counts));
 }
 
-function consumerFact({ node, state, partitions }: ConsumerView): ListEntry {
+function consumerEntry({ node, state, partitions }: ConsumerView): ListEntry {
   const partitionDetails = partitions.map(({ partition, position, saved, lag }) => {
-    const facts = [
-      text.position(position),
-      saved !== null && boardText.savedOffset(saved),
-      lag !== null && text.lag(lag),
-    ];
+    const committed = saved !== null && boardText.savedOffset(saved);
+    const facts = [text.position(position), committed, lag !== null && text.lag(lag)];
     return `${partition}: ${facts.filter(Boolean).join(', ')}`;
   });
   return entry({ kind: 'consumer', node }, node, joinDetails(state && boardText.state[state], ...partitionDetails));
 }
 
-function groupFact(group: GroupView): ListEntry {
+function groupEntry(group: GroupView): ListEntry {
   const members = groupText.members(group.members.filter(({ listed: isRegistered }) => isRegistered).length);
   const details = joinDetails(groupText.state(group) || members, groupText.lag(group), groupText.coordinator(group));
   return entry({ kind: 'group', name: group.name }, groupText.name(group.name), details);
 }
 
-/** Messages in flight, then requests parked at brokers. Each has a part per partition; those only about unseen partitions are left out. */
-export function trafficOf({ headings, frame: { board, idleMessages, selected } }: StageScene): ListEntry[] {
+/** Messages in flight, then requests that wait at brokers (`parked`). Those about no partition on the stage are left out. */
+export function messageEntriesOf({ headings, frame: { board, idleMessages, selected } }: StageScene): ListEntry[] {
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
     parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));
   const messages = board.messages.flatMap((message): ListEntry[] => {

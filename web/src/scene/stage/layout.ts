@@ -1,6 +1,6 @@
 // Computes the rows and columns of the stage from its size alone, so drawing measures nothing and an embedding page may scale the
-// stage. Each broker has a card (its row), and in it a panel (the box of a log) for each partition. Constants and reserved space are
-// in em, multiples of the stage's font size; results are in px.
+// stage. Each broker has a card (the box of its row), and in it a panel (the box of a log) for each partition. Constants and
+// reserved space are in em, multiples of the stage's font size; results are in px. Free play is the mode without a story to follow.
 
 import { MAX_STAGE_PARTITIONS } from '../../model/picture';
 import { clamp, type Rect, sum } from '../geometry';
@@ -17,8 +17,8 @@ export interface StageContents {
   /** The user can act on the cluster, so brokers have buttons. */
   canAct: boolean;
   isFreePlay: boolean;
-  /** The Internals layer is on: each log gets a band (two lines of details) below it. */
-  hasBands: boolean;
+  /** The user has switched on *Internals*, so each log gets a band (two lines of details) below it. */
+  showsInternals: boolean;
   /** The lines wanted below a leader's log for marks: labels at offsets, such as a consumer's position. */
   markLines?: number;
   /** The space to reserve for the parts that load on demand, given the stage's width in em. */
@@ -29,7 +29,7 @@ export interface StageContents {
 interface Reserved {
   top?: number;
   belowRows?: number;
-  besideRows?: number;
+  quorumWidth?: number;
   /** In multiples of `smallFontSize`. */
   consumersWidth?: number;
   minRowsHeight?: number;
@@ -44,11 +44,12 @@ export type Shape = 'wide' | 'medium' | 'narrow';
 
 export interface RowPlace {
   card: Rect;
-  name: Rect;
-  gauges: Rect;
+  /** The part of the card with the broker's name, state and button. */
+  header: Rect;
+  gaugeStrip: Rect;
   panels: Rect[];
-  /** Slim columns for the partitions that have no room for a log. */
-  folded: Rect[];
+  /** The slim columns, in which a partition without space for logs shows each replica as a small tile. */
+  slimColumns: Rect[];
 }
 
 export interface StageLayout {
@@ -57,16 +58,16 @@ export interface StageLayout {
   em: number;
   width: number;
   height: number;
-  /** Rows are so low that a broker's button stands beside its name. */
-  hasLowRows: boolean;
-  /** In free play: the topic's controls, if there is room for them. */
+  /** Rows have so little height that a broker's button stands beside its name instead of below it. */
+  isCompact: boolean;
+  /** In free play: the topic's controls, if there is space for them. */
   topicBar: Rect | null;
   headings: Rect[];
   rows: RowPlace[];
   /** The bounding box of all rows. */
   body: Rect;
-  /** The width reserved between the rows and the consumers. */
-  besideRows: number;
+  /** The width reserved for a quorum's controllers, between the rows and the consumers. */
+  quorumWidth: number;
   markLines: number;
 }
 
@@ -76,18 +77,21 @@ export const smallFontSize = (em: number): number => Math.max(MIN_FONT_SIZE, 0.8
 /** The width in px of a label in the small font. */
 export const labelWidth = (label: string, em: number, style?: Parameters<typeof textWidth>[2]): number =>
   textWidth(label, smallFontSize(em), style);
+/** `labelWidth` is an estimate. A label that must not be clipped is given this much more. */
+export const LABEL_SAFETY = 1.04;
 
-/** Text grows beyond the user's font size only on a stage that exceeds this size. */
+/** Text is larger than the user's font size only on a stage that exceeds this size. */
 const USUAL_STAGE = { width: 76, height: 32 };
 const MIN_STAGE_WIDTH = { wide: 57, medium: 36, narrow: 21 };
-/** A panel may be narrower if that shows all three partitions, or makes room for folded ones. */
-const MIN_PANEL_WIDTH = { usual: 17.5, oneOfThree: 15, besideFolded: 13.5 };
-const FOLDED_WIDTH = 2.4;
+/** A panel may be narrower if that shows all three partitions, or makes space for slim columns. */
+const MIN_PANEL_WIDTH = { usual: 17.5, oneOfThree: 15, besideSlim: 13.5 };
+const SLIM_COLUMN_WIDTH = 2.4;
 export const [BAND_HEIGHT, HEADING_HEIGHT, CLIENTS_HEIGHT] = [2.6, 2.1, 3.2];
 const TOPIC_BAR_HEIGHT = 3.2;
 const FREE_PLAY_INITIAL_BROKERS = 3;
-const ROW_HEIGHT = { min: 4.5, minIfNarrow: 5.6, comfortable: 6, low: 6.4, max: 17 };
+const ROW_HEIGHT = { min: 4.5, minIfNarrow: 5.6, comfortable: 6, compactBelow: 6.4, max: 17 };
 const PREFERRED_ROW_HEIGHT = { usual: 8.4, withMarks: 11, ofFiveOrMore: 5.5 };
+const ROW_GAP = { compact: 0.4, usual: 0.8 };
 const NAME_WIDTH = { narrow: 6.3, withoutButton: 9, buttonBelow: 10.2, buttonBeside: 15.5 };
 /** In multiples of `smallFontSize`. */
 const [PRODUCERS_WIDTH, CONSUMERS_WIDTH] = [14, 9.2];
@@ -112,24 +116,24 @@ function spaceFor(width: number, contents: StageContents) {
   };
 }
 
-function nameWidthOf(shape: Shape, { canAct }: StageContents, hasLowRows: boolean): number {
+function nameWidthOf(shape: Shape, { canAct }: StageContents, isCompact: boolean): number {
   if (shape === 'narrow') return canAct ? NAME_WIDTH.narrow : 0;
   if (!canAct) return NAME_WIDTH.withoutButton;
-  return hasLowRows ? NAME_WIDTH.buttonBeside : NAME_WIDTH.buttonBelow;
+  return isCompact ? NAME_WIDTH.buttonBeside : NAME_WIDTH.buttonBelow;
 }
 
 /** The stage's height in px, with the topic's controls, if each broker's log is `logHeight` em high. */
 function heightFor(width: number, em: number, contents: StageContents, logHeight: number): number {
   const { shape, outsideRows, betweenRows, nameLineHeight, minRowsHeight = 0 } = spaceFor(width / em, contents);
   const rowHeight = Math.max(logHeight + nameLineHeight, shape === 'narrow' ? ROW_HEIGHT.minIfNarrow : 0);
-  const rowsHeight = contents.brokerCount * (rowHeight + (contents.hasBands ? BAND_HEIGHT : 0)) + betweenRows;
+  const rowsHeight = contents.brokerCount * (rowHeight + (contents.showsInternals ? BAND_HEIGHT : 0)) + betweenRows;
   return (outsideRows + Math.max(minRowsHeight, rowsHeight) + topicBarHeight(contents)) * em;
 }
 
 /** The stage's minimum and preferred height in px. They depend only on the width, so applying them cannot cause a resize loop. */
 export function heightsFor({ width, fontSize }: StageSize, contents: StageContents) {
   const em = clamp(Math.max(fontSize, width / USUAL_STAGE.width), MIN_FONT_SIZE, width / MIN_STAGE_WIDTH.narrow);
-  // The minimum leaves no room for the topic's controls, unless the user may have added a broker and needs them to remove it.
+  // The minimum leaves no space for the topic's controls, unless the user may have added a broker and needs them to remove it.
   const omittedBar = contents.brokerCount > FREE_PLAY_INITIAL_BROKERS ? 0 : topicBarHeight(contents);
   const { usual, withMarks, ofFiveOrMore } = PREFERRED_ROW_HEIGHT;
   const ofUpToFour = contents.markLines ? withMarks : usual;
@@ -147,12 +151,12 @@ function fontSizeFor({ width, height, fontSize }: StageSize, contents: StageCont
   return Math.max(MIN_FONT_SIZE, em);
 }
 
-/** How many partitions get a full log in `width` em, and how many more a slim folded column. */
+/** How many partitions get a full log in `width` em, and how many more a slim column. */
 function columnCounts(width: number, { partitionCount }: StageContents) {
   const fitting = width >= 3 * MIN_PANEL_WIDTH.oneOfThree ? 3 : Math.floor(width / MIN_PANEL_WIDTH.usual);
   const logCount = clamp(Math.min(partitionCount, fitting), 1, MAX_STAGE_PARTITIONS);
-  const fittingFolded = Math.floor((width - logCount * MIN_PANEL_WIDTH.besideFolded) / FOLDED_WIDTH);
-  return { logCount, foldedCount: clamp(partitionCount - logCount, 0, fittingFolded) };
+  const fittingSlim = Math.floor((width - logCount * MIN_PANEL_WIDTH.besideSlim) / SLIM_COLUMN_WIDTH);
+  return { logCount, slimCount: clamp(partitionCount - logCount, 0, fittingSlim) };
 }
 
 /** Divides the stage into headings, one row for each broker, and in each row one panel for each partition that fits. */
@@ -162,7 +166,8 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
   const height = Math.max(available.height, heightsFor(available, contents).minimum);
   const em = fontSizeFor(available, contents);
   const space = spaceFor(width / em, contents);
-  const { shape, top = 0, besideRows = 0, dividerHeights = [], gaugeHeights = [] } = space;
+  const { shape, top = 0, dividerHeights = [], gaugeHeights = [] } = space;
+  const quorumWidth = (space.quorumWidth ?? 0) * em;
   const barHeight = heightFor(width, em, contents, ROW_HEIGHT.min) <= height ? topicBarHeight(contents) : 0;
   const consumersWidth = (space.consumersWidth ?? (contents.hasConsumers ? CONSUMERS_WIDTH : 0)) * smallFontSize(em);
   const left = shape === 'wide' ? PRODUCERS_WIDTH * smallFontSize(em) : 0;
@@ -170,54 +175,42 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
   const body = {
     x: left,
     y: headingLine.y + headingLine.height,
-    width: shape === 'wide' ? width - left - besideRows * em - consumersWidth : width,
+    width: shape === 'wide' ? width - left - quorumWidth - consumersWidth : width,
     height: height - (space.outsideRows + barHeight) * em,
   };
 
   const heightPerRow = (body.height - space.betweenRows * em) / Math.max(1, brokerCount);
-  const hasLowRows = shape !== 'narrow' && heightPerRow < ROW_HEIGHT.low * em;
-  const gap = (hasLowRows || shape === 'narrow' ? 0.4 : 0.8) * em;
+  const isCompact = shape !== 'narrow' && heightPerRow < ROW_HEIGHT.compactBelow * em;
+  const gap = (isCompact || shape === 'narrow' ? ROW_GAP.compact : ROW_GAP.usual) * em;
   const inset = gap / 2;
   // There is one gap fewer than there are rows, so the rows share the spare one.
   const rowHeight = Math.min(heightPerRow - gap + gap / Math.max(1, brokerCount), ROW_HEIGHT.max * em);
-  const nameWidth = Math.max(inset, nameWidthOf(shape, contents, hasLowRows) * em);
+  const nameWidth = Math.max(inset, nameWidthOf(shape, contents, isCompact) * em);
   const nameHeight = Math.max(inset, space.nameLineHeight * em);
 
-  const { logCount, foldedCount } = columnCounts((body.width - nameWidth) / em, contents);
-  const logsWidth = body.width - nameWidth - foldedCount * FOLDED_WIDTH * em;
+  const { logCount, slimCount } = columnCounts((body.width - nameWidth) / em, contents);
+  const logsWidth = body.width - nameWidth - slimCount * SLIM_COLUMN_WIDTH * em;
   const columns = (count: number, x: number, step: number) =>
     Array.from({ length: count }, (_, column) => ({ ...headingLine, x: x + column * step, width: step - inset }));
   const logColumns = columns(logCount, left + nameWidth, logsWidth / logCount);
-  const foldedColumns = columns(foldedCount, left + nameWidth + logsWidth, FOLDED_WIDTH * em);
-  const panelHeight = rowHeight - nameHeight - (contents.hasBands ? BAND_HEIGHT * em : inset);
+  const slimColumns = columns(slimCount, left + nameWidth + logsWidth, SLIM_COLUMN_WIDTH * em);
+  const panelHeight = rowHeight - nameHeight - (contents.showsInternals ? BAND_HEIGHT * em : inset);
   const rows = Array.from({ length: brokerCount }, (_, row): RowPlace => {
     const extrasAbove = sum([...dividerHeights.slice(0, row + 1), ...gaugeHeights.slice(0, row)]) * em;
     const card = { ...body, y: body.y + row * (rowHeight + gap) + extrasAbove, height: rowHeight };
-    const gauges = { ...card, y: card.y + rowHeight, height: (gaugeHeights[row] ?? 0) * em };
+    const gaugeStrip = { ...card, y: card.y + rowHeight, height: (gaugeHeights[row] ?? 0) * em };
     const inThisRow = (column: Rect) => ({ ...column, y: card.y + nameHeight, height: panelHeight });
     return {
-      card: { ...card, height: rowHeight + gauges.height },
-      gauges,
-      name: space.nameLineHeight > 0 ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
+      card: { ...card, height: rowHeight + gaugeStrip.height },
+      gaugeStrip,
+      header: space.nameLineHeight > 0 ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
       panels: logColumns.map(inThisRow),
-      folded: foldedColumns.map(inThisRow),
+      slimColumns: slimColumns.map(inThisRow),
     };
   });
 
   const [barX, barGap] = shape === 'narrow' ? [0, 0] : [left + Math.min(nameWidth, NAME_WIDTH.buttonBelow * em), 0.5];
   const topicBar = barHeight ? { x: barX, y: top * em, width: width - barX, height: (barHeight - barGap) * em } : null;
   const headings = shape === 'narrow' ? [headingLine] : logColumns;
-  return {
-    shape,
-    em,
-    width,
-    height,
-    hasLowRows,
-    topicBar,
-    headings,
-    besideRows: besideRows * em,
-    markLines,
-    rows,
-    body,
-  };
+  return { shape, em, width, height, isCompact, topicBar, headings, quorumWidth, markLines, rows, body };
 }

@@ -16,6 +16,7 @@ import type { ArrowScene } from './arrows';
 import { type BaseScene, cellRect, findPanel } from './base_scene';
 import { clientAnchor } from './clients';
 import { MIN_FONT_SIZE } from './layout';
+import { chipWidth } from './record_list';
 import { cellName, type PanelScene } from './replica';
 
 export interface MessageScene extends Flight {
@@ -38,10 +39,10 @@ export interface MessageScene extends Flight {
 const MAX_RECORD_LABELS = 3;
 /** Records for a consumer are drawn smaller, to tell them from replication. */
 const CONSUMER_RECORD_SCALE = 0.7;
-/** The share of a route between two held messages in a queue. */
-const QUEUE_SPACING = 0.2;
+/** In em: the height of held records that queue outside a log. */
+const QUEUED_HEIGHT = 1.5;
 
-export function spritePosition(message: MessageScene, { time, reducedMotion }: Frame) {
+export function messagePosition(message: MessageScene, { time, reducedMotion }: Frame) {
   const position = positionAt(message, time, reducedMotion);
   const widthRightOfCentre = Math.max(0, message.recordLabels.length - 0.5) * message.cell.width;
   return { ...position, x: Math.min(position.x, message.maxX - widthRightOfCentre) };
@@ -59,18 +60,23 @@ export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): 
   return dedupeLabels(messages);
 }
 
-/** Of several messages with the same label, the first keeps it. The others have none, or just "refused" in place of an error. */
+/**
+ * Of several messages with the same label, one keeps it, with records if possible. The others have none, or just "refused" in place
+ * of an error. Held messages keep one label for each connection.
+ */
 export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] {
+  const keyOf = ({ label, view }: MessageScene) => (view.held ? `${label}|${view.from}|${view.to}` : label);
+  const recordsFirst = messages.toSorted((a, b) => b.recordLabels.length - a.recordLabels.length);
   return messages.map((message) => {
-    const isFirst = messages.find(({ label }) => label === message.label) === message;
-    return isFirst ? message : { ...message, label: message.glyph === 'error' ? text.refused : '' };
+    const keepsLabel = recordsFirst.find((other) => keyOf(other) === keyOf(message)) === message;
+    return keepsLabel ? message : { ...message, label: message.glyph === 'error' ? text.refused : '' };
   });
 }
 
 /** A follower's fetch or its response, drawn once on the arrow of each partition that it covers. */
 function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readonly ArrowScene[]): MessageScene[] {
   const { requester, responder } = endpointsOf(message);
-  const { em } = scene.layout;
+  const [{ em }, isAnswer] = [scene.layout, isResponse(message)];
   const arrows = allArrows.filter(
     ({ follower, leader, phase }) =>
       follower.broker.node === requester && leader.broker.node === responder && phase !== 'resting',
@@ -80,18 +86,19 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
     if (linkFault === 'cut' && message.held && !scene.frame.idleMessages) return [];
     const part = message.parts.find(({ partition }) => partition === follower.partition.name) ?? null;
     const drawn = { ...messageScene(scene, message, part, leader, trimRoute(route, em, 1.5 * em)), hasTrail: false };
+    if (isAnswer && (message.idle || part === null)) drawn.glyph = 'hollowDot';
+    // A held message waits next to the symbol of the fault, in the row of its follower.
+    if (message.held) return [{ ...drawn, route: trimRoute(route, 2.6 * em, 0), restingProgress: isAnswer ? 1 : 0 }];
     // The engine adds a slow disk's delay to the response's travel time. The records spend that time at the follower.
-    const isAtSlowDisk = follower.broker.slowDisk > 0 && !linkFault && !message.held && !message.transfer;
+    const isAtSlowDisk = follower.broker.slowDisk > 0 && !linkFault && !message.transfer;
     if (drawn.recordLabels.length > 0 && isAtSlowDisk) {
       const [x, y] = [right(labelRect) + drawn.cell.width / 2 + em / 2, middle(labelRect).y];
       const besideLog = [x, x + em].map((x) => ({ x, y }));
       return [{ ...drawn, route: roundedRoute(besideLog, 0), label: text.beingWritten }];
     }
-    if (drawn.recordLabels.length > 0) return [{ ...drawn, route: recordRoute }];
-    // An empty response borrows the `question` glyph, which is a hollow dot.
-    return [isResponse(message) && (message.idle || part === null) ? { ...drawn, glyph: 'question' } : drawn];
+    return [drawn.recordLabels.length > 0 ? { ...drawn, route: recordRoute } : drawn];
   });
-  if (!isResponse(message) || message.idle) return onArrows;
+  if (!isAnswer || message.idle) return onArrows;
   // A follower may have turned to another leader while the old one's answer is still on its way.
   const withoutArrow = message.parts.flatMap((part) => {
     const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
@@ -111,12 +118,10 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   const target = findPanel(scene.panels, responder, part.partition);
   if (target === undefined) return [];
   const [anchor, cornerRadius] = [clientAnchor(scene, requester), 2.5 * em];
-  const queue = scene.frame.board.messages.filter(
-    ({ held, from, to }) => held && from === message.from && to === message.to,
-  );
-  const placesFromMiddle = message.held ? (queue.length - 1) / 2 - queue.indexOf(message) : 0;
-  const restingProgress = 0.5 + placesFromMiddle * QUEUE_SPACING;
-  const drawAlong = (route: Route) => [{ ...messageScene(scene, message, part, target, route), restingProgress }];
+  const drawAlong = (route: Route) => {
+    const drawn = messageScene(scene, message, part, target, route);
+    return [message.held ? inQueue(scene, drawn) : drawn];
+  };
   if (shape !== 'wide') {
     // The clients are below the brokers. The route follows the right side of the card, and arrives after the last cell.
     const x = Math.min(right(target.rect) - 1.2 * em, target.grid.detourX + 3 * em);
@@ -126,14 +131,22 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   const offset = message.kind === 'consumer-fetch-answer' ? part.baseOffset : part.fetchOffset;
   const cell = middle(cellRect(target, offset ?? target.replica.logEndOffset));
   const corner = { x: anchor.x < cell.x ? body.x - 0.4 * em : anchor.x, y: target.rect.y - 0.4 * em };
-  const toCard = [anchor, { ...corner, y: anchor.y }, corner];
   // Held records stay outside the panel, and a response starts outside the log, so that a still picture is not misread.
   if (message.held && message.kind === 'produce')
-    return drawAlong(roundedRoute([...toCard, { ...corner, x: target.rect.x }], cornerRadius));
-  const route = roundedRoute([...toCard, { ...corner, x: cell.x }, cell], cornerRadius);
-  // A consumer's refusal starts further out still, so that it does not lie on the broker's own fetch arrow.
-  const refusalGap = part.error && message.kind === 'consumer-fetch-answer' ? 2.5 * em : 0;
-  return drawAlong(trimRoute(route, 0, isResponse(message) ? target.grid.cellHeight * 0.9 + refusalGap : 0));
+    return drawAlong(routeVia(anchor, corner.x, { x: target.rect.x, y: target.rect.y + 0.6 * em }, em));
+  const corners = [anchor, { ...corner, y: anchor.y }, corner, { ...corner, x: cell.x }, cell];
+  const gap = isResponse(message) ? target.grid.cellHeight * 0.9 : 0;
+  return drawAlong(trimRoute(roundedRoute(corners, cornerRadius), 0, gap));
+}
+
+/** The held messages of a connection are small, and queue around the middle of their route with the oldest in front. */
+function inQueue({ frame, layout }: BaseScene, message: MessageScene): MessageScene {
+  const { view, route, recordLabels } = message;
+  const queue = frame.board.messages.filter(({ held, from, to }) => held && from === view.from && to === view.to);
+  const width = Math.max(QUEUED_HEIGHT * layout.em, ...recordLabels.map((label) => chipWidth(label, MIN_FONT_SIZE)));
+  const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(view)) * (width + 1);
+  const cell = { width, height: QUEUED_HEIGHT * layout.em, fontSize: MIN_FONT_SIZE };
+  return { ...message, cell, restingProgress: 0.5 + fromMiddle / (route.lengths.at(-1) || 1) };
 }
 
 /** Messages about the cluster itself travel along the left edge of the brokers. */
@@ -141,10 +154,12 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   const { frame, clients, cards } = scene;
   const { em, body } = scene.layout;
   const { requester, responder } = endpointsOf(message);
-  const { idle, kind } = message;
-  const isServer = (node: string) => /^[bc]\d+$/.test(node);
-  const isOffStage = (node: string) => isServer(node) && !cards.has(node) && !clients.some((box) => box.node === node);
-  const isRoutine = idle || kind.startsWith('metadata') || (frame.isFreePlay && kind.startsWith('other'));
+  const [{ idle, kind, api }, error] = [message, responseError(message)];
+  const isDrawn = (node: string) => cards.has(node) || clients.some((box) => box.node === node);
+  const isOffStage = (node: string) => /^[bc]\d+$/.test(node) && !isDrawn(node);
+  // A greeting says nothing, and neither does the plain answer to an operator's tool, which is not drawn.
+  const isChatter = api === 'ApiVersions' || (kind === 'other-answer' && !isDrawn(requester) && error === null);
+  const isRoutine = idle || isChatter || kind.startsWith('metadata') || (frame.isFreePlay && kind.startsWith('other'));
   if ((isRoutine && !frame.idleMessages) || isOffStage(requester) || isOffStage(responder)) return [];
   const anchorOf = (node: string) => {
     const card = cards.get(node);
@@ -152,8 +167,7 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   };
   const route = routeVia(anchorOf(requester), Math.max(0.3 * em, body.x - 0.5 * em), anchorOf(responder), em);
   const drawn = messageScene(scene, message, message.parts[0] ?? null, null, route);
-  const error = responseError(message);
-  const label = idle ? '' : (error ?? apiLabel(message.api, isResponse(message)));
+  const label = idle ? '' : (error ?? apiLabel(api, isResponse(message)));
   return [{ ...drawn, glyph: error === null ? drawn.glyph : 'error', label }];
 }
 

@@ -1,6 +1,6 @@
 // The list of records shown at a client: a producer's results, or what a consumer has read. Each record is a chip, a small box
 // with its name. Consecutive records with the same result share a line. A record's `mark` says that it is lost,
-// duplicated or the like. `text.told` words the result that a producer got, and `text.toldMark` the mark that follows it.
+// duplicated or the like. `text.told` has the words for what a producer was told, and `text.toldMark` those for a mark after that.
 
 import type { ConsumerView, RecordMark, SentRecordView } from '../../engine/view';
 import { boardText } from '../../text/board';
@@ -8,7 +8,7 @@ import { stageText as text } from '../../text/stage';
 import { sum } from '../geometry';
 import { epochColorOf } from '../replica';
 import { fillLines, textWidth } from '../text_width';
-import { shortName } from './grid';
+import { MAX_NAME_LENGTH, shortName } from './grid';
 
 export interface ListedRecord {
   name: string;
@@ -30,11 +30,10 @@ export interface RecordLine extends Pick<ListedRecord, 'label' | 'error' | 'isWa
   ellipsis?: 'before' | 'after' | null;
 }
 
-/** These three are multiples of the list's font size, as in clients.css. */
+/** These three are multiples of the list's font size, as in clients.css. A chip's `size` is its height and its minimum width. */
 export const RECORD_LINE_HEIGHT = 1.75;
-const CHIP = { minWidth: 1.5, padding: 0.6, margin: 0.2 };
+export const CHIP = { size: 1.5, padding: 0.6, margin: 0.2 };
 const ELLIPSIS_WIDTH = 1.1;
-const MAX_NAME_LENGTH = 10;
 
 /** Sent records with their results, oldest first. `acksOf` may give a record's acks, which are then shown too. */
 export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecordView) => string | undefined) {
@@ -66,7 +65,7 @@ export function readRecords({ read = [] }: ConsumerView, partitions: readonly st
 
 /** A chip's width in px, including the margin to the next chip. */
 export const chipWidth = (name: string, fontSize: number): number =>
-  Math.max(CHIP.minWidth, textWidth(name, 1, { mono: true }) + CHIP.padding) * fontSize + CHIP.margin * fontSize;
+  Math.max(CHIP.size, textWidth(name, 1, { mono: true }) + CHIP.padding) * fontSize + CHIP.margin * fontSize;
 
 /** The space for a list, in px, and the names of the records that the caption mentions. */
 interface ListSpace {
@@ -85,6 +84,7 @@ export function arrangeRecords(records: ListedRecord[], space: ListSpace): Recor
     : lines;
 }
 
+/** Groups the records, leaves out the least important groups until the rest fit `maxLines`, and marks the gaps with an ellipsis. */
 function fittingLines(all: ListedRecord[], { width, maxLines, fontSize, namesInCaption = [] }: ListSpace) {
   const fits = (records: ListedRecord[], label: string) =>
     sum(records.map(({ shortName = '' }) => chipWidth(shortName, fontSize))) + textWidth(label, fontSize) <= width;
@@ -96,7 +96,9 @@ function fittingLines(all: ListedRecord[], { width, maxLines, fontSize, namesInC
     const { label, error = null, isWarning } = listed;
     const openGroup = groups.at(isOldestFirst ? -1 : 0);
     const record = { ...listed, shortName: shortName(listed.name, MAX_NAME_LENGTH) };
-    if (openGroup?.label === label && openGroup.error === error && fits([record, ...openGroup.records], label))
+    // A warning is long. Given several lines, it goes below its chips instead of being repeated for each.
+    const beside = isWarning && isOldestFirst ? '' : label;
+    if (openGroup?.label === label && openGroup.error === error && fits([record, ...openGroup.records], beside))
       addInTimeOrder(openGroup.records, record);
     else addInTimeOrder(groups, { records: [record], label, error, isWarning });
   }

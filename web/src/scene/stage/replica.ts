@@ -1,7 +1,7 @@
 // Lays out one replica's panel, the box of its log: a line with its role and details, a cell for each record, the flag of its high
 // watermark, and notes below the cells. `em` is the font size in px. In the engine's view, `replica.named` means that the
 // controller names it as the leader, and `replica.standing` compares its own idea of its role with the controller's.
-// `hasSign` asks whether the caption is about a kind of element. Spans are labelled brackets along the log.
+// The caption is the text that explains the picture. Spans are labelled brackets along the log. `wordings` are alternative texts.
 
 import type { PartitionView, RecordView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/recent_events';
@@ -11,11 +11,11 @@ import { right } from '../geometry';
 import { describeReplica, epochColorOf, type RecordState, recordState } from '../replica';
 import { MONO_CHAR_WIDTH } from '../text_width';
 import { CELL_EDGES, type PlacedReplica, shortName } from './grid';
-import { labelWidth, smallFontSize } from './layout';
-import { fitRoleDetails, roleDetailsOf, roleOf } from './role';
+import { LABEL_SAFETY, labelWidth, smallFontSize } from './layout';
+import { fitRoleDetails, type RoleLine, roleDetailsOf, roleOf } from './role';
 import { isRowAbove } from './selection';
 import { type SpanScene, spansOf } from './spans';
-import { hasSign } from './subjects';
+import { isCaptionAbout } from './subjects';
 
 /** The name shown in a record's cell, and its font size in px. Empty if the record has none or it does not fit. */
 export type CellName = { name: string; fontSize: number };
@@ -33,6 +33,7 @@ export interface RecordScene extends CellName {
   kindLabel?: string | undefined;
 }
 
+/** A line of text below the cells, such as "high watermark" or "lost". */
 export interface Note {
   label: string;
   x: number;
@@ -41,13 +42,8 @@ export interface Note {
   isWarning: boolean;
 }
 
-export interface PanelScene extends PlacedReplica {
+export interface PanelScene extends RoleLine {
   epochColor: number;
-  role: string;
-  /** The text after the role, such as " · in sync · epoch 2". */
-  roleDetails: string;
-  /** px by which the role is indented to avoid an arrow in the first column. */
-  roleIndent: number;
   isWarning: boolean;
   isHighlighted: boolean;
   records: RecordScene[];
@@ -74,8 +70,10 @@ export function cellName(fullName: string, { grid, em }: PlacedReplica): CellNam
   return { name, fontSize: Math.max(smallFontSize(em), Math.min(grid.fontSize, fittingSize)) };
 }
 
+const isStoryAboutFlag = ({ frame }: PlacedReplica) => !frame.isFreePlay && isCaptionAbout(frame, 'high-watermark');
+
 export function panelScene(placed: PlacedReplica): PanelScene {
-  const { frame, em, partition, replica, broker, grid } = placed;
+  const { frame, em, partition, replica, broker, grid, rect } = placed;
   const { highWatermark, lastStableOffset, logEndOffset } = replica;
   const visibleX = (offset: number | null) => (offset !== null && offset >= grid.firstOffset ? grid.xOf(offset) : null);
   const records = replica.records.filter(({ offset }) => offset >= grid.firstOffset);
@@ -87,19 +85,18 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   const note = lastStableX === null ? logNote(placed, highWatermarkX) : noteAt(placed, [text.lastStable], lastStableX);
   const noteAvoidsWarning = warning === null || (note?.endsAtX && note.x <= warning.x);
   const notes = [noteAvoidsWarning ? note : null, warning].filter((candidate) => candidate !== null);
-  const spans = spansOf(placed, { hasNoteBelow: notes.length > 0 });
+  const spans = spansOf(placed, notes);
   const hasTextBelow = warning !== null || spans.some(({ kind }) => kind === 'behind');
 
   const role = roleOf(placed);
   // Fetch arrows pass just after the end of the log. "In sync" is left out where they would cross it, and then for
   // all followers, because one without it would seem to be out of the ISR.
-  const logWidth = grid.xOf(logEndOffset) - grid.xOf(grid.firstOffset);
   const inSyncFollowers = partition.replicas.filter((peer) => peer.role === 'follower' && peer.membership === 'in');
   const shortestEnd = Math.min(logEndOffset, ...inSyncFollowers.map((peer) => peer.logEndOffset));
   const shortestWidth = grid.xOf(shortestEnd) - grid.xOf(grid.firstOffset);
   const arrowCrossesDetail = shortestWidth < labelWidth(`${role} · ${text.membership.in}`, em);
   const isFlagUnlabelled = replica.role === 'leader' && note === null && replica.records.length > 0;
-  const isCaptionAboutFlag = !frame.isFreePlay && hasSign(frame, 'high-watermark') && replica.role === 'follower';
+  const isCaptionAboutFlag = isStoryAboutFlag(placed) && replica.role === 'follower';
   // Labels that found no place of their own follow the role too.
   const details = [
     ...spans.flatMap(({ label, labelX }) => (labelX === null ? label : [])),
@@ -107,16 +104,17 @@ export function panelScene(placed: PlacedReplica): PanelScene {
     ...(highWatermark !== null && (isFlagUnlabelled || isCaptionAboutFlag) ? [text.flagAt(highWatermark)] : []),
     ...(grid.hasNotes ? [] : notes.map(({ label }) => label)),
   ];
-  const roleIndent = logWidth === 0 && replica.role !== 'offline' ? grid.cellWidth : 0;
+  const shownNotes = grid.hasNotes ? (sequenceNotes(placed, records, hasTextBelow) ?? notes) : [];
+  const isBelowTaken = shownNotes.length > 0 || spans.some(({ kind, labelX }) => kind === 'behind' && labelX !== null);
   const sentences = [...describeReplica(frame, partition, replica, broker), ...spans.map(({ label }) => `${label}.`)];
   return {
     ...placed,
     epochColor: epochColorOf(replica.leaderEpoch),
     role,
-    roleIndent,
-    roleDetails: fitRoleDetails({ ...placed, role, roleIndent }, details),
+    obstacles: isBelowTaken ? [{ ...rect, y: rect.y + grid.cellsTop }] : [],
+    roleDetails: fitRoleDetails({ ...placed, role }, details),
     isWarning: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
-    isHighlighted: replica.role === 'follower' && hasSign(frame, 'followers'),
+    isHighlighted: replica.role === 'follower' && isCaptionAbout(frame, 'followers'),
     records: records.map((record) => ({
       ...cellName(record.name ?? '', placed),
       view: record,
@@ -131,7 +129,7 @@ export function panelScene(placed: PlacedReplica): PanelScene {
     spans,
     highWatermarkX,
     lastStableX,
-    notes: grid.hasNotes ? (sequenceNotes(placed, records, hasTextBelow) ?? notes) : [],
+    notes: shownNotes,
     description: sentences.join(' '),
   };
 }
@@ -145,12 +143,15 @@ function isDoomed({ replicas }: PartitionView, record: RecordView): boolean {
   const leader = replicas.find(({ named, role }) => named && role !== 'offline');
   if (!record.diverges || leader === undefined) return false;
   const atLeader = leader.records.find(({ offset }) => offset === record.offset);
-  return atLeader?.epoch !== record.epoch || atLeader.producer !== record.producer || atLeader.n !== record.n;
+  return atLeader?.epoch !== record.epoch || !isSameRecord(atLeader, record);
 }
 
-/** The longest wording that fits left of `x`, with 4% and half an em to spare; otherwise the shortest, right of it. */
+/** A record is identified by its producer and its number `n` among that producer's records. */
+const isSameRecord = (a: RecordView, b: RecordView) => a.producer === b.producer && a.n === b.n;
+
+/** The longest wording that fits left of `x`, with half an em to spare; otherwise the shortest, right of it. */
 function noteAt({ rect, em }: PlacedReplica, wordings: readonly string[], x: number): Note {
-  const fitting = wordings.find((label) => labelWidth(label, em) * 1.04 + 0.5 * em < x - rect.x);
+  const fitting = wordings.find((label) => labelWidth(label, em) * LABEL_SAFETY + 0.5 * em < x - rect.x);
   return { label: fitting ?? wordings.at(-1) ?? '', x, endsAtX: fitting !== undefined, isWarning: false };
 }
 
@@ -163,7 +164,8 @@ function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | n
   if (replica.role === 'leader' && highWatermark !== null) {
     const lagging = partition.replicas.filter((peer) => peer.role === 'follower' && peer.logEndOffset < highWatermark);
     const wouldHideArrow = lagging.some(({ broker }) => isRowAbove(frame.board, replica.broker, broker));
-    const note = highWatermarkX === null ? null : noteAt(placed, text.flag, highWatermarkX);
+    const wordings = isStoryAboutFlag(placed) ? [text.flagAt(highWatermark)] : text.flag;
+    const note = highWatermarkX === null ? null : noteAt(placed, wordings, highWatermarkX);
     return note?.endsAtX && grid.hasNotes && !wouldHideArrow ? note : null;
   }
   // `leaderKnows` is the follower's log end offset as the leader knows it, or -1 before its first fetch.
@@ -174,7 +176,7 @@ function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | n
 
 /** While a caption is about sequence numbers, they replace the notes. A follower's warning or lag takes priority. */
 function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonly RecordView[], hasTextBelow: boolean) {
-  if ((!replica.named && hasTextBelow) || !hasSign(frame, 'sequences')) return null;
+  if ((!replica.named && hasTextBelow) || !isCaptionAbout(frame, 'sequences')) return null;
   return records.flatMap(({ offset, sequence }) =>
     sequence === undefined
       ? []
@@ -194,11 +196,8 @@ function tailWarning({ frame, partition, replica, grid }: PlacedReplica, records
   const divergenceLabel = frame.board.rulesOff.length === 0 ? text.diverges : text.differs;
   if (doomed !== undefined) return warningAt(doomed.offset, doomed.mark === 'lost' ? text.lost : divergenceLabel);
   if (replica.role !== 'offline') return null;
-  // A record is identified by its producer and its number `n` among that producer's records.
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
-  const onlyHere = records.find(
-    ({ producer, n }) => !elsewhere.some((copy) => copy.producer === producer && copy.n === n),
-  );
+  const onlyHere = records.find((record) => !elsewhere.some((other) => isSameRecord(other, record)));
   return onlyHere === undefined ? null : warningAt(onlyHere.offset, text.onlyHere);
 }
 
@@ -212,7 +211,7 @@ function truncatedRecordsOf(placed: PlacedReplica): PanelScene['truncatedRecords
   if (lastChange?.event.kind !== 'truncated' || frame.board.time - lastChange.time > TRUNCATED_VISIBLE_MICROS)
     return [];
   const { from: oldEnd, to: newEnd } = lastChange.event;
-  const fitting = Math.max(1, Math.floor((right(rect) - grid.labelWidth - grid.xOf(newEnd)) / grid.cellWidth));
+  const fitting = Math.max(1, Math.floor((right(rect) - grid.fetchLabelWidth - grid.xOf(newEnd)) / grid.cellWidth));
   const offsets = Array.from({ length: Math.min(oldEnd - newEnd, fitting) }, (_, index) => newEnd + index);
   return offsets
     .filter((offset) => offset >= grid.firstOffset)

@@ -9,8 +9,8 @@ import { nodeName } from '../../text/quantity';
 import { formatBytes, resourceText as text } from '../../text/resources';
 import { stageText } from '../../text/stage';
 import type { Frame } from '../frame';
-import { bottom, clamp, type Rect } from '../geometry';
-import { labelWidth, type StageContents } from './layout';
+import { bottom, clamp, freeStretches, type Rect } from '../geometry';
+import { LABEL_SAFETY, labelWidth, type StageContents } from './layout';
 import { dedupeLabels } from './messages';
 import type { PanelScene } from './replica';
 import { fitRoleDetails, splitRoleDetails } from './role';
@@ -42,12 +42,12 @@ type Resources = { dividers: Divider[]; gauges: Gauge[] }[];
 export interface ResourceScene extends StageScene {
   /** A rack's `area` spans its heading and its rows. */
   dividers: (Divider & { rect: Rect; area: Rect | null })[];
-  gauges: (Gauge & { broker: number; rect: Rect; label: string; description: string })[];
+  gauges: (Gauge & { broker: number; rect: Rect; label: string; indent: number; description: string })[];
 }
 
 /** In em. `CLIENTS_WIDTH` is roughly what the clients take beside the rows of a wide stage. */
 const [DIVIDER_HEIGHT, CLIENTS_WIDTH] = [2.1, 23];
-const GAUGE = { height: 1.8, minWidth: 24, gap: 0.8, textSafetyFactor: 1.04 };
+const GAUGE = { height: 1.8, minWidth: 24, gap: 0.8 };
 const MAX_GAUGE_LINES = 2;
 const DISK_WARNING_SHARE = 0.8;
 
@@ -121,6 +121,7 @@ function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, ban
   return bandwidth && !recovery ? [...gauges, bandwidthGauge(bandwidth)] : gauges;
 }
 
+/** Says whether and when a follower will catch up. `rate` is how fast it copies, and `writeRate` how fast the leader's log grows. */
 function outlookWordings({ outlook, rate, writeRate, endsAt, throttled, bottleneck }: BacklogView, time: number) {
   // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict the throttle's
   // gauge, so a burst gets only a wording without rates: the last of `notCatchingUp`, or `copiesInBursts`.
@@ -146,7 +147,7 @@ function bandwidthGauge(bandwidth: BandwidthView): Gauge {
 export function withResourceSpace(contents: StageContents, resources: Resources): StageContents {
   const reserve: StageContents['reserve'] = (shape, width) => {
     const reserved = contents.reserve?.(shape, width);
-    const rowWidth = width - (shape === 'wide' ? CLIENTS_WIDTH : 0) - (reserved?.besideRows ?? 0);
+    const rowWidth = width - (shape === 'wide' ? CLIENTS_WIDTH : 0) - (reserved?.quorumWidth ?? 0);
     const columns = Math.max(1, Math.floor(rowWidth / GAUGE.minWidth));
     const gaugeLines = resources.map(({ gauges }) => Math.min(MAX_GAUGE_LINES, Math.ceil(gauges.length / columns)));
     const dividerHeights = resources.map(({ dividers }) => dividers.length * DIVIDER_HEIGHT);
@@ -155,19 +156,21 @@ export function withResourceSpace(contents: StageContents, resources: Resources)
   return { ...contents, reserve };
 }
 
-/** Arranges as many gauges as fit in the strip at the bottom of a row. */
-function placeGauges(gauges: Gauge[], { broker, gauges: strip }: RowScene, em: number): ResourceScene['gauges'] {
+/** Arranges as many gauges as fit in the strip at the bottom of a row. A label moves right, past arrows, if it fits there. */
+function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxes }: StageScene) {
+  const { broker, gaugeStrip: strip } = row;
   const [height, gap] = [GAUGE.height * em, GAUGE.gap * em];
   const lines = Math.round(strip.height / height);
   const columns = clamp(Math.ceil(gauges.length / lines), 1, Math.round(strip.width / (GAUGE.minWidth * em)));
   const width = (strip.width - gap) / columns - gap;
-  const fits = (wording: string) => labelWidth(wording, em) * GAUGE.textSafetyFactor < width;
+  const fits = (wording: string, space: number) => labelWidth(wording, em) * LABEL_SAFETY < space;
   return gauges.slice(0, columns * lines).map((gauge, index) => {
     const x = strip.x + gap + (index % columns) * (width + gap);
-    const y = strip.y + Math.floor(index / columns) * height;
-    const label = gauge.wordings.find(fits) ?? gauge.wordings.at(-1) ?? '';
+    const rect = { x, y: strip.y + Math.floor(index / columns) * height, width, height };
+    const label = gauge.wordings.find((wording) => fits(wording, width)) ?? gauge.wordings.at(-1) ?? '';
+    const place = freeStretches(rect, arrowBoxes).find((stretch) => fits(label, stretch.width)) ?? rect;
     const description = `${boardText.broker(broker.id)}: ${gauge.wordings[0]}`;
-    return { ...gauge, broker: broker.id, rect: { x, y, width, height }, label, description };
+    return { ...gauge, broker: broker.id, rect, label, indent: place.x - x, description };
   });
 }
 
@@ -190,12 +193,11 @@ export function withResources(scene: StageScene, resources: Resources): Resource
       return { ...divider, rect, area: lastCard ? { ...rect, height: bottom(lastCard) - rect.y } : null };
     }),
   );
-  const gauges = rows.flatMap((row, index) => placeGauges(resources[index]?.gauges ?? [], row, em));
-  // A large message shows its size. If it is drawn in several columns, the one with records gets the label.
+  const gauges = rows.flatMap((row, index) => placeGauges(resources[index]?.gauges ?? [], row, scene));
+  // A large message shows its size.
   const messages = scene.messages.map((message) => {
     const { view, label } = message;
-    const labelCarrier = scene.messages.find((copy) => copy.view === view && copy.recordLabels.length > 0) ?? message;
-    return view.bytes && message === labelCarrier ? { ...message, label: label || formatBytes(view.bytes) } : message;
+    return view.bytes && !view.held ? { ...message, label: label || formatBytes(view.bytes) } : message;
   });
   return { ...scene, rows, dividers, gauges, messages: dedupeLabels(messages) };
 }

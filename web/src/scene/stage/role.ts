@@ -1,42 +1,51 @@
 // The line above a replica's log, such as "follower · in sync · epoch 2": its role, and the details that follow it. Some details
-// appear only while the caption is about them (`hasSign`). `replica.named` means that the controller names it as the leader.
+// appear only while the caption (the text that explains the picture) is about them. `replica.named`: the controller lists it as leader.
 // `replica.standing` compares the replica's own idea of its role with the controller's. `em` is the font size in px.
 
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
+import { clamp, freeStretches, type Point, type Rect } from '../geometry';
 import { roleLabel } from '../replica';
 import type { PlacedReplica } from './grid';
 import { labelWidth, smallFontSize } from './layout';
-import { hasSign } from './subjects';
+import { isCaptionAbout } from './subjects';
 
-/** The space around the line, in em. */
-const PADDING = 1.4;
+export interface RoleLine extends PlacedReplica {
+  role: string;
+  /** The text after the role, such as " · in sync · epoch 2". */
+  roleDetails: string;
+  /** What the text keeps clear of: arrows, and whatever else is drawn above or below the records. */
+  obstacles: readonly Rect[];
+}
+
+/** In em: the space between the panel's edges and the text's box, and the padding in that box. Both sides are added up. */
+const [MARGIN, PADDING] = [0.8, 0.6];
 /** Text widths are estimates, so they are enlarged by these factors. */
-const SAFETY_FACTOR = { role: 1.15, line: 1.05 };
+export const SAFETY_FACTOR = { role: 1.15, line: 1.05 };
 
 /** The words for the replica's role. If they do not fit, the part after their comma is dropped. */
 export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
   if (replica.standing === 'leads') return text.leader;
-  if (replica.standing === 'offline' && replica.named) return text.stillNamed;
+  if (replica.standing === 'offline' && replica.named) return broker.state === 'down' ? text.stillNamed : text.named;
   const hasMissedEpoch = replica.standing === 'believes-to-lead' && replica.named;
   const role = hasMissedEpoch ? text.leaderInOldEpoch(replica.leaderEpoch) : roleLabel(replica, broker);
-  const neededWidth = labelWidth(role, em, { bold: true }) * SAFETY_FACTOR.role + PADDING * em;
+  const neededWidth = labelWidth(role, em, { bold: true }) * SAFETY_FACTOR.role + (MARGIN + PADDING) * em;
   return neededWidth < rect.width ? role : role.replace(/,.*/, '');
 }
 
 function membershipDetails({ partition, replica, broker: { fenced } }: PlacedReplica): string[] {
-  const { inElr, named, role, membership, broker } = replica;
+  const { inElr, named: isNamedLeader, counts: isAwaitedByLeader, role, membership, broker } = replica;
   if (inElr) return [text.eligible];
-  if (named) return [];
+  if (isNamedLeader) return [];
   if (membership === 'in' && role === 'offline') return [text.stillInIsr];
   // The controller has added the follower to the ISR, but the leader treats it as joining until the controller's answer arrives.
   if (membership === 'joining' && partition.isr.includes(broker)) return [text.joined, text.leaderUnaware];
   // The controller has removed a fenced follower from the ISR, but the leader waits for it until the news arrives.
-  if (membership === 'out' && fenced && replica.counts) return [text.membership.out, text.leaderUnaware];
+  if (membership === 'out' && fenced && isAwaitedByLeader) return [text.membership.out, text.leaderUnaware];
   return [text.membership[membership]];
 }
 
-/** How a follower differs from its leader: its log ends in a diverging epoch, or a rule that is off lets the leader ignore it. */
+/** How a follower differs from its leader: its log ends in a diverging epoch, or a safety rule is off and the leader ignores it. */
 function disagreementDetails({ frame, partition, replica }: PlacedReplica): (string | false)[] {
   const leader = partition.replicas.find(({ standing }) => standing === 'leads');
   const lastEpoch = replica.epochs.at(-1)?.epoch;
@@ -44,7 +53,7 @@ function disagreementDetails({ frame, partition, replica }: PlacedReplica): (str
   const diverges = replica.divergesAt !== null || !leader.epochs.some(({ epoch }) => epoch === lastEpoch);
   const isIgnored = replica.membership === 'in' && replica.behind > 0 && !replica.counts;
   return [
-    diverges && hasSign(frame, 'epochs') && text.lastEpoch(lastEpoch),
+    diverges && isCaptionAbout(frame, 'epochs') && text.lastEpoch(lastEpoch),
     isIgnored && frame.board.rulesOff.length > 0 && text.notAwaited,
   ];
 }
@@ -53,27 +62,51 @@ function disagreementDetails({ frame, partition, replica }: PlacedReplica): (str
 export function roleDetailsOf(placed: PlacedReplica): string[] {
   const { frame, partition, replica, broker } = placed;
   const linkToLeader = frame.board.links.find(({ from, to }) => from === broker.node && to === `b${partition.leader}`);
+  const agreesWithController = replica.standing === 'leads' || replica.standing === 'follows';
   return [
     replica.adding && boardText.adding,
     replica.removing && boardText.removing,
     ...membershipDetails(placed),
     partition.leader === null && partition.lastKnownElr.includes(broker.id) && text.ledLast,
-    ['leads', 'follows'].includes(replica.standing) && hasSign(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
+    agreesWithController && isCaptionAbout(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
     ...disagreementDetails(placed),
-    replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
-    (frame.diskLayer || hasSign(frame, 'disks')) && boardText.flushedOffset(replica.flushed),
+    replica.preferred && isCaptionAbout(frame, 'preferred') && boardText.preferred,
+    (frame.diskLayer || isCaptionAbout(frame, 'disks')) && boardText.flushedOffset(replica.flushed),
     broker.slowDisk > 0 && text.writeDelay(broker.slowDisk),
     !frame.isFreePlay && linkToLeader?.delay !== undefined && text.linkDelay(linkToLeader.delay),
     replica.logStartOffset > 0 && text.logStart(replica.logStartOffset),
   ].filter((detail) => detail !== false);
 }
 
+/** The width in px of the box around a role and its details. */
+const boxWidth = (role: string, details: string, em: number) =>
+  (labelWidth(role, em, { bold: true }) + labelWidth(details, em)) * SAFETY_FACTOR.line + PADDING * smallFontSize(em);
+
 /** Joins as many of `details` as fit after the role. Earlier ones have priority. */
-export function fitRoleDetails(panel: PlacedReplica & { role: string; roleIndent: number }, details: string[]): string {
-  const { rect, em, role, roleIndent } = panel;
-  const lineWidth = (rect.width - roleIndent - PADDING * smallFontSize(em)) / SAFETY_FACTOR.line;
-  const fits = (line: string) => labelWidth(line, em) <= lineWidth - labelWidth(role, em, { bold: true });
+export function fitRoleDetails({ rect, em, role }: PlacedReplica & { role: string }, details: string[]): string {
+  const fits = (line: string) => boxWidth(role, line, em) <= rect.width - MARGIN * smallFontSize(em);
   return details.reduce((line, detail) => (fits(`${line} · ${detail}`) ? `${line} · ${detail}` : line), '');
 }
 
 export const splitRoleDetails = (joined: string): string[] => joined.split(' · ').slice(1);
+
+/** Breaks the line where an obstacle is in the way. It goes on after the obstacle, and then below the records. */
+export function rolePieces({ rect, grid, em, role, roleDetails, obstacles }: RoleLine) {
+  const smallEm = smallFontSize(em);
+  // The role moves down from the panel's edge only as far as that leaves a line for the labels of brackets.
+  const y = rect.y + clamp(grid.cellsTop - 2.8 * smallEm, 0.2 * smallEm, 0.6 * smallEm);
+  const above = { x: rect.x + 0.55 * smallEm, y, width: rect.width - MARGIN * smallEm, height: 1.2 * smallEm };
+  const below = { ...above, y: rect.y + grid.cellsTop + grid.cellHeight + 0.25 * smallEm };
+  const stretches = (grid.hasNotes ? [above, below] : [above]).flatMap((line) => freeStretches(line, obstacles));
+  const unplaced = [role, ...splitRoleDetails(roleDetails)];
+  const pieces: (Point & { bold: string; plain: string })[] = [];
+  for (const stretch of stretches) {
+    const bold = pieces.length === 0 ? role : '';
+    const candidates = unplaced.map((_, last) => unplaced.slice(0, last + 1).join(' · '));
+    const fitting = candidates.filter((words) => boxWidth(bold, words.slice(bold.length), em) <= stretch.width);
+    const words = unplaced.splice(0, fitting.length).join(' · ');
+    if (words !== '') pieces.push({ ...stretch, bold, plain: words.slice(bold.length) });
+  }
+  // With too little space the line stays whole, and arrows pass behind it.
+  return unplaced.length === 0 ? pieces : [{ ...above, bold: role, plain: roleDetails }];
+}

@@ -1,6 +1,7 @@
 // Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns, and
-// offsets run to the right. A panel is the box of one replica's log. A partition without room for panels is folded into a slim
-// column of tiles. `em` is the font size in px. A sign is a kind of element that a caption is about, such as the ISR.
+// offsets run to the right. A card is the box of a broker's row, and a panel the box of one replica's log in it. A partition
+// without space for logs gets a slim column of tiles: small boxes that each summarise a replica. The caption is the text that
+// explains the picture. `wordings` are alternative texts, longest first. `em` is the font size in px.
 
 import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
@@ -13,16 +14,16 @@ import type { Rect } from '../geometry';
 import { brokerStateLabel } from '../replica';
 import { fillLines } from '../text_width';
 import { type TileScene, tileOf } from '../tile';
-import { type ArrowScene, arrowsOf, withRoleClearOfArrows } from './arrows';
+import { type ArrowScene, arrowsOf, boxesAroundArrow } from './arrows';
 import type { BaseScene } from './base_scene';
-import { type ClientsScene, clientsScene, type Surroundings } from './clients';
+import { type ClientsContext, type ClientsScene, clientsScene } from './clients';
 import { gridOf } from './grid';
 import { labelWidth, type RowPlace, type StageContents, type StageLayout, smallFontSize } from './layout';
 import { type MessageScene, messageScenes } from './messages';
 import { type PanelScene, panelScene } from './replica';
 import { allPartitions, brokersOnStage, partitionsOnStage, partitionViews } from './selection';
-import { hasSign, isHighlighted, namesSetting } from './subjects';
-import { type WaitScene, waitsOf } from './waits';
+import { captionMentions, isCaptionAbout, isHighlighted } from './subjects';
+import { timerBoxes, type WaitScene, waitsOf } from './waits';
 
 export interface HeadingScene {
   partition: PartitionView;
@@ -35,14 +36,14 @@ export interface RowScene extends RowPlace {
   broker: BrokerView;
   /** The broker's abnormal conditions; empty if it is healthy. */
   stateLabel: string;
-  /** The row is too low for a line between the name and the button, so only screen readers get `stateLabel`. */
+  /** The row lacks the height for a line between the name and the button, so only screen readers get `stateLabel`. */
   hidesState: boolean;
-  /** The action on the broker's button; null if there is no button. */
-  verb: keyof typeof text.verbs | null;
+  /** The story command that the broker's button runs, such as `crash`; null if there is no button. */
+  command: keyof typeof text.verbs | null;
   isHighlighted: boolean;
   /** One for each column; null where the broker has no replica of that partition. */
   replicas: (PanelScene | null)[];
-  /** The replicas of folded partitions. The lines are the partition's name, the role's symbol and the log end offset. */
+  /** The replicas in the slim columns. The lines are the partition's name, the role's symbol and the log end offset. */
   tiles: { tile: TileScene; rect: Rect; lines: string[] }[];
 }
 
@@ -52,24 +53,35 @@ export interface StageScene extends BaseScene {
   hiddenPartitions: { count: number; next: string } | null;
   rows: RowScene[];
   arrows: ArrowScene[];
+  /** The boxes around the arrows, which texts keep clear of. */
+  arrowBoxes: Rect[];
   messages: MessageScene[];
+  /** Timers and waiting requests, which are drawn as countdown rings. */
   waits: WaitScene[];
-  /** A label with the model time between the stops of the previous caption and this one. */
+  /** A label such as "30 s later": the simulated time since the previous caption. */
   elapsed: { rect: Rect; label: string } | null;
-  /** The kinds of element that the caption highlights across the whole stage. */
-  highlightedSigns: string[];
+  /** What the caption highlights in every row or column, such as all fetch arrows. */
+  highlightedSubjects: string[];
 }
 
-const MIN_BUTTON_PX = 44;
-const MAX_STATE_LINES = 3;
+/** A broker's header has its name, a text about its state, and a button (see rows.css). Heights are multiples of `smallFontSize`. */
+const BUTTON = { minHeightPx: 44, height: 2.9 };
+const STATE_TEXT = { maxLines: 3, lineHeight: 1.3 };
+/** In em: the space in the header that the name and the padding take from the state's text. */
+const HEADER_USED = { usual: { width: 1.8, height: 1.9 }, narrow: { width: 0.4, height: 1.6 } };
+const HEADER_USED_IN_ONE_LINE = { paddingOnly: 2, withNameOrButton: 7 };
+const MIN_HEIGHT_OF_NAME_AND_STATE = 2.5;
+/** In em: the width in a partition's heading that is not for text. */
+const HEADING_PADDING = { usual: 2, withMoreButton: 5.5 };
 /** Shorter times between two captions are not mentioned. */
 const MIN_ELAPSED_MICROS = 400_000;
 
+/** What the layout has to make space for. In a cluster with more brokers than rows, the stage shows a single partition. */
 export function contentsOf(frame: Frame): StageContents {
-  const { board, canAct, isFreePlay, internals: hasBands } = frame;
+  const { board, canAct, isFreePlay, internals: showsInternals } = frame;
   const partitionCount = board.brokers.length > MAX_STAGE_BROKERS ? 1 : partitionsOnStage(frame).length;
-  const hasConsumers = board.consumers.length > 0;
-  return { brokerCount: brokersOnStage(frame).length, partitionCount, hasConsumers, canAct, isFreePlay, hasBands };
+  const [brokerCount, hasConsumers] = [brokersOnStage(frame).length, board.consumers.length > 0];
+  return { brokerCount, partitionCount, hasConsumers, canAct, isFreePlay, showsInternals };
 }
 
 export const stageScene = (frame: Frame, layout: StageLayout): StageScene => composeStage(frame, layout, clientsScene);
@@ -78,12 +90,12 @@ export const stageScene = (frame: Frame, layout: StageLayout): StageScene => com
 export function composeStage<T extends ClientsScene>(
   frame: Frame,
   layout: StageLayout,
-  placeClients: (around: Surroundings) => T,
+  placeClients: (context: ClientsContext) => T,
 ) {
   const partitionNames = partitionsOnStage(frame, layout.headings.length);
   const partitions = partitionViews(frame, partitionNames);
-  const namesWithoutLog = partitionsOnStage(frame).filter((name) => !partitionNames.includes(name));
-  const folded = partitionViews(frame, namesWithoutLog.slice(0, layout.rows[0]?.folded.length ?? 0));
+  const remainingPartitions = partitionsOnStage(frame).filter((name) => !partitionNames.includes(name));
+  const tilePartitions = partitionViews(frame, remainingPartitions.slice(0, layout.rows[0]?.slimColumns.length ?? 0));
   const rows = brokersOnStage(frame).map((broker, row): RowScene => {
     const place = layout.rows[row] as RowPlace;
     const replicaOf = ({ replicas }: PartitionView) => replicas.find((replica) => replica.broker === broker.id);
@@ -93,120 +105,122 @@ export function composeStage<T extends ClientsScene>(
       const grid = gridOf(partition, rect, layout, frame.focus);
       return panelScene({ frame, em: layout.em, partition, replica, broker, row, rect, grid });
     });
-    const tiles = folded.flatMap((partition, column) => {
+    const tiles = tilePartitions.flatMap((partition, column) => {
       const replica = replicaOf(partition);
       if (replica === undefined) return [];
       const otherTopic = partition.topic === partitions[0]?.topic ? null : partition.topic;
       const tile = tileOf(partition, replica);
       const name = boardText.shortPartitionName(otherTopic, partition.partition);
       const lines = [name, tile.role === 'follower' ? '' : tile.symbol, `${tile.logEndOffset}`];
-      return { tile, rect: place.folded[column] as Rect, lines };
+      return { tile, rect: place.slimColumns[column] as Rect, lines };
     });
-    return { ...place, ...brokerHeader(frame, broker, place.name, layout), broker, replicas, tiles };
+    return { ...place, ...brokerHeader(frame, broker, place.header, layout), broker, replicas, tiles };
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
   const base = { ...placeClients({ frame, layout, cards, partitionNames }), frame, layout, panels, cards };
   const [arrows, waits] = [arrowsOf(base), waitsOf(base)];
-  // Free play's buttons, and a timer at the top of a panel, were placed beside the role, so it must stay there.
-  const isRoleFixed = ({ rect, em }: PanelScene) =>
-    frame.isFreePlay || waits.some(({ kind, y }) => kind === 'timer' && y === rect.y + em);
-  const placeRole = (panel: PanelScene | null) =>
-    panel === null || isRoleFixed(panel) ? panel : withRoleClearOfArrows(panel, arrows);
+  const arrowBoxes = arrows.flatMap((arrow) => boxesAroundArrow(arrow, layout.em));
+  const buttonBoxes = arrows.flatMap((arrow) => arrow.controlsRect ?? []);
+  const obstacles = [...arrowBoxes, ...timerBoxes(waits, layout.em), ...buttonBoxes];
+  for (const panel of panels) panel.obstacles = [...panel.obstacles, ...obstacles];
   const all = allPartitions(frame);
   const next = all[(all.indexOf(partitionNames.at(-1) ?? '') + 1) % all.length];
-  const hiddenCount = all.length - partitionNames.length - folded.length;
+  const hiddenCount = all.length - partitionNames.length - tilePartitions.length;
   return {
     ...base,
     headings: partitions.map((partition, column) => headingOf(base, partition, column, hiddenCount)),
     hiddenPartitions: next === undefined || hiddenCount === 0 ? null : { count: hiddenCount, next },
-    rows: rows.map((row) => ({ ...row, replicas: row.replicas.map(placeRole) })),
+    rows,
     arrows,
+    arrowBoxes,
     messages: messageScenes(base, arrows),
     waits,
     elapsed: elapsedOf(frame, layout),
-    highlightedSigns: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
+    highlightedSubjects: (['fetches', 'high-watermark', 'isr'] as const).filter((name) => isCaptionAbout(frame, name)),
   };
 }
 
-/** The label of the time since the previous caption. Only a wide stage has room for it, above the producers. */
+/** The label of the time since the previous caption. Only a wide stage has space for it, above the producers. */
 function elapsedOf({ timeline, caption, board }: Frame, { shape, body, em }: StageLayout): StageScene['elapsed'] {
-  const stops = timeline.captions.map((entry) => ({ ...captionStop(entry), headline: entry.headline }));
-  const index = stops.findIndex(
-    ({ position, headline }) => position === board.position && headline === caption?.headline,
-  );
+  // Playback pauses once for each caption. `captionStop` gives the position and time of that pause.
+  const pauses = timeline.captions.map((entry) => ({ ...captionStop(entry), headline: entry.headline }));
+  const index = pauses.findIndex((pause) => pause.position === board.position && pause.headline === caption?.headline);
   if (shape !== 'wide' || index < 1) return null;
-  const micros = (stops[index]?.time ?? 0) - (stops[index - 1]?.time ?? 0);
+  const micros = (pauses[index]?.time ?? 0) - (pauses[index - 1]?.time ?? 0);
   const rect = { x: 0, y: 0, width: body.x - em, height: 2 * em };
   return micros < MIN_ELAPSED_MICROS ? null : { rect, label: text.later(micros) };
 }
 
+/** A partition's heading has its name and a label such as "ISR: brokers 1, 2 · too few". */
 function headingOf({ frame, layout }: BaseScene, partition: PartitionView, column: number, hiddenCount: number) {
   const rect = layout.headings[column] as Rect;
   const { em } = layout;
-  const { leader, isr, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
+  const { leader, isr, underMinIsr, effectiveMinInsyncReplicas: minIsr } = partition;
   const isWarning = leader === null || underMinIsr;
-  const requirement = namesSetting(frame, 'min.insync.replicas') ? [text.needs(needed), text.needs(needed)] : [];
-  const remarks = underMinIsr ? text.tooFew(needed) : requirement;
-  // The wordings of the ISR and the remarks both run from the longest to the shortest, and are paired by index.
-  const wordings = text.isr(isr.toSorted((a, b) => a - b)).map((members, index, [, wordingIfEmpty]) => {
+  const requirement = captionMentions(frame, 'min.insync.replicas') ? text.needs(minIsr) : '';
+  // The label has a long, a medium and a short form, each with its own remark. An empty ISR always gets the medium one.
+  const [long, medium, short] = text.isr(isr.toSorted((a, b) => a - b));
+  const remarks = underMinIsr ? text.tooFew(minIsr) : [requirement, requirement, ''];
+  const wordings = [long, medium, short].map((members, index) => {
     const remark = leader === null ? boardText.noLeader : remarks[index];
-    return [isr.length === 0 ? wordingIfEmpty : members, remark].filter(Boolean).join(' · ');
+    return [isr.length === 0 ? medium : members, remark].filter(Boolean).join(' · ');
   });
-  const paddingAndButton = (hiddenCount > 0 ? 5.5 : 2) * em;
-  const freeWidth = rect.width - paddingAndButton - labelWidth(partition.name, em, { mono: true });
+  const padding = (hiddenCount > 0 ? HEADING_PADDING.withMoreButton : HEADING_PADDING.usual) * em;
+  const freeWidth = rect.width - padding - labelWidth(partition.name, em, { mono: true });
   // If no wording fits beside the partition's name, the label is omitted. A warning stays, and the name is shortened instead.
   const isrLabel = wordings.find((label) => labelWidth(label, em) < freeWidth) ?? (isWarning ? wordings.at(-1) : '');
-  // The first screen of free play stays calm: the ISR is listed once the user has acted.
+  // To keep the first screen of free play simple, a healthy ISR is listed only after the user's first act (one that is `byHand`).
   const isFirstScreen = frame.isFreePlay && !isWarning && !frame.timeline.acts.some(({ byHand }) => byHand);
   return { partition, rect, isrLabel: isFirstScreen ? '' : (isrLabel ?? ''), isWarning };
 }
 
-export function verbFor(state: ProcessState): RowScene['verb'] {
+export function commandFor(state: ProcessState): RowScene['command'] {
   if (state === 'down') return 'start';
   return state === 'paused' ? 'resume' : 'crash';
 }
 
-/** The text and the button below a broker's name, which has the rectangle `place`. */
-function brokerHeader(frame: Frame, broker: BrokerView, place: Rect, layout: StageLayout) {
+/** The text and the button in a broker's header. `canAct` is false where the user may only watch, so there is no button. */
+function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: StageLayout) {
   const { board, isFreePlay, canAct } = frame;
-  // Fetch arrows show the faults between brokers. This text describes the faults to other processes, except for network splits.
+  const ownLinks = board.links.filter(({ from, to }) => [from, to].includes(broker.node));
+  // The text names the broker's faulty links to clients and controllers: cut, slow, or held (their messages wait for release).
+  // Links between brokers (`b1`, `b2`) are left to the fetch arrows, and network splits have a heading of their own.
   const faults = (['cut', 'held', 'slow'] as const).flatMap((state) => {
-    const links = board.links.filter((link) => link.state === state && !link.split);
-    const ends = links.flatMap(({ from, to }) => ([from, to].includes(broker.node) ? [from, to] : []));
+    const ends = ownLinks.filter((link) => link.state === state && !link.split).flatMap(({ from, to }) => [from, to]);
     const peers = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
     return peers.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, peers };
   });
   const withState = (labels: string[]) => [brokerStateLabel(broker), ...labels].filter(Boolean).join(', ');
   const long = withState(faults.map(({ state, peers }) => `${text.links[state]} ${peers.map(nodeName).join(', ')}`));
   const brief = withState(faults.map(({ state }) => text.linksBriefly[state]));
-  // A broker's only fault is shown with its delay, if it is a slow link.
-  const ownLinks = board.links.filter(({ from, to }) => [from, to].includes(broker.node));
+  // The longest wording adds the delay of a slow link, if all the broker's faulty links have that same delay.
   const [delay, ...otherDelays] = new Set(ownLinks.map((link) => link.delay));
   const hasOneDelay = delay !== undefined && otherDelays.length === 0 && faults.at(-1)?.state === 'slow';
   const longest = hasOneDelay ? `${long} (+${formatDuration(delay)})` : long;
-  // From the longest to the shortest. The last is shown even if it does not fit.
-  const wordings =
-    broker.state === 'down'
-      ? [text.downBy[broker.ended ?? 'halted'], text.down]
-      : [longest, long, brief, withState([]) || brief];
+  // `ended` is how the process of a down broker ended, such as by a crash. The last wording is shown even if it does not fit.
+  const downWordings = broker.ended ? [text.downBy[broker.ended], text.down] : [text.down];
+  const wordings = broker.state === 'down' ? downWordings : [longest, long, brief, withState([]) || brief];
+  const minHeightForState = BUTTON.minHeightPx + MIN_HEIGHT_OF_NAME_AND_STATE * layout.em;
   return {
-    stateLabel: wordings.find((label) => fitsBelowName(label, place, canAct, layout)) ?? wordings.at(-1) ?? '',
-    hidesState: layout.shape === 'narrow' && canAct && place.height < MIN_BUTTON_PX + 2.5 * layout.em,
-    verb: canAct ? verbFor(broker.state) : null,
+    stateLabel: wordings.find((label) => fitsInHeader(label, rect, canAct, layout)) ?? wordings.at(-1) ?? '',
+    hidesState: layout.shape === 'narrow' && canAct && rect.height < minHeightForState,
+    command: canAct ? commandFor(broker.state) : null,
     isHighlighted: isHighlighted(frame, broker.node),
   };
 }
 
-/** Whether a text fits between a broker's name and its button. The sizes match rows.css. */
-function fitsBelowName(label: string, { width, height }: Rect, hasButton: boolean, layout: StageLayout): boolean {
-  const { shape, hasLowRows, em } = layout;
+/** Whether the text about a broker's state fits between its name and its button. */
+function fitsInHeader(label: string, { width, height }: Rect, hasButton: boolean, layout: StageLayout): boolean {
+  const { shape, isCompact, em } = layout;
   const smallEm = smallFontSize(layout.em);
-  const isOneLine = hasLowRows || (shape === 'narrow' && !hasButton);
-  if (isOneLine) return labelWidth(label, em) < width - (hasLowRows && !hasButton ? 2 : 7) * em;
-  const [paddingX, paddingY] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
-  const freeHeight = height - paddingY - (hasButton ? Math.max(MIN_BUTTON_PX, 2.9 * smallEm) : 0);
+  const isOneLine = isCompact || (shape === 'narrow' && !hasButton);
+  const usedInLine = HEADER_USED_IN_ONE_LINE[isCompact && !hasButton ? 'paddingOnly' : 'withNameOrButton'];
+  if (isOneLine) return labelWidth(label, em) < width - usedInLine * em;
+  const used = shape === 'narrow' ? HEADER_USED.narrow : HEADER_USED.usual;
+  const buttonHeight = hasButton ? Math.max(BUTTON.minHeightPx, BUTTON.height * smallEm) : 0;
+  const freeHeight = height - used.height * em - buttonHeight;
   // A line may break after a space or a Chinese character.
-  const lines = fillLines(label.split(/(?<=[ \u2e80-\uffef])/), width - paddingX, smallEm);
-  return lines.length <= Math.min(MAX_STATE_LINES, Math.floor(freeHeight / (1.3 * smallEm)));
+  const lines = fillLines(label.split(/(?<=[ \u2e80-\uffef])/), width - used.width * em, smallEm);
+  return lines.length <= Math.min(STATE_TEXT.maxLines, Math.floor(freeHeight / (STATE_TEXT.lineHeight * smallEm)));
 }

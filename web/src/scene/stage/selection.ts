@@ -1,5 +1,5 @@
 // Chooses the partitions and brokers that the stage shows, and their order. Internal partitions are those of Kafka's own topics,
-// such as `__consumer_offsets`.
+// such as `__consumer_offsets`. The caption is the text that explains the picture.
 
 import type { Board, BrokerView, PartitionView } from '../../engine/view';
 import { isInternal } from '../../model/partition_name';

@@ -7,11 +7,15 @@ import { right } from '../geometry';
 import { consumerPositionsOn } from '../replica';
 import type { PlacedReplica } from './grid';
 import { labelWidth, smallFontSize } from './layout';
+import { SAFETY_FACTOR } from './role';
 import { isRowAbove } from './selection';
 
 interface OffsetRange {
-  kind: 'lost' | 'duplicate' | 'reordered' | 'lag' | 'behind';
+  /** `reused` is a lost record whose offset another has taken. It gets no bracket, which would seem to mark that other record. */
+  kind: 'lost' | 'reused' | 'duplicate' | 'reordered' | 'lag' | 'behind';
   label: string;
+  /** The wording for the line of the replica's role, which has little space. */
+  shortLabel?: string;
   /** Offsets; `to` is exclusive. */
   from: number;
   to: number;
@@ -26,7 +30,7 @@ export interface SpanScene extends Pick<OffsetRange, 'kind' | 'label'> {
 
 const EDGE_GAP_PX = 4;
 /** The height that the role and a line of labels need above the cells, in multiples of the small font size. */
-const TWO_LINES = 3.1;
+const ROLE_AND_LABEL_HEIGHT = 3.1;
 /** The width of the high watermark's flag as a share of a cell's height, as in rows.css. */
 const FLAG_WIDTH = 0.27;
 
@@ -40,8 +44,10 @@ function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof 
     else runs.push([record]);
   }
   return runs.map((run) => {
-    const label = text.span[kind]([...new Set(run.map(({ name = '' }) => name))]);
-    return { kind, label, from: run[0]?.offset ?? 0, to: (run.at(-1)?.offset ?? 0) + 1 };
+    const [names, from] = [[...new Set(run.map(({ name = '' }) => name))], run[0]?.offset ?? 0];
+    const [label, isReused] = [text.span[kind](names), kind === 'lost' && from < replica.logEndOffset];
+    if (isReused) return { kind: 'reused', label: text.reused(names), shortLabel: label, from, to: from };
+    return { kind, label, from, to: (run.at(-1)?.offset ?? 0) + 1 };
   });
 }
 
@@ -52,51 +58,50 @@ function rangesOf(placed: PlacedReplica): OffsetRange[] {
   const faultKinds = partition.leader === replica.broker ? (['lost', 'duplicate', 'reordered'] as const) : [];
   const ranges = faultKinds.flatMap((kind) => faultyRanges(placed, kind));
   const [slowest] = consumerPositionsOn(frame.board, partition, replica).sort((a, b) => a.position - b.position);
-  const lag = slowest && highWatermark !== null ? highWatermark - slowest.position : 0;
-  // The lag is omitted while an open transaction holds back the last stable offset (`holder`), whose label needs the space.
-  if (slowest && lag > 0 && replica.holder === undefined)
-    ranges.push({
-      kind: 'lag',
-      label: text.lag(slowest.node, lag),
-      from: slowest.position,
-      to: slowest.position + lag,
-    });
+  // The lag is omitted while an open transaction (`holder`) holds back the last stable offset, whose label needs the space.
+  if (slowest && highWatermark !== null && slowest.position < highWatermark && replica.holder === undefined) {
+    const { node, position } = slowest;
+    ranges.push({ kind: 'lag', label: text.lag(node, highWatermark - position), from: position, to: highWatermark });
+  }
   if (behind > 0 && replica.divergesAt === null && replica.role !== 'offline')
     ranges.push({ kind: 'behind', label: text.behind(behind), from: logEndOffset, to: logEndOffset + behind });
   return ranges;
 }
 
-export function spansOf(placed: PlacedReplica, { hasNoteBelow }: { hasNoteBelow: boolean }): SpanScene[] {
+/** Places each bracket, and its label where it covers neither the high watermark's flag, another label nor an arrow. */
+export function spansOf(placed: PlacedReplica, notesBelow: readonly { isWarning: boolean }[]): SpanScene[] {
   const { frame, em, partition, replica, grid, rect: panel } = placed;
   const isAbove = (broker: number | null) => isRowAbove(frame.board, broker, replica.broker);
-  // Labels must end left of the fetch arrows that come down from the rows above.
+  // Fetch arrows come down from the rows above. They end in a cell of the leader's log, and pass other logs anywhere further right.
   const followersAbove = partition.replicas.filter(({ broker, role }) => role === 'follower' && isAbove(broker));
-  const maxX = Math.min(
-    right(panel) - EDGE_GAP_PX,
-    ...followersAbove.map((follower) => grid.xOf(follower.logEndOffset) + em / 2),
-  );
+  const arrowWidth = replica.role === 'leader' ? Math.max(grid.cellWidth, 2.5 * em) : panel.width;
+  const arrowXs = followersAbove.map(({ logEndOffset }) => grid.xOf(logEndOffset));
   const flagX = grid.xOf(replica.highWatermark ?? 0);
-  const occupiedRangesAbove = [{ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight }];
-  const [hasLineAbove, gap] = [grid.cellsTop >= TWO_LINES * smallFontSize(em), 0.3 * em];
+  const occupiedRangesAbove = arrowXs.map((x) => ({ start: x + em / 2, end: x + arrowWidth }));
+  occupiedRangesAbove.unshift({ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight });
+  const [hasLineAbove, gap] = [grid.cellsTop >= ROLE_AND_LABEL_HEIGHT * smallFontSize(em), 0.3 * em];
   // The label for `behind` may go right of the log, unless free play's controls, or an arrow to this row or one below, are there.
   const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader) && replica.role !== 'leader';
-  return rangesOf(placed).map(({ kind, label, from, to }) => {
+  return rangesOf(placed).map(({ kind, label, shortLabel = label, from, to }) => {
     const x = grid.xOf(from);
     const width = Math.max(grid.xOf(to) - x, kind === 'lost' && to > grid.firstOffset ? grid.cellWidth : 0);
     const textWidth = labelWidth(label, em, { bold: true });
     const firstInPanel = (lefts: number[]) => lefts.find((left) => left >= panel.x + EDGE_GAP_PX) ?? null;
     if (kind === 'behind') {
       const fitsRight = isFreeRightOfLog && x + textWidth < right(panel);
-      const labelX = firstInPanel([x - textWidth - gap, ...(fitsRight ? [x + gap] : [])]);
-      return { kind, label, x, width, labelX: grid.hasNotes && !hasNoteBelow ? labelX : null };
+      const labelX = firstInPanel([...(fitsRight ? [x + gap] : []), x - textWidth - gap]);
+      if (grid.hasNotes && notesBelow.length === 0) return { kind, label, x, width, labelX };
+      // A warning such as "cut" would be read as the bracket's label.
+      return { kind, label, x, width: notesBelow.some(({ isWarning }) => isWarning) ? 0 : width, labelX: null };
     }
     const centred = x + (width - textWidth) / 2;
-    const rightAligned = Math.min(x + width, maxX) - textWidth - 1;
+    const rightAligned = Math.min(x + width, ...arrowXs.map((arrowX) => arrowX + em / 2)) - textWidth - 1;
     const candidates = [centred, rightAligned, ...occupiedRangesAbove.map(({ end }) => end + 2), x - textWidth - 1];
     const isFree = (left: number) =>
-      left + textWidth <= maxX && occupiedRangesAbove.every(({ start, end }) => left > end || left + textWidth < start);
+      left + textWidth * SAFETY_FACTOR.role <= right(panel) &&
+      occupiedRangesAbove.every(({ start, end }) => left > end || left + textWidth < start);
     const labelX = hasLineAbove ? firstInPanel(candidates.filter(isFree)) : null;
     if (labelX !== null) occupiedRangesAbove.push({ start: labelX - gap, end: labelX + textWidth + gap });
-    return { kind, label, x, width, labelX };
+    return { kind, label: labelX === null ? shortLabel : label, x, width, labelX };
   });
 }

@@ -1,17 +1,17 @@
-// Looks up what the caption is about: its subjects. The stage highlights them, and draws some only when the caption is about them.
-// A sign is a subject that is a kind of element, such as epochs or racks (see docs/stories.md).
+// Looks up what the caption (the text that explains the picture) is about: its subjects. The stage highlights them, and draws some
+// only then. The story language calls a subject a sign if it is a kind of element, such as `epochs` or `racks` (docs/stories.md).
 
 import type { RackView, SignName } from '../../engine/view';
 import type { Frame } from '../frame';
 
-export const hasSign = ({ caption }: Frame, sign: SignName): boolean => caption?.subjects.signs.includes(sign) ?? false;
+export const isCaptionAbout = ({ caption }: Frame, sign: SignName) => caption?.subjects.signs.includes(sign) ?? false;
 
-/** Whether any caption of the run has this sign. Used for elements that would change the layout if they came and went. */
-export const runHasSign = ({ timeline }: Frame, sign: SignName): boolean =>
+/** Whether any caption of the run is about this sign. Used for elements that would change the layout if they came and went. */
+export const isAnyCaptionAbout = ({ timeline }: Frame, sign: SignName): boolean =>
   timeline.captions.some(({ subjects }) => subjects.signs.includes(sign));
 
 /** Whether a story's caption names one of Kafka's settings. Such names are the same in every language. */
-export const namesSetting = ({ caption, isFreePlay }: Frame, setting: string): boolean =>
+export const captionMentions = ({ caption, isFreePlay }: Frame, setting: string): boolean =>
   !isFreePlay && `${caption?.headline} ${caption?.text}`.includes(setting);
 
 /** Whether the caption mentions a process, given by its node name such as `b1`. */
@@ -25,7 +25,7 @@ const ACT_ON_RACK = /^(?!cluster|add-broker).* rack[=:]/;
 export function racksOnStage(frame: Frame): RackView[] {
   const { racks = [] } = frame.board;
   const { captions, acts } = frame.timeline;
-  const isAboutRacks = () => hasSign(frame, 'racks') || acts.some(({ line }) => ACT_ON_RACK.test(line));
+  const isAboutRacks = () => isCaptionAbout(frame, 'racks') || acts.some(({ line }) => ACT_ON_RACK.test(line));
   return racks.some(({ brokers }) => brokers.length > 1 || captions.length === 0 || isAboutRacks()) ? racks : [];
 }
 

@@ -1,16 +1,17 @@
-// Lays out the countdown rings: parked requests, and two timers (a silent broker's session, and a lagging follower's time left in
-// the ISR). A request is parked while a broker holds it for a later answer. A panel is the box of one replica's log, and a cell the
-// box of one record. `em` is the font size in px.
+// Lays out the waits, each of which is drawn as a countdown ring. A wait is a parked request (one that a broker holds in Kafka's
+// purgatory for a later answer) or a timer: a silent broker's session, or a lagging follower's time left in the ISR. A panel is the
+// box of one replica's log, and a cell the box of one record. `em` is the font size in px.
 
 import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
-import { bottom, middle, type Point, right } from '../geometry';
+import { bottom, middle, type Point, type Rect, right } from '../geometry';
 import { lagCountdown, sessionCountdown } from '../timer';
 import { type BaseScene, cellRect } from './base_scene';
 import { labelWidth } from './layout';
 import type { PanelScene } from './replica';
+import { SAFETY_FACTOR } from './role';
 
 /** A ring that empties between the times `since` and `until`. */
 export interface WaitScene extends Point {
@@ -25,11 +26,11 @@ export interface WaitScene extends Point {
 }
 
 /** With more than this many em above the cells, a produce ring may get a label. On a narrow stage it also moves up. */
-const ROOMY_TOP = 2.6;
+const MIN_SPACE_ABOVE_CELLS = 2.6;
 /** As fractions of a cell's height: the outermost fetch ring's radius, and the range over which the inner rings shrink. */
 const [OUTER_FETCH_RADIUS, FETCH_RADIUS_RANGE] = [0.34, 0.26];
-/** In em: how far a timer in a corner is from the edge to its right, and the room that it needs between role and arrows. */
-const [CORNER_INSET, MIN_ROOM_BEFORE_ARROWS] = [3.8, 3.4];
+/** In em: how far a timer in a corner is from the edge to its right, and the gap that it needs between role and arrows. */
+const [CORNER_INSET, MIN_GAP_BEFORE_ARROWS] = [3.8, 3.4];
 const WIDEST_SECONDS = '00 s';
 
 export const waitsOf = (scene: BaseScene): WaitScene[] =>
@@ -41,25 +42,31 @@ export function waitLabel({ kind, label, until }: Pick<WaitScene, 'kind' | 'labe
   return kind === 'timer' ? `${label} ${text.seconds(until - time)}` : label;
 }
 
+/** The box around each timer's ring and label. */
+export const timerBoxes = (waits: readonly WaitScene[], em: number): Rect[] =>
+  waits.flatMap(({ kind, x, y, radius, label }) => {
+    const width = 2 * radius + em + labelWidth(`${label} ${WIDEST_SECONDS}`, em);
+    return kind === 'timer' ? { x: x - radius, y: y - radius, width, height: 2 * radius } : [];
+  });
+
 const fitsAt = (label: string, x: number, { rect, em }: PanelScene) => x + labelWidth(label, em) + em < right(rect);
 
 /** Followers' fetches are concentric rings in the cell of the next record. A produce request is a ring on its last record. */
 function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, panel: PanelScene): WaitScene[] {
   const { partition, broker, replica, grid } = panel;
-  // A leader holds the fetch of a follower that has gone down until it expires, but nobody waits for the answer.
-  const awaited = board.parked.filter(({ from }) => board.brokers.find(({ node }) => node === from)?.state !== 'down');
-  const requests = awaited.flatMap((parked) => {
-    // The same goes for a follower whose replica has been moved away.
-    if (parked.kind === 'fetch' && !partition.assigned.some((id) => `b${id}` === parked.from)) return [];
+  // A leader holds a fetch until it expires. It is drawn only while a running replica waits for the answer.
+  const running = board.brokers.filter(({ id, state }) => state !== 'down' && partition.assigned.includes(id));
+  const requests = board.parked.flatMap((parked) => {
+    const isDrawn =
+      parked.kind === 'fetch' ? running.some(({ node }) => node === parked.from) : parked.kind === 'produce';
     const part = parked.parts.find((part) => part.partition === partition.name);
-    return part && parked.broker === broker.id && parked.kind !== 'consumer-fetch' ? { ...parked, ...part } : [];
+    return part && parked.broker === broker.id && isDrawn ? { ...parked, ...part } : [];
   });
   const fetches = requests.filter(({ kind }) => kind === 'fetch');
-  const hasRoomyTop = grid.cellsTop > ROOMY_TOP * em;
+  const hasSpaceAbove = grid.cellsTop > MIN_SPACE_ABOVE_CELLS * em;
   // The space right of the fetch rings may be needed by an arrow to a newer leader, a timer, or a message from a client below.
-  const hasClientMessage = board.messages.some(
-    ({ kind, idle }) => !idle && /^(produce|consumer-fetch-answer)/.test(kind),
-  );
+  const activeKinds = board.messages.filter(({ idle }) => !idle).map(({ kind }) => kind);
+  const hasClientMessage = activeKinds.some((kind) => /^(produce|consumer-fetch-answer)/.test(kind));
   const isRightFree =
     replica.standing === 'leads' && !sessionCountdown(board, broker) && (shape === 'wide' || !hasClientMessage);
   return requests.map((request): WaitScene => {
@@ -67,19 +74,14 @@ function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, p
     const cell = cellRect(panel, offset);
     const parkedText = boardText.parkedDescription(nodeName(from), broker.id, boardText.parkedRequest(kind, offset));
     const description = `${parkedText}, ${boardText.timeLeft(until - board.time)}`;
-    const wait = {
-      key: `${key}|${partition.name}`,
-      entity: { kind: 'parked', key } as const,
-      since,
-      until,
-      description,
-    };
+    const entity = { kind: 'parked', key } as const;
+    const wait = { key: `${key}|${partition.name}`, entity, since, until, description };
     if (kind === 'produce') {
       // Only a lone ring at the end of the log gets a label. Anywhere else the label would cover records or fetch rings.
       const isAloneAtLogEnd = fetches.length === 0 && grid.xOf(replica.logEndOffset) === cell.x;
-      const label = isAloneAtLogEnd && hasRoomyTop && fitsAt(text.ackWaits, cell.x, panel) ? text.ackWaits : '';
+      const label = isAloneAtLogEnd && hasSpaceAbove && fitsAt(text.ackWaits, cell.x, panel) ? text.ackWaits : '';
       // The cells of a narrow stage are small, so the ring moves up to keep the record's name visible.
-      const y = cell.y + (shape === 'narrow' && hasRoomyTop ? 0 : 0.2 * em);
+      const y = cell.y + (shape === 'narrow' && hasSpaceAbove ? 0 : 0.2 * em);
       return { ...wait, kind, x: cell.x - 0.3 * em, y, radius: 0.4 * em, label };
     }
     const [index, label] = [fetches.indexOf(request), text.fetchesWait(fetches.length)];
@@ -111,13 +113,12 @@ function placeTimer(panel: PanelScene, label: string): Pick<WaitScene, 'x' | 'y'
   const logEndX = replica.role === 'offline' ? cell.x + panel.truncatedRecords.length * cell.width : grid.detourX;
   const afterLog = { x: logEndX + 1.7 * em, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) };
   if (fitsAt(widestLabel, afterLog.x + em, panel)) return { ...afterLog, label };
-  const roleWidth = labelWidth(panel.role + panel.roleDetails, em, { bold: true });
-  const afterRole = { x: rect.x + panel.roleIndent + roleWidth + 2 * em, y: rect.y + em, radius: 0.5 * em };
-  // `roleWidth` is an estimate, which is too small for a wide font. Where the label fits, there is space for a margin.
-  if (afterRole.x + labelWidth(widestLabel, em) + em < cell.x) return { ...afterRole, x: afterRole.x + em, label };
+  const roleWidth = labelWidth(panel.role + panel.roleDetails, em) * SAFETY_FACTOR.role;
+  const afterRole = { x: rect.x + roleWidth + 2 * em, y: rect.y + em, radius: 0.5 * em };
+  if (afterRole.x + labelWidth(widestLabel, em) + em < cell.x) return { ...afterRole, label };
   if (fitsAt(WIDEST_SECONDS, afterLog.x + em, panel)) return { ...afterLog, label: '' };
   // The last choice is a corner left of where arrows pass: the upper one, or the lower one if the role is in the way.
-  const fitsBeforeArrows = replica.role === 'follower' && grid.detourX > afterRole.x + MIN_ROOM_BEFORE_ARROWS * em;
+  const fitsBeforeArrows = replica.role === 'follower' && grid.detourX > afterRole.x + MIN_GAP_BEFORE_ARROWS * em;
   const x = (fitsBeforeArrows ? grid.detourX : right(rect)) - CORNER_INSET * em;
   return { ...afterRole, x, y: x > afterRole.x + 0.4 * em ? afterRole.y : bottom(rect) - em, label: '' };
 }

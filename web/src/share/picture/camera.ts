@@ -3,7 +3,7 @@
 
 import { type Engine, hostWithoutRestart } from '../../engine/engine';
 import { captionStop } from '../../engine/timeline';
-import type { Mark } from '../../engine/view';
+import type { Place } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
 import { userActSinceCaption } from '../../model/grouping';
 import { hasOverview } from '../../model/picture';
@@ -16,18 +16,18 @@ import { type Frame, frameOf, viewportOf } from '../../scene/frame';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import type { Shot } from './picture';
 
-/** A `Mark` is a place in a run: a position and a time (µs). A still is a single picture, as opposed to an animation. */
-export type Interval = Record<'from' | 'to', Mark>;
+/** A `Place` is a point in a run: its position (the number of steps so far) and its time (µs). */
+export type Interval = Record<'from' | 'to', Place>;
 
 /** Shows one run, or two side by side. */
 export interface Camera {
   interval(fromMicros: number, toMicros: number): Interval;
   /** The schedule maps the page's playing time to places. It is computed at least up to `end`. */
-  planUpTo(end: Mark): Pick<PlaybackPlan, 'schedule'>;
+  planUpTo(end: Place): Pick<PlaybackPlan, 'schedule'>;
   positionOf(point: SchedulePoint): number;
-  /** The places that summarise an interval in a few stills. It may stop early once it has more than `maxCount`. */
-  stills(interval: Interval, maxCount: number): Mark[];
-  shot(place: Mark, options?: { isPlaying: boolean }): Shot;
+  /** The places of a few still pictures that summarise an interval. It may stop early once it has more than `maxCount`. */
+  stills(interval: Interval, maxCount: number): Place[];
+  shot(place: Place, options?: { isPlaying: boolean }): Shot;
 }
 
 /** Records to request per log: as many as the widest stage has cells. */
@@ -59,7 +59,7 @@ export function positionBefore(run: Run, time: number): number {
 /** Capturing seeks the run's session, so pass a fork if the run is on screen. */
 export class RunCamera implements Camera {
   /** Where the page's playback ends, which leaves out any idle time at the end of the run. */
-  readonly endOfPlay: Mark;
+  readonly endOfPlay: Place;
   readonly #presenter: Presenter;
 
   constructor(
@@ -81,7 +81,7 @@ export class RunCamera implements Camera {
     return { from: { position: firstPosition, time: from }, to: { position: this.run.positionAtTime(to), time: to } };
   }
 
-  planUpTo(end: Mark | null): PlaybackPlan {
+  planUpTo(end: Place | null): PlaybackPlan {
     this.#presenter.replan(end);
     return this.#presenter.plan as PlaybackPlan;
   }
@@ -90,15 +90,15 @@ export class RunCamera implements Camera {
     return this.run.positionAt(time, minPosition, maxPosition);
   }
 
-  /** One place for each caption: where playback stops for a story's caption, or where a sentence about the user's act first appears. */
-  stills({ from, to }: Interval, maxCount: number): Mark[] {
+  /** One place for each caption: where playback pauses for a story's caption, or where a sentence about the user's act first appears. */
+  stills({ from, to }: Interval, maxCount: number): Place[] {
     const { timeline } = this.run;
-    const isWithin = ({ position }: Mark) => position >= from.position && position <= to.position;
+    const isWithin = ({ position }: Place) => position >= from.position && position <= to.position;
     const moments = this.planUpTo(to).groups.map(({ place }) => place);
     const afterActs = moments.filter((place) => isWithin(place) && userActSinceCaption(timeline, place.position));
     const samples = afterActs.filter((_, index) => index % Math.ceil(afterActs.length / MAX_SAMPLES) === 0);
     const candidates = [...timeline.captions.map(captionStop).filter(isWithin), ...samples];
-    const stills: Mark[] = [];
+    const stills: Place[] = [];
     let previousText = '';
     for (const place of [...candidates.sort((a, b) => a.position - b.position), to]) {
       const { caption } = this.shot(place);
@@ -110,16 +110,16 @@ export class RunCamera implements Camera {
     return stills.length > 1 || from.time === to.time ? stills : [from, to];
   }
 
-  shot(place: Mark, { isPlaying } = { isPlaying: false }): Shot {
+  shot(place: Place, { isPlaying } = { isPlaying: false }): Shot {
     const presenter = this.#presenter;
     const frame = frameWithRecords(presenter, () => {
       presenter.showAt(place);
       return frameOf(presenter.state, presenter.state.shownRun as ShownRun);
     });
-    const isHere = ({ position, time }: Mark) => position === place.position && time === place.time;
+    const isHere = ({ position, time }: Place) => position === place.position && time === place.time;
     // Nothing moves where playback stops for a caption.
     const animates = isPlaying && !this.run.timeline.captions.map(captionStop).some(isHere);
     const panes = [{ frame: { ...frame, animates }, hasOverview: hasOverview(presenter.state) }];
-    return { story: this.storyTitle, caption: frame.caption, panes };
+    return { storyTitle: this.storyTitle, caption: frame.caption, panes };
   }
 }

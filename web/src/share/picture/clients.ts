@@ -1,14 +1,11 @@
 // Draws the producers, consumers and single controller of an exported picture. A client lists its records as chips, which are
-// small boxes with a record's name. The styles mirror render/stage/clients.css.
+// small boxes with a record's name. The styles mirror render/stage/clients.css. `pen.small` is the small font size.
 
 import { middle, type Point, right } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
-import { chipWidth, RECORD_LINE_HEIGHT, type RecordLine } from '../../scene/stage/record_list';
+import { CHIP, chipWidth, RECORD_LINE_HEIGHT, type RecordLine } from '../../scene/stage/record_list';
 import { drawProcessLabel } from './figures';
 import { HIGHLIGHT, type Pen } from './pen';
-
-/** As multiples of `pen.small`, the small font size: a chip's height, and the space between chips. */
-const [CHIP_SIZE, CHIP_GAP] = [1.5, 0.2];
 
 /** On a wide stage, clients stand beside the brokers. Otherwise they stand below them, with producers left and consumers right. */
 export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean): void {
@@ -32,7 +29,7 @@ export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean):
   drawContent(pen, { x: box.x + pen.gap, y: middle(box).y - content.height / 2 });
 }
 
-/** The scene gives a controller `lines` only if it is not running. To fit them, the label then extends beyond `rect` on both sides. */
+/** The scene gives a controller `lines` only if it is not running. To fit them, the label is then wider than `rect` on both sides. */
 export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: ClientScene): void {
   const nameLine = { text: name, size: pen.small, suffix: { text: ` ${lines.join(' ')}`, colour: 'warning' } };
   const process = { name: nameLine, isRunning: lines.length === 0, isHighlighted, outline: 'wire' };
@@ -42,17 +39,17 @@ export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: C
 
 /** Draws a chip for each record, then their common result. An ellipsis marks records that are left out. */
 function drawRecordLine(pen: Pen, { records, label, isWarning, ellipsis }: RecordLine, { x, y }: Point): void {
-  const [labelStyle, height] = [{ colour: isWarning ? 'error' : 'quiet' }, CHIP_SIZE * pen.small];
+  const [labelStyle, height] = [{ colour: isWarning ? 'error' : 'quiet' }, CHIP.size * pen.small];
   if (ellipsis === 'before') x += pen.text('…', { x, y }, labelStyle);
   for (const { shortName: text = '', epochColor, mark, isDone } of records) {
     const isGone = mark === 'lost' || mark === 'missed';
     const epochToken = epochColor === null ? 'quiet' : `epoch-${epochColor}`;
     const [stroke, fill] = isGone ? ['error'] : [epochToken, isDone ? epochToken : undefined];
-    const width = chipWidth(text, pen.small) - CHIP_GAP * pen.small;
+    const width = chipWidth(text, pen.small) - CHIP.margin * pen.small;
     const style = { stroke, fill, strokeWidth: 1.5, dashed: isGone, colour: fill ? 'on-epoch' : stroke };
     pen.badge({ x, y: y - height / 2, width, height }, 'chip', style, { text, mono: true, bold: true });
-    x += width + CHIP_GAP * pen.small;
+    x += width + CHIP.margin * pen.small;
   }
-  const indent = records.length > 0 ? CHIP_GAP * pen.small : 0;
+  const indent = records.length > 0 ? CHIP.margin * pen.small : 0;
   pen.text(ellipsis === 'after' ? `${label}…` : label, { x, y }, { ...labelStyle, indent });
 }

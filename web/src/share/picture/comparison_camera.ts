@@ -2,7 +2,7 @@
 // line the time (µs) serves as the position. A side is one run, a pane is its picture, and a shot is both panes at one time.
 
 import { emptyViewport } from '../../engine/viewport';
-import { type Comparison, markAt } from '../../model/comparison';
+import { type Comparison, placeAtTime } from '../../model/comparison';
 import type { ShownRun, State } from '../../model/state';
 import { frameOf } from '../../scene/frame';
 import { say } from '../../text/messages';
@@ -23,17 +23,17 @@ export function comparisonCamera(comparison: Comparison, pageState: State, story
     return { frame, hasOverview: false, label };
   };
   return {
-    interval: (from, to) => ({ from: markAt(from), to: markAt(to) }),
+    interval: (from, to) => ({ from: placeAtTime(from), to: placeAtTime(to) }),
     planUpTo: () => comparison,
     positionOf: ({ time }) => time,
     // The two ends of the interval, and the first difference between the runs if it lies between them.
     stills({ from, to }) {
       const times = new Set([from.time, differenceTime ?? to.time, to.time]);
-      return [...times].filter((time) => time >= from.time && time <= to.time).map(markAt);
+      return [...times].filter((time) => time >= from.time && time <= to.time).map(placeAtTime);
     },
     shot({ time }, { isPlaying } = { isPlaying: false }) {
       const panes = sides.map((side) => paneAt(time, side, isPlaying));
-      return { story: storyTitle, caption: { headline: say(headline), text: say(summary) }, panes };
+      return { storyTitle, caption: { headline: say(headline), text: say(summary) }, panes };
     },
   };
 }

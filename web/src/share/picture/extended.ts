@@ -23,11 +23,11 @@ export function drawQuorum(pen: Pen, { heading, voters, placement }: QuorumScene
   for (const voter of voters) drawVoter(pen, voter, placement);
 }
 
-/** A voter is a controller of the quorum. The placement `quiet` shows only the controllers' names, and `within` puts each into the card of its combined broker. */
+/** A voter is a controller of the quorum. `collapsed` shows only its name, and `within` puts it into its combined broker's card. */
 function voterCardStyle(voter: VoterScene, placement: QuorumScene['placement']): ShapeStyle {
   const epoch = `epoch-${voter.epochColor}`;
   const claimsLeadership = ['leader', 'candidate', 'prospective'].includes(voter.member.role ?? '');
-  if (voter.isWorking && placement !== 'quiet') return { fill: `${epoch} 8% card`, stroke: epoch, strokeWidth: 2 };
+  if (voter.isWorking && placement !== 'collapsed') return { fill: `${epoch} 8% card`, stroke: epoch, strokeWidth: 2 };
   if (voter.controller.state === 'down') return DOWN_CARD;
   if (claimsLeadership && !voter.isWorking) return { fill: 'card', stroke: 'warning', strokeWidth: 2, dashed: true };
   return placement === 'within' ? { fill: 'raised' } : { fill: 'card', stroke: 'line' };
@@ -40,7 +40,7 @@ function drawVoter(pen: Pen, voter: VoterScene, placement: QuorumScene['placemen
   if (controller.state === 'down') drawHatching(pen, card);
   const plainColour = isWorking ? `epoch-${voter.epochColor}` : 'quiet';
   const role = { text: voter.role, colour: voter.isWarning ? 'warning' : plainColour, bold: isWorking };
-  const name = { text: voter.name, size: placement === 'quiet' ? pen.small : pen.em };
+  const name = { text: voter.name, size: placement === 'collapsed' ? pen.small : pen.em };
   const process = { name, isRunning: controller.state === 'running', isHighlighted };
   drawProcessLabel(pen, voter.head, process, ...(role.text ? [role] : []));
   for (const { rect, lines, epochColor, state, isDoomed } of voter.batches) {
@@ -87,12 +87,16 @@ export function drawDivider(pen: Pen, { rect, area, title, state }: ResourceScen
 }
 
 /** Draws a labelled bar, such as a disk's use. `shares` are its filled fractions; a second one is replication's bandwidth. */
-export function drawGauge(pen: Pen, { rect, label, color, shares }: ResourceScene['gauges'][number]): void {
+export function drawGauge(pen: Pen, { rect, label, indent, color, shares }: ResourceScene['gauges'][number]): void {
   const y = bottom(rect) - GAUGE_BAR_PX - pen.gap;
   const drawBar = (share: number, fill: string) =>
     pen.box({ x: rect.x, y, width: share * rect.width, height: GAUGE_BAR_PX }, 'chip', { fill });
   drawBar(1, 'line');
   drawBar(sum(shares), color);
   drawBar(shares[1] ?? 0, 'epoch-2');
-  pen.lines(rect, [{ text: label, colour: color === 'accent' ? 'ink' : color, background: 'card' }], TEXT_HEIGHT);
+  pen.lines(
+    rect,
+    [{ text: label, indent, colour: color === 'accent' ? 'ink' : color, background: 'card' }],
+    TEXT_HEIGHT,
+  );
 }

@@ -45,9 +45,8 @@ export function drawHatching(pen: Pen, rect: Rect): void {
 export function drawFlag(pen: Pen, { x, y, height }: Rect): void {
   const rise = FLAG_RISE * height;
   pen.path(`M${x} ${y - rise}V${y + height + pen.gap}`, { stroke: 'ink', strokeWidth: 3 });
-  pen.path(`M${x} ${y - rise}v${FLAG_HEIGHT * rise}l${FLAG_WIDTH * rise} ${(-FLAG_HEIGHT * rise) / 2}z`, {
-    fill: 'ink',
-  });
+  const triangle = `v${FLAG_HEIGHT * rise}l${FLAG_WIDTH * rise} ${(-FLAG_HEIGHT * rise) / 2}z`;
+  pen.path(`M${x} ${y - rise}${triangle}`, { fill: 'ink' });
 }
 
 /** The badge style of a record in the colour `epoch`. `state` says whether it is below or above the high watermark. */

@@ -36,8 +36,7 @@ export function captureAnimation(camera: Camera, { from, to }: Interval, speed: 
     const { time, segment } = point;
     const position = Math.max(from.position, camera.positionOf(point));
     const shot = camera.shot({ position, time }, { isPlaying: true });
-    // A `fold` is a long wait, which playback shortens.
-    if (segment.mode !== 'fold') return shot;
+    if (segment.mode !== 'skip') return shot;
     const panes = shot.panes.map((pane) => ({ ...pane, frame: { ...pane.frame, skipsWait: true } }));
     const isBackwards = false;
     return { ...shot, panes, note: shortenedWaitNote(segment.to.time - segment.from.time, isBackwards) };

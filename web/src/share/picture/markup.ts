@@ -22,7 +22,7 @@ export function element(name: string, attributes: Attributes, ...children: (Mark
 const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 
 export function escapeMarkup(text: string): string {
-  return replaceUnsafeCharacters(text).replace(/[&<>"']/g, (letter) => entities[letter] as string);
+  return replaceUnsafeCharacters(text).replace(/[&<>"']/g, (character) => entities[character] as string);
 }
 
 /**
@@ -31,5 +31,5 @@ export function escapeMarkup(text: string): string {
  */
 export function replaceUnsafeCharacters(text: string): string {
   const unsafe = /[\p{Cc}\p{Cs}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;
-  return text.replace(unsafe, (letter) => (letter === '\n' || letter === '\t' ? ' ' : '\ufffd'));
+  return text.replace(unsafe, (character) => (character === '\n' || character === '\t' ? ' ' : '\ufffd'));
 }

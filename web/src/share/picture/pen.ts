@@ -133,7 +133,7 @@ export class Pen {
     return y;
   }
 
-  /** Draws a badge: a box with lines of text in its middle. `style` applies to both. The lines move closer together in a low box. */
+  /** Draws a badge: a box with lines of text in its middle. `style` applies to both. The lines move closer together if they must. */
   badge(rect: Rect, corners: Corners, style: ShapeStyle & TextStyle, ...lines: TextLine[]): void {
     const centred = lines.filter(({ text }) => text).map((line): TextLine => ({ ...style, ...line, anchor: 'middle' }));
     const totalFontSize = sum(centred.map(({ size = this.small }) => size));

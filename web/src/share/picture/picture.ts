@@ -13,8 +13,8 @@ import { truncate, wrapLines } from './text';
 type Heading = { headline: string; text: string; isWarning?: boolean };
 /** One run at one moment. In a comparison, a `label` distinguishes it from the other run. */
 type Pane = { frame: Frame; hasOverview: boolean; label?: Heading };
-/** One moment, of one run or of two side by side. `story` is a title, and `note` says that a wait is being shortened. */
-export type Shot = { story: string; caption: Heading | null; panes: Pane[]; note?: string };
+/** One moment, of one run or of two side by side. `note` says that a wait is being shortened. */
+export type Shot = { storyTitle: string; caption: Heading | null; panes: Pane[]; note?: string };
 export type Picture = { svg: string; width: number; height: number };
 
 const [MARGIN, PANE_GAP, PART_GAP, FOOTER_HEIGHT, COMPARED_PANE_WIDTH] = [24, 32, 16, 44, 700];
@@ -39,7 +39,7 @@ export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number)
 
 /** Renders the shots one below the other. */
 export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = commonSizes(shots)): Picture {
-  const [pen, { story, caption, panes }] = [new Pen(theme), shots[0] as Shot];
+  const [pen, { storyTitle, caption, panes }] = [new Pen(theme), shots[0] as Shot];
   const shotHeight = MARGIN + sizes.caption + sizes.paneHeader + sizes.stage + FOOTER_HEIGHT;
   const [width, height] = [sizes.width + 2 * MARGIN, shots.length * shotHeight];
   pen.box({ x: 0, y: 0, width, height }, 'square', { fill: 'paper' });
@@ -48,15 +48,15 @@ export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = comm
     if (index > 0) pen.box({ x: 0, y, width, height: 1 }, 'square', { fill: 'wire' });
     return pen.group(translation({ x: MARGIN, y: y + MARGIN }), () => drawShot(pen, shot, sizes));
   });
-  const title = element('title', {}, pictureWords.title(story, panes[0]?.frame.time ?? 0, caption?.headline ?? null));
-  const description = element('desc', {}, sentences.filter(Boolean).join(' '));
+  const title = pictureWords.title(storyTitle, panes[0]?.frame.time ?? 0, caption?.headline ?? null);
+  const metadata = [element('title', {}, title), element('desc', {}, sentences.filter(Boolean).join(' '))];
   const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${width} ${height}`, width, height, role: 'img' };
-  const { markup } = element('svg', { ...root, 'font-family': fontFamily('font') }, title, description, ...pen.shapes);
+  const { markup } = element('svg', { ...root, 'font-family': fontFamily('font') }, ...metadata, ...pen.shapes);
   return { svg: markup, width, height };
 }
 
 /** Returns the shot's sentences for screen readers. */
-function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: ReturnType<typeof commonSizes>) {
+function drawShot(pen: Pen, { storyTitle, caption, panes, note = '' }: Shot, sizes: ReturnType<typeof commonSizes>) {
   const [{ width, paneWidth }, stageTop] = [sizes, sizes.caption + sizes.paneHeader];
   drawHeading(pen, 'caption', caption, width);
   const paneSentences = panes.flatMap((pane, column) => {
@@ -67,7 +67,7 @@ function drawShot(pen: Pen, { story, caption, panes, note = '' }: Shot, sizes: R
     return [label?.headline, label?.text, hasOverview && clusterSize, ...aboutStage];
   });
   const footer = { x: 0, y: stageTop + sizes.stage, width, height: FOOTER_HEIGHT };
-  const title = truncate(story, MAX_TITLE_SHARE * width, FONT_SIZES.footer);
+  const title = truncate(storyTitle, MAX_TITLE_SHARE * width, FONT_SIZES.footer);
   pen.text(pictureWords.footer(title, panes[0]?.frame.time ?? 0), footer, { anchor: 'end', size: FONT_SIZES.footer });
   pen.text(note, footer, { colour: 'accent' });
   return [caption?.headline, caption?.text, ...paneSentences];

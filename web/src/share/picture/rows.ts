@@ -1,44 +1,44 @@
 // Draws the brokers and their logs for an exported picture. A panel is the box of one replica's log, and a cell is the place of
 // one record in it. The styles mirror render/stage/rows.css. Colours have the page's names, and `epoch-0 8% card` is a mix.
-// A record's `nature` is its state in a transaction, and its `mark` a fault. A replica's `standing` says whether it really leads.
+// A record's `nature` is its state in a transaction, and its `mark` a fault such as a duplicate. A replica's `standing` compares
+// its own idea of its role with the controller's. A `Pen` collects the SVG shapes, and takes named corner radii such as `cell`.
 
 import { bottom, middle, right } from '../../scene/geometry';
 import { cellRect } from '../../scene/stage/base_scene';
 import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replica';
+import { rolePieces } from '../../scene/stage/role';
 import type { HeadingScene, RowScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText } from '../../text/stage';
 import { DOOMED_RECORD, DOWN_CARD, drawFlag, drawHatching, drawProcessLabel, FLAG_RISE, recordStyle } from './figures';
 import { drawTile } from './overview';
-import { HIGHLIGHT, inset, LINE_HEIGHT, type Pen, rotation, type TextLine } from './pen';
+import { HIGHLIGHT, inset, LINE_HEIGHT, type Pen, rotation, TEXT_HEIGHT, type TextLine } from './pen';
 import { measureText, wrapLines } from './text';
 
 const [MAX_STATE_LINES, MIN_PARTITION_NAME_EM, CELL_MARGIN_PX, TRUNCATED_TILT_DEGREES] = [3, 3.5, 2, 12];
 /** Transaction markers are grey, whatever their epoch. */
 const MARKER_COLOUR = 'epoch-4';
+const STRIKE_OUT = { stroke: 'error', strokeWidth: 1.5 };
+const FONT_PX = { ellipsis: 11, kindLabel: 13 };
 
 export function drawPartitionHeading(pen: Pen, heading: HeadingScene, isIsrHighlighted: boolean): void {
   const { partition, rect, isrLabel, isWarning } = heading;
   const width = Math.max(MIN_PARTITION_NAME_EM * pen.em, rect.width - measureText(isrLabel, pen.small) - pen.padding);
   const nameStyle = { colour: 'ink', mono: true, bold: true, indent: pen.padding };
   const indent = pen.text(partition.name, { ...rect, width }, nameStyle) + 2 * pen.padding;
-  const background = isIsrHighlighted ? HIGHLIGHT : undefined;
-  pen.text(
-    isrLabel,
-    { x: rect.x + indent, y: middle(rect).y },
-    { colour: isWarning ? 'warning' : 'quiet', background },
-  );
+  const isrStyle = { colour: isWarning ? 'warning' : 'quiet', background: isIsrHighlighted ? HIGHLIGHT : undefined };
+  pen.text(isrLabel, { x: rect.x + indent, y: middle(rect).y }, isrStyle);
 }
 
-/** Draws one broker: its card, its name with its state below, its logs, and the tiles of partitions that have no room for a log. */
+/** Draws one broker: its card, its name with its state below, its logs, and the tiles of partitions that have no space for a log. */
 export function drawRow(pen: Pen, row: RowScene): void {
-  const { broker, card, name: nameRect, panels, replicas, tiles, stateLabel, isHighlighted } = row;
+  const { broker, card, header, panels, replicas, tiles, stateLabel, isHighlighted } = row;
   pen.box(card, 'card', broker.state === 'down' ? DOWN_CARD : { fill: 'card', stroke: 'line' });
-  const fittingLines = Math.floor((nameRect.height - LINE_HEIGHT * pen.em - pen.gap) / (LINE_HEIGHT * pen.small));
+  const fittingLines = Math.floor((header.height - LINE_HEIGHT * pen.em - pen.gap) / (LINE_HEIGHT * pen.small));
   const maxLines = Math.max(1, Math.min(MAX_STATE_LINES, fittingLines));
-  const stateLines = wrapLines(stateLabel, nameRect.width - pen.em, pen.small, {}, maxLines);
+  const stateLines = wrapLines(stateLabel, header.width - pen.em, pen.small, {}, maxLines);
   const process = { name: { text: boardText.broker(broker.id) }, isRunning: broker.state === 'running', isHighlighted };
-  drawProcessLabel(pen, nameRect, process, ...stateLines.map((text) => ({ text, colour: 'warning' })));
+  drawProcessLabel(pen, header, process, ...stateLines.map((text) => ({ text, colour: 'warning' })));
   for (const [column, rect] of panels.entries()) {
     const panel = replicas[column];
     if (panel) drawLog(pen, panel);
@@ -68,13 +68,11 @@ function drawLog(pen: Pen, panel: PanelScene): void {
     const cell = inset({ ...firstCell, x: record.x }, CELL_MARGIN_PX + pen.gap);
     pen.group(rotation(TRUNCATED_TILT_DEGREES, middle(cell)), () => {
       pen.badge(cell, 'cell', DOOMED_RECORD, ...cellLines(panel, record, 'error'));
-      pen.path(`M${cell.x + pen.gap} ${middle(cell).y}H${right(cell) - pen.gap}`, {
-        stroke: 'error',
-        strokeWidth: 1.5,
-      });
+      pen.path(`M${cell.x + pen.gap} ${middle(cell).y}H${right(cell) - pen.gap}`, STRIKE_OUT);
     });
   }
-  if (panel.hasHiddenRecords) pen.text('…', { x: firstCell.x, y: middle(firstCell).y }, { anchor: 'end', size: 11 });
+  const beforeLog = { x: firstCell.x, y: middle(firstCell).y };
+  if (panel.hasHiddenRecords) pen.text('…', beforeLog, { anchor: 'end', size: FONT_PX.ellipsis });
   const stableLine = `M${lastStableX} ${firstCell.y - FLAG_RISE * firstCell.height}V${bottom(firstCell) + pen.gap}`;
   if (lastStableX !== null) pen.path(stableLine, { stroke: 'warning', strokeWidth: 3, dashed: true });
   if (highWatermarkX !== null) drawFlag(pen, { ...firstCell, x: highWatermarkX });
@@ -91,10 +89,8 @@ function drawRecord(pen: Pen, panel: PanelScene, record: RecordScene): void {
   if (hasDoubleOutline) style.stroke = nature === 'open' ? 'warning' : 'error';
   if (nature === 'aborted') Object.assign(style, { fill: `${epoch} 8% card`, colour: 'quiet' });
   if (record.isHighlighted) pen.box(inset(rect, -pen.gap), 'panel', { fill: 'card', stroke: 'accent', strokeWidth: 2 });
-  pen.badge(rect, corners, style, ...cellLines(panel, record, style.colour), {
-    text: record.kindLabel ?? '',
-    size: 13,
-  });
+  const kindLine = { text: record.kindLabel ?? '', size: FONT_PX.kindLabel };
+  pen.badge(rect, corners, style, ...cellLines(panel, record, style.colour), kindLine);
   if (hasDoubleOutline) pen.box(inset(rect, style.strokeWidth), corners, { stroke: 'card', strokeWidth: 2 });
   const slash = `M${right(rect) - pen.gap} ${rect.y + pen.gap}L${rect.x + pen.gap} ${bottom(rect) - pen.gap}`;
   if (nature === 'aborted') pen.path(slash, { stroke: 'error 55% card', strokeWidth: 2 });
@@ -114,16 +110,17 @@ export function drawLogText(pen: Pen, panel: PanelScene, isWatermarkHighlighted:
   const [cell, lineHeight] = [cellRect(panel, grid.firstOffset), LINE_HEIGHT * pen.small];
   const [isLeader, background] = [replica.standing === 'leads', panelBackground(panel)];
   const colour = panel.isWarning ? 'warning' : 'quiet';
-  // The role moves down from the panel's edge only as far as that leaves a line for the labels of brackets.
-  const roleY = rect.y + Math.max(pen.gap / 2, Math.min(2 * pen.gap, grid.cellsTop - 2 * lineHeight - pen.gap));
-  const roleRect = { x: rect.x, y: roleY, width: rect.width - pen.gap, height: lineHeight };
-  pen.text(panel.role, roleRect, {
-    bold: true,
-    indent: pen.padding + panel.roleIndent,
-    colour: isLeader ? `epoch-${panel.epochColor}` : colour,
-    suffix: { text: panel.roleDetails, colour },
-    background: panel.isHighlighted ? HIGHLIGHT : background,
-  });
+  const roleColour = isLeader ? `epoch-${panel.epochColor}` : colour;
+  const roleBackground = panel.isHighlighted ? HIGHLIGHT : background;
+  for (const { x, y, bold, plain } of rolePieces(panel)) {
+    const line = { x: x + pen.gap, y, width: right(rect) - x - 2 * pen.gap, height: TEXT_HEIGHT * pen.small };
+    pen.text(bold, line, {
+      bold: true,
+      colour: roleColour,
+      suffix: { text: plain, colour },
+      background: roleBackground,
+    });
+  }
   const [aboveCells, belowCells] = [cell.y - pen.gap - lineHeight / 2, bottom(cell) + lineHeight / 2];
   const bracketAbove = { endsY: cell.y, barY: cell.y - pen.gap, y: aboveCells, bold: true };
   const bracketBelow = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells + pen.gap / 2, bold: false };

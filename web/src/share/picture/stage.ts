@@ -4,6 +4,7 @@
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
 import { needsExtension } from '../../model/picture';
 import type { Frame } from '../../scene/frame';
+import { sentSinceBegin } from '../../scene/stage/clients';
 import { extendedContents, extendedScene } from '../../scene/stage/extended/scene';
 import { heightsFor, type StageContents, stageLayout } from '../../scene/stage/layout';
 import { type ResourceScene, resourcesOf, withResourceSpace, withResources } from '../../scene/stage/resources';
@@ -22,8 +23,8 @@ const [FONT_SIZE, PLAIN_STAGE_WIDTH, FULL_STAGE_WIDTH] = [16, 1000, 1232];
 function withoutControls(frame: Frame): Frame {
   const { board } = frame;
   const toMerge = board.producers.filter(({ node }) => frame.isFreePlay && FREE_PLAY_PRODUCERS.includes(node));
-  // `told` lists a producer's records with their results. Those of the set-up (before time 0) stay only if marked, e.g. as lost.
-  const sent = toMerge.flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null));
+  const sent = toMerge.flatMap(sentSinceBegin);
+  // `told` lists a producer's records with their results. A record's `act` is the position in the run at which it was sent.
   const lastAct = Math.max(...sent.map(({ act }) => act));
   const acks = toMerge.find(({ told }) => told?.some(({ act }) => act === lastAct))?.acks;
   const merged = toMerge.slice(0, 1).map((first) => ({ ...first, told: sent, acks: acks ?? first.acks }));
@@ -31,7 +32,7 @@ function withoutControls(frame: Frame): Frame {
   return { ...frame, board: { ...board, producers }, canAct: false, internals: false, reducedMotion: false };
 }
 
-/** What the layout must make room for. The extension draws a quorum, groups and transactions; resources are racks and gauges. */
+/** What the layout must make space for. The extension draws a quorum, groups and transactions; resources are racks and gauges. */
 function contentsForExport(pageFrame: Frame): StageContents {
   const frame = withoutControls(pageFrame);
   return withResourceSpace((needsExtension(frame.board) ? extendedContents : contentsOf)(frame), resourcesOf(frame));
@@ -50,7 +51,7 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
   const extended = needsExtension(frame.board) ? extendedScene(frame, layout) : null;
   const scene = withResources(extended ?? stageScene(frame, layout), resourcesOf(frame));
   const pen = new Pen(picturePen.theme, layout.em);
-  const [isWide, highlights] = [layout.shape === 'wide', scene.highlightedSigns];
+  const [isWide, highlights] = [layout.shape === 'wide', scene.highlightedSubjects];
   // While playback fast-forwards, parked fetches and messages would only flicker. Held messages and slow transfers stay.
   const messages = scene.messages.filter(({ view }) => view.held || view.transfer || !frame.skipsWait);
   const countdownRings = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
@@ -70,7 +71,7 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
   for (const divider of scene.dividers) drawDivider(pen, divider);
   for (const gauge of scene.gauges) drawGauge(pen, gauge);
   if (scene.elapsed) pen.text(scene.elapsed.label, scene.elapsed.rect);
-  drawMessages(pen, messages, frame, layout);
+  drawMessages(pen, messages, frame, scene);
   picturePen.shapes.push(...pen.shapes);
   return describeStage(scene);
 }

@@ -12,25 +12,25 @@ const FULL_WIDTH = /[\u2e80-\ud7ff\uf900-\uffef\u{10000}-\u{10ffff}]/u;
 /** An advance is a character's width in hundredths of an em. `advances.json` lists U+0020 to U+00FF; these are for the rest. */
 const ADVANCE = { fullWidth: 100, emoji: 130, mono: 61, lowerCase: 80, other: 100 };
 
-function advanceOf(letter: string, { bold, mono }: FontStyle): number {
-  if (FULL_WIDTH.test(letter)) return letter.length > 1 ? ADVANCE.emoji : ADVANCE.fullWidth;
+function advanceOf(character: string, { bold, mono }: FontStyle): number {
+  if (FULL_WIDTH.test(character)) return character.length > 1 ? ADVANCE.emoji : ADVANCE.fullWidth;
   if (mono) return ADVANCE.mono;
   // A letter with an accent is as wide as the plain letter.
-  const code = (letter > '\xff' ? letter.normalize('NFD') : letter).charCodeAt(0);
+  const code = (character > '\xff' ? character.normalize('NFD') : character).charCodeAt(0);
   const listedAdvance = advances[bold ? 'bold' : 'regular'][code - 0x20];
-  return listedAdvance || (/\p{Ll}/u.test(letter) ? ADVANCE.lowerCase : ADVANCE.other);
+  return listedAdvance || (/\p{Ll}/u.test(character) ? ADVANCE.lowerCase : ADVANCE.other);
 }
 
 export function measureText(text: string, size: number, font: FontStyle = {}): number {
-  return (size * sum([...text].map((letter) => advanceOf(letter, font)))) / 100;
+  return (size * sum([...text].map((character) => advanceOf(character, font)))) / 100;
 }
 
 export function truncate(text: string, width: number, size: number, font: FontStyle = {}): string {
   if (text === '' || measureText(text, size, font) <= width) return text;
   let prefix = '';
-  for (const letter of text) {
-    if (measureText(`${prefix}${letter}…`, size, font) > width) break;
-    prefix += letter;
+  for (const character of text) {
+    if (measureText(`${prefix}${character}…`, size, font) > width) break;
+    prefix += character;
   }
   return `${prefix}…`;
 }

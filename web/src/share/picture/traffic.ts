@@ -2,13 +2,13 @@
 // An arrow's phase is `asking` while its fetch travels, and `resting` while there is none. A parked request waits at a broker.
 
 import type { Frame } from '../../scene/frame';
-import { middle, overlaps, type Point, type Rect, rectAround, right } from '../../scene/geometry';
-import { svgPath } from '../../scene/route';
-import { type ArrowLine, type ArrowScene, arrowSigns } from '../../scene/stage/arrows';
+import { middle, type Point, type Rect, rectAround, right } from '../../scene/geometry';
+import { pointAlong, svgPath } from '../../scene/route';
+import type { ArrowLine, ArrowScene } from '../../scene/stage/arrows';
 import { freeSpace, placementPriority } from '../../scene/stage/free_space';
-import type { StageLayout } from '../../scene/stage/layout';
-import { type MessageScene, spritePosition } from '../../scene/stage/messages';
+import { type MessageScene, messagePosition } from '../../scene/stage/messages';
 import { chipWidth } from '../../scene/stage/record_list';
+import type { StageScene } from '../../scene/stage/scene';
 import { type WaitScene, waitLabel } from '../../scene/stage/waits';
 import { ARROW_HEAD, type Glyph, glyphs, linkSymbols } from '../../scene/symbols';
 import { remainingShare } from '../../scene/timer';
@@ -17,7 +17,7 @@ import { HIGHLIGHT, inset, type Pen, rotation, translation } from './pen';
 import { measureText } from './text';
 
 const STROKE_EM = { arrow: 0.11, highlightedArrow: 0.2, ring: 0.16, timerRing: 0.28 };
-const FAULT_SIGN_PX = 22;
+const FAULT_SYMBOL_PX = 22;
 /** A ring empties in this many steps, so that consecutive frames of an animation stay identical and can be merged. */
 const RING_STEPS = 50;
 /** The size of a message's symbol (a glyph), and the height of a message that had to shrink to find a free place. */
@@ -27,11 +27,11 @@ const GLYPH_DESIGN_PX = 20;
 const ON_DISC = { colour: 'on-accent', zoom: 0.6, hasDisc: true };
 const GLYPH_STYLES: Partial<Record<Glyph, Partial<typeof ON_DISC>>> = {
   request: ON_DISC,
-  news: ON_DISC,
+  flag: ON_DISC,
   records: { colour: 'accent', zoom: 2 },
   done: { colour: 'good', zoom: 1.4 },
   error: { colour: 'error', zoom: 1.4 },
-  question: { colour: 'accent' },
+  hollowDot: { colour: 'accent' },
 };
 
 function arrowColour({ phase, linkFault }: ArrowLine, isHighlighted: boolean): string {
@@ -40,18 +40,18 @@ function arrowColour({ phase, linkFault }: ArrowLine, isHighlighted: boolean): s
   return phase === 'asking' ? 'ink' : 'quiet';
 }
 
-/** Draws an arrow. If its connection is cut, held or slow, a round sign near its start says so. */
+/** Draws an arrow. If its connection is cut, held or slow, a round symbol near its start says so. */
 export function drawArrow(pen: Pen, arrow: ArrowLine, isHighlighted = false): void {
-  const { route, phase, linkFault } = arrow;
-  const { tip, faultSign } = arrowSigns(arrow);
+  const { route, phase, linkFault, faultSymbol } = arrow;
+  const tip = pointAlong(route, 1);
   const stroke = arrowColour(arrow, isHighlighted);
   const strokeWidth = STROKE_EM[isHighlighted ? 'highlightedArrow' : 'arrow'] * pen.em;
   pen.path(svgPath(route), { stroke, strokeWidth, dashed: phase === 'resting' || linkFault !== null });
   pen.path(ARROW_HEAD, { fill: stroke }, { transform: `${translation(tip)} rotate(${tip.angle})` });
   if (linkFault === null) return;
-  const signStyle = { stroke, strokeWidth: 1.75 };
-  pen.badge(rectAround(faultSign, FAULT_SIGN_PX, FAULT_SIGN_PX), 'card', { ...signStyle, fill: 'card' });
-  pen.path(linkSymbols[linkFault], signStyle, { transform: translation(faultSign) });
+  const symbolStyle = { stroke, strokeWidth: 1.75 };
+  pen.badge(rectAround(faultSymbol, FAULT_SYMBOL_PX, FAULT_SYMBOL_PX), 'card', { ...symbolStyle, fill: 'card' });
+  pen.path(linkSymbols[linkFault], symbolStyle, { transform: translation(faultSymbol) });
 }
 
 /** Draws the followers' fetch arrows, and the dotted trails of messages that follow no arrow. */
@@ -70,11 +70,8 @@ export function drawArrowsAndTrails(pen: Pen, arrows: ArrowScene[], messages: Me
 
 /** Draws the countdown ring of a parked request or a timer: a full grey circle, and over it an arc from the top for the time left. */
 export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlighted: boolean): void {
-  const { kind, y, radius } = wait;
+  const { kind, x, y, radius } = wait;
   const [isTimer, circumference] = [kind === 'timer', 2 * Math.PI * radius];
-  // The scene only estimates the width of a replica's role, so a timer after that text may have to move right.
-  const text = isTimer && pen.occupied.find((rect) => overlaps(rect, rectAround(wait, 2 * (radius + pen.gap), radius)));
-  const x = text ? Math.min(wait.x + pen.em, right(text) + radius + pen.padding / 2) : wait.x;
   const stroke = { fetch: isFetchHighlighted ? 'accent' : 'quiet', produce: 'good', timer: 'warning' }[kind];
   const strokeWidth = STROKE_EM[isTimer ? 'timerRing' : 'ring'] * pen.em;
   const arcLength = (Math.round(RING_STEPS * remainingShare(wait, time)) / RING_STEPS) * circumference;
@@ -91,17 +88,17 @@ export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlig
  * Draws each message as the records that it carries, or else as a glyph, with its label beside it. In a still picture a message
  * moves, and may shrink, so that it covers nothing.
  */
-export function drawMessages(pen: Pen, messages: MessageScene[], frame: Frame, layout: StageLayout): void {
-  const space = frame.animates ? null : freeSpace(layout, pen.occupied);
+export function drawMessages(pen: Pen, messages: MessageScene[], frame: Frame, scene: StageScene): void {
+  const space = frame.animates ? null : freeSpace(scene, pen.occupied);
   for (const message of messages.toSorted((a, b) => placementPriority(b) - placementPriority(a))) {
-    const [position, hasRecords] = [spritePosition(message, frame), message.recordLabels.length > 0];
+    const [position, hasRecords] = [messagePosition(message, frame), message.recordLabels.length > 0];
     const [fullBox, shrunkBox] = boxesOf(pen, message, position);
     const box = space ? (space.placeMessage(message, fullBox, () => shrunkBox) ?? shrunkBox) : fullBox;
     if (hasRecords) drawRecords(pen, message, box, box.height === fullBox.height ? message.cell.fontSize : pen.small);
     else drawGlyph(pen, message.glyph, box, position.angle);
     if (message.label === '') continue;
     const width = measureText(message.label, pen.small) + 2 * pen.gap;
-    // The label goes left of records if there is room, and otherwise to the right.
+    // The label goes left of records if there is space, and otherwise to the right.
     const x = hasRecords && box.x > width + pen.em ? box.x - width - pen.gap : right(box) + pen.gap;
     const besideBox = { x, y: middle(box).y - pen.small / 2, width, height: pen.small };
     const labelBox = space ? space.placeLabel(besideBox, box) : besideBox;

@@ -3,7 +3,7 @@
 import { html } from 'lit/html.js';
 import type { Frame } from '../../../scene/frame';
 import { type ExtendedScene, extendedContents, extendedScene } from '../../../scene/stage/extended/scene';
-import type { StageVariant } from '../parts';
+import type { StageBuilder } from '../parts';
 import { groups, marks, transactionButtons } from './groups';
 import groupsStyle from './groups.css?inline';
 import { quorum } from './quorum';
@@ -12,9 +12,9 @@ import quorumStyle from './quorum.css?inline';
 export const style = quorumStyle + groupsStyle;
 
 /** Every layer of the stage exports an `extend` that wraps the stage so far. This one ignores it: `extendedScene` builds all of it. */
-export const extend = (_plain: StageVariant, frame: Frame): StageVariant => ({
+export const extend = (_plain: StageBuilder, frame: Frame): StageBuilder => ({
   contents: extendedContents(frame),
   scene: (layout) => extendedScene(frame, layout),
-  extras: (scene: ExtendedScene, context) =>
+  drawLayers: (scene: ExtendedScene, context) =>
     html`${quorum(scene, context)}${groups(scene, context)}${transactionButtons(scene, context)}${marks(scene, context)}`,
 });

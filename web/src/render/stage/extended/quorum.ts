@@ -13,11 +13,9 @@ import { quorumText as text } from '../../../text/quorum_stage';
 import { stageText } from '../../../text/stage';
 import { styled } from '../../styled';
 import { type RenderContext, rectStyle } from '../parts';
-import { verbButton } from '../rows';
+import { commandButton } from '../rows';
 import { arrow } from '../traffic';
 
-/** At this font size in px, the arrows' symbols have their natural size. */
-const ARROW_FONT_SIZE = 18;
 const HIGH_WATERMARK_GAP_PX = 2;
 
 export const why = (question: Question, label: string, { send }: RenderContext) =>
@@ -32,7 +30,7 @@ export function quorum({ quorum, quorumArrows, layout }: ExtendedScene, context:
       ${isWarning && context.frame.canAct ? why({ kind: 'quorum' }, text.whyState, context) : nothing}
     </div>
     ${quorum.voters.map((voterScene) => voter(voterScene, context))}
-    <svg class="st-lines" aria-hidden="true">${quorumArrows.map((line) => arrow(line, layout.em / ARROW_FONT_SIZE))}</svg>
+    <svg class="st-lines" aria-hidden="true">${quorumArrows.map((line) => arrow(line, layout.em))}</svg>
   </div>`;
 }
 
@@ -52,7 +50,7 @@ function voter(scene: VoterScene, context: RenderContext): TemplateResult {
         <span class="st-name">${scene.name}</span>
         <span class="st-voter-role" ?data-warns=${scene.isWarning}>${scene.role}</span>
       </span>
-      ${verbButton(scene.verb, node, context)}
+      ${commandButton(scene.command, node, context)}
     </div>
     <div aria-hidden="true">
       ${repeat(scene.batches, ({ index }) => index, batch)}

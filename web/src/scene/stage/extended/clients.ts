@@ -1,11 +1,11 @@
 // Places the clients of a stage with groups or transactions: members in their group's card, and buttons at each
-// transactional producer. `em` is the font size in px.
+// withButtons producer. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Board, TransactionView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
 import { transactionText as text } from '../../../text/group_stage';
 import { bottom, type Rect } from '../../geometry';
-import { type Client, type ClientsScene, clientsScene, type Surroundings } from '../clients';
+import { type Client, type ClientsContext, type ClientsScene, clientsScene } from '../clients';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
 
 type Verb = keyof typeof text.buttons;
@@ -23,19 +23,19 @@ const VERBS_BY_STATE: Partial<Record<NonNullable<TransactionView['state']>, read
 /** In em: the height of a producer's buttons, and what the groups leave for each of up to two consumers outside them. */
 const [BUTTONS_HEIGHT, CONSUMER_HEIGHT] = [3.4, 4.8];
 
-/** Like `clientsScene`, but puts group members into their group's card and adds buttons to transactional producers. */
-export function extendedClients(surroundings: Surroundings): ExtendedClients {
-  const { frame, layout } = surroundings;
+/** Like `clientsScene`, but puts group members into their group's card and adds buttons to withButtons producers. */
+export function extendedClients(context: ClientsContext): ExtendedClients {
+  const { frame, layout } = context;
   const { board } = frame;
   const { body, em, shape } = layout;
   const members = groupsOnStage(board).flatMap((group) => group.members.map(({ node }) => node));
   const consumers = board.consumers.filter(({ node }) => !members.includes(node));
   const groups = groupScenes(frame, layout, body.height - Math.min(2, consumers.length) * CONSUMER_HEIGHT * em);
   const groupsBottom = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
-  const txnProducers = shape === 'wide' && frame.canAct ? board.producers.filter(({ transaction }) => transaction) : [];
+  const withButtons = shape === 'wide' && frame.canAct ? board.producers.filter(({ transaction }) => transaction) : [];
   const height = BUTTONS_HEIGHT * em;
-  const withoutMembers = { ...surroundings, frame: { ...frame, board: { ...board, consumers } } };
-  const adjusted = { ...withoutMembers, groupsBottom, buttonsHeight: txnProducers.length * height };
+  const withoutMembers = { ...context, frame: { ...frame, board: { ...board, consumers } } };
+  const adjusted = { ...withoutMembers, groupsBottom, buttonsHeight: withButtons.length * height };
   const base = clientsScene(adjusted, (client) => withState(board, client));
 
   // Buttons go below their producer and push the next ones down, while the column has space. The menu has the same actions.
@@ -45,7 +45,7 @@ export function extendedClients(surroundings: Surroundings): ExtendedClients {
   const clients = base.clients.map((client) => {
     if (client.kind !== 'producer') return client;
     const rect = { ...client.rect, y: client.rect.y + buttons.length * height };
-    const transaction = txnProducers.find(({ node }) => node === client.node)?.transaction;
+    const transaction = withButtons.find(({ node }) => node === client.node)?.transaction;
     const verbs = (transaction?.state && VERBS_BY_STATE[transaction.state]) ?? [];
     if (transaction && (buttons.length + 1) * height <= freeHeight)
       buttons.push({ node: client.node, verbs, rect: { ...rect, y: bottom(rect), height } });
@@ -64,7 +64,7 @@ function withState({ producers, consumers }: Board, client: Client): Client {
     return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
   const transaction = producer?.transaction;
   if (!transaction?.state) return client;
-  // These replace the line about acks, which is `all` for every transactional producer.
+  // These replace the line about acks, which is `all` for every withButtons producer.
   const lines = [text.state[transaction.state], transaction.exception?.replace(/Exception$/, '') ?? ''];
   return { ...client, lines: lines.filter(Boolean) };
 }

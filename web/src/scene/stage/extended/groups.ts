@@ -3,15 +3,15 @@
 
 import type { Question } from '../../../engine/question';
 import type { Board, GroupView } from '../../../engine/view';
+import { addMemberLines } from '../../../model/new_clients';
 import { lagQuestion } from '../../../model/question';
-import { addMemberLines } from '../../../model/recipes';
 import { memberLines, groupText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { bottom, clamp, type Rect, right } from '../../geometry';
 import type { ClientScene } from '../clients';
 import { type Shape, type StageLayout, smallFontSize } from '../layout';
 import { arrangeRecords, RECORD_LINE_HEIGHT, readRecords } from '../record_list';
-import { isHighlighted, runHasSign } from '../subjects';
+import { isAnyCaptionAbout, isHighlighted } from '../subjects';
 
 export interface GroupScene {
   group: GroupView;
@@ -36,30 +36,30 @@ const MAX_GROUPS = 2;
 const MAX_RECORD_LINES = 2;
 /** The width of a card beside the brokers, and the heights of its parts, in em of the small text. */
 export const GROUP_WIDTH = 13.4;
-const BESIDE = { head: 6.2, member: 4.9, minMember: 3.6, button: 3.7 };
+const HEIGHT_BESIDE = { head: 6.2, member: 4.9, minMember: 3.6, button: 3.7 };
 /** For a card below the brokers, in em: the heights of its heading and of the whole card, and the spacing of its members. */
-const BELOW = { head: 3.2, card: 6.6, minMemberWidth: 8, padding: 0.3 };
+const SIZE_BELOW = { head: 3.2, card: 6.6, minMemberWidth: 8, padding: 0.3 };
 const GAP = 0.4;
 
 export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MAX_GROUPS);
 
 /** The height in em that so many groups need below the brokers. */
-export const heightOfGroups = (count: number, shape: Shape) => (shape === 'wide' ? 0 : count * (BELOW.card + GAP));
+export const heightOfGroups = (count: number, shape: Shape) => (shape === 'wide' ? 0 : count * (SIZE_BELOW.card + GAP));
 
 /** `height` is the height available to all cards on a wide stage. */
-export function groupScenes(frame: Frame, { body, em, besideRows, width, shape }: StageLayout, height: number) {
+export function groupScenes(frame: Frame, { body, em, quorumWidth, width, shape }: StageLayout, height: number) {
   const groups = groupsOnStage(frame.board);
-  const x = right(body) + besideRows + 2 * GAP * em;
+  const x = right(body) + quorumWidth + 2 * GAP * em;
   let y = shape === 'wide' ? body.y : bottom(body) + GAP * em;
   return groups.map((group): GroupScene => {
     const column = { x, y, width: width - x, height: height / groups.length - GAP * em };
     const places =
       shape === 'wide'
         ? placeBeside(frame, group, column, smallFontSize(em))
-        : placeBelow(frame, group, { x: 0, y, width, height: BELOW.card * em }, em);
+        : placeBelow(frame, group, { x: 0, y, width, height: SIZE_BELOW.card * em }, em);
     y = bottom(places.card) + GAP * em;
     const hiddenMemberCount = group.members.length - places.members.length;
-    const epoch = runHasSign(frame, 'generation') ? text.epochLabel(group) : '';
+    const epoch = isAnyCaptionAbout(frame, 'generation') ? text.epochLabel(group) : '';
     const detail = text.state(group) || (hiddenMemberCount > 0 ? text.moreMembers(hiddenMemberCount) : epoch);
     return {
       ...places,
@@ -75,19 +75,15 @@ export function groupScenes(frame: Frame, { body, em, besideRows, width, shape }
 
 /** A tall card with its members one below the other, and a button to add one if there is space. */
 function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: number): CardLayout {
-  const [gap, buttonHeight] = [GAP * fontSize, BESIDE.button * fontSize];
-  const head = { ...column, height: BESIDE.head * fontSize };
-  const slot = (y: number, height: number) => ({
-    x: column.x + gap,
-    y,
-    width: column.width - 2 * gap,
-    height: height - gap,
-  });
+  const [gap, buttonHeight] = [GAP * fontSize, HEIGHT_BESIDE.button * fontSize];
+  const head = { ...column, height: HEIGHT_BESIDE.head * fontSize };
+  const inner = { x: column.x + gap, width: column.width - 2 * gap };
+  const slot = (y: number, height: number) => ({ ...inner, y, height: height - gap });
   const freeHeight = column.height - head.height;
-  const spareEms = (freeHeight - buttonHeight) / group.members.length / fontSize - BESIDE.member;
+  const spareEms = (freeHeight - buttonHeight) / group.members.length / fontSize - HEIGHT_BESIDE.member;
   const maxLines = clamp(Math.floor(spareEms / RECORD_LINE_HEIGHT), 0, MAX_RECORD_LINES);
-  const wantedHeight = (BESIDE.member + maxLines * RECORD_LINE_HEIGHT) * fontSize;
-  const memberHeight = clamp(wantedHeight, BESIDE.minMember * fontSize, freeHeight / group.members.length);
+  const wantedHeight = (HEIGHT_BESIDE.member + maxLines * RECORD_LINE_HEIGHT) * fontSize;
+  const memberHeight = clamp(wantedHeight, HEIGHT_BESIDE.minMember * fontSize, freeHeight / group.members.length);
   const count = Math.floor(freeHeight / memberHeight + 0.01);
   const partitions = frame.board.partitions.map(({ name }) => name);
   const members = membersOf(frame, group, count).map(({ consumer, ...member }, index) => {
@@ -102,10 +98,10 @@ function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: num
   return { card, head, members, addButton };
 }
 
-/** A flat card with its members side by side. */
+/** A wide card with its members side by side. */
 function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): CardLayout {
-  const [head, padding] = [{ ...card, height: BELOW.head * em }, BELOW.padding * em];
-  const fittingMembers = membersOf(frame, group, Math.floor(card.width / (BELOW.minMemberWidth * em)));
+  const [head, padding] = [{ ...card, height: SIZE_BELOW.head * em }, SIZE_BELOW.padding * em];
+  const fittingMembers = membersOf(frame, group, Math.floor(card.width / (SIZE_BELOW.minMemberWidth * em)));
   const step = (card.width - padding) / fittingMembers.length;
   const slot = { y: bottom(head), width: step - padding, height: card.height - head.height - padding };
   const members = fittingMembers.map((member, index) => ({ ...member, rect: { ...slot, x: padding + index * step } }));

@@ -7,11 +7,11 @@ import { stageText } from '../../../text/stage';
 import { bottom, clamp, type Rect, right } from '../../geometry';
 import { consumerPositionsOn } from '../../replica';
 import { cellRect } from '../base_scene';
-import { labelWidth, smallFontSize } from '../layout';
+import { LABEL_SAFETY, labelWidth, smallFontSize } from '../layout';
 import type { PanelScene } from '../replica';
 import { fitRoleDetails, splitRoleDetails } from '../role';
 
-/** A mark that has not been placed yet. Kind `pending` is an offset commit in an open transaction; `stable` is the last stable offset. */
+/** A mark to place. `saved` is a committed offset, `pending` one committed in an open transaction, and `stable` the last stable offset. */
 interface MarkRequest {
   /** The name of its consumer or group. */
   key: string;
@@ -59,13 +59,13 @@ function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCo
 function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel: PanelScene, y: number): MarkScene[] {
   const { grid, partition, em } = panel;
   const cell = cellRect(panel, offset);
-  const [isInSight, height] = [offset >= grid.firstOffset, MARK_HEIGHT * smallFontSize(em)];
+  const [isVisible, height] = [offset >= grid.firstOffset, MARK_HEIGHT * smallFontSize(em)];
   const [stemTop, stemBottom] = y < cell.y ? [y, bottom(cell)] : [bottom(cell) - STEM_PX, y + height];
-  const stem = isInSight ? { x: cell.x - STEM_PX / 2, y: stemTop, width: STEM_PX, height: stemBottom - stemTop } : null;
+  const stem = isVisible ? { x: cell.x - STEM_PX / 2, y: stemTop, width: STEM_PX, height: stemBottom - stemTop } : null;
   const placesOn = (side: 'left' | 'right') =>
     wordings.map((wording): MarkScene => {
-      const label = isInSight ? wording : `← ${wording}`;
-      const width = labelWidth(label, em) * 1.04 + smallFontSize(em);
+      const label = isVisible ? wording : `← ${wording}`;
+      const width = labelWidth(label, em) * LABEL_SAFETY + smallFontSize(em);
       const wantedX = side === 'left' ? cell.x + STEM_PX / 2 - width : cell.x - STEM_PX / 2;
       const x = clamp(wantedX, panel.rect.x + EDGE_GAP_PX, right(panel.rect) - width - EDGE_GAP_PX);
       const rect = { x, y, width, height };
@@ -127,5 +127,6 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
   // A follower's own last stable offset matters only to those who read from it.
   const lastStableX = isLeader || below.length > 0 ? panel.lastStableX : null;
   const notes = marks.length > 0 ? [] : panel.notes.filter(({ label }) => isLeader || label !== stageText.lastStable);
-  return { marks, panel: { ...panel, lastStableX, notes, roleDetails } };
+  const obstacles = [...panel.obstacles, ...marks.flatMap(({ rect, stem }) => [rect, stem ?? rect])];
+  return { marks, panel: { ...panel, lastStableX, notes, roleDetails, obstacles } };
 }

@@ -1,6 +1,6 @@
 // Lays out the controllers as cards, each with its copy of the metadata log: a cell for each batch. They are placed beside the
-// brokers if they fit, and above them otherwise. In a run that is not about them, they shrink to one line of names. `em` is the
-// font size in px, `body` the area of the brokers' rows, and `besideRows` the width reserved to their right.
+// brokers if they fit, and above them otherwise. In a run that is not about them, they collapse to one line of names. A voter is
+// Kafka's word for a controller of the quorum. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
@@ -11,8 +11,8 @@ import { bottom, clamp, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
 import { epochColorOf, type RecordState, recordState } from '../../replica';
 import { HEADING_HEIGHT, type Shape, smallFontSize } from '../layout';
-import { type RowScene, type StageScene, verbFor } from '../scene';
-import { isHighlighted, runHasSign } from '../subjects';
+import { commandFor, type RowScene, type StageScene } from '../scene';
+import { isAnyCaptionAbout, isHighlighted } from '../subjects';
 
 export interface BatchScene {
   index: number;
@@ -39,7 +39,7 @@ export interface VoterScene {
   isWarning: boolean;
   epochColor: number;
   isHighlighted: boolean;
-  verb: RowScene['verb'];
+  command: RowScene['command'];
   batches: BatchScene[];
   /** The flag of its high watermark is drawn after this cell. */
   lastCommittedCell: Rect | null;
@@ -48,8 +48,8 @@ export interface VoterScene {
 }
 
 export interface QuorumScene {
-  /** `quiet` is the single line of names; `within` puts each controller into the card of its combined broker. */
-  placement: 'quiet' | 'above' | 'beside' | 'within';
+  /** `collapsed` is the single line of names; `within` puts each controller into the card of its combined broker. */
+  placement: 'collapsed' | 'above' | 'beside' | 'within';
   heading: { rect: Rect; title: string; stateLabel: string; isWarning: boolean };
   voters: VoterScene[];
   /** The x at which messages between controllers travel, right of the cards. */
@@ -60,7 +60,8 @@ export interface QuorumScene {
 const COLUMN_WIDTH = { min: 22, max: 34, forRoutes: 1.9 };
 const CARD_HEIGHT = { aboveBrokers: 3.2, min: 6.2, withNote: 8.4, max: 17 };
 const HEAD_WIDTH = { narrow: 9.4, withoutButton: 16, withButton: 22 };
-const QUIET_WIDTH = { title: 7, name: 6.5 };
+const COLLAPSED_WIDTH = { title: 7, name: 6.5 };
+const HEAD_HEIGHT = { withNote: 4, withoutNote: 3.1 };
 const CELL = { minWidth: 5.2, maxWidth: 6, maxHeight: 3.6 };
 const MAX_CELLS = 5;
 
@@ -69,7 +70,7 @@ function isAboutQuorum(frame: Frame): boolean {
   const { board, timeline, selected, isFreePlay, idleMessages } = frame;
   const isHealthy = board.quorum?.state === 'active' && board.controllers.every(({ state }) => state === 'running');
   const isWanted = isFreePlay || idleMessages || selected?.kind === 'controller' || board.partitionCount === 0;
-  const isInCaptions = runHasSign(frame, 'quorum') || runHasSign(frame, 'controller');
+  const isInCaptions = isAnyCaptionAbout(frame, 'quorum') || isAnyCaptionAbout(frame, 'controller');
   if (!isHealthy || isWanted || isInCaptions) return true;
   return timeline.acts.some(({ processes }) => board.controllers.some(({ node }) => processes.includes(node)));
 }
@@ -81,29 +82,29 @@ export function reserveForQuorum(frame: Frame, shape: Shape, spareWidth: number)
   if (shape !== 'wide' || spareWidth < COLUMN_WIDTH.min)
     return { top: HEADING_HEIGHT + count * CARD_HEIGHT.aboveBrokers };
   const extraWidthForBrokers = 4.5;
-  const besideRows = clamp(spareWidth - extraWidthForBrokers, COLUMN_WIDTH.min, COLUMN_WIDTH.max);
-  return { besideRows, minRowsHeight: count * CARD_HEIGHT.min };
+  const quorumWidth = clamp(spareWidth - extraWidthForBrokers, COLUMN_WIDTH.min, COLUMN_WIDTH.max);
+  return { quorumWidth, minRowsHeight: count * CARD_HEIGHT.min };
 }
 
 /** Chooses where the controllers go, and lays out their heading and cards. */
 export function quorumScene(scene: StageScene, quorum: QuorumView): QuorumScene {
-  const { body, em, besideRows, shape } = scene.layout;
+  const { body, em, quorumWidth, shape } = scene.layout;
   const brokerCards = quorum.members.map(({ broker }) => scene.cards.get(`b${broker}`));
   let placement: QuorumScene['placement'] = 'beside';
-  if (!isAboutQuorum(scene.frame)) placement = 'quiet';
-  else if (besideRows === 0) placement = 'above';
+  if (!isAboutQuorum(scene.frame)) placement = 'collapsed';
+  else if (quorumWidth === 0) placement = 'above';
   else if (brokerCards.every((card) => card && card.height >= CARD_HEIGHT.min * em)) placement = 'within';
-  const x = besideRows === 0 ? body.x : right(body) + (placement === 'within' ? 0 : 1.4 * em);
-  const end = right(body) + besideRows;
+  const x = quorumWidth === 0 ? body.x : right(body) + (placement === 'within' ? 0 : 1.4 * em);
+  const end = right(body) + quorumWidth;
   const routesWidth = (shape === 'narrow' ? 0.7 : 1) * COLUMN_WIDTH.forRoutes * em;
   const topLine = { x, y: 0, width: end - x - routesWidth, height: HEADING_HEIGHT * em };
-  const [count, titleWidth, inset] = [quorum.members.length, QUIET_WIDTH.title * em, 0.4 * em];
+  const [count, titleWidth, inset] = [quorum.members.length, COLLAPSED_WIDTH.title * em, 0.4 * em];
   const cardOf = (row: number): Rect => {
     const brokerCard = brokerCards[row];
     if (placement === 'within' && brokerCard)
       return { x, y: brokerCard.y + inset, width: topLine.width - inset, height: brokerCard.height - 2 * inset };
-    if (placement === 'quiet') {
-      const step = Math.min(QUIET_WIDTH.name * em, (body.width - titleWidth) / count);
+    if (placement === 'collapsed') {
+      const step = Math.min(COLLAPSED_WIDTH.name * em, (body.width - titleWidth) / count);
       return { ...topLine, x: x + titleWidth + row * step, width: step - 0.3 * em };
     }
     const gapBeside = (count > 3 ? 0.3 : 0.8) * em;
@@ -115,7 +116,7 @@ export function quorumScene(scene: StageScene, quorum: QuorumView): QuorumScene 
     return { ...topLine, y: top + row * step, height: step - gap };
   };
   const [title, stateLabel, width] =
-    placement === 'quiet' ? [text.controllers, '', titleWidth] : [text.log, text.state(quorum), end - x];
+    placement === 'collapsed' ? [text.controllers, '', titleWidth] : [text.log, text.state(quorum), end - x];
   const heading = { rect: { ...topLine, width }, title, stateLabel, isWarning: quorum.state !== 'active' };
   const voters = quorum.members.map((member, row) => voterScene(scene, member, cardOf(row), placement));
   return { placement, heading, voters, routeX: end - 0.3 * em };
@@ -127,20 +128,21 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
   const { em, shape } = scene.layout;
   const { node } = member;
   const { board } = frame;
-  const quorum = frame.board.quorum as QuorumView;
+  const quorum = board.quorum as QuorumView;
   const controller = board.controllers.find((view) => view.node === node) as ControllerView;
   const hasButton = frame.canAct && shape !== 'narrow' && (placement === 'above' || placement === 'beside');
   const isWorking = controller.active && quorum.state === 'active';
   const hasNote = card.height > CARD_HEIGHT.withNote * em;
-  // The log is right of the head in a flat card above the brokers, and otherwise below it.
+  // The head has the name, role and button. The log is to its right in a card above the brokers, and otherwise below it.
   const headWidth =
     (shape === 'narrow' ? HEAD_WIDTH.narrow : HEAD_WIDTH[hasButton ? 'withButton' : 'withoutButton']) * em;
-  const [headHeight, noteHeight] = hasNote ? [4 * em, 2 * em] : [Math.min(card.height, 3.1 * em), 0];
+  const headHeight = hasNote ? HEAD_HEIGHT.withNote * em : Math.min(card.height, HEAD_HEIGHT.withoutNote * em);
+  const noteHeight = hasNote ? 2 * em : 0;
   const head = placement === 'above' ? { ...card, width: headWidth } : { ...card, height: headHeight };
   const logBeside = { ...card, x: right(head), width: card.width - headWidth - 0.3 * em };
   const logBelow = { x: card.x + 0.7 * em, y: bottom(head), width: card.width - 1.6 * em };
   const log = placement === 'above' ? logBeside : { ...logBelow, height: card.height - headHeight - noteHeight };
-  const batches = placement === 'quiet' ? [] : placeCells(board, member, log, em);
+  const batches = placement === 'collapsed' ? [] : placeCells(board, member, log, em);
 
   const role = controllerRoleLabel(controller, member, quorum);
   const epoch = boardText.epoch(member.epoch);
@@ -155,13 +157,13 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
     member,
     card,
     head,
-    name: placement === 'quiet' ? `${node}${controller.active ? ' ★' : ''}` : nodeName(node),
-    role: placement === 'quiet' ? '' : fullRole,
+    name: placement === 'collapsed' ? `${node}${controller.active ? ' ★' : ''}` : nodeName(node),
+    role: placement === 'collapsed' ? '' : fullRole,
     isWorking,
     isWarning: !isWorking && member.follows === null,
     epochColor: quorumEpochColor(member.epoch),
     isHighlighted: isHighlighted(frame, node),
-    verb: hasButton ? verbFor(controller.state) : null,
+    command: hasButton ? commandFor(controller.state) : null,
     batches,
     lastCommittedCell: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
     note: hasNote ? note : null,

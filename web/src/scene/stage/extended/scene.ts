@@ -1,5 +1,5 @@
-// The scene of a cluster with a controller quorum, groups or transactions. It reserves space in the plain scene and fills it. A
-// panel is the box of one replica's log, and a mark is a label that points at an offset, such as a consumer's position.
+// Lays out a cluster with a controller quorum, groups or transactions, by adding them to the plain scene, which has only brokers and
+// clients. A panel is the box of one replica's log, and a mark is a label that points at an offset, such as a consumer's position.
 
 import { isInternal } from '../../../model/partition_name';
 import { coordinatorRecordLabel, transactionText } from '../../../text/group_stage';

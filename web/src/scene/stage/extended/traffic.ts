@@ -26,21 +26,23 @@ function voterRoute({ routeX }: QuorumScene, from: VoterScene, to: VoterScene, e
   return routeVia(anchor(from), routeX, anchor(to), 0.7 * em);
 }
 
-/** No arrows while the placement is `quiet`, in which the controllers are only a line of names. */
+/** No arrows while the placement is `collapsed`, in which the controllers are only a line of names. */
 export function quorumArrowsOf({ frame, layout }: StageScene, quorum: QuorumScene | null): ArrowLine[] {
-  if (quorum === null || quorum.placement === 'quiet') return [];
+  if (quorum === null || quorum.placement === 'collapsed') return [];
   return quorum.voters.flatMap((from): ArrowLine[] => {
     const to = findVoter(quorum, from.member.follows);
     if (to === undefined) return [];
     const entity = { kind: 'connection', from: from.member.node, to: to.member.node } as const;
     const route = voterRoute(quorum, from, to, layout.em);
     const linkFault = linkState(frame.board, entity.from, entity.to);
-    return [{ route, linkFault, entity, phase: to.controller.active ? 'waiting' : 'resting' }];
+    const phase = to.controller.active ? 'waiting' : 'resting';
+    const faultSymbol = { x: right(from.card) + 0.6 * layout.em, y: middle(from.card).y };
+    return [{ route, linkFault, faultSymbol, entity, phase }];
   });
 }
 
 function glyphOf(message: MessageView, isRefusal: boolean): Glyph {
-  if (message.idle) return 'pulse';
+  if (message.idle) return 'smallDot';
   if (!isResponse(message)) return 'request';
   if (isRefusal) return 'error';
   return message.kind === 'metadata-fetch-answer' ? 'records' : 'done';
@@ -68,12 +70,12 @@ export function coordinationMessages(scene: StageScene, quorum: QuorumScene | nu
 /** Null if either end is not on the stage, or if a broker sends the message to itself. */
 function routeOf(message: MessageView, scene: StageScene, quorum: QuorumScene | null): Route | null {
   const { requester, responder } = endpointsOf(message);
-  const { body, em, shape, besideRows } = scene.layout;
+  const { body, em, shape, quorumWidth } = scene.layout;
   const [from, to] = [findVoter(quorum, requester), findVoter(quorum, responder)];
-  if (quorum && from && to) return quorum.placement === 'quiet' ? null : voterRoute(quorum, from, to, em);
+  if (quorum && from && to) return quorum.placement === 'collapsed' ? null : voterRoute(quorum, from, to, em);
   // The route runs along the brokers' right side if a consumer or controller is there, and otherwise along their left side.
   const isConsumer = scene.clients.some(({ node, kind }) => node === requester && kind === 'consumer');
-  const isOnTheRight = shape === 'wide' && (isConsumer || (to !== undefined && besideRows > 0));
+  const isOnTheRight = shape === 'wide' && (isConsumer || (to !== undefined && quorumWidth > 0));
   const x = isOnTheRight ? right(body) + 0.5 * em : Math.max(0.3 * em, body.x - 0.5 * em);
   const endOf = (node: string): Point | null => {
     const [voterCard, brokerCard] = [findVoter(quorum, node)?.card, scene.cards.get(node)];
