@@ -3,7 +3,7 @@
 // which maps wall time (ms on screen) to model time (µs) in segments that `play` in slow motion or `skip` through a wait.
 
 import type { Timeline } from '../engine/timeline';
-import type { Board, Place } from '../engine/view';
+import type { Board, Place, ReplicaView } from '../engine/view';
 import text from './free_play.story?raw';
 import type { MomentGroup } from './grouping';
 import { ARRIVAL_KINDS } from './pacing';
@@ -81,8 +81,13 @@ const DELAY_WITH_RINGS_MS = 68;
  * How long (ms) the page may wait before the next frame. Free play never ends, and mostly shows only idle traffic:
  * small dots and slow rings, which need few frames.
  */
-export function frameDelayMs({ messages, producers }: Board): number {
-  if (messages.some(({ idle }) => !idle) || producers.some(({ waiting }) => waiting > 0)) return 0;
+export function frameDelayMs({ messages, producers, partitions }: Board): number {
+  // The engine marks no fetch request as idle. A follower's has news only if its leader does not know where its log ends.
+  const isEndKnown = ({ leaderKnows, logEndOffset }: ReplicaView) => (leaderKnows ?? logEndOffset) === logEndOffset;
+  const areAllEndsKnown = partitions.every(({ replicas }) => replicas.every(isEndKnown));
+  const idleRequests = areAllEndsKnown ? ['consumer-fetch', 'fetch'] : ['consumer-fetch'];
+  const hasNews = messages.some(({ idle, kind }) => !idle && !idleRequests.includes(kind));
+  if (hasNews || producers.some(({ waiting }) => waiting > 0)) return 0;
   return messages.some(({ kind }) => kind.startsWith('fetch')) ? DELAY_WITH_FETCHES_MS : DELAY_WITH_RINGS_MS;
 }
 

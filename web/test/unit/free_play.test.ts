@@ -4,7 +4,7 @@
 
 import { beforeAll, expect, it } from 'vitest';
 import { type Engine, hostWithoutRestart } from '../../src/engine/engine';
-import { FREE_PLAY } from '../../src/model/free_play';
+import { FREE_PLAY, frameDelayMs } from '../../src/model/free_play';
 import type { Intent } from '../../src/model/intent';
 import { connectionLines, topicSteppers } from '../../src/model/stage_controls';
 import type { ShownRun } from '../../src/model/state';
@@ -157,4 +157,25 @@ it('has its consumer read the partitions that are added, also after removing one
   expect(onScreen().caption?.headline).toMatch(/^Kafka cannot remove a partition/);
   expect([store.state.story?.title, store.state.playing]).toEqual(['Free play', 'forwards']);
   expect(sendTwice('orders-1')).toEqual(['orders-0@3', 'orders-1@2']);
+});
+
+it('rests between frames while nobody acts, but not while a fetch reports a new record', () => {
+  const { store, onScreen } = openFreePlay();
+  /** Plays on, and returns the delay of each frame in which a follower's fetch request travels. */
+  const delaysWithFetch = (frameCount: number) =>
+    Array.from({ length: frameCount }).flatMap(() => {
+      playFor(FRAME_MS);
+      const { board } = onScreen();
+      return board.messages.some(({ kind }) => kind === 'fetch') ? frameDelayMs(board) : [];
+    });
+  store.send({ kind: 'play', direction: 'forwards' });
+  const idleDelays = delaysWithFetch(200);
+  expect(idleDelays.length).toBeGreaterThan(10);
+  expect(idleDelays).not.toContain(0);
+
+  store.send({ kind: 'send-record', partition: 'orders-0' });
+  const isCopyUnreported = () =>
+    onScreen().board.partitions[0]?.replicas.some(({ leaderKnows, logEndOffset }) => leaderKnows === logEndOffset - 1);
+  for (let frame = 0; frame < 200 && !isCopyUnreported(); frame++) playFor(FRAME_MS);
+  expect(delaysWithFetch(3)).toEqual([0, 0, 0]);
 });
