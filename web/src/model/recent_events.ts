@@ -11,13 +11,13 @@ export const LOG_LINES = 12;
 export const TRUNCATED_VISIBLE_MICROS = 250_000;
 
 /**
- * How many events the stage needs at a position. Usually the last one is enough. Shortly after a truncation it needs
- * more, because it draws the removed records from the `truncated` event, which may no longer be the last.
+ * How many events the stage needs at a position. It needs some only shortly after a truncation,
+ * because it draws the removed records from the `truncated` event, which may no longer be the last.
  */
 export function eventsNeeded({ moments }: Timeline, { position, time }: Place): number {
   for (let index = countUpTo(moments, position) - 1; ; index--) {
     const moment = moments[index];
-    if (moment === undefined || time - moment.time > TRUNCATED_VISIBLE_MICROS) return 1;
+    if (moment === undefined || time - moment.time > TRUNCATED_VISIBLE_MICROS) return 0;
     if (moment.kind === 'truncated') return LOG_LINES;
   }
 }

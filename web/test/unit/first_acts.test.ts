@@ -77,7 +77,14 @@ test.each([
     playFor(msAfterAct);
 
     const onReel = runOnScreen(store);
+    // The last events according to the reel, and then to the engine.
+    const lastEvents: unknown[] = [];
+    const readLastEvents = () =>
+      store.withPlayer(({ run }) => lastEvents.push(run?.session.latestEvents(onReel.position, 1)));
+    readLastEvents();
     store.engineLoaded(host);
+    readLastEvents();
+    expect(lastEvents[1]).toEqual(lastEvents[0]);
     const { board, caption, recentEvents } = runOnScreen(store);
     expect(placeOf(store)).toEqual({ position: onReel.position, time: onReel.time });
     expect([board, caption, recentEvents]).toEqual([onReel.board, onReel.caption, onReel.recentEvents]);

@@ -338,7 +338,8 @@ describe('when the engine panics', () => {
     expect(store.state.shownRun).not.toBeNull();
     store.send({ kind: 'play', direction: 'forwards' });
     runFrames();
-    expect(store.state.shownRun?.recentEvents.at(-1)?.event.kind).toBe('acknowledged');
+    const lastEvents = store.read((run, { shownRun }) => shownRun && run.session.latestEvents(shownRun.position, 1));
+    expect(lastEvents?.at(-1)?.event.kind).toBe('acknowledged');
   });
 
   it('the act that caused it is left out', () => {
