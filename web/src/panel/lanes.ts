@@ -145,15 +145,12 @@ function offsetChart({ offsets }: Lane, xOf: LaneData['xOf']): SVGTemplateResult
   const bottom = LANE_HEIGHTS.offsets - OFFSET_CHART_PADDING;
   const yOf = (offset: number) =>
     bottom - ((offset - lowest) / (highest - lowest || 1)) * (bottom - OFFSET_CHART_PADDING);
-  const steps = (className: string, field: 'logEndOffset' | 'highWatermark') =>
-    intervals.map(({ state, from, to }, i) => {
-      const [y, previousY] = [yOf(state[field]), yOf((intervals[i - 1]?.state ?? state)[field])];
-      return [line(className, from, to, y, y), previousY === y ? nothing : line(className, from, from, previousY, y)];
-    });
-  return svg`<g role="img" aria-label=${describe.offsets(offsets)}>
-    ${steps('log-end', 'logEndOffset')}${steps('high-watermark', 'highWatermark')}
+  const steps = (field: 'logEndOffset' | 'highWatermark') =>
+    intervals.map(({ state, from, to }, i) => `${i === 0 ? `M${from} ` : 'V'}${yOf(state[field])}H${to}`).join('');
+  return svg`<svg viewBox="0 0 1 ${LANE_HEIGHTS.offsets}" preserveAspectRatio="none" role="img" aria-label=${describe.offsets(offsets)}>
+    <path class="log-end" d=${steps('logEndOffset')} /><path class="high-watermark" d=${steps('highWatermark')} />
     <title>${describe.offsets(offsets)}</title>
-  </g>`;
+  </svg>`;
 }
 
 /** A scrolling list of `count` thin lanes, of which only those near the view are drawn. Half a row shows that there are more. */
@@ -190,8 +187,9 @@ function thinLane({ bands }: Lane, xOf: LaneData['xOf']): SVGTemplateResult[] {
     ({ state, from, to }) =>
       svg`<rect class="thin ${epochColourClass(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(leaderY)} height=${remOf(leaderHeight)} />`,
   );
-  const isrLines = intervalsOf(bands, xOf, bandLabel.isr).map(({ state, from, to }) =>
-    line(state.isr.length < largestIsr ? 'thin-isr shrunk' : 'thin-isr', from, to, isrY, isrY),
+  const isrLines = intervalsOf(bands, xOf, bandLabel.isr).map(
+    ({ state, from, to }) =>
+      svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(isrY)} y2=${remOf(isrY)} />`,
   );
   return [...leaderBars, ...isrLines];
 }
@@ -214,8 +212,5 @@ function timeAxis(schedule: PlaybackSchedule): unknown[] {
       <line y2=${remOf(AXIS_TICK.height)} /><text x=${remOf(AXIS_TICK.textX)} y=${remOf(AXIS_TICK.height)}>${label}</text></svg>`;
   return labels.map((label, i) => (label === labels[i - 1] ? nothing : tick(label, i)));
 }
-
-const line = (className: string, x1: number, x2: number, y1: number, y2: number) =>
-  svg`<line class=${className} x1=${percent(x1)} x2=${percent(x2)} y1=${remOf(y1)} y2=${remOf(y2)} />`;
 
 const percent = (share: number) => `${Math.round(share * 100_000) / 1000}%`;
