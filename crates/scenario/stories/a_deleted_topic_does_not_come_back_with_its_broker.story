@@ -16,7 +16,7 @@ run 1s
 delete-topic orders as=deletion
 settle
 print deletion
-say deleted "The cluster has no topic now, though broker 3 is down." "Its three records are lost, on purpose. A deletion waits for no broker, and only running brokers will remove their files, a minute later."
+say deleted "The cluster has no topic now, though broker 3 is down." "The three records are lost, on purpose. A deletion waits for no broker: one that is down hears of it only when it starts again."
 expect b1 renamed-logs=orders-0-delete
 expect b2 renamed-logs=orders-0-delete
 expect b3 renamed-logs=none

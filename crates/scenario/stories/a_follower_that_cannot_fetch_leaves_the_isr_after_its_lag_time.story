@@ -25,7 +25,7 @@ expect b2.orders.placed-0 leo=2 leader-knows=2
 expect b3.orders.placed-0 leo=1 leader-knows=1
 expect orders.placed-0 hw=1 isr=1,2,3
 run 28s
-say not-yet "Not caught up for 29 seconds: still in the ISR." "replica.lag.time.max.ms is 30 s, and the leader looks every 15 s: it takes between 30 and 45 s. How many records are missing does not count."
+say not-yet "Near the lag limit, broker 3 is still in the ISR." "replica.lag.time.max.ms is 30 s, and the leader looks every 15 s: it takes between 30 and 45 s. How many records are missing does not count."
 expect b1.orders.placed-0 hw=1 isr=1,2,3
 expect b3 state=running
 run until b1.orders.placed-0 isr=1,2 max=60s    # 30 to 45 s: lag limit 30 s, checked every 15 s

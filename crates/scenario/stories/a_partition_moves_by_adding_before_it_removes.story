@@ -37,15 +37,15 @@ expect orders.placed-0 leader=1 epoch=1 isr=1,2,4
 elect preferred orders.placed-0
 run until orders.placed-0 leader=4
 expect orders.placed-0 epoch=2 partition-epoch=4
-say away "A third reassignment removes broker 4, and names broker 2 leader." "A move can remove even a newly elected leader: the first in-sync replica of the new list takes over. Brokers 1 and 2 already have every record."
-focus orders.placed-0 b2 b4
-show for 1200us
+say away "After the election, broker 4 leads." "Broker 1 has not heard yet. A third reassignment is about to remove broker 4: a move can remove even the leader."
+focus orders.placed-0 b4
+show until b4.orders.placed-0 role=leader
 reassign orders.placed-0 replicas=2,1
 run until orders.placed-0 leader=2
 expect orders.placed-0 epoch=3 partition-epoch=5 isr=1,2
 settle
 expect b2.orders.placed-0 role=leader epoch=3 leo=20 hw=20
-say cancel "A move to broker 3 is stuck: that broker is down." "It cannot copy anything, so the reassignment would wait for ever."
+say cancel "A move to broker 3 is stuck: that broker is down." "Broker 4 was removed, and broker 2, first in the new list, took over. Broker 3 cannot copy anything, so this move would wait for ever."
 focus orders.placed-0 b3
 show until orders.placed-0 partition-epoch=6
 stop b3

@@ -29,7 +29,7 @@ run 4s
 reveal
 reassign verify clicks-0=2 preserve-throttles=true
 say never "At this rate the move never ends." "Nothing fails, but broker 2 has copied only four records and is now six behind. The throttle has to be above the rate of writes."
-focus clicks-0 b2
+focus clicks-0@3 b2
 expect printed-line "Reassignment of partition clicks-0 is still in progress."
 expect b2.clicks-0 leo=4 backlog=6MB..6.1MB
 run 20ms

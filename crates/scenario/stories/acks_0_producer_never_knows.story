@@ -43,7 +43,7 @@ produce metrics r2 from=sensor
 run until sensor acknowledged=3
 say sent-wrong "r2 counts as done, and is on its way to a follower." "Broker 2 will not write it, and with acks=0 there is no answer to carry the error."
 focus metrics-0 sensor
-show for 240us
+show for 120us
 run 20ms
 say closed "No log has r2, and the producer takes it for sent." "Three records were sent, and two exist. You can see the loss, but the producer cannot: with acks=0 a broker can only close the connection."
 focus metrics-0 sensor

@@ -37,7 +37,7 @@ say healed "The controller has changed the ISR to brokers 1, 2, 3." "Broker 2 jo
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 writes p1 first. p2 to p5 are not written." "They came before p1, so their numbers left a gap. The crosses are refusals on their way back. The producer has heard of p2, and will retry all four."
+say gap "Broker 1 writes p1 first. p2 to p5 are not written." "They came before p1, out of sequence, and were refused. The producer knows it of p2, and will try again. The crosses are the other three refusals."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s

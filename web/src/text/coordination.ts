@@ -11,13 +11,13 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
   Heartbeat: ['heartbeat', ''],
   ConsumerGroupHeartbeat: ['heartbeat', 'assignment'],
   LeaveGroup: ['leave', 'left'],
-  OffsetCommit: ['save my offsets', 'saved'],
+  OffsetCommit: ['save my offsets', 'offsets saved'],
   OffsetFetch: ['what is saved?', 'saved offsets'],
   TxnOffsetCommit: ['offsets', 'pending'],
   AddPartitionsToTxn: ['add to the transaction', 'added'],
   AddOffsetsToTxn: ['add the group', 'added'],
   EndTxn: ['end the transaction', 'decided'],
-  WriteTxnMarkers: ['write the marker', 'written'],
+  WriteTxnMarkers: ['write the marker', 'marker written'],
 };
 
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;

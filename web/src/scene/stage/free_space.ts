@@ -7,7 +7,7 @@ import type { MessageScene } from './messages';
 import type { StageScene } from './scene';
 
 /** The number of candidate places along a route. */
-const CANDIDATE_COUNT = 90;
+const CANDIDATE_COUNT = 60;
 /** How far beside its route a shrunken message is tried, in em (multiples of the font size). */
 const SHIFTS_EM = [0, 0.5, -0.5, 1, -1, 2, -2];
 const LABEL_GAP_PX = 4;
