@@ -64,19 +64,21 @@ export async function goToStep(story, id) {
 /**
  * All that is wrong with the picture that is shown.
  * @param {string} story its text
+ * @param {string} [offArrows] see `illegibleTexts`
  * @returns {string[]}
  */
-export function faultsOfStep(story) {
+export function faultsOfStep(story, offArrows) {
   const [stage, caption] = [find('.st-stage'), find('.caption-words').textContent ?? ''];
-  return [...illegibleTexts(stage), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
+  return [...illegibleTexts(stage, offArrows), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
 }
 
 /**
  * Texts that are clipped, covered, or crossed by a line.
  * @param {HTMLElement} stage
+ * @param {string} [offArrows] selects the texts behind which no arrow may pass, although they have a background
  * @returns {string[]}
  */
-export function illegibleTexts(stage) {
+export function illegibleTexts(stage, offArrows) {
   /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
   const root = /** @type {ShadowRoot} */ (stage.getRootNode());
   /** @type {Map<Element, CSSStyleDeclaration>} */
@@ -188,6 +190,8 @@ export function illegibleTexts(stage) {
       const layer = /** @type {Element} */ (path.ownerSVGElement);
       if (point && topmost(point, [layer, ...backing]) === layer)
         faults.add(`"${words}" is crossed by ${nameOf(path)}`);
+      else if (point && offArrows && node.parentElement?.closest(offArrows) && path.closest('.st-arrow'))
+        faults.add(`"${words}" hides ${nameOf(path)}`);
     }
   }
   return [...faults];

@@ -37,11 +37,20 @@ const stories = groups
   .flatMap(({ stories }) => stories)
   .map(({ name }) => ({ name, text: readFileSync(`crates/scenario/stories/${name}.story`, 'utf8') }));
 
+/** The stories with a log so narrow that, even on a desktop, an arrow passes behind the details after a role. */
+const CROWDED = [
+  'a_new_leader_does_not_rebalance_a_group',
+  'exactly_once_covers_output_and_offsets',
+  'a_reassignment_competes_with_producers',
+];
+/** The texts that no arrow may pass behind on a desktop. A phone has too little space for that. */
+const offArrowsIn = (/** @type {string} */ name) => `.st-gauge, ${CROWDED.includes(name) ? '.st-role b' : '.st-role'}`;
+
 /**
  * Runs in the page: opens a story, presses Next up to its last step, and returns what was wrong on the way.
- * @param {{ name: string, text: string, andBack: boolean }} story
+ * @param {{ name: string, text: string, andBack: boolean, offArrows: string }} story
  */
-async function walk({ name, text, andBack }) {
+async function walk({ name, text, andBack, offArrows }) {
   const element = /** @type {any} */ (document.querySelector('highwater-playground'));
   // The markup without what an eye would miss, such as labels for screen readers and how far a timer has run,
   // and without the label for the time that has passed.
@@ -62,7 +71,7 @@ async function walk({ name, text, andBack }) {
     const found = [
       ...(presses === Number(before !== '') ? [] : [`${presses} presses of Next lead here`]),
       ...(picture === before ? ['the same picture as before'] : []),
-      ...faultsOfStep(text),
+      ...faultsOfStep(text, offArrows),
     ];
     faults.push(...found.map((fault) => `${name}/${id}: ${fault}`));
   }
@@ -95,7 +104,10 @@ for (const { width, height, andBack } of [
   test(andBack ? `${claim}; going back restores the first state` : claim, () =>
     withStage(width, height, async (page) => {
       const faults = [];
-      for (const story of stories) faults.push(...(await page.evaluate(walk, { ...story, andBack })));
+      for (const story of stories) {
+        const offArrows = width > height ? offArrowsIn(story.name) : '';
+        faults.push(...(await page.evaluate(walk, { ...story, andBack, offArrows })));
+      }
       assert.deepEqual(faults, []);
     }),
   );
@@ -112,7 +124,7 @@ test('the checks notice text that is covered, clipped or crossed, and subjects t
         const sheet = new CSSStyleSheet();
         sheet.replaceSync(css);
         adoptedStyleSheets.push(sheet);
-        const faults = illegibleTexts(stage);
+        const faults = illegibleTexts(stage, '.st-role');
         adoptedStyleSheets.pop();
         return faults.join('\n');
       }, css);
@@ -123,7 +135,9 @@ test('the checks notice text that is covered, clipped or crossed, and subjects t
       /"broker 1" does not fit/,
     );
     const hatching = Array.from({ length: 100 }, (_, line) => `M0 ${6 * line}H1280`).join('');
-    assert.match(await faultsWith(`.st-arrow-line { d: path("${hatching}") }`), /"41" is crossed by st-arrow-line/);
+    const withHatching = await faultsWith(`.st-arrow-line { d: path("${hatching}") }`);
+    assert.match(withHatching, /"41" is crossed by st-arrow-line/);
+    assert.match(withHatching, /"follower" hides st-arrow-line/);
     assert.match(await faultsWith('.st-role { top: var(--top) !important }'), /"follower" overlaps|covered by st-role/);
     const missing = await page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, story) => {
       const caption = 'Brokers 3 and 4 have ord-1041 and ord-1042, in orders.placed-1 and partition 2.';
