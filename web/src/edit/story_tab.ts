@@ -74,12 +74,12 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
         ${isFileDraggedOver ? html`<p class="editor-drop">${words.dropHint}</p>` : nothing}
       </div>
       ${guard([text, caret], () => completions(text.slice(0, caret)))}
-      <div id="story-state" class="editor-state" role="status">${fileMessage || (hasRunFailed ? words.runFailed : checkResult)}</div>
       ${errors.length === 0 ? nothing : html`<ol class="editor-errors">${errors.map(errorItem)}</ol>`}
       <div class="edit-foot">
         <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys} @click=${run}>${words.run}</button>
         <label class="quiet-button editor-file">${words.openFile}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${onFileChosen} /></label>
         ${text === runText ? nothing : button(loadedRunText === runText ? words.revert : words.loadCurrentRun, revert)}
+        <div id="story-state" class="editor-state" role="status">${fileMessage || (hasRunFailed ? words.runFailed : checkResult)}</div>
       </div>`;
   }
 

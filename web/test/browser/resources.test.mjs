@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
-import { broker, control, menu } from './controls.mjs';
+import { broker, control, menu, unfold } from './controls.mjs';
 import { click, tap, type } from './input_devices.mjs';
 import { of, openEmbed, openSite, waitForEngine } from './site.mjs';
 import { collisions, rowOf } from './visibility.mjs';
@@ -41,6 +41,7 @@ test('a rack is crashed, started, cut off and healed, and limits are set from th
   await playUntil(page, control(page, 'Cut off: rack b'));
 
   const submit = async (entry, preset) => {
+    await unfold(page);
     await menu(page).getByRole('button', { name: entry }).first().click();
     await menu(page).getByRole('button', { name: preset, exact: true }).click();
     await menu(page).locator('[type=submit]').click();

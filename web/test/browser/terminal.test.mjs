@@ -4,8 +4,9 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { seriousViolations } from './accessibility.mjs';
 import { playUntil } from './clock.mjs';
-import { control, openTool } from './controls.mjs';
+import { control, openDetails, openTool } from './controls.mjs';
 import { of, openPage, openSite, waitForEngine } from './site.mjs';
+import { isInViewport } from './visibility.mjs';
 
 let site;
 
@@ -27,6 +28,37 @@ async function withConsole(options, work) {
   assert.equal(await seriousViolations(page), '');
   assert.deepEqual(problems, []);
   await page.close();
+}
+
+/** Asserts that the three brokers and their logs are in the window, and that the console covers no part of them. */
+async function assertBrokersInSight(page) {
+  const rows = page.locator('.st-row');
+  assert.equal(await rows.count(), 3);
+  assert.ok(await isInViewport(rows), 'the brokers are in the window');
+  const panel = await page.locator('.console').boundingBox();
+  for (const row of await rows.all()) {
+    const { x, y, width, height } = await row.boundingBox();
+    assert.ok(x + width <= panel.x || y + height <= panel.y, 'a broker is beside the console or above it');
+  }
+}
+
+for (const [width, height] of [
+  [1280, 800],
+  [1024, 768],
+  [390, 844],
+]) {
+  test(`the brokers and their logs stay in sight, also with the details open, at ${width} × ${height}`, async () => {
+    await withConsole({ viewport: { width, height } }, async ({ page, prompt, log }) => {
+      await prompt.fill('kafka-topics --describe');
+      await prompt.press('Enter');
+      await log.getByText('Leader: 1').waitFor();
+      await assertBrokersInSight(page);
+      await openDetails(page);
+      await page.getByRole('tab', { name: 'Events' }).waitFor();
+      await assertBrokersInSight(page);
+      assert.ok((await prompt.boundingBox()).y < height, 'the prompt is in the window');
+    });
+  });
 }
 
 test('by keyboard: completion, history, undo, and a record from producer to consumer', async () => {
