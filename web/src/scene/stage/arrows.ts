@@ -39,8 +39,8 @@ export interface ArrowScene extends ArrowLine {
 const MIN_CLICKABLE_PX = 24;
 /** In multiples of the small font size: the largest size of a connection's buttons, and the height of the line with the role. */
 const [MAX_CONTROLS_WIDTH, MAX_CONTROLS_HEIGHT, ROLE_HEIGHT] = [6.4, 1.9, 1.8];
-/** How far into the leader's cell an arrow points: a share of the cell's width, but at least `minEm`. */
-const TIP = { direct: { share: 0.45, minEm: 1.1 }, detour: { share: 0.8, minEm: 2 } };
+/** How far into the leader's cell an arrow points: a share of the cell's width, but at least a minimum in em. */
+const [TIP_SHARE, MIN_TIP_EM, DETOUR_TIP_SHARE, MIN_DETOUR_TIP_EM] = [0.45, 1.1, 0.8, 2];
 /** In em: the size of a fault's symbol with a gap around it, and the space between an arrow and a text beside it. */
 const [SYMBOL_SIZE, CLEARANCE] = [1.6, 0.3];
 
@@ -139,13 +139,13 @@ function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader:
   // An arrow for an offset that is out of view points at the ellipsis.
   const tipX = (inCell: number) => leaderCell.x + (offset < leader.grid.firstOffset ? -0.4 * em : inCell);
   if (Math.abs(leader.row - follower.row) === 1) {
-    const x = tipX(Math.max(leaderCell.width * TIP.direct.share, TIP.direct.minEm * em));
+    const x = tipX(Math.max(leaderCell.width * TIP_SHARE, MIN_TIP_EM * em));
     const start = { x: Math.max(x, labelX + 0.7 * em), y: goesUp ? labelRect.y : bottom(labelRect) };
     const route = roundedRoute([start, { x: start.x, y: turnY }, { x, y: turnY }, { x, y: tipY }], em);
     return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
   }
   // The tip is further right than that of a direct arrow, and the detour keeps clear of records that were just truncated.
-  const x = tipX(Math.max(leaderCell.width * TIP.detour.share, TIP.detour.minEm * em));
+  const x = tipX(Math.max(leaderCell.width * DETOUR_TIP_SHARE, MIN_DETOUR_TIP_EM * em));
   const truncatedWidth = Math.max(...panels.map((other) => other.truncatedRecords.length)) * grid.cellWidth;
   const detourX = clamp(grid.detourX + truncatedWidth, right(labelRect) + 0.4 * em, right(panel));
   const detour = [...[y, turnY].map((cornerY) => ({ x: detourX, y: cornerY })), { x, y: turnY }];

@@ -14,7 +14,8 @@ export const [CELL_EDGES, TWO_LINES_HEIGHT] = [12, 37];
 /** In em: the panel heights that have space for one and two lines of notes, and the widths of kinds of panel. */
 const MIN_PANEL_HEIGHT = { oneNote: 5.7, twoNotes: 8.4 };
 /** In em: the limits of a cell's size, by the width of the stage or the panel. */
-const CELL_SIDE = { narrowStageMin: 1.9, narrowStageMax: 3.6, narrowPanelMin: 2.4, min: 3.25, maxHeight: 4.4 };
+const [MIN_SIDE, MIN_SIDE_IN_NARROW_PANEL, MAX_CELL_HEIGHT] = [3.25, 2.4, 4.4];
+const [MIN_SIDE_ON_NARROW_STAGE, MAX_SIDE_ON_NARROW_STAGE] = [1.9, 3.6];
 const PANEL_WIDTH = { narrow: 17, wide: 28, withWaitLabel: 34 };
 /** Cells shrink, and long names are shortened, until this many cells fit into a panel, or else the whole log. */
 const MIN_CELLS = 4;
@@ -79,10 +80,9 @@ function marginsOf({ height }: Rect, { em, markLines }: StageLayout): [above: nu
 /** The side of a square cell that suits the panel's width. */
 function squareSide({ width }: Rect, { em, shape }: StageLayout): number {
   const widthBesideCells = 8.2 * em;
-  const { narrowStageMin, narrowStageMax, narrowPanelMin, min } = CELL_SIDE;
   const fittingSide = (width - widthBesideCells) / MIN_CELLS;
-  if (shape === 'narrow') return clamp(fittingSide, narrowStageMin * em, narrowStageMax * em);
-  return Math.max((width < PANEL_WIDTH.narrow * em ? narrowPanelMin : min) * em, width / 10);
+  if (shape === 'narrow') return clamp(fittingSide, MIN_SIDE_ON_NARROW_STAGE * em, MAX_SIDE_ON_NARROW_STAGE * em);
+  return Math.max((width < PANEL_WIDTH.narrow * em ? MIN_SIDE_IN_NARROW_PANEL : MIN_SIDE) * em, width / 10);
 }
 
 /** Chooses the cell size and the window of visible offsets for a panel. `focus` names records to keep visible (`orders-0@42`). */
@@ -94,7 +94,7 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const [above, below] = marginsOf(panel, layout);
   const freeHeight = panel.height - above - below;
   const side = squareSide(panel, layout);
-  const cellHeight = Math.floor(Math.min(freeHeight, CELL_SIDE.maxHeight * em, Math.max(side, TWO_LINES_HEIGHT)));
+  const cellHeight = Math.floor(Math.min(freeHeight, MAX_CELL_HEIGHT * em, Math.max(side, TWO_LINES_HEIGHT)));
   const isInline = cellHeight < TWO_LINES_HEIGHT;
 
   const fetchLabelWidth =

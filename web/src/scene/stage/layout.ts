@@ -91,7 +91,7 @@ const TOPIC_BAR_HEIGHT = 3.2;
 const FREE_PLAY_INITIAL_BROKERS = 3;
 const ROW_HEIGHT = { min: 4.5, minIfNarrow: 5.6, comfortable: 6, compactBelow: 6.4, max: 17 };
 const PREFERRED_ROW_HEIGHT = { usual: 8.4, withMarks: 11, ofFiveOrMore: 5.5 };
-const ROW_GAP = { compact: 0.4, usual: 0.8 };
+const [ROW_GAP, COMPACT_ROW_GAP] = [0.8, 0.4];
 const NAME_WIDTH = { narrow: 6.3, withoutButton: 9, buttonBelow: 10.2, buttonBeside: 15.5 };
 /** In multiples of `smallFontSize`. */
 const [PRODUCERS_WIDTH, CONSUMERS_WIDTH] = [14, 9.2];
@@ -181,7 +181,7 @@ export function stageLayout(available: StageSize, contents: StageContents): Stag
 
   const heightPerRow = (body.height - space.betweenRows * em) / Math.max(1, brokerCount);
   const isCompact = shape !== 'narrow' && heightPerRow < ROW_HEIGHT.compactBelow * em;
-  const gap = (isCompact || shape === 'narrow' ? ROW_GAP.compact : ROW_GAP.usual) * em;
+  const gap = (isCompact || shape === 'narrow' ? COMPACT_ROW_GAP : ROW_GAP) * em;
   const inset = gap / 2;
   // There is one gap fewer than there are rows, so the rows share the spare one.
   const rowHeight = Math.min(heightPerRow - gap + gap / Math.max(1, brokerCount), ROW_HEIGHT.max * em);

@@ -65,14 +65,14 @@ export interface StageScene extends BaseScene {
 }
 
 /** A broker's header has its name, a text about its state, and a button (see rows.css). Heights are multiples of `smallFontSize`. */
-const BUTTON = { minHeightPx: 44, height: 2.9 };
-const STATE_TEXT = { maxLines: 3, lineHeight: 1.3 };
+const [MIN_BUTTON_PX, BUTTON_HEIGHT, STATE_LINE_HEIGHT, MAX_STATE_LINES] = [44, 2.9, 1.3, 3];
 /** In em: the space in the header that the name and the padding take from the state's text. */
-const HEADER_USED = { usual: { width: 1.8, height: 1.9 }, narrow: { width: 0.4, height: 1.6 } };
-const HEADER_USED_IN_ONE_LINE = { paddingOnly: 2, withNameOrButton: 7 };
+const HEADER_USED = { width: 1.8, height: 1.9 };
+const NARROW_HEADER_USED = { width: 0.4, height: 1.6 };
+const [ONE_LINE_PADDING, ONE_LINE_NAME_OR_BUTTON] = [2, 7];
 const MIN_HEIGHT_OF_NAME_AND_STATE = 2.5;
 /** In em: the width in a partition's heading that is not for text. */
-const HEADING_PADDING = { usual: 2, withMoreButton: 5.5 };
+const [HEADING_PADDING, HEADING_PADDING_WITH_BUTTON] = [2, 5.5];
 /** Shorter times between two captions are not mentioned. */
 const MIN_ELAPSED_MICROS = 400_000;
 
@@ -166,7 +166,7 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
     const remark = leader === null ? boardText.noLeader : remarks[index];
     return [isr.length === 0 ? medium : members, remark].filter(Boolean).join(' · ');
   });
-  const padding = (hiddenCount > 0 ? HEADING_PADDING.withMoreButton : HEADING_PADDING.usual) * em;
+  const padding = (hiddenCount > 0 ? HEADING_PADDING_WITH_BUTTON : HEADING_PADDING) * em;
   const freeWidth = rect.width - padding - labelWidth(partition.name, em, { mono: true });
   // If no wording fits beside the partition's name, the label is omitted. A warning stays, and the name is shortened instead.
   const isrLabel = wordings.find((label) => labelWidth(label, em) < freeWidth) ?? (isWarning ? wordings.at(-1) : '');
@@ -201,7 +201,7 @@ function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: Stag
   // `ended` is how the process of a down broker ended, such as by a crash. The last wording is shown even if it does not fit.
   const downWordings = broker.ended ? [text.downBy[broker.ended], text.down] : [text.down];
   const wordings = broker.state === 'down' ? downWordings : [longest, long, brief, withState([]) || brief];
-  const minHeightForState = BUTTON.minHeightPx + MIN_HEIGHT_OF_NAME_AND_STATE * layout.em;
+  const minHeightForState = MIN_BUTTON_PX + MIN_HEIGHT_OF_NAME_AND_STATE * layout.em;
   return {
     stateLabel: wordings.find((label) => fitsInHeader(label, rect, canAct, layout)) ?? wordings.at(-1) ?? '',
     hidesState: layout.shape === 'narrow' && canAct && rect.height < minHeightForState,
@@ -215,12 +215,12 @@ function fitsInHeader(label: string, { width, height }: Rect, hasButton: boolean
   const { shape, isCompact, em } = layout;
   const smallEm = smallFontSize(layout.em);
   const isOneLine = isCompact || (shape === 'narrow' && !hasButton);
-  const usedInLine = HEADER_USED_IN_ONE_LINE[isCompact && !hasButton ? 'paddingOnly' : 'withNameOrButton'];
+  const usedInLine = isCompact && !hasButton ? ONE_LINE_PADDING : ONE_LINE_NAME_OR_BUTTON;
   if (isOneLine) return labelWidth(label, em) < width - usedInLine * em;
-  const used = shape === 'narrow' ? HEADER_USED.narrow : HEADER_USED.usual;
-  const buttonHeight = hasButton ? Math.max(BUTTON.minHeightPx, BUTTON.height * smallEm) : 0;
+  const used = shape === 'narrow' ? NARROW_HEADER_USED : HEADER_USED;
+  const buttonHeight = hasButton ? Math.max(MIN_BUTTON_PX, BUTTON_HEIGHT * smallEm) : 0;
   const freeHeight = height - used.height * em - buttonHeight;
   // A line may break after a space or a Chinese character.
   const lines = fillLines(label.split(/(?<=[ \u2e80-\uffef])/), width - used.width * em, smallEm);
-  return lines.length <= Math.min(STATE_TEXT.maxLines, Math.floor(freeHeight / (STATE_TEXT.lineHeight * smallEm)));
+  return lines.length <= Math.min(MAX_STATE_LINES, Math.floor(freeHeight / (STATE_LINE_HEIGHT * smallEm)));
 }
