@@ -11,15 +11,15 @@ const ALL = 1_000;
 export function wholeBoard(open) {
   return {
     records: ALL,
-    whole: ALL,
-    first: 0,
-    count: 0,
+    paginationThreshold: ALL,
+    pageStart: 0,
+    pageSize: 0,
     open,
-    unfolded: [],
-    find: '',
-    troubled: false,
+    expandedTopics: [],
+    nameFilter: '',
+    unhealthyOnly: false,
     idle: true,
     fields: ALL,
-    message: null,
+    selectedMessage: null,
   };
 }

@@ -7,7 +7,7 @@
 //! - `moment Kind("name", weight, "label") in partition if condition;` puts it on the time line. The first that applies counts;
 //!   without the brackets it reuses another entry's kind. Only steps with a moment appear in the page's log and in `run`.
 //! - `trace Always text;` is its line in a story's output; `trace Detail text;` appears only in a full trace.
-//! - `page "kind";` hands its fields to the page under that kind, and TypeScript then demands a sentence for it.
+//! - `page "kind";` hands its fields to the page under that kind, which then needs a sentence in the Fluent catalog.
 //!   With `page custom;` the view builds the page's event itself; with `page none;` the page does not show it.
 //! - `rule expression;` picks the rule of Kafka that it follows, and `where { … }` defines rules (see `rules`).
 

@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../engine/engine';
 import type { ConfigListing, ConfigScope, ConfigView, StoryError } from '../engine/view';
-import { headOfChangedStory } from '../model/branch';
+import { metadataOfChangedStory } from '../model/branch';
 import type { ConfigOwner } from '../model/intent';
 import type { RunSource } from '../model/run';
 import type { Store } from '../model/store';
@@ -73,7 +73,7 @@ export function createSettingsTab(
         ${choiceButtons(words.scopeSelector, scopeOptions, [view.scope], (scope) => update({ scope }))}
         ${searchField(words.search, view.query, (query) => update({ query }))}
       </div>
-      <p class="edit-said" role="status">${view.status}</p>
+      <p class="edit-status" role="status">${view.status}</p>
       ${matches.length === 0 ? html`<p class="quiet">${words.noMatch}</p>` : nothing}
       ${SCOPES.map((scope) => section(scope, matches, configs))}`;
   }
@@ -195,7 +195,7 @@ export function createSettingsTab(
   /** Runs the changed story and stays at the current point ('here'). If its `expect` lines fail, runs it again without them. */
   async function rerun(row: Row, source: RunSource): Promise<void> {
     // The name and title for the rerun. Once changed, a shipped story counts as the user's own.
-    const storyHeading = headOfChangedStory(store.state.story);
+    const storyHeading = metadataOfChangedStory(store.state.story);
     let error = await store.rerun(source, storyHeading, 'here');
     const keepsExpectations = error?.code !== 'expectation-failed';
     if (!keepsExpectations) {

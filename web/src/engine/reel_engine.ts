@@ -131,11 +131,11 @@ export function clipToViewport(board: Board, viewport: Viewport): Board {
       })),
     })),
     messages: board.messages
-      .filter(({ idle, key }) => viewport.idle || !idle || key === viewport.message)
+      .filter(({ idle, key }) => viewport.idle || !idle || key === viewport.selectedMessage)
       .map((message) => ({
         ...message,
         parts: message.parts.map((part) => omitUnless(hasRecords, 'names', part)),
-        fields: message.key === viewport.message ? message.fields : message.fields.slice(0, viewport.fields),
+        fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, viewport.fields),
       })),
   };
 }

@@ -10,19 +10,19 @@ export const emptyViewport = {
   /** How many of the newest records to return for each replica of a partition in `open`. */
   records: 0,
   /** A cluster with at most this many partitions is returned whole. A larger one gives its topics and one page of partitions. */
-  whole: 0,
-  /** That page: the index of its first partition and its length, counted over the `unfolded` topics (those that the user expanded). */
-  first: 0,
-  count: 0,
-  unfolded: [] as readonly string[],
-  /** A filter: only partitions whose name contains this text. While it is set, all topics count as unfolded. */
-  find: '',
+  paginationThreshold: 0,
+  /** That page: the index of its first partition and its length, counted over the partitions of `expandedTopics`. */
+  pageStart: 0,
+  pageSize: 0,
+  expandedTopics: [] as readonly string[],
+  /** A filter: only partitions whose name contains this text. While it is set, all topics count as expanded. */
+  nameFilter: '',
   /** A filter: only partitions that have no leader, or a replica outside the ISR. */
-  troubled: false,
+  unhealthyOnly: false,
   /** Whether to include idle messages: heartbeats and empty fetches. */
   idle: false,
   /** How many fields of each message to return. */
   fields: 0,
   /** The key of the selected message or waiting request. It is returned with all fields, even if it is idle. */
-  message: null as string | null,
+  selectedMessage: null as string | null,
 };

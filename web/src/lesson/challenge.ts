@@ -1,6 +1,6 @@
 // A challenge being played. The learner makes moves, which are acts from a fixed list, and decides when time passes. The engine
 // judges the goals at the position on screen. Some challenges have an ending: a story line that puts the moves to the test.
-// The store holds the page's state; an intent is a user's request to it. `store.read` queries the run; `store.drive` moves playback.
+// The store holds the page's state; an intent is a user's request to it. `store.read` queries the run; `store.withPlayer` moves playback.
 
 import type { Challenge, Verdict } from '../engine/view';
 import { letItRun, playFor, playToNextMoment } from '../model/challenge_time';

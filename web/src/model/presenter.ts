@@ -43,7 +43,7 @@ export class Presenter {
   #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
   #cachedSidePanel: SidePanel | null = null;
   /** Limits how much of the board is read. The stage soon replaces these rough limits with its own. Compared by identity. */
-  viewport: Viewport = { ...emptyViewport, records: 16, whole: 40, fields: 8 };
+  viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, fields: 8 };
   isClosed = false;
 
   constructor(

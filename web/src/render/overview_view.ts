@@ -30,7 +30,7 @@ import { tile } from './stage/tile';
 import { styled } from './styled';
 
 /** A viewport says which part of the board the engine should send. These are the fields that the overview sets. */
-export type OverviewViewport = Pick<Viewport, 'first' | 'count' | 'unfolded' | 'find' | 'troubled'>;
+export type OverviewViewport = Omit<OverviewPage, 'topic'> & Pick<Viewport, 'expandedTopics'>;
 
 /** Widths in em: of a partition's column, of the column of broker names, and the overview's minimum width for wide names. */
 const COLUMN_WIDTH = { min: 2.1, withWarning: 11, max: 12 };
@@ -52,7 +52,7 @@ export class OverviewView {
   readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
   /** The width and the font size, in px. */
   #size = { width: 0, em: 14 };
-  #page: OverviewPage = { first: 0, count: 1, topic: null, find: '', troubled: false };
+  #page: OverviewPage = { pageStart: 0, pageSize: 1, topic: null, nameFilter: '', unhealthyOnly: false };
   #frame: Frame | null = null;
   #partitionsOnStage: readonly string[] = [];
   /** The partition on the stage that the overview last paged to. */
@@ -95,26 +95,26 @@ export class OverviewView {
     const size = { width: this.#root.clientWidth, em: Number.parseFloat(getComputedStyle(this.#root).fontSize) };
     if (this.#frame === null || size.width === 0 || JSON.stringify(size) === JSON.stringify(this.#size)) return;
     this.#size = size;
-    const count = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / COLUMN_WIDTH.min));
-    this.#page = { ...this.#page, count };
+    const pageSize = Math.max(1, Math.floor((size.width / size.em - this.#namesWidth) / COLUMN_WIDTH.min));
+    this.#page = { ...this.#page, pageSize };
     this.#goToPageOfStage(this.#frame.board);
   }
 
   /** Goes to the page of the partition that is on the stage, unless a search is active. */
   #goToPageOfStage({ partitions, topics }: Board): void {
     const staged = partitions.find(({ name }) => name === this.#partitionsOnStage[0]);
-    const { count } = this.#page;
+    const { pageSize } = this.#page;
     this.#pagedTo = this.#partitionsOnStage[0];
     // A small cluster lists all its partitions together, and a large one those of one topic.
     const index = (topics.length === 0 ? staged?.row : staged?.partition) ?? 0;
     const staysOnPage = staged === undefined || isSearch(this.#page);
-    this.#setPage(staysOnPage ? {} : { topic: staged.topic, first: index - (index % count) });
+    this.#setPage(staysOnPage ? {} : { topic: staged.topic, pageStart: index - (index % pageSize) });
   }
 
   #setPage(change: Partial<OverviewPage>): void {
     this.#page = { ...this.#page, ...change };
     const { topic, ...rest } = this.#page;
-    this.#setViewport({ ...rest, unfolded: topic === null ? [] : [topic] });
+    this.#setViewport({ ...rest, expandedTopics: topic === null ? [] : [topic] });
     this.#draw();
   }
 
@@ -122,14 +122,14 @@ export class OverviewView {
     if (this.#frame === null) return;
     const { board } = this.#frame;
     const scene = overviewScene(board, this.#page);
-    const { first, count } = this.#page;
+    const { pageStart, pageSize } = this.#page;
     // Go to the last page if the list has shrunk below this one, as when partitions recover or time runs backwards.
-    if (first > 0 && first >= scene.partitionCount) {
-      this.#setPage({ first: Math.max(0, Math.ceil(scene.partitionCount / count) - 1) * count });
+    if (pageStart > 0 && pageStart >= scene.partitionCount) {
+      this.#setPage({ pageStart: Math.max(0, Math.ceil(scene.partitionCount / pageSize) - 1) * pageSize });
       return;
     }
     const content = html`${board.topics.length === 0 ? nothing : this.#topics(board, scene)}${this.#grid(scene)}
-      <div class="ov-foot">${scene.partitionCount > count ? this.#pager(scene) : nothing}
+      <div class="ov-foot">${scene.partitionCount > pageSize ? this.#pager(scene) : nothing}
         <details class="ov-legend"><summary>${text.legendSummary}</summary>${text.legend}</details></div>`;
     this.#redraw(() => render(content, this.#content));
   }
@@ -139,12 +139,12 @@ export class OverviewView {
     const field = (event: Event) => event.target as HTMLInputElement;
     const topicItem = (topic: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${topic.name === this.#page.topic}
-        .interaction=${{ onActivate: () => this.#setPage({ topic: topic.name, first: 0 }) }}><b>${topic.name}</b> ${text.topicSummary(topic)}</span>
+        .interaction=${{ onActivate: () => this.#setPage({ topic: topic.name, pageStart: 0 }) }}><b>${topic.name}</b> ${text.topicSummary(topic)}</span>
       ${guard([topic.name, topic.health, this.#size], () => this.#healthMap(topic))}
     </li>`;
     return html`<div class="ov-finder">
-        <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ find: field(event).value.trim(), first: 0 })} />
-        <label><input type="checkbox" @change=${(event: Event) => this.#setPage({ troubled: field(event).checked, first: 0 })} /> ${text.onlyTroubled}</label>
+        <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ nameFilter: field(event).value.trim(), pageStart: 0 })} />
+        <label><input type="checkbox" @change=${(event: Event) => this.#setPage({ unhealthyOnly: field(event).checked, pageStart: 0 })} /> ${text.onlyTroubled}</label>
         <span class="ov-counts" role="status">${text.summary(partitionCount, isSearching ? total : null, topics)}</span>
       </div>
       <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topicItem)}</ul>`;
@@ -172,13 +172,13 @@ export class OverviewView {
   }
 
   #pager({ partitionCount: total }: OverviewScene): TemplateResult {
-    const { first, count } = this.#page;
+    const { pageStart, pageSize } = this.#page;
     const button = (label: string, symbol: string, newFirst: number) => {
-      const hasPage = newFirst > -count && newFirst < total;
-      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ first: Math.max(0, newFirst) })}>${symbol}</button>`;
+      const hasPage = newFirst > -pageSize && newFirst < total;
+      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ pageStart: Math.max(0, newFirst) })}>${symbol}</button>`;
     };
-    return html`<div class="ov-pager">${button(text.previous, '‹', first - count)}
-      ${text.pageRange(first + 1, Math.min(total, first + count), total)} ${button(text.next, '›', first + count)}</div>`;
+    return html`<div class="ov-pager">${button(text.previous, '‹', pageStart - pageSize)}
+      ${text.pageRange(pageStart + 1, Math.min(total, pageStart + pageSize), total)} ${button(text.next, '›', pageStart + pageSize)}</div>`;
   }
 
   #grid({ columns, topics, rows }: OverviewScene): TemplateResult {

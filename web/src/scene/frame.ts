@@ -68,7 +68,7 @@ export function isSamePicture(a: Frame, b: Frame): boolean {
 }
 
 /** Up to this many partitions, the whole board is requested. */
-const WHOLE_BOARD_LIMIT = 40;
+const PAGINATION_THRESHOLD = 40;
 
 /** The number of message fields in a tooltip. The inspector shows all. */
 export const TOOLTIP_FIELDS = 6;
@@ -78,12 +78,12 @@ export function viewportOf({ selected }: Frame, drawnPartitions: readonly string
   const open = new Set(drawnPartitions);
   if (selected?.kind === 'partition') open.add(selected.name);
   else if (selected && 'partition' in selected) open.add(selected.partition);
-  const selectedMessageKey = selected && 'key' in selected ? selected.key : null;
+  const selectedMessage = selected && 'key' in selected ? selected.key : null;
   return {
     ...emptyViewport,
-    whole: WHOLE_BOARD_LIMIT,
+    paginationThreshold: PAGINATION_THRESHOLD,
     open: [...open],
-    message: selectedMessageKey,
+    selectedMessage,
     records: recordCount,
     idle: true,
     fields: TOOLTIP_FIELDS,

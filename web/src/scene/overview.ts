@@ -2,6 +2,7 @@
 // a small labelled box. It shows as many columns as fit, one page at a time.
 
 import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
+import type { Viewport } from '../engine/viewport';
 import { boardText } from '../text/board';
 import { overviewText as text } from '../text/overview';
 import { sum } from './geometry';
@@ -9,16 +10,10 @@ import { brokerStateLabel } from './replica';
 import { brokersInOrder } from './stage/selection';
 import { type TileScene, tileOf } from './tile';
 
-/** The partitions to show. The last three fields filter the engine's list, in which a partition's `row` is its index. */
-export interface OverviewPage {
-  first: number;
-  count: number;
+/** The partitions to show. A partition's `row` is its index in the engine's filtered list. */
+export interface OverviewPage extends Pick<Viewport, 'pageStart' | 'pageSize' | 'nameFilter' | 'unhealthyOnly'> {
   /** In a paginated cluster, the topic whose partitions are listed. A search overrides it. */
   topic: string | null;
-  /** The search text. */
-  find: string;
-  /** Lists only unhealthy partitions. */
-  troubled: boolean;
 }
 
 export interface OverviewRow {
@@ -37,12 +32,14 @@ export interface OverviewScene {
   partitionCount: number;
 }
 
-export const isSearch = ({ find, troubled }: OverviewPage): boolean => find !== '' || troubled;
+export const isSearch = ({ nameFilter, unhealthyOnly }: OverviewPage): boolean => nameFilter !== '' || unhealthyOnly;
 
 /** The columns of one page, and a row for each broker with its tiles. */
 export function overviewScene(board: Board, page: OverviewPage): OverviewScene {
-  const { first, count } = page;
-  const partitions = board.partitions.filter(({ row }) => row !== null && row >= first && row < first + count);
+  const { pageStart, pageSize } = page;
+  const partitions = board.partitions.filter(
+    ({ row }) => row !== null && row >= pageStart && row < pageStart + pageSize,
+  );
   const rows = brokersInOrder(board).map((broker): OverviewRow => {
     const tiles = partitions.flatMap((partition, column) => {
       const replica = partition.replicas.find((candidate) => candidate.broker === broker.id);

@@ -19,7 +19,7 @@ const replica = (page, broker) => page.locator(`[data-broker="${broker}"] .st-pa
 const focused = (page) =>
   page
     .locator('.st-stage :focus')
-    .evaluate((one) => one.ariaLabel ?? one.querySelector('.st-said')?.ariaLabel ?? one.textContent);
+    .evaluate((one) => one.ariaLabel ?? one.querySelector('.st-description')?.ariaLabel ?? one.textContent);
 
 test('one click shows what the leader knows, the metadata and each message, which opens in the inspector', () =>
   withPage(site, desktop, async (page) => {

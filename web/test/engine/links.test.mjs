@@ -126,7 +126,14 @@ function play({ content: linked, text, noticeForError }, work, counts, link) {
     const session = engine.open(text, linked.byHand, linked.at.time, work);
     const { end } = session.timeline(0);
     assert.ok(end.position <= 1_000_000);
-    session.board(end.position, { ...emptyViewport, records: 8, whole: 40, count: 40, fields: 8, idle: true });
+    session.board(end.position, {
+      ...emptyViewport,
+      records: 8,
+      paginationThreshold: 40,
+      pageSize: 40,
+      fields: 8,
+      idle: true,
+    });
     session.latestEvents(end.position, 12);
     session.outcomeDigest();
     session.userActsText();

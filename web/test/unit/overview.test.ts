@@ -7,19 +7,19 @@ import { tileOf } from '../../src/scene/tile';
 import * as boards from '../fixtures/boards';
 import { paginatedBoard } from '../fixtures/paginated_board';
 
-/** The part of the grid on screen: `count` partitions from index `first`, of one topic, filtered by name (`find`) or health. */
-const page: OverviewPage = { first: 0, count: 40, topic: null, find: '', troubled: false };
+/** The part of the grid on screen: `pageSize` partitions from index `pageStart`, of one topic, filtered by name (`nameFilter`) or health. */
+const page: OverviewPage = { pageStart: 0, pageSize: 40, topic: null, nameFilter: '', unhealthyOnly: false };
 
 describe('the overview of 1,024 partitions in four topics on 32 brokers', () => {
   it('a page has the columns that were asked for, and every broker has a row', () => {
     // The board also has the two `open` partitions. They are not on the page, so they must get no column.
     const board = paginatedBoard(32, 1024, {
-      first: 80,
-      count: 40,
-      unfolded: ['orders'],
+      pageStart: 80,
+      pageSize: 40,
+      expandedTopics: ['orders'],
       open: ['orders-3', 'audit-0'],
     });
-    const { columns, topics, rows, partitionCount } = overviewScene(board, { ...page, first: 80, topic: 'orders' });
+    const { columns, topics, rows, partitionCount } = overviewScene(board, { ...page, pageStart: 80, topic: 'orders' });
     expect(columns.map(({ partition }) => partition.partition)).toEqual(Array.from({ length: 40 }, (_, i) => 80 + i));
     expect(topics).toEqual([{ name: 'orders', column: 0, span: 40 }]);
     // 32 brokers, three replicas of each of the 40 partitions, and 256 partitions in the topic.
@@ -31,7 +31,7 @@ describe('the overview of 1,024 partitions in four topics on 32 brokers', () => 
   });
 
   it('a search counts its matches in all topics', () => {
-    const searchPage = { ...page, topic: 'audit', find: 'payments-1' };
+    const searchPage = { ...page, topic: 'audit', nameFilter: 'payments-1' };
     const { columns, partitionCount } = overviewScene(paginatedBoard(32, 1024, searchPage), searchPage);
     // payments-1, -10 to -19, -100 to -199
     expect(partitionCount).toBe(111);

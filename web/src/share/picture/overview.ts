@@ -2,6 +2,7 @@
 // further it is behind. A large cluster gets a health map of each topic instead, with a small cell for each partition.
 
 import type { Board } from '../../engine/view';
+import { emptyViewport } from '../../engine/viewport';
 import { middle, type Rect } from '../../scene/geometry';
 import { healthMapPaths, overviewScene, tileLabel } from '../../scene/overview';
 import type { TileScene } from '../../scene/tile';
@@ -37,7 +38,7 @@ export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): numb
 
 /** Draws a row of topic names, a row of partition numbers, and a row of tiles for each broker. Returns the height in px. */
 export function drawTileGrid(pen: Pen, board: Board, width: number): number {
-  const unfilteredView = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
+  const unfilteredView = { ...emptyViewport, pageSize: board.partitionCount, topic: null };
   const { columns, topics, rows } = overviewScene(board, unfilteredView);
   const columnWidth = Math.min(MAX_COLUMN_WIDTH, (width - NAMES_WIDTH) / Math.max(1, columns.length));
   const cell = (column: number, y: number, span = 1) =>

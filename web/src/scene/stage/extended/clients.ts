@@ -1,5 +1,5 @@
 // Places the clients of a stage with groups or transactions: members in their group's card, and buttons at each
-// withButtons producer. `em` is the font size in px, and `body` the area of the brokers' rows.
+// transactional producer. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Board, TransactionView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
@@ -23,7 +23,7 @@ const VERBS_BY_STATE: Partial<Record<NonNullable<TransactionView['state']>, read
 /** In em: the height of a producer's buttons, and what the groups leave for each of up to two consumers outside them. */
 const [BUTTONS_HEIGHT, CONSUMER_HEIGHT] = [3.4, 4.8];
 
-/** Like `clientsScene`, but puts group members into their group's card and adds buttons to withButtons producers. */
+/** Like `clientsScene`, but puts group members into their group's card and adds buttons to transactional producers. */
 export function extendedClients(context: ClientsContext): ExtendedClients {
   const { frame, layout } = context;
   const { board } = frame;
@@ -64,7 +64,7 @@ function withState({ producers, consumers }: Board, client: Client): Client {
     return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
   const transaction = producer?.transaction;
   if (!transaction?.state) return client;
-  // These replace the line about acks, which is `all` for every withButtons producer.
+  // These replace the line about acks, which is `all` for every transactional producer.
   const lines = [text.state[transaction.state], transaction.exception?.replace(/Exception$/, '') ?? ''];
   return { ...client, lines: lines.filter(Boolean) };
 }
