@@ -42,7 +42,7 @@ fn each_mistake_gets_an_error_that_says_what_is_expected() {
         ("given partition t-0 replicas=1\nbegin", "expected restore after the given lines"),
         ("given topic t\nrestore", "a given topic needs at least one given partition"),
         ("topic t\nrestore", "it is allowed once, before begin and before any topic is created"),
-        ("topic t assignment=1,2\nhold-replica b1 t-0", "b1 is not a follower of this partition"),
+        ("topic t assignment=1,2\nhold-replica b1 t-0", "b1 is not a follower of t-0"),
         ("add-broker 2", "another node has this id"),
         (&format!("topic {}", "x".repeat(250)), "a name has at most 249 characters"),
         (
