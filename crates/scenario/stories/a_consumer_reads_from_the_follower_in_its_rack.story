@@ -17,7 +17,7 @@ focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leo=2
-say copied "Broker 3 has k1, and does not hand it out." "A follower serves consumers only below its own high watermark, which is still 1."
+say copied "Broker 3 has k1, and does not hand it out." "A follower serves consumers only below its own high watermark. Broker 3's flag still stands before k1, so in-rack-c has read only k0."
 focus orders.placed-0@1 b3 in-rack-c
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1

@@ -32,7 +32,7 @@ run until b1.orders.placed-0 isr=1,2 max=60s    # 30 to 45 s: lag limit 30 s, ch
 # It was last caught up when its parked fetch came in, up to 0.5 s before the cut.
 expect time since=cut at=29.5s..45s
 reveal
-say out "Broker 3 is out of the ISR. The high watermark moves." "The leader proposed it, and the controller agreed. The leader epoch stays, because the leader does."
+say out "Broker 3 is out of the ISR. The high watermark moves." "k1 is committed without broker 3. A leader needs the controller's consent to drop a follower. The leader epoch stays 0, because the leader stays."
 focus orders.placed-0@1
 show for 10ms
 expect orders.placed-0 hw=2 isr=1,2 leader=1 epoch=0 partition-epoch=1 elr=
@@ -53,7 +53,7 @@ expect b2.orders.placed-0 hw=2
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    1.020000    -- k1 is not committed: broker 3 holds the high watermark back.
-  29.020000    -- Not caught up for 29 seconds: still in the ISR.
+  29.020000    -- Near the lag limit, broker 3 is still in the ISR.
   44.489886  b1 asks for isr 1,2,3 → 1,2 of orders.placed-0
   44.490339  c1 orders.placed-0: isr 1,2,3 → 1,2
   44.490701  b1 has isr 1,2 of orders.placed-0

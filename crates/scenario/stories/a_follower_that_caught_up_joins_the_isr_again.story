@@ -27,7 +27,7 @@ run until b3.orders.placed-0 leader-knows=6
 say asked "Broker 3 asked for 6: the leader proposes it for the ISR." "The proposal is on its way to the controller. From now on the high watermark waits for broker 3 too."
 expect b1.orders.placed-0 isr=1,2
 run until orders.placed-0 isr=1,2,3
-say written "The controller has written ISR 1, 2, 3." "The leader has heard so. The leader epoch did not change."
+say written "The controller has written ISR 1, 2, 3." "Broker 3 is in sync again. The leader epoch is still 0, because broker 1 still leads."
 focus orders.placed-0 b3
 show for 10ms
 expect orders.placed-0 isr=1,2,3 leader=1 epoch=0 partition-epoch=2

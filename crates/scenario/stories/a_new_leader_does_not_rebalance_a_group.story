@@ -39,7 +39,7 @@ run until billing.orders-0 saved=3
 settle
 crash b3
 run 200ms
-say coordinator "Broker 1 is back, and now the coordinator is gone." "Both members keep their partitions, and ask who coordinates now. Commits need a coordinator, but reading does not."
+say coordinator "Broker 1 is back, and now the coordinator is gone." "Broker 3 has crashed, and both members keep their partitions. Commits need a coordinator, but reading does not."
 focus orders-0 __consumer_offsets-0
 run until billing coordinator=2 state=Stable
 say loaded "Broker 2 coordinates, and the generation is still 1." "It leads __consumer_offsets now, and has loaded the group from its copy. Both members keep their partitions."

@@ -45,7 +45,7 @@ run until orders.placed-0 leader=2
 expect orders.placed-0 epoch=3 partition-epoch=5 isr=1,2
 settle
 expect b2.orders.placed-0 role=leader epoch=3 leo=20 hw=20
-say cancel "A move to broker 3 is stuck: that broker is down." "Broker 4 was removed, and broker 2, first in the new list, took over. Broker 3 cannot copy anything, so this move would wait for ever."
+say cancel "A move to broker 3 is stuck: that broker is down." "Broker 4 has no replica now, and broker 2 leads. Broker 3 is being added but cannot copy anything, so this move would wait for ever."
 focus orders.placed-0 b3
 show until orders.placed-0 partition-epoch=6
 stop b3
@@ -93,7 +93,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.023183  > elect preferred orders.placed-0
    0.023552  admin has the answer to AlterPartitionReassignments
    0.023644  c1 orders.placed-0: leader b1 → b4 in epoch 2, partition epoch 4
-   0.023644    -- A third reassignment removes broker 4, and names broker 2 leader.
+   0.023644    -- After the election, broker 4 leads.
    0.023644  > reassign orders.placed-0 replicas=2,1
    0.024002  b4 is leader of orders.placed-0 in epoch 2: leo 20, hw 20
    0.024013  admin has the answer to ElectLeaders

@@ -40,7 +40,7 @@ run until b3.orders.placed-0 leo=3
 say resumed "Broker 3 runs again, and copies k1." "It is still fenced and outside the ISR, but that does not stop it from fetching. Its next heartbeat will tell the controller that it is there."
 focus orders.placed-0@2 b3
 run until orders.placed-0 isr=1,2,3 max=20s
-say joined "Broker 3 is back in the ISR." "Heartbeats alone put nobody into an ISR. The leader saw that it had caught up, and proposed it."
+say joined "Broker 3 is back in the ISR." "It is no longer fenced, and fetches at 3, the high watermark. Heartbeats alone put nobody into an ISR: a leader proposes only those who caught up."
 focus orders.placed-0 b3
 show for 10ms
 settle

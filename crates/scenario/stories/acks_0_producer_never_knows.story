@@ -53,7 +53,7 @@ expect sensor sent=3 acknowledged=3 failed=0
 run 300ms
 produce metrics r3 from=sensor
 run until metrics-0 leo=3
-say next "r3 finds broker 1, and follows r1 in the log." "The lost connection made the producer ask who leads. No offset is missing, so no consumer can notice the loss."
+say next "r3 finds broker 1, and follows r1 in the log." "A producer that loses its connection asks who leads. r3 has offset 2: none is missing, so no consumer can notice that r2 is lost."
 focus metrics-0@2
 show for 10ms
 expect metrics-0@2 key=r3 epoch=1

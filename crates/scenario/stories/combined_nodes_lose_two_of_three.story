@@ -20,7 +20,7 @@ run 1s
 expect refused error=NOT_LEADER_OR_FOLLOWER
 start b2
 run until quorum state=active
-say majority "Node 2 is starting, and the quorum is already back." "Dead broker 1 gets a fresh session, and stays the leader for 9 more seconds. Record A failed because broker 3 does not lead."
+say majority "Node 2 is starting, and the quorum is already back." "Dead broker 1 gets a fresh session, and stays the leader for 9 more seconds. Record A failed, because no running broker leads."
 show for 10ms
 run until orders-0 leader=3
 run until b2 state=running

@@ -22,7 +22,7 @@ expect orders.placed-0 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect b1 state=stopping
 run until b2.orders.placed-0 role=leader
 produce orders.placed b1 from=order-service
-say meanwhile "Broker 1 is still up, and leads nothing." "It ends when every other broker has heard of the new leaders. Until then it can tell clients where to go."
+say meanwhile "Broker 1 is still up, but only as a follower." "The producer has a new record, b1, waiting. Broker 1 ends once all brokers know the new leader. Until then it can tell clients where to go."
 run until b1 state=down
 # It asks again after 50 ms; the others' heartbeats, every 2 s, must have carried that they know.
 expect time since=stopped at=50ms..4.1s
@@ -53,7 +53,7 @@ run 20ms
    0.020815  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020833  b2 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020833  > produce orders.placed b1 from=order-service
-   0.020833    -- Broker 1 is still up, and leads nothing.
+   0.020833    -- Broker 1 is still up, but only as a follower.
    0.021147  b2 hears that b3 is at 1 of orders.placed-0 (knew -1)
    0.025833  order-service sends 1 record of orders.placed-0 to b1
    0.026207  b1 answers the produce of order-service to orders.placed-0: NOT_LEADER_OR_FOLLOWER

@@ -21,7 +21,7 @@ expect quorum state=no-majority
 run 2s
 start second
 run until quorum state=active
-say majority "A controller is active again. The brokers are still starting." "By its log, the old brokers still lead and are in the ISR. A new process cannot register until the session of the old one has run out."
+say majority "A controller is active again. The brokers are still starting." "Broker 1 is still named leader, and all three are still in the ISR. A restarted broker cannot register until its old session has run out."
 show for 10ms
 expect quorum topics=orders
 start third
@@ -30,7 +30,7 @@ run until b2 state=running
 run until b3 state=running
 run until orders-0 isr=1,2,3
 settle
-say back "The partition is back, with its record." "The metadata came from the controllers' disks, and the record from the brokers'."
+say back "The partition is back, with its record." "Broker 3 leads now, and all three have record a. A restart loses nothing that is on disk, neither records nor metadata."
 expect orders-0 isr=1,2,3 log=a hw=1
 expect third role=follower
 run 1s

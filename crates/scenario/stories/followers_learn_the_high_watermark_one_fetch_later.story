@@ -34,7 +34,7 @@ expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
-say parked "Now the high watermark is 2 at both followers too." "Their parked fetches ended after half a second with nothing to read. An empty answer carries the high watermark of the moment it leaves."
+say parked "Now the high watermark is 2 at both followers too." "Half a second later no fetch is parked, and the next two are held. Even an empty answer carries the high watermark of the moment it leaves."
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
 run 100ms
@@ -56,7 +56,7 @@ run 5ms
 expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
-say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The leader knows broker 3 at 4 and broker 2 at 3. The fetch that moved the high watermark was answered at once, with b4 and the old value."
+say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The leader knows broker 3 at 4 and broker 2 at 3. Broker 3 got b4 but not the new value: an answer sent at once carries the one from before its fetch."
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
 release b2>b1:fetch

@@ -13,11 +13,11 @@ focus orders.placed preferred
 pace steady per-second=5s
 run 20ms
 roll b1
-say one "Broker 1 was restarted, and leads nothing now." "Its partition went to broker 2, the next in its assignment, which leads two."
+say one "After its restart, broker 1 is in sync but leads nothing." "Partition 0 went to broker 2, which now leads two. A leader that stops hands over to the first other replica of the assignment that is in sync."
 expect orders.placed-0 leader=2 epoch=1 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0
 roll b2
-say two "Now broker 2 leads nothing, and broker 3 leads two." "Broker 2 was restarted. Partition 0 went to broker 1, first in its assignment and in the ISR again. Partition 1 went to broker 3."
+say two "Now broker 2 leads nothing, and broker 3 leads two." "Partition 0 is back at broker 1, and partition 1 went to broker 3. A restarted broker rejoins the ISR, but only as a follower."
 expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=3 epoch=1
 expect orders.placed-2 leader=3 epoch=0
@@ -71,7 +71,7 @@ run 20ms
   12.590186  c1 orders.placed-2: isr 3,2 → 1,2,3
   12.590552  c1 orders.placed-0: isr 2,3 → 1,2,3
   12.591407  c1 orders.placed-1: isr 2,3 → 1,2,3
-  12.591407    -- Broker 1 was restarted, and leads nothing now.
+  12.591407    -- After its restart, broker 1 is in sync but leads nothing.
   12.591407  > roll b2
   12.591882  c1 lets b2 shut down
   12.591882  c1 orders.placed-0: isr 1,2,3 → 1,3

@@ -28,7 +28,7 @@ expect all base-offset=-1
 expect orders.placed-0 leo=1
 request produce b1 orders.placed-0 value=x1 acks=1 as=one
 run until one error=NONE
-say acks-1 "B is acknowledged, but not committed." "It was sent with acks=1. min.insync.replicas holds the high watermark too. Two brokers have B, and no consumer gets it."
+say acks-1 "B is acknowledged, but not committed." "B was sent with acks=1, and two brokers have it. But min.insync.replicas holds the high watermark at 1, and consumers can read only below it."
 focus orders.placed-0@1 high-watermark
 show for 10ms
 expect one base-offset=1

@@ -33,7 +33,7 @@ expect b1.orders.placed-0 leo=2
 run 20ms
 produce orders.placed k3 acks=1
 run until producer acknowledged=2
-say accepted "k3 with acks=1 is acknowledged, but not committed." "The check is only for acks=all. But with too few in sync the high watermark stands still, so no consumer sees k3."
+say accepted "k3 with acks=1 is acknowledged, but not committed." "The check is only for acks=all. But with too few in sync the high watermark stays at 1, and consumers can read only below it."
 focus orders.placed-0@2 producer
 expect b1.orders.placed-0 leo=3 hw=1
 run 20ms

@@ -36,7 +36,7 @@ run until b1.orders.placed-0 role=follower epoch=1
 say return "Broker 1 starts as a follower." "It still has 5 records: x2 to x4 are dashed because the leader lacks them. Its high watermark is 2, read from its checkpoint file."
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
-say asking "Broker 1 fetches from offset 5." "The fetch also names the epoch of its last record, 0. That is all the leader needs to compare the logs."
+say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, and the leader is in epoch 1. A fetch always names the epoch of the last record, so a leader can compare the logs."
 focus b1 b2
 step b1>b2
 run until b1.orders.placed-0 leo=2
@@ -55,7 +55,7 @@ run 20ms
 step b1>b2
 run until orders.placed-0 isr=1,2,3
 reveal
-say joined "Broker 1 has everything, and is in the ISR again." "Its fetch at 6 told the leader, which proposed it to the controller. The leader epoch stays 1."
+say joined "Broker 1 has everything, and is in the ISR again." "It fetches at 6, the high watermark. That is when a leader asks the controller to let a follower in. The leader epoch stays 1."
 show for 10ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 release all

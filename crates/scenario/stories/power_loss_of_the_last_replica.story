@@ -10,7 +10,7 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=3 hw=3
 begin
-say start "Three records on three brokers, all acknowledged." "flush.messages=2 forces every second record to disk. m2 is only in memory, on all three."
+say start "Three records on three brokers, all acknowledged." "With flush.messages=2, each broker has flushed two records to disk: m0 and m1. The third, m2, is only in memory."
 focus orders.placed-0@2
 expect b1.orders.placed-0 leo=3 flushed=2
 expect b2.orders.placed-0 leo=3 flushed=2

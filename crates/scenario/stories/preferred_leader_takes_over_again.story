@@ -12,7 +12,7 @@ produce orders.placed b1 from=order-service
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 leo=2 hw=2
 begin
-say start "Broker 2 leads since broker 1 crashed." "Broker 1 stands first in the assignment. That makes it the preferred leader, up or down."
+say start "Broker 2 leads since broker 1 crashed." "Broker 1 is still the preferred leader. Kafka always prefers the first replica of an assignment, up or down."
 focus orders.placed-0
 describe orders.placed
 run 20ms

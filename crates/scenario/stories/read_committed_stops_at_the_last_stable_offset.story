@@ -37,7 +37,7 @@ run 600ms
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=commit as=ended
 run until b1.orders.placed-0 leo=5
 run 100ms
-say marker "Only the leader has the marker at offset 4." "The end of a transaction is a record too, and this one says: committed. As long as only the leader has it, the transaction counts as open."
+say marker "Only the leader has the marker at offset 4." "The end of a transaction is a record too, and this one says: committed. Until it is replicated, the last stable offset stays, and careful waits."
 expect orders.placed-0@4 control=commit producer-id=900
 expect orders.placed-0 hw=4 last-stable-offset=1
 expect ended error=waiting

@@ -128,7 +128,7 @@ expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say fenced "In epoch 2, the old leader refuses the fetches that waited." "Broker 2 tells brokers 1 and 3 and the consumer that their epoch is over (FENCED_LEADER_EPOCH): the three crosses. New fetches go to broker 1."
+say fenced "In epoch 2, the old leader refuses the fetches that waited." "The crosses are broker 2's answers to brokers 1 and 3 and the consumer: FENCED_LEADER_EPOCH. New fetches for partition 0 go to broker 1."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46
