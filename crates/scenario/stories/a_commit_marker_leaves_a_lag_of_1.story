@@ -16,7 +16,7 @@ run 20ms
 transaction begin shop
 produce orders o{n} count=3 first=1 from=shop
 run until shop acknowledged=3
-say written "o1 to o3 take offsets 0, 1 and 2." "Their transaction is still open. Now the shop commits it."
+say written "o1 to o3 take offsets 0, 1 and 2." "Their transaction is still open, so app has read none of them. The shop is about to commit it."
 run 20ms
 transaction commit shop
 run until orders-0 hw=4

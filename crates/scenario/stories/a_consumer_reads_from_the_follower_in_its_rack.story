@@ -12,7 +12,7 @@ consume orders.placed-0 from=0 by=in-rack-c
 run 1s
 slow b1-b3 by=10ms
 begin
-say start "Three brokers in three racks. Both consumers have read k0." "One reads from the leader, the default. in-rack-c reads from broker 3: its client.rack is c, and the brokers have a replica.selector.class."
+say start "Three brokers in three racks. Both consumers have read k0." "One reads from the leader, the default. in-rack-c reads from broker 3, in its own rack. That takes client.rack, and replica.selector.class on brokers."
 focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
@@ -22,7 +22,7 @@ focus orders.placed-0@1 b3 in-rack-c
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
-say leader-first "The consumer at the leader reads k1 first." "The record is committed. Broker 3 will learn that from the answer to a fetch."
+say leader-first "The consumer at the leader reads k1 first." "k1 is committed, and the producer's answer is on its way. Broker 3's flag has not moved: a follower learns the high watermark by fetching."
 focus orders.placed-0@1 anywhere
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1

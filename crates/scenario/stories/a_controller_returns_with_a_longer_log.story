@@ -9,7 +9,7 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Three controllers run, and two are about to crash." "Just after that a topic is created. The active controller still accepts requests for 3 seconds."
+say start "Three controllers run, and two are about to crash." "Just after that a topic will be created. An active controller that loses its majority still accepts requests for 3 seconds."
 run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation

@@ -11,12 +11,12 @@ run 1s
 stop b3
 run until b3 state=down
 settle
-say down "Broker 3 is down, with its copy on disk." "Now somebody deletes the topic."
+say down "Broker 3 is down, with its copy on disk." "Next, somebody will delete the topic."
 run 1s
 delete-topic orders as=deletion
 settle
 print deletion
-say deleted "The cluster has no topic now, though broker 3 is down." "The three records are lost, on purpose. A deletion waits for no broker: one that is down hears of it only when it starts again."
+say deleted "The cluster has no topic now, though broker 3 is down." "The three records are lost, on purpose. A deletion waits for no broker: files that stay on a stopped one belong to no topic any more."
 expect b1 renamed-logs=orders-0-delete
 expect b2 renamed-logs=orders-0-delete
 expect b3 renamed-logs=none
@@ -27,7 +27,7 @@ say again "A new topic has the same name, and is empty." "Its offsets begin at 0
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 has no copy of it, and has been down since before the deletion. Next it starts, with the old records on its disk."
+say returns "The new topic has one record, new-0." "Broker 3 has no copy of it, and has been down since before the deletion. It starts next: watch whether the old records come back with it."
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3

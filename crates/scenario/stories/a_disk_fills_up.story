@@ -14,7 +14,7 @@ expect b1 disk-used=5MB..5.001MB
 run 20ms
 produce orders o5 size=1MB from=shop
 run until b1 disk=full
-say halted "o5 does not fit, and broker 1 halts." "A write that fails takes the disk out of service, and this broker has no other. Its five records are intact."
+say halted "o5 does not fit, and broker 1 halts." "A broker halts when a write fails on its only disk. The five records are intact, and broker 1 is still named leader until its session ends."
 focus orders-0 b1 shop
 show for 10ms
 expect b1 state=down
@@ -34,7 +34,7 @@ focus orders-0 b2
 show for 10ms
 run until b3 disk=full
 run until orders-0 leader=none
-say offline "Broker 3 has followed, and the partition is offline." "Only starting them would not help, because the next write would halt them again. So they get larger disks first."
+say offline "Broker 3 has halted too, and the partition is offline." "Only starting them would not help, because the next write would halt them again. So they will get larger disks first."
 focus orders-0 b3
 expect b3.orders-0 leo=5
 run 1s
@@ -90,7 +90,7 @@ run 20ms
   29.398385  c1 orders-0: elr none → 3
   29.398385  c1 orders-0: leader b3 → none in epoch 3, partition epoch 3
   29.398385  c1 fences b3
-  29.398385    -- Broker 3 has followed, and the partition is offline.
+  29.398385    -- Broker 3 has halted too, and the partition is offline.
   30.398385  > capacity b1 b2 b3 8MB
   30.398385  b1: disk space 8MB
   30.398385  b2: disk space 8MB

@@ -16,7 +16,7 @@ say start "Two members share one partition, so one of them reads." "app-1 has or
 focus orders-0
 produce orders o{n} count=2 from=shop
 run until app-1 received=2
-say read "app-1 has read o0 and o1. The group has saved 0." "Its position, 2, lives only in its memory. Every 5 seconds it commits that position for the group."
+say read "app-1 has read o0 and o1. The group has saved 0." "Its position, 2, lives only in its memory. By default a consumer commits its position for the group every 5 seconds."
 focus orders-0 app-1
 expect billing.orders-0 saved=0
 run until billing.orders-0 saved=2
@@ -25,7 +25,7 @@ focus orders-0 __consumer_offsets-0
 run 200ms
 crash b3
 run 200ms
-say down "The coordinator is gone, and no other broker has its log." "orders-0 lives on brokers 1 and 2, so writing and reading go on."
+say down "The coordinator is gone, and no other broker has its log." "The group asks who coordinates now. orders-0 lives on brokers 1 and 2, so writing and reading can go on."
 focus orders-0 __consumer_offsets-0
 produce orders o{n} first=2 count=3 from=shop
 run until app-1 received=5
@@ -41,13 +41,13 @@ run until billing state=Stable
 say back "Broker 3 is back, and coordinates the group again." "It finds the group and offset 2 in its log. app-1 is down, but holds orders-0 until a whole session has passed without a heartbeat."
 focus orders-0 __consumer_offsets-0
 run until app-2 assigned=orders-0
-say moved "app-2 gets the partition, and asks where to begin." "The answer is the committed offset, 2."
+say moved "app-2 gets the partition, and asks where to begin." "It asks broker 3, the coordinator, what is saved. The answer will be the committed offset, 2."
 focus orders-0 app-2 consumer
 run until app-2 received=3
 say again "app-2 reads o2 to o4, which app-1 had read already." "Everything since the last commit is processed twice. Had broker 3 lost its disk, all five would have come again."
 focus orders-0@2 orders-0@3 orders-0@4 app-2
 run until billing.orders-0 saved=5
-say lesson "The group has saved 5, again on one broker only." "With three copies of __consumer_offsets, another broker takes over within seconds and few records come twice. Some always can."
+say lesson "The group has saved 5, again on one broker only." "With three copies of __consumer_offsets, another broker would take over within seconds, and few records would come twice. Some always can."
 run 20ms
 ---
    0.000000    -- Two members share one partition, so one of them reads.

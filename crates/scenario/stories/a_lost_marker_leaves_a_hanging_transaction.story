@@ -28,7 +28,7 @@ settle
 consume orders-0 by=app
 produce orders o1 from=shop
 run until shop acknowledged=1
-say reopened "Broker 2 leads now, and its log has no marker." "The election was unclean, so broker 1's marker will be cut. For this leader the transaction is open, and read_committed stops at offset 0."
+say reopened "Broker 2 leads now, and its log has no marker." "Broker 1's marker will be cut, because the election was unclean. For the new leader the transaction is open, and read_committed stops at offset 0."
 expect orders-0 leader=2 log=p1,o1 last-stable-offset=0
 run 25s
 say hanging "The transaction hangs, and app is stuck at offset 0." "pay has no transaction, and a coordinator times out only those that it knows to be open. kafka-transactions find-hanging finds such cases."

@@ -25,7 +25,7 @@ crash b1
 run 200ms
 say crash "The leader of orders-0 is gone. app-1 keeps the partition." "Membership depends on heartbeats to the group's coordinator. That is broker 3, which is still up."
 run until orders-0 leader=2
-say elected "Broker 2 leads orders-0 now." "That is a matter between the controller and the brokers. app-1 still points at broker 1, and will find the new leader in its next metadata."
+say elected "Broker 2 leads orders-0 now." "The group has no part in an election, and goes on saving offsets. app-1 still points at broker 1, and will find the new leader in its next metadata."
 focus orders-0
 show until b2.orders-0 role=leader
 produce orders a2 partition=0 from=shop
@@ -42,7 +42,7 @@ run 200ms
 say coordinator "Broker 1 is back, and now the coordinator is gone." "Broker 3 has crashed, and both members keep their partitions. Commits need a coordinator, but reading does not."
 focus orders-0 __consumer_offsets-0
 run until billing coordinator=2 state=Stable
-say loaded "Broker 2 coordinates, and the generation is still 1." "It leads __consumer_offsets now, and has loaded the group from its copy. Both members keep their partitions."
+say loaded "Broker 2 coordinates, and the generation is still 1." "It leads __consumer_offsets now, and a new coordinator loads the group from its copy of that log. Both members keep their partitions."
 focus orders-0 __consumer_offsets-0
 settle
 expect billing epoch=1 members=2

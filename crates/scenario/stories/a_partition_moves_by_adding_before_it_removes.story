@@ -19,16 +19,16 @@ show until b4.orders.placed-0 role=follower
 describe orders.placed
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until b4.orders.placed-0 leo=20 max=5s
-say copied "Broker 4 has copied the whole log." "Its next fetch, at offset 20, tells the leader that it has caught up. The leader then proposes it for the ISR."
+say copied "Broker 4 has copied the whole log." "It is not in the ISR yet, because its fetch at offset 20 is still on the way. A leader proposes a follower only when a fetch shows it has caught up."
 run until orders.placed-0 isr=1,2,4
-say moved "Broker 4 is in the ISR, and broker 3 has no replica." "The controller does both in one change. The leader epoch rises to 1, though the leader stays the same."
+say moved "Broker 4 is in the ISR, and broker 3 has no replica." "The controller does both in one change. Broker 1 still leads, but in epoch 1. Broker 2 has not heard yet, and is in epoch 0."
 focus orders.placed-0 b3 b4
 show until b1.orders.placed-0 epoch=1
 expect orders.placed-0 leader=1 epoch=1 partition-epoch=2 isr=1,2,4
 describe orders.placed
 settle
 expect b4.orders.placed-0 role=follower epoch=1 leo=20 hw=20
-say order "A second reassignment makes broker 4 the preferred leader." "Kafka prefers whichever replica an assignment names first. Broker 1 still leads: it takes an election, which comes next, to hand over to broker 4."
+say order "Broker 4 is now the preferred leader, but broker 1 leads." "A second reassignment was enough, because Kafka prefers whichever replica is named first. Handing over the lead takes an election, which comes next."
 focus orders.placed-0 b4 preferred
 show until orders.placed-0 partition-epoch=3
 reassign orders.placed-0 replicas=4,2,1
@@ -37,7 +37,7 @@ expect orders.placed-0 leader=1 epoch=1 isr=1,2,4
 elect preferred orders.placed-0
 run until orders.placed-0 leader=4
 expect orders.placed-0 epoch=2 partition-epoch=4
-say away "After the election, broker 4 leads." "Broker 1 has not heard yet. A third reassignment is about to remove broker 4: a move can remove even the leader."
+say away "After the election, broker 4 leads." "Brokers 1 and 2 have not heard yet, so broker 1 believes it leads. A third reassignment will remove broker 4: a move can remove even the leader."
 focus orders.placed-0 b4
 show until b4.orders.placed-0 role=leader
 reassign orders.placed-0 replicas=2,1
@@ -56,7 +56,7 @@ run 1s
 expect orders.placed-0 leader=2 epoch=3 isr=1,2
 reassign cancel orders.placed-0
 run until orders.placed-0 partition-epoch=7
-say cancelled "Only brokers 1 and 2 have a replica." "The move to broker 3 was cancelled, so the replicas are as before. That starts a new epoch, but brokers 1 and 2 are still in epoch 3."
+say cancelled "The move is cancelled: only brokers 1 and 2 have replicas." "Cancelling a move restores the old replicas, and raises the leader epoch. Brokers 1 and 2 have not heard yet, so they are still in epoch 3."
 expect orders.placed-0 leader=2 epoch=4 isr=1,2
 describe orders.placed
 ---
@@ -87,7 +87,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.022704  b1 is leader of orders.placed-0 in epoch 1: leo 20, hw 20
    0.022704  b1 has isr 1,2,4 of orders.placed-0
    0.022722  b2 is follower of orders.placed-0 in epoch 1: leo 20, hw 20
-   0.022722    -- A second reassignment makes broker 4 the preferred leader.
+   0.022722    -- Broker 4 is now the preferred leader, but broker 1 leads.
    0.022722  > reassign orders.placed-0 replicas=4,2,1
    0.023183  c1 orders.placed-0: replicas 1,2,4 → 4,2,1
    0.023183  > elect preferred orders.placed-0
@@ -117,7 +117,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    1.026497  > reassign cancel orders.placed-0
    1.026958  c1 orders.placed-0: leader b2 → b2 in epoch 4, partition epoch 7
    1.026958  c1 orders.placed-0: replicas 2,1,3 → 2,1
-   1.026958    -- Only brokers 1 and 2 have a replica.
+   1.026958    -- The move is cancelled: only brokers 1 and 2 have replicas.
    1.026958  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 2	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 2,1	Isr: 1,2	Elr: 	LastKnownElr: 

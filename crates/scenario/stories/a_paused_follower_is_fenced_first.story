@@ -19,7 +19,7 @@ pause b3
 run 20ms
 produce orders.placed k1 from=order-service
 run until b2.orders.placed-0 leader-knows=3
-say waiting "Broker 2 has k1. Broker 3 is paused." "acks=all waits for both, because both are in the ISR. The controller will wait 9 s for broker 3, and the leader 30 s."
+say waiting "Broker 2 has k1. Broker 3 is paused." "acks=all waits for both, because both are in the ISR. Broker 3's session ends in 9 s, while a leader allows a follower 30 s of lag."
 focus orders.placed-0@2 b3
 show for 10ms
 expect orders.placed-0 hw=2 isr=1,2,3
@@ -31,7 +31,7 @@ say fenced "The controller fences broker 3, and takes it out of the ISR." "It ha
 focus orders.placed-0 b3
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 run until order-service acknowledged=2
-say told "Broker 1 hears of it, and k1 is committed." "Both members of the ISR have it. With a follower that lives but cannot fetch, this takes 30 to 45 s."
+say told "Broker 1 hears of it, and k1 is committed." "Both members of the ISR have it, so the high watermark is 3. A follower that lives but cannot fetch would have held k1 up for 30 to 45 s."
 focus orders.placed-0@2 order-service
 expect orders.placed-0 leo=3 hw=3
 run 2s

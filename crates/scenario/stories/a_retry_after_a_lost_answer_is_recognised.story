@@ -9,12 +9,12 @@ run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=1 hw=1
 expect order-service producer-id=0 producer-epoch=0
 begin
-say start "An idempotent producer numbers its records: w0 has number 0." "That is the default. It counts from 0 in each partition, under a producer id that a broker gave it."
+say start "An idempotent producer numbers its records: w0 has number 0." "That is the #0 below the record. By default every producer counts like this: from 0 in each partition, under a producer id from a broker."
 focus orders.placed-0@0 order-service sequences
 run 20ms
 produce orders.placed k1 from=order-service
 run until b1.orders.placed-0 leo=2
-say numbered "k1 carries sequence number 1." "The numbers are the producer's own. The offsets are the leader's."
+say numbered "k1 carries sequence number 1." "The #1 below the record is the producer's own count. The 1 inside it is the offset, which the leader gives."
 focus orders.placed-0@1 sequences
 expect orders.placed-0@1 key=k1 producer-id=0 producer-epoch=0 sequence=1
 lose b1>order-service
@@ -41,7 +41,7 @@ say elected "Broker 2 leads. It has copied k2, and with it the number." "The num
 focus orders.placed-0@2 b2 sequences
 show for 5ms
 run until order-service acknowledged=3 max=20s
-say still-once "Broker 2 acknowledges k2, and has it once." "It recognised the retry by its number, and needed nothing from broker 1."
+say still-once "Broker 2 acknowledges k2, and has it once." "Try 2 succeeded while broker 1 is still down. Broker 2 had #2 in its own log, which is all that a leader needs to recognise a retry."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 sequence=2 epoch=0
 expect orders.placed-0 leo=3 hw=3

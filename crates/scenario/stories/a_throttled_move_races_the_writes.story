@@ -47,7 +47,7 @@ expect clicks-0 replicas=2 reassigning=false
 expect b2 follower-throttle=3MB
 run 1s
 reassign verify clicks-0=2
-say cleared "Neither broker is throttled any more." "The finished move was verified with kafka-reassign-partitions --verify, which removes the throttle. Kafka never does that by itself."
+say cleared "Neither broker is throttled any more." "Verifying a finished move, with kafka-reassign-partitions --verify, removes its throttle. Kafka never does that by itself."
 focus clicks-0 b2
 show for 10ms
 expect b1 leader-throttle=none

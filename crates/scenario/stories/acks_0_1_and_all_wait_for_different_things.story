@@ -41,7 +41,7 @@ expect time since=one at=5.45ms..5.9ms
 expect b1.orders.placed-0 leo=5 hw=4
 run 600ms
 label all
-say acks-all "acks=all: done when every in-sync replica has it." "Both followers fetched k2 and came back for the next record. Only then does the high watermark pass it, and the answer leave."
+say acks-all "acks=all: done when every in-sync replica has it." "Both followers have k2 and ask for the next record. Only now does the high watermark pass it. The green tick is the answer, leaving for the producer."
 focus orders.placed-0@5 every-replica
 show until orders.placed-0 hw=6
 produce orders.placed k2 from=every-replica
@@ -50,7 +50,7 @@ run until every-replica acknowledged=2
 expect time since=all at=5.9ms..6.8ms
 expect b1.orders.placed-0 leo=6 hw=6
 reveal
-say end "k2 is acknowledged, and no broker has flushed it." "acks=all cost one more round trip, and a slow follower would make that longer. It waits for copies, not for disks."
+say end "k2 is acknowledged, and no broker has flushed it." "acks=all waits for copies, not for disks. That costs one more round trip than acks=1, and a slow follower makes it longer."
 focus orders.placed-0@5 every-replica disks
 expect b1.orders.placed-0 flushed=0
 expect b2.orders.placed-0 flushed=0 leo=6

@@ -26,7 +26,7 @@ focus metrics-0 sensor
 show for 150us
 expect metrics-0 leo=1
 run until metrics-0 leo=2
-say arrived "r1 has arrived." "Broker 2 appended it at offset 1, and tells nobody."
+say arrived "r1 has arrived." "Broker 2 appended it at offset 1, and the followers copied it. The producer gets no answer: its list still says only sent."
 focus metrics-0@1
 show for 10ms
 expect metrics-0@1 key=r1
@@ -34,16 +34,16 @@ run 600ms
 elect preferred metrics-0
 run until b2.metrics-0 role=follower
 run until b1.metrics-0 role=leader
-say moved "Broker 1 leads now." "After a preferred election, broker 2 is a follower. Nobody tells a producer, so its next record will still go there."
+say moved "Broker 1 leads now." "After a preferred election, broker 2 is a follower. Nobody tells a producer, so its next record will still go to broker 2."
 focus metrics-0
 show for 10ms
 expect metrics-0 leader=1 epoch=1
 run 20ms
 produce metrics r2 from=sensor
 run until sensor acknowledged=3
-say sent-wrong "r2 counts as done, and is on its way to a follower." "Broker 2 will not write it, and with acks=0 there is no answer to carry the error."
+say sent-wrong "r2 counts as done, and is on its way to a follower." "Its dotted path ends at broker 2, which will neither write it nor pass it on. With acks=0 there is no answer to carry the error."
 focus metrics-0 sensor
-show for 120us
+show for 220us
 run 20ms
 say closed "No log has r2, and the producer takes it for sent." "Three records were sent, and two exist. You can see the loss, but the producer cannot: with acks=0 a broker can only close the connection."
 focus metrics-0 sensor

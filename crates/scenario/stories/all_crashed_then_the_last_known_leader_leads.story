@@ -46,7 +46,7 @@ run until orders.placed-0 elr=
 say one-back "Broker 1 is starting, and is not eligible either." "No replica is known to be complete. The controller compares no logs: it only remembers who led last."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=5 last-known-elr=1
 run until orders.placed-0 leader=1
-say last-known "Broker 1, the last known leader, leads in epoch 2." "This one case is allowed although unclean.leader.election.enable is false."
+say last-known "Broker 1, the last known leader, leads in epoch 2." "When no replica is eligible, Kafka falls back on the one that led last, even if unclean.leader.election.enable is false."
 show until b1.orders.placed-0 role=leader
 expect orders.placed-0 epoch=2 partition-epoch=6 isr=1 elr= last-known-elr=
 settle

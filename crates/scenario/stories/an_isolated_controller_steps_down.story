@@ -22,11 +22,11 @@ settle
 alias successor active
 produce orders b from=shop
 run until shop acknowledged=2
-say heals "Controller 1 has six records that nobody else has." "The network is about to heal."
+say heals "Controller 1 has six records that nobody else has." "They are empty, and not committed. The partition is unaffected: record b was written meanwhile. The network is about to heal."
 heal all
 run until old role=follower
 settle
-say follows "Controller 1 follows, with the same log as the others." "The new leader's record stands where its six empty ones were. Its return caused no election, and the partition never noticed."
+say follows "Controller 1 follows, with the same log as the others." "The new leader's record stands where its six empty ones were. Its return caused no election: controller 2 is still active, in epoch 2."
 show for 10ms
 expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2

@@ -13,7 +13,7 @@ say start "Three controllers run, and two are about to crash." "One of three is 
 run 1s
 crash second third
 run until old role=prospective
-say none "No controller is active." "Controller 1 stepped down after 3 seconds without a majority. It seeks votes, but cannot be elected alone."
+say none "No controller is active." "An active controller steps down after 3 seconds without a majority. Alone, controller 1 can neither win votes nor commit its six empty records."
 expect quorum state=no-majority
 produce orders b from=shop
 run until shop acknowledged=2
@@ -23,13 +23,13 @@ run 1s
 crash b3
 request produce b1 orders-0 value=c acks=all timeout=5s as=waiting
 run 12s
-say stuck "Broker 3 is dead, and stays in the ISR." "Only a controller can take it out. The high watermark waits for it, so record A with acks=all has timed out."
+say stuck "Broker 3 is dead, and stays in the ISR." "Only a controller can take it out. The high watermark waits for it, and so does any acks=all write. Record A is stored, but has timed out."
 expect waiting error=REQUEST_TIMED_OUT base-offset=2
 expect orders-0 leader=1 isr=1,2,3 leo=3 hw=2
 run 1s
 start second
 run until quorum state=active
-say back "A second controller makes a majority again." "The active controller gives every broker a fresh session. That of broker 3 ends in 9 seconds."
+say back "A second controller makes a majority again." "Controller 1 is active again. A newly elected controller gives even a dead broker a fresh session: that of broker 3 ends in 9 seconds."
 show for 10ms
 run until orders-0 isr=1,2
 settle

@@ -39,7 +39,7 @@ run 20ms
 produce orders.placed o6 from=order-service
 run 1s
 reveal
-say replication-lag "Replication lag 1, consumer lag 0." "Broker 3 cannot fetch. It is in the ISR, so the high watermark stays at 5, and beyond that there is nothing to read."
+say replication-lag "Replication lag 1, consumer lag 0." "Broker 3 cannot fetch. It is in the ISR, so the high watermark stays at 5. The consumer's next offset is 5 too, so there is nothing to read."
 expect b1.orders.placed-0 leo=6 hw=5
 expect b3.orders.placed-0 leo=5
 expect reporting.orders.placed-0 position=5 lag=0

@@ -35,7 +35,7 @@ label started
 run until orders.placed-0 isr=1,2,3 max=20s
 # Refused as long as the old session may be alive: 9 s after its last heartbeat.
 expect time since=started at=0s..11.2s
-say back "Broker 1 is back, as a follower." "A quick restart is refused until the old session is over; then it registers, fetches and joins the ISR."
+say back "Broker 1 is back, as a follower." "It has copied b1 and is in the ISR again. That took 10 s, because a restarted broker is let in only when its old session is over."
 show for 10ms
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2

@@ -13,7 +13,7 @@ say start "Three brokers and three controllers run. All will be killed." "Their 
 run 1s
 crash old second third b1 b2 b3
 run 1s
-say down "Everything is down." "The brokers and one controller start first."
+say down "Everything is down." "With no controller to change them, leader and ISR stay as they were. Next the brokers and one controller start."
 start old b1 b2 b3
 run until old role=prospective
 say one "One controller is not enough." "It led before, but must seek votes again. The brokers are stuck starting. A broker that cannot register exits after 60 seconds."

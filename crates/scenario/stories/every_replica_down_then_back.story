@@ -7,12 +7,12 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Three are in sync. They will be stopped one after the other." "Each shuts down cleanly, and leaves a mark on its disk that says that nothing is missing."
+say start "Three are in sync. They will be stopped one after the other." "A broker that shuts down cleanly leaves a mark on its disk, which says that nothing is missing."
 focus orders.placed-0
 run 20ms
 stop b3
 run until b3 state=down
-say two "Broker 3 is out of the ISR." "Two members are left, as many as min.insync.replicas asks for."
+say two "Broker 3 is out of the ISR." "It has only just stopped, and the leader is still unaware. Two members are left, as many as min.insync.replicas asks for."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=
 run 20ms
 stop b2
@@ -48,7 +48,7 @@ say three "Broker 3 is up, and may not lead." "It is neither in sync nor eligibl
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 leader=2
-say leads "Broker 2 leads: it was eligible." "It shut down cleanly, so it has everything that is committed."
+say leads "Broker 2 leads: it was eligible." "It shut down cleanly, so it has everything that is committed. B was never committed, and is lost."
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=2 elr=1 last-known-elr=
 run until orders.placed-0 isr=2,3

@@ -28,18 +28,18 @@ focus invoices-0 orders-0
 run 500ms
 start writer reader
 run until writer transaction=ready
-say fenced "Its restart aborts the old transaction." "It has the same transactional.id, so the coordinator aborts what the old instance left open. The pending offset is dropped too."
+say fenced "Its restart aborts the old transaction." "The invoice is struck out, and the pending offset is gone. A coordinator aborts what an earlier producer with the same transactional.id left open."
 focus invoices-0 orders-0
 expect invoices-0 log=o1,abort
 expect billing.orders-0 saved=-1 pending=-1
 run until reader received=2 max=30s
-say twice "o1 is read and processed a second time." "Exactly-once does not prevent that. An email or a database write made while processing it happens twice."
+say twice "With nothing saved, o1 is read a second time." "Exactly-once does not prevent that. Whatever else an application does with a record, such as an email or a database write, happens twice."
 focus orders-0 invoices-0
 run 20ms
 transaction copy writer of=reader to=invoices
 transaction commit writer
 run until writer transaction-state=CompleteCommit
-say once "The log has the invoice twice. One copy counts." "Offset 0 is aborted, and offset 2 is committed. A read_committed consumer of invoices-0 would get only 2; read_uncommitted, the default, gets both."
+say once "The log has the invoice twice. One copy counts." "The copy at offset 0 is aborted, and the one at 2 is committed. read_committed skips aborted records; read_uncommitted, the default, does not."
 focus invoices-0 orders-0
 expect invoices-0 log=o1,abort,o1,commit read-committed=o1
 expect billing.orders-0 saved=1
@@ -158,7 +158,7 @@ run 20ms
    5.401178  reader gets orders-0
    5.401801  reader finds no committed offset of orders-0
    5.403035  reader reads orders-0 from 0, position 1
-   5.403035    -- o1 is read and processed a second time.
+   5.403035    -- With nothing saved, o1 is read a second time.
    5.423035  > transaction copy writer of=reader to=invoices
    5.423035  writer beginTransaction(): ok
    5.423035  > transaction commit writer

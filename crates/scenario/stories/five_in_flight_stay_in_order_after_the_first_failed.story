@@ -12,7 +12,7 @@ request produce b1 orders.placed-0 value=x acks=1 as=alone
 run until b1.orders.placed-0 isr=1 max=10s
 expect orders.placed-0 leo=2 hw=1
 begin
-say start "Broker 1 is alone in the ISR, one too few." "min.insync.replicas is 2, so for now it refuses whatever comes with acks=all."
+say start "Broker 1 is alone in the ISR, one too few." "The followers cannot reach it, and lack the earlier record A. With min.insync.replicas=2, a lone leader refuses whatever comes with acks=all."
 focus orders.placed-0 order-service
 hold order-service>b1
 run 20ms
@@ -37,7 +37,7 @@ say healed "The controller has changed the ISR to brokers 1, 2, 3." "Broker 2 jo
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 writes p1 first. p2 to p5 are not written." "They came before p1, out of sequence, and were refused. The producer knows it of p2, and will try again. The crosses are the other three refusals."
+say gap "Broker 1 writes p1 first. p2 to p5 are not written." "A leader refuses a batch that comes before its turn. p2 is already marked to try again. The crosses are more refusals, on their way to the producer."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s

@@ -9,7 +9,7 @@ hold b3>b1:fetch
 # The fetches parked before the hold end after 500 ms; the next ones wait at the leader's door.
 run 600ms
 begin
-say start "Each follower's next fetch is held on its way." "They will be let through one by one, to show what each fetch and each answer carries."
+say start "Each follower's next fetch is held on its way." "A pause mark on an arrow stops every fetch there. They will be let through one by one, to show what each fetch and each answer carries."
 focus orders.placed-0
 produce orders.placed a0 from=order-service
 produce orders.placed a1 from=order-service
@@ -17,7 +17,7 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 leo=2 hw=0
 step b2>b1:fetch
 run 5ms
-say first "Broker 2 has a0 and a1. Every high watermark is 0." "The leader still has broker 2 at 0, where its last fetch began. The next one, for offset 2, is held on its way."
+say first "Broker 2 has a0 and a1. Every high watermark is 0." "The leader still has broker 2 at 0, because its next fetch, for offset 2, is held on its way. Broker 3's fetch is held too, so its log is empty."
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
@@ -29,7 +29,7 @@ run 5ms
 expect b3.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b3>b1:fetch
 run 5ms
-say third "High watermark 2 at the leader, 0 at both followers." "Broker 3 asked for 2. That fetch moved the high watermark and is parked; its answer is still to come."
+say third "High watermark 2 at the leader, 0 at both followers." "Both have asked for 2, which moved the leader's high watermark. Their fetches are parked there, the rings, and only an answer can tell them."
 expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
@@ -65,7 +65,7 @@ run until b1.orders.placed-0 hw=5
 settle
 expect b2.orders.placed-0 leo=5 hw=5
 expect b3.orders.placed-0 leo=5 hw=5
-say end "One more answer each, and all agree." "A follower is at least one fetch behind in this. If it becomes leader, that is the high watermark it begins with."
+say end "Nothing is held any more, and all three agree." "All three flags stand after b4. A follower always learns the high watermark after the leader; if elected, it begins with the one it last heard."
 show for 10ms
 run 20ms
 ---
@@ -133,4 +133,4 @@ run 20ms
    0.657098  b1 (leader) orders.placed-0: hw 4 → 5
    1.156549  b3 (follower) orders.placed-0: hw 2 → 5
    1.157432  b2 (follower) orders.placed-0: hw 3 → 5
-   1.157432    -- One more answer each, and all agree.
+   1.157432    -- Nothing is held any more, and all three agree.

@@ -23,14 +23,14 @@ run until b3.orders.placed-0 epoch=1
 run 500ms
 request produce b1 orders.placed-0 value=z2 acks=1 as=z2
 run until z2 error=NONE
-say zombie-1 "With acks=1 the zombie acknowledges record A." "It is at offset 2 of its log, and in no other."
+say zombie-1 "With acks=1 the zombie acknowledges record A." "It is at offset 2 of its log, and in no other. It is already marked as lost, because only the log of the real leader counts."
 focus orders.placed-0@2 b1 epochs
 expect z2 base-offset=2
 expect b1.orders.placed-0 leo=3 hw=2
 request produce b1 orders.placed-0 value=z3 acks=all timeout=5s as=z3
 request produce b2 orders.placed-0 value=b2 acks=all as=real
 run until real error=NONE
-say real "C is committed at broker 2. B waits at broker 1." "acks=all waits for a commit, and broker 1 cannot commit without followers. Its high watermark stays at 2, so no consumer reads records A and B."
+say real "C is committed at broker 2. B waits at broker 1." "acks=all waits for a commit, and broker 1 cannot commit without followers. A and B stay above its high watermark, where no consumer may read."
 focus orders.placed-0@2
 expect real base-offset=2
 expect b2.orders.placed-0 leo=3 hw=3
@@ -52,10 +52,10 @@ expect b1.orders.placed-0 role=leader epoch=0 leo=4 hw=2
 heal b1
 label healed
 run until b1.orders.placed-0 role=follower
-say learns "Broker 1 is connected again, learns of epoch 1, and follows." "Nobody tells it to resign. It reads of the election in the metadata, like every broker."
+say learns "Broker 1 is connected again, learns of epoch 1, and follows." "Nobody tells a zombie to resign: brokers learn of elections from the metadata. Its log still ends in epoch 0, with A and B."
 expect b1.orders.placed-0 epoch=1
 run until b1.orders.placed-0 leo=2
-say truncated "Broker 1 cuts records A and B." "They are of epoch 0, which ends at offset 2 in the log of broker 2."
+say truncated "Broker 1 cuts records A and B." "They are of epoch 0. In the log of broker 2 that epoch ends at offset 2, where the colour changes. Broker 1 now fetches from there."
 run until orders.placed-0 isr=1,2,3
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2

@@ -19,7 +19,7 @@ run 600ms
 produce orders.placed y{n} first=5 count=5 acks=1
 run until b1.orders.placed-0 leo=10
 run 100ms
-say lengths "The logs end at 10, 2 and 5." "All three are in the ISR, because they were caught up less than 30 s ago. Only the two records that all have are committed."
+say lengths "The logs end at 10, 2 and 5." "The answers to both followers are held. They stay in the ISR, which allows 30 s of lag. Only the two records that all have are committed."
 focus orders.placed-0@1
 expect b1.orders.placed-0 leo=10 hw=2
 expect b2.orders.placed-0 leo=2 hw=2
@@ -27,7 +27,7 @@ expect b3.orders.placed-0 leo=5 hw=2
 expect orders.placed-0 isr=1,2,3 hw=2
 crash b1
 release all
-say crash "Broker 1 crashes. One of the other two will lead." "Broker 2 has two records, and broker 3 has five. The controller knows neither number."
+say crash "Broker 1 crashes. One of the other two will lead." "Broker 2 has two records, and broker 3 has five. But brokers do not tell the controller how long their logs are."
 focus orders.placed-0@1 b1
 ask next "Who leads next?"
 answer wrong "Broker 3, which has more records" "orders.placed-0 leader=3" "It would if it stood before broker 2 in the assignment. The controller does not compare logs." replace="assignment=1,2,3" with="assignment=1,3,2"
@@ -35,7 +35,7 @@ answer right "Broker 2, which is next in the assignment" "orders.placed-0 leader
 answer wrong "Nobody, because both lack records" "orders.placed-0 leader=none" "That would be so if both had dropped out of the ISR before the crash." replace="crash b1" with="run 50s; crash b1"
 run until orders.placed-0 leader=2 max=20s
 reveal
-say elected "Broker 2 leads, with the shortest log." "It is in the ISR, so it has both committed records. An election takes the first live ISR member in the assignment."
+say elected "Broker 2 leads, with the shortest log." "As an ISR member it has both committed records; the other eight are lost. An election takes the first live ISR member in the assignment."
 focus orders.placed-0@1 b2
 show until b2.orders.placed-0 role=leader
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
@@ -49,7 +49,7 @@ run until orders.placed-0 hw=3
 run 1s
 start b1
 run until b1.orders.placed-0 leo=2 max=20s
-say longest "Broker 1 cuts its log back to two records." "Its log was the longest, with ten records. Eight acks=1 records are gone, and no committed one. Next it copies z2."
+say longest "Broker 1 cuts its log back to two records." "The longest log loses eight acks=1 records, and no committed one. Next it copies z2, a new record that reuses offset 2."
 focus orders.placed-0@2 b1
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2

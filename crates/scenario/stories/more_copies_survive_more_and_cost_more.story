@@ -11,7 +11,7 @@ run 20ms
 produce three k0 from=order-service
 produce five k0 from=order-service
 settle
-say cost "k0 is stored three times here, and five times there." "Every further copy crosses the network and fills a disk once more. Tools › Ledger › Costs counts the bytes."
+say cost "One topic stores k0 three times, the other five times." "Every further copy crosses the network and fills a disk once more. Tools › Ledger › Costs counts the bytes."
 focus three-0@0 five-0@0
 show for 10ms
 expect order-service acknowledged=2
@@ -31,7 +31,7 @@ run until b2 state=down
 produce three k2 from=order-service
 produce five k2 from=order-service
 run 1s
-say two-down "With two down, only the topic with five copies takes k2." "The other has too few replicas in sync (NOT_ENOUGH_REPLICAS). It has lost nothing, and can still be read."
+say two-down "With two down, only the topic with five copies takes k2." "The other has too few replicas in sync, so its k2 failed (NOT_ENOUGH_REPLICAS). It keeps k0 and k1, and committed records stay readable."
 focus five-0@2 three-0
 expect order-service acknowledged=5 failed=1
 expect three-0 isr=1 leo=2 hw=2
@@ -73,7 +73,7 @@ run 20ms
    0.527162  b3 (follower) five-0: hw 0 → 1
    0.527885  b2 (follower) three-0: hw 0 → 1
    0.527885  b2 (follower) five-0: hw 0 → 1
-   0.527885    -- k0 is stored three times here, and five times there.
+   0.527885    -- One topic stores k0 three times, the other five times.
    0.547885  > stop b3
    0.548301  c1 three-0: isr 1,2,3 → 1,2
    0.548301  c1 five-0: isr 1,2,3,4,5 → 1,2,4,5

@@ -33,20 +33,20 @@ run 20ms
 hold b1>b2:fetch                        # each of its fetches waits until we let it through
 start b1
 run until b1.orders.placed-0 role=follower epoch=1
-say return "Broker 1 starts as a follower." "It still has 5 records: x2 to x4 are dashed because the leader lacks them. Its high watermark is 2, read from its checkpoint file."
+say return "Broker 1 starts as a follower." "It still has x2 to x4, dashed because the leader lacks them. Its high watermark is 2. This story holds its fetches, to show them one by one."
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
 say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, and the leader is in epoch 1. A fetch always names the epoch of the last record, so a leader can compare the logs."
 focus b1 b2
 step b1>b2
 run until b1.orders.placed-0 leo=2
-say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "In the leader's log, epoch 0 ends at 2, where b2 begins epoch 1. Broker 1 has no new records yet: a leader first says only where the histories part."
+say compared "Broker 1 cuts at offset 2: x2 to x4 are gone." "In the leader's log, epoch 0 ends at 2, where the colour changes. Broker 1 has no new records yet: a leader first says only where the histories part."
 focus orders.placed-0@2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0
 run 20ms
 step b1>b2
 run until b1.orders.placed-0 leo=6
-say copied "Broker 1 now has b2 to b5, like the leader." "It fetched from offset 2. Up to there the logs agree, so the leader answered with records. They bring epoch 1 along."
+say copied "Broker 1 now has b2 to b5, like the leader." "The logs agreed up to offset 2, so it got the records of epoch 1. Its next fetch, at 6, is held: the leader knows only that it had reached 2."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
 expect b1.orders.placed-0 leo=6 hw=6 epochs=0@0,1@2
 expect b1.orders.placed-0@2 key=b2 epoch=1

@@ -58,7 +58,7 @@ settle
 expect b1.orders.placed-0 leo=3 hw=3
 expect b1.orders.placed-0@2 key=m2 epoch=0
 expect orders.placed-0 leader=3 epoch=2 partition-epoch=7 isr=1,2,3 leo=3 hw=3
-say end "m2 is on all three again." "min.insync.replicas=2 covers one power loss. If both in-sync replicas lost power, the record could be gone."
+say end "m2 is on all three again." "min.insync.replicas=2 promises only two copies, enough for one power loss. If both lost power before a flush, a record could be gone."
 focus orders.placed-0@2
 run 20ms
 ---

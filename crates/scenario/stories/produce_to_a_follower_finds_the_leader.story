@@ -13,11 +13,11 @@ settle
 expect orders.placed-0 leader=2 epoch=0 isr=1,2,3 leo=1 hw=1
 run 700ms
 begin
-say start "Broker 2 leads. Brokers 1 and 3 follow." "The producer knows who leads. Broker 1 is first in the assignment, the preferred leader; it follows for now."
+say start "Broker 2 leads. Brokers 1 and 3 follow." "A producer asks who leads, and sends its records there. Broker 1 is marked as the preferred leader, but it follows for now."
 focus orders.placed-0 order-service
 request produce b3 orders.placed-0 value=wrong-door acks=1
 run until answer error=NOT_LEADER_OR_FOLLOWER
-say refused "Record A is refused, and is in no log." "The client admin did not ask who leads, and got NOT_LEADER_OR_FOLLOWER. A follower such as broker 3 takes no records: only broker 2, the leader, does."
+say refused "Record A is refused, and is in no log." "The client admin got NOT_LEADER_OR_FOLLOWER. That is how a follower such as broker 3 answers a write: only broker 2, the leader, takes records."
 focus orders.placed-0 b3
 expect answer base-offset=-1 leader=2
 expect orders.placed-0 leo=1

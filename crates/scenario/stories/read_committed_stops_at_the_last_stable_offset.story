@@ -37,7 +37,7 @@ run 600ms
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=commit as=ended
 run until b1.orders.placed-0 leo=5
 run 100ms
-say marker "Only the leader has the marker at offset 4." "The end of a transaction is a record too, and this one says: committed. Until it is replicated, the last stable offset stays, and careful waits."
+say marker "Fetches are held, so only the leader has the marker." "The end of a transaction is a record too, and this one says: committed. Until it is replicated, the last stable offset stays, and careful waits."
 expect orders.placed-0@4 control=commit producer-id=900
 expect orders.placed-0 hw=4 last-stable-offset=1
 expect ended error=waiting
@@ -102,7 +102,7 @@ run 20ms
    0.627751  b3>b1:fetch is held
    1.227751  > request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=1 result=commit as=ended
    1.228070  b1 appends 4 of orders.placed-0: leo 5, hw 4, epoch 0
-   1.328070    -- Only the leader has the marker at offset 4.
+   1.328070    -- Fetches are held, so only the leader has the marker.
    1.328070  > release b2>b1:fetch
    1.328070  b2>b1:fetch is whole
    1.328070  > release b3>b1:fetch

@@ -31,7 +31,7 @@ crash b1
 run until notes-0 leader=none max=20s
 # broker.session.timeout.ms 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say gone "notes is offline. orders.placed goes on under broker 2." "Nobody else has a copy of notes. Kafka makes none by itself: the controller waits for broker 1."
+say gone "notes is offline. orders.placed goes on under broker 2." "Only broker 1 has a copy of notes, so only it may lead. Kafka makes no new copy by itself: the controller can only wait."
 focus notes-0 orders.placed-0
 show for 5ms
 expect notes-0 isr= elr=1

@@ -43,13 +43,13 @@ focus orders.placed-0 b2 order-service
 expect order-service acknowledged=2 failed=0
 expect orders.placed-0 leo=2 hw=2
 run until order-service acknowledged=3 max=30s
-say resumed "Broker 2 is in sync again, and m2 is written." "For the producer one record took seconds. Had broker 1 been next, the partition would have been offline."
+say resumed "Broker 2 is in sync again, and m2 is written." "One record took the producer many tries and several seconds. Had broker 1 been stopped next, the partition would have been offline."
 focus orders.placed-0@2 b2
 expect time since=down at=2s..13s
 expect orders.placed-0 leader=1 epoch=0 isr=1,2 leo=3 hw=3
 heal b3-b1:fetch
 run until orders.placed-0 isr=1,2,3 max=60s
-say gate "All three are in sync: only now does broker 2 shut down." "Between two restarts, wait until no partition is under-replicated. A running process is not enough."
+say gate "All three are in sync: only now does broker 2 shut down." "Broker 3 has caught up; admin's error is old. Between restarts, wait until no partition is under-replicated. A running process is not enough."
 focus orders.placed-0 isr
 show until b1.orders.placed-0 isr=1,2,3
 roll b2                                 # this one waits for the ISR

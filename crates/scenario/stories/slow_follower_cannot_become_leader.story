@@ -12,7 +12,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 2 is in sync, but has a slow disk." "Each write takes it 25 s from now on. It is alive and in the ISR, so if broker 1 failed now, broker 2 would be next in line to lead."
+say start "Broker 2 is in sync, but has a slow disk." "Each write takes it 25 s, starting with k1, which waits at the producer. Broker 2 is alive and in the ISR, so it could lead if broker 1 failed now."
 show for 20100us
 focus orders.placed-0 b2
 pace steady per-second=3s
@@ -38,7 +38,7 @@ expect orders.placed-0 leo=4 isr=1,2,3
 run until orders.placed-0 isr=1,3 max=60s
 # Last caught up when its parked fetch came in, up to 0.5 s before; lag limit 30 s, checked every 15 s.
 expect time since=slow at=29.5s..45s
-say out "Broker 2 is out of the ISR." "It has not caught up for more than 30 s. It is alive, but may no longer be elected."
+say out "Broker 2 is out of the ISR." "It is alive, but may no longer be elected, because it lagged for over 30 s. k2 is committed without it, and the answer is on its way to billing."
 focus orders.placed-0 b2
 show until orders.placed-0 hw=4
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
@@ -64,7 +64,7 @@ run 1s
 expect orders.placed-0 leader=none
 start b3
 run until orders.placed-0 leader=3 max=20s
-say leads "Broker 3 is back, and leads in epoch 3." "It shut down cleanly, so it stayed eligible."
+say leads "Broker 3 is back, and leads in epoch 3." "It stayed eligible because it shut down cleanly. Meanwhile broker 2's disk is healthy again, and broker 1 is starting."
 show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=3 partition-epoch=4 isr=3 elr=1
 pace event

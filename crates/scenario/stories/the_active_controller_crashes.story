@@ -28,7 +28,7 @@ say returns "The quorum goes on without the old controller." "Controller 1 is st
 start old
 run until old role=follower
 settle
-say follows "Controller 1 is back, and follows the new leader." "Leadership of the quorum does not move back. No partition changed its leader at any point."
+say follows "Controller 1 is back, and follows the new leader." "Controller 2 stays active: leadership of the quorum does not move back. Broker 1 has led the partition all along."
 expect old role=follower uncommitted-topics=none
 expect orders-0 leader=1 epoch=0 partition-epoch=0
 run 1s

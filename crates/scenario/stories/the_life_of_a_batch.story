@@ -72,7 +72,7 @@ expect orders.placed-1 leo=0 hw=0
 run 100ms
 label crashed
 crash b1
-say crash "Nobody knows yet that broker 1 is gone." "The controller will wait for its heartbeat until the session ends, 9 seconds after the last one."
+say crash "Nobody knows yet that broker 1 is gone." "The ring counts down its session: the controller waits for a heartbeat until 9 seconds after the last one."
 focus b1 orders.placed-0
 run 1s
 produce orders.placed key=ord-1045 value="OrderPlaced evt-7004" headers=source:order-service partition=0 from=order-service
@@ -84,7 +84,7 @@ expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 leads, in epoch 1." "The first live in-sync replica in the assignment was chosen. It needs no new data: every committed record is in its log."
+say elected "Broker 2 leads, in epoch 1." "Kafka's rule is to pick the first live in-sync replica of an assignment. Broker 2 needs no new data: every committed record is in its log."
 show for 5ms
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
@@ -115,14 +115,14 @@ expect b1.orders.placed-0 leo=46 epochs=0@0,1@45
 run until orders.placed-0 isr=1,2,3 max=5s
 run until orders.placed-1 isr=1,2,3 max=5s
 settle
-say rejoined "Three in sync. The leader is still broker 2." "Broker 1 stands first in the assignment, which makes it the preferred leader. Coming back does not make it lead."
+say rejoined "Three in sync. The leader is still broker 2." "Broker 1 is marked as the preferred leader, as the first replica of any assignment is. Coming back does not make it lead."
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=46 hw=46
 describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say preferred "A preferred election: broker 1 leads again, in epoch 2." "An operator ran kafka-leader-election; left alone, the controller looks every five minutes. Brokers 2 and 3 have not heard yet."
+say preferred "A preferred election: broker 1 leads again, in epoch 2." "Broker 2 still believes it leads, and broker 3 follows it. Operators can order such an election; the controller checks every five minutes."
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
@@ -135,7 +135,7 @@ expect b3.orders.placed-0 leo=46 hw=46
 expect order-service acknowledged=46 failed=0
 describe orders.placed
 run 100ms
-say end "One leader, three copies, and 46 records as they were sent." "Two elections, one crash, and nobody lost or saw anything twice. The order service waited some seconds, once."
+say end "One leader, three copies, and 46 records as they were sent." "After one crash and two elections, all three logs end with ord-1045. No order is lost, and the consumer has read none twice."
 ---
    0.000000    -- Three copies, one leader.
    0.020000    -- Two fetches are already waiting.

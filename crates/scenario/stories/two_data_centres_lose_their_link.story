@@ -10,13 +10,13 @@ say start "Each of two sites has two replicas." "Controllers decide by majority,
 focus orders-0 racks quorum
 run 1s
 split rack=east,c1,c2 rack=west,c3
-say split "The link between the sites fails." "Every process still runs. To each site it looks as if the other had gone."
+say split "The link between the sites fails." "Every process still runs, but the fetches of brokers 3 and 4 and of controller 3 no longer arrive. A dead link looks just like a dead site."
 focus orders-0 racks quorum
 show for 1s
 run until b1.orders-0 isr=1,2
 produce orders o1 from=shop
 run until shop acknowledged=2
-say east "The east goes on alone, and accepts o1." "Its two controllers are a majority, and stop waiting for the west."
+say east "The east goes on alone, and accepts o1." "Its controllers, 1 and 2, are a majority. They have fenced brokers 3 and 4 and taken them out of the ISR."
 focus orders-0@1 racks quorum
 expect quorum state=active
 expect b3.orders-0 leo=1
@@ -35,7 +35,7 @@ focus orders-0 rack=east quorum
 run 1s
 produce orders o2 from=shop
 run 15s
-say stuck "Nobody is elected, and nothing can be written." "Only a majority of the controllers can name a leader. The west has one of three."
+say stuck "Nobody is elected, and nothing can be written." "Only a majority of the controllers can name a leader, and controller 3 is alone. So dead broker 1 is still named leader, and o2 waits."
 focus orders-0 c3 shop racks quorum
 expect quorum state=no-majority
 expect orders-0 leader=1

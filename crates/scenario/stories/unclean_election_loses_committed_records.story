@@ -31,7 +31,7 @@ expect orders.placed-0 epoch=1 partition-epoch=3 isr= elr=1 last-known-elr=1
 start b2
 run until b2 state=running max=20s
 run 1s
-say waits "Broker 2 is up. The partition stays offline." "Broker 2 has one record of three. Kafka waits for broker 1 rather than lose the two others."
+say waits "Broker 2 is up. The partition stays offline." "Broker 1 has crashed with the only copy of b1 and b2. Broker 2 is not in sync, so Kafka waits for broker 1 rather than lose them."
 ask fate "An operator now forces broker 2 to lead, and later broker 1 returns. What becomes of records b1 and b2?"
 answer wrong "They are kept, because they were committed" "orders.placed-0 contains=b1" "They would be kept if the operator had waited for broker 1." replace="elect unclean orders.placed-0" with="run 0s"
 answer wrong "The producer sends them again" "order-service sent=5.." "The application would have to do that itself. The producer forgets a record once it is acknowledged."
@@ -41,7 +41,7 @@ expect b2.orders.placed-0 leo=1
 describe orders.placed
 elect unclean orders.placed-0
 run until orders.placed-0 leader=2
-say unclean "An operator does not wait: broker 2 leads." "This is an unclean election, ordered with kafka-leader-election. From now on the log of broker 2 counts, without b1 and b2."
+say unclean "An operator does not wait: broker 2 leads." "kafka-leader-election can force a replica that is not in sync to lead: an unclean election. Now the log of broker 2 counts, without b1 and b2."
 focus orders.placed-0 b2
 show for 10ms
 expect orders.placed-0 epoch=2 partition-epoch=4 isr=2 elr= last-known-elr=
@@ -54,7 +54,7 @@ say hint "The producer has to send c1 again." "Broker 2 lacks b1 and b2, and a l
 focus orders.placed-0 order-service
 run until order-service acknowledged=4
 run until reporting.orders.placed-0 position=2
-say reused "c1 is at offset 1, where b1 was." "The consumer had read b1 and b2. It went back to where the histories part, and read c1."
+say reused "c1 is at offset 1, where b1 was." "The consumer has read b1 and b2, and now c1 too. After such a loss, a consumer goes back to where the histories part."
 focus orders.placed-0@1
 expect orders.placed-0@1 key=c1 epoch=2
 expect orders.placed-0 leo=2 hw=2

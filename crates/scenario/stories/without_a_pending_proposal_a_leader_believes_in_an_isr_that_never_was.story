@@ -17,7 +17,7 @@ run 20s
 expect orders.placed-0 isr=1,2,3 partition-epoch=1
 produce orders.placed k1 from=app
 run 25s
-say refused "k1 is committed without broker 3, which is in the ISR." "The leader does not wait for it any more. Without this rule, a leader takes a refused ISR change (INVALID_UPDATE_VERSION) for a yes."
+say refused "k1 is committed without broker 3, which is in the ISR." "Its fetch is held, and the leader no longer waits for it. Without this rule, a leader takes a refused ISR change (INVALID_UPDATE_VERSION) for a yes."
 focus orders.placed-0@1 b3
 produce orders.placed k2 from=app
 run 1s
@@ -30,7 +30,7 @@ expect finding I-11 I-10 I-13 I-14
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1 and k2." "After such an answer a real leader does not know what became of its proposal. It waits for all members until the metadata tells."
+say lost "Broker 3 leads, without k1 and k2." "Both were acknowledged, and broker 2 cuts them. After INVALID_UPDATE_VERSION a real leader waits for all members until the metadata settles the ISR."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -32,7 +32,7 @@ say back "Broker 3 starts again, with an empty log." "The leader still believes 
 focus orders.placed-0 b3 controller
 release b1>c1:alter-partition
 run 100ms
-say joined "The controller takes it: broker 3 is in the ISR, and empty." "It lacks k0 and k1. A real controller sees that the proposal is from before the restart of broker 3, and refuses."
+say joined "The controller takes it: broker 3 is in the ISR, and empty." "Its fetch is held, so it still lacks k0 and k1. A real controller sees that the proposal is from before the restart of broker 3, and refuses."
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-13 I-09 I-10 I-11
 stop b1

@@ -19,7 +19,7 @@ hold b1>b2:fetch                        # the new leader's answer will be late
 run until b2.orders.placed-0 epoch=1 max=20s
 step b1>b2:fetch                        # an answer about the other partition
 run 10ms
-say answer "Broker 2 still has k1, and the leader's answer is held." "Broker 1 leads in epoch 1, and its log ends at offset 1. When the answer arrives, it will tell broker 2 to cut there."
+say answer "Broker 2 still has k1, and the leader's answer is held." "Broker 3 has crashed, and broker 1 leads partition 0 in epoch 1, without k1. Its answer will tell broker 2 to cut its log at offset 1."
 expect b1.orders.placed-0 role=leader leo=1
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s
@@ -27,18 +27,18 @@ run until orders.placed-1 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run until b2.orders.placed-0 leo=1 max=10s
-say third "Broker 3 leads again, in epoch 2, and broker 2 cuts k1." "The old answer of broker 1 is still held."
+say third "Broker 3 leads again, in epoch 2, and broker 2 cuts k1." "Broker 2 matches the new leader of partition 0, which no longer has k1. Broker 1's answer to its earlier fetch is still held."
 expect b2.orders.placed-0 leo=1
 produce orders.placed k2 from=app partition=0
 run 2s
 expect app acknowledged=2
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
-say fits "k2 is committed, and broker 1 leads once more." "k2 has the offset of the lost k1, so broker 2 asks for offset 2 again, now in epoch 3. The old answer is still held."
+say fits "k2 is committed, and broker 1 leads once more." "Broker 3 is shutting down. k2 has the offset of the lost k1, so broker 2 asks for offset 2 again, now in epoch 3. The old answer is still held."
 expect b2.orders.placed-0 leo=2
 step b1>b2:fetch
 run 10ms
-say cut "Broker 2 cuts k2, which is committed." "It obeyed the old answer, and ends at 1. A new answer would bring k2 back, but is held."
+say cut "Broker 2 cuts k2, which is committed." "Its log ends at 1, because it obeyed the old answer, which was meant for k1. A new answer would bring k2 back, but is held."
 expect b2.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2 leo=2 hw=2
 expect finding I-10 I-09 I-11 I-13

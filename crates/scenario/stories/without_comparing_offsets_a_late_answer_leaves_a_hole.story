@@ -14,7 +14,7 @@ run until orders.placed-0 isr=1,2,3 max=20s
 run until orders.placed-1 isr=1,2,3 max=20s
 run 700ms
 begin
-say start "Broker 1 leads partition 0, in epoch 1." "Its answers to both followers will be late. Broker 3 is the preferred leader."
+say start "Broker 1 leads partition 0, in epoch 1." "Its answers to both followers will be late, also for the empty partition 1. Broker 3 is the preferred leader of partition 0."
 focus orders.placed-0 b2
 hold b1>b3:fetch
 run 600ms
@@ -24,18 +24,18 @@ hold b1>b2:fetch
 run 10ms
 produce orders.placed k2 acks=1 partition=0
 run 100ms
-say answer "Broker 2 asked for offset 2. The answer, k2, is held." "k1 and k2 are acknowledged with acks=1. Broker 3 has neither."
+say answer "Broker 2 asked for offset 2. The answer, k2, is held." "k1 and k2 are acknowledged with acks=1. Broker 3 has neither, because answers to it are held too."
 expect b1.orders.placed-0 leo=3
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run 100ms
-say cut "Broker 3 leads again, and broker 2 has cut k1." "Broker 2 ends at 1 now, as its leader does. The old answer from broker 1, with k2, is still held."
+say cut "Broker 3 now leads partition 0, and broker 2 has cut k1." "The new leader lacks k1 and k2, so they count as lost, and broker 2 ends at 1. Broker 1's answer to its earlier fetch, with k2, is still held."
 expect b2.orders.placed-0 leo=1
 stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
 step b1>b2:fetch
 run 10ms
-say hole "The old answer puts k2 at offset 2. Offset 1 is empty." "Broker 1 leads again and still has k1, but broker 2 has a hole there. A real follower drops an answer that does not fit the end of its log."
+say hole "The old answer puts k2 at offset 2. Offset 1 is empty." "Broker 3 shuts down, so broker 1 leads and k1 is back. Broker 2 has a hole there. A real follower drops an answer that does not fit its log's end."
 expect b2.orders.placed-0@2 key=k2
 expect finding I-01 I-07 I-09 I-10
 release all
@@ -69,7 +69,7 @@ run 20ms
    0.718348  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 1
    0.719021  b2 truncates orders.placed-0: leo 2 → 1
    0.719405  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-   0.818348    -- Broker 3 leads again, and broker 2 has cut k1.
+   0.818348    -- Broker 3 now leads partition 0, and broker 2 has cut k1.
    0.818348  > stop b3
    0.818764  c1 lets b3 shut down
    0.818764  c1 orders.placed-0: isr 1,2,3 → 1,2

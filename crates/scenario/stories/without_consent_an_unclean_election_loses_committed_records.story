@@ -15,7 +15,7 @@ hold b3>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say alone "k1 is acknowledged by broker 1 alone." "It is the only one in sync. If it goes down, no other broker may lead."
+say alone "k1 is acknowledged by broker 1 alone." "The fetches of both followers are held, so it is the only one in sync. If it goes down, Kafka by default lets no other broker lead."
 expect orders.placed-0 isr=1 leo=2 hw=2
 crash b1
 release all

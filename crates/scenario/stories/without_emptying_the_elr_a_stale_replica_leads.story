@@ -17,7 +17,7 @@ run until b2 state=down max=20s
 expect orders.placed-0 isr=1 elr=2
 start b3
 run until orders.placed-0 isr=1,3 max=20s
-say full "Two are in sync again, and broker 2 is still eligible." "From now on records are committed without it."
+say full "Two are in sync again, and broker 2 is still eligible." "From now on records are committed without it. The first will be k1, which still waits at the producer."
 show for 2ms
 expect orders.placed-0 elr=2
 expect finding I-03

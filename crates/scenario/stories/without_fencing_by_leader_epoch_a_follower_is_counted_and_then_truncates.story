@@ -21,11 +21,11 @@ run 10ms
 hold c1>b2:metadata                     # nor will broker 2 hear of the next election
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader epoch=2
-say three "Broker 1 leads in epoch 2. Each broker knows another epoch." "Broker 2 believes in its own, epoch 1, and broker 3 in epoch 0."
+say three "Broker 1 leads in epoch 2. Each broker knows another epoch." "The news is held on its way to brokers 2 and 3. So broker 2 believes it still leads, in epoch 1, and broker 3 is still in epoch 0."
 expect b2.orders.placed-0 role=leader epoch=1
 expect b3.orders.placed-0 epoch=0
 run 950ms
-say counted "Broker 3 fetches, and stays in the ISR; broker 2 has left." "A fetch in epoch 0 counts for the leader of epoch 2."
+say counted "Broker 3 fetches, and stays in the ISR; broker 2 has left." "Broker 3 is still in epoch 0, yet its fetch counts for the leader of epoch 2. Broker 2 believes it leads, so it does not fetch."
 produce orders.placed k1 acks=all
 run 150ms
 expect orders.placed-0 isr=1,3 leo=2 hw=2
@@ -39,7 +39,7 @@ crash b1
 run 12s
 release all
 run 1s
-say lost "Broker 3 leads, without k1." "k1 was acknowledged with acks=all, and the controller did nothing wrong."
+say lost "Broker 3 leads, without k1." "k1 was acknowledged with acks=all, and is lost. The controller is not to blame: it may elect any member of the ISR."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 run 20ms

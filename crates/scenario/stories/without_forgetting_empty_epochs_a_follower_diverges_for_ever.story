@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Three replicas are in sync, in epoch 0." "Broker 2 will lead for a moment and append nothing. It notes that epoch all the same."
+say start "Three replicas are in sync, in epoch 0." "Broker 2 will lead for a moment and append nothing. A leader notes its epoch all the same."
 focus orders.placed-0 b2
 stop b1
 run until b2.orders.placed-0 role=leader

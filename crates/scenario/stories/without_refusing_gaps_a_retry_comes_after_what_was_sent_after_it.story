@@ -12,7 +12,7 @@ cut b3-b1
 request produce b1 orders.placed-0 value=x acks=1 as=alone
 run until b1.orders.placed-0 isr=1 max=10s
 begin
-say start "Broker 1 is alone in the ISR, too few for acks=all." "Here the leader takes sequence numbers in any order."
+say start "Broker 1 is alone in the ISR, too few for acks=all." "Both followers are cut off from it, and lack A, an earlier record. Here the leader takes sequence numbers in any order."
 focus orders.placed-0 app
 hold app>b1
 run 20ms
@@ -27,7 +27,7 @@ heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
 release app>b1
 run until app acknowledged=3 max=20s
-say reordered "p2 is at offset 2, p1 behind it." "Broker 1 took number 2 although number 1 had not come. Then it took number 1."
+say reordered "p2 is at offset 2, p1 behind it." "The followers are back in sync, so writes go through. The log shows that broker 1 took number 2 first, and number 1 after it."
 focus orders.placed-0@2 orders.placed-0@3 sequences
 expect orders.placed-0@2 key=p2 sequence=2
 expect orders.placed-0@3 key=p1 sequence=1

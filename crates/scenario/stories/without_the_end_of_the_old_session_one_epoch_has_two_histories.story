@@ -17,12 +17,12 @@ hold b2>b1:fetch
 hold b3>b1:fetch
 start b1
 run 500ms
-say goes-on "It goes on as leader, in epoch 0, with an empty log." "The controller let it register at once and left it where it was."
+say goes-on "It goes on as leader, in epoch 0, with an empty log." "Here the controller leaves a restarted broker in its place, so k0 is lost. The followers have not cut it, as their fetches are held."
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 expect b1.orders.placed-0 leo=0
 produce orders.placed k1 acks=1
 run 5s
-say two "Offset 0 of epoch 0 is k1 here, and k0 there." "Comparing epochs can no longer tell the logs apart. Kafka refuses the new process for 9 s, and then begins a new epoch."
+say two "Offset 0 is k1 at broker 1, but k0 at the others." "Both are of epoch 0, so comparing epochs cannot tell the logs apart. Kafka would refuse the new process for 9 s, and then begin a new epoch."
 focus orders.placed-0@0
 expect b1.orders.placed-0@0 key=k1 epoch=0
 expect b2.orders.placed-0@0 key=k0 epoch=0
@@ -55,4 +55,4 @@ run 20ms
    1.506577  b1 answers the produce of producer to orders.placed-0: NONE
    1.506577  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=0
    1.506851  producer is told: 1 record acknowledged, from 0 of orders.placed-0
-   6.500000    -- Offset 0 of epoch 0 is k1 here, and k0 there.
+   6.500000    -- Offset 0 is k1 at broker 1, but k0 at the others.

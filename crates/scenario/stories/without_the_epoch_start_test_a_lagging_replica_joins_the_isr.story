@@ -14,7 +14,7 @@ hold b4>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say acknowledged "Broker 4 has left the ISR, and k1 is acknowledged." "Brokers 1, 2 and 3 have it. To the two followers the high watermark is still 1."
+say acknowledged "Broker 4 has left the ISR, and k1 is acknowledged." "Broker 4's fetch is held, so only the other three have k1. To brokers 2 and 3 the high watermark is still 1."
 expect orders.placed-0 isr=1,2,3
 expect b2.orders.placed-0 leo=2 hw=1
 expect b4.orders.placed-0 leo=1
@@ -23,7 +23,7 @@ hold b3>b2:fetch                        # broker 3 does not tell its new leader 
 hold b2>b4:fetch                        # broker 4 asks, and gets nothing
 run until b2.orders.placed-0 role=leader max=20s
 run 600ms
-say joined "Broker 4 is in the ISR, without k1." "It has reached the high watermark of the new leader, which is still 1. Kafka would also require offset 2, where the leader's epoch began."
+say joined "Broker 4 is in the ISR, without k1." "The answer with k1 is held. Broker 3's held fetch keeps the high watermark at 1, so offset 1 is enough. Kafka would require 2, where the epoch began."
 expect b4.orders.placed-0 leo=1
 expect orders.placed-0 isr=2,3,4
 expect finding I-13 I-17

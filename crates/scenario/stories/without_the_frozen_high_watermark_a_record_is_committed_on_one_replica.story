@@ -16,14 +16,14 @@ run until b2 state=down max=20s
 expect orders.placed-0 leader=1 isr=1 elr=2
 produce orders.placed k1 acks=1
 run 1s
-say committed "k1 is committed, and on one replica only." "Consumers can read it. Broker 2 lacks it, and still counts as eligible."
+say committed "k1 is committed, and on one replica only." "The high watermark has passed it, although too few are in sync. Broker 2 is stopped and lacks k1, yet still counts as eligible to lead."
 expect orders.placed-0 leo=2 hw=2
 expect finding I-15 I-11
 crash b1
 run until orders.placed-0 leader=none max=20s
 start b2
 run 5s
-say lost "Broker 2 leads, and k1 is lost." "It was elected from the ELR. With the high watermark frozen k1 would not have been committed, and nobody would have read it."
+say lost "Broker 2 leads, and k1 is lost." "Any member of the ELR may be elected. With the high watermark frozen, k1 would never have been committed, and no consumer could have read it."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16

@@ -9,14 +9,14 @@ consume orders.placed-0 by=reporting from=earliest
 settle
 run 700ms
 begin
-say start "A consumer has read everything that the leader has." "Here it is also given records that are not committed yet."
+say start "A consumer has read everything that the leader has." "Here it will also be given records that are not committed yet."
 focus orders.placed-0 reporting
 hold b1>b2:fetch
 hold b1>b3:fetch
 run 600ms
 produce orders.placed k1 acks=1
 run 1s
-say read "The consumer has read k1. The high watermark is 1." "No follower has it yet."
+say read "The consumer has read k1. The high watermark is 1." "The leader's answers to both followers are held. So neither has k1, and it is not committed."
 expect b1.orders.placed-0 leo=2 hw=1
 crash b1
 release all

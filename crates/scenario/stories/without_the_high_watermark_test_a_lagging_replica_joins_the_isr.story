@@ -18,14 +18,14 @@ expect orders.placed-0 isr=1,2
 hold b1>b3:fetch                        # broker 3 asks, and gets nothing
 release b3>b1:fetch
 run 5s
-say joined "Broker 3 is in the ISR again, three records behind." "One fetch let it in, although it is over the lag limit. It asks for offset 1, and the high watermark is 4."
+say joined "Broker 3 is in the ISR again, three records behind." "Its fetch at offset 1 let it in, although the high watermark is 4 and it is over the lag limit. The answer with k1 to k3 is held."
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-09 I-10 I-11 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, and k1 to k3 are lost." "They were acknowledged with acks=all."
+say lost "Broker 3 leads, and k1 to k3 are lost." "They were acknowledged with acks=all. Broker 2 cuts them to match its new leader."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -24,7 +24,7 @@ say joined "Broker 3 is in the ISR, and the leader is unaware." "The controller 
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
-say early "k2 is acknowledged, though broker 3 is in the ISR without it." "For the leader the ISR is 1 and 2 until it hears otherwise."
+say early "k2 is acknowledged, though broker 3 is in the ISR without it." "The answer with k2 is held, and has not reached broker 3. The leader is still unaware that it has joined, and commits without it."
 expect b3.orders.placed-0 leo=2
 expect orders.placed-0 leo=3 hw=3
 expect app acknowledged=3
@@ -32,7 +32,7 @@ expect finding I-11 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k2." "A real leader waits for a follower from the moment it proposes it."
+say lost "Broker 3 leads, without k2." "k2 was acknowledged, and broker 2 now cuts it. A real leader waits for a follower from the moment it proposes it."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all

@@ -17,7 +17,7 @@ produce orders.placed k1 from=app
 run 20s
 produce orders.placed k2 acks=1
 run 1s
-say early "k1 is acknowledged, and broker 3 is in the ISR without it." "The leader counts only brokers 1 and 2. It has proposed that, but the controller has not agreed."
+say early "k1 and k2 are acknowledged; broker 3, in the ISR, lacks both." "Its fetch is held, and the leader commits without it. But the request to change the ISR is held too, so the controller has not agreed."
 expect orders.placed-0 isr=1,2,3 leo=3 hw=3
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=2
@@ -25,7 +25,7 @@ expect finding I-11 I-09 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1." "For the controller it never left the ISR. A real leader waits for a follower until its leaving is confirmed."
+say lost "Broker 3 leads, and k1 and k2 are lost." "For the controller it never left the ISR. A real leader waits for a follower until its leaving is confirmed."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
@@ -60,7 +60,7 @@ run 20ms
   45.007329  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
   45.007329  b1 (leader) orders.placed-0: hw 2 → 3
   45.507663  b2 (follower) orders.placed-0: hw 2 → 3
-  46.000000    -- k1 is acknowledged, and broker 3 is in the ISR without it.
+  46.000000    -- k1 and k2 are acknowledged; broker 3, in the ISR, lacks both.
   46.000000  > crash b1
   46.000000  b1 crashes
   53.806693  c1 orders.placed-0: isr 1,3,2 → 3,2
@@ -74,7 +74,7 @@ run 20ms
   53.807746  b2 truncates orders.placed-0: leo 3 → 1
   53.807746  b2 (follower) orders.placed-0: hw 3 → 1
   53.808130  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  53.906693    -- Broker 3 leads, without k1.
+  53.906693    -- Broker 3 leads, and k1 and k2 are lost.
   53.906693  > release all
   53.906693  b1>c1:alter-partition is whole
   53.906693  b3>b1:fetch is whole

@@ -20,7 +20,7 @@ isolate b1                              # its clients still reach it
 hold b3>b2:fetch                        # broker 3 does not reach its new leader yet
 run until b3.orders.placed-0 epoch=1 max=20s
 run 10ms
-say cut "Broker 3 cuts k1, and is still in the ISR." "Broker 2 was elected. Their logs agreed, and comparing leader epochs would have shown that."
+say cut "Broker 3 cuts k1, and is still in the ISR." "Broker 2 now leads; broker 1, cut off, only believes it does. Comparing leader epochs would have saved k1. The fetch to get it back is held."
 focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 leader=2 isr=2,3
@@ -28,7 +28,7 @@ expect finding I-10 I-09 I-11 I-13
 crash b2
 run until orders.placed-0 leader=3 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1." "It was acknowledged with acks=all, and one broker after the other will cut it."
+say lost "Broker 3 leads, without k1." "k1 was acknowledged with acks=all. Broker 2 has crashed, and broker 1, cut off, only believes that it leads. Both will cut k1 when they return."
 expect b3.orders.placed-0 role=leader leo=1
 expect finding I-12 I-16 I-20
 release all

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 1 leads, and is about to crash." "Broker 2 will take over. It knows nothing of broker 3 until that one fetches."
+say start "Broker 1 leads, and is about to crash." "Broker 2 will take over. A new leader does not know how far a follower is until that one fetches."
 focus orders.placed-0
 crash b1
 hold b3>b2:fetch                        # and that does not come
@@ -16,7 +16,7 @@ run until b2.orders.placed-0 role=leader max=20s
 run 10ms
 produce orders.placed k1 from=app
 run 5s
-say alone "k1 is committed and acknowledged, and on broker 2 only." "Broker 3 is in the ISR. Kafka would have waited until it is known to have k1, or is out of the ISR."
+say alone "k1 is committed and acknowledged, and on broker 2 only." "Broker 3 is in the ISR, but its fetch is held and the leader does not wait for it. Kafka would wait until it is known to have k1, or leaves the ISR."
 expect orders.placed-0 isr=2,3 leo=2 hw=2
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=2
