@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { defineConfig } from 'vite';
+import { defineConfig, Visitor } from 'vite';
 import { packedEngine } from '../tools/packed_engine.mjs';
 import { reels } from '../tools/reels/reels.mjs';
 import { compactFluent, translations } from '../tools/translations/build.mjs';
@@ -30,7 +30,7 @@ const english = defineConfig({
         minify: true,
         // Without our `@vite-ignore`, an embedder's Vite finds the engine's file and publishes it.
         comments: { annotation: false },
-        codeSplitting: { groups: [{ name: firstPicture }, { name: messages }] },
+        codeSplitting: { groups: [{ name: firstPicture }, { name: messages }, { name: engine }] },
       },
     },
   },
@@ -42,6 +42,7 @@ const english = defineConfig({
     runtimeWithin(),
     compiledOnArrival(),
     compactFluent(),
+    unindentedTemplates(),
     translations(inLanguage),
   ],
   // The time limits only catch a test that hangs: a busy machine must not reach them.
@@ -66,7 +67,7 @@ function inLanguage(code, plugins) {
       },
       rolldownOptions: { ...build.rolldownOptions, output, preserveEntrySignatures: 'allow-extension' },
     },
-    plugins: [...plugins, noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
+    plugins: [...plugins, noAddressInGlue(), runtimeWithin(), compiledOnArrival(), unindentedTemplates()],
   };
 }
 
@@ -129,7 +130,25 @@ function compiledOnArrival() {
   };
 }
 
-/** Removes the glue's default module URL, which Vite would inline. `load.ts` always passes its own. */
+/** The minifier leaves the text of Lit's templates alone. This removes its indentation, which the browser would collapse anyway. */
+function unindentedTemplates() {
+  return {
+    name: 'unindented-templates',
+    apply: 'build',
+    transform(code, id) {
+      if (!/\/web\/src\/.*\.ts$/.test(id)) return undefined;
+      const texts = [];
+      const visitor = new Visitor({ TaggedTemplateExpression: ({ quasi }) => texts.push(...quasi.quasis) });
+      visitor.visit(this.parse(code));
+      // From the end, so that the earlier positions stay valid.
+      for (const { start, end } of texts.sort((a, b) => b.start - a.start))
+        code = code.slice(0, start) + code.slice(start, end).replace(/\n +/g, '\n') + code.slice(end);
+      return { code, map: null };
+    },
+  };
+}
+
+/** Removes the glue's default module URL, which Vite would inline. `start.ts` always passes its own. */
 export function noAddressInGlue() {
   return {
     name: 'no-address-in-glue',
@@ -157,4 +176,9 @@ function firstPicture(id, bundle) {
 /** The message catalog, which loads with the engine, is one chunk. */
 function messages(id) {
   return /\/web\/src\/text\/catalog\.ts$/.test(id) ? 'messages' : null;
+}
+
+/** The engine's glue and the code that starts it are one chunk. */
+function engine(id) {
+  return id.endsWith('/web/src/engine/start.ts') ? 'engine' : null;
 }

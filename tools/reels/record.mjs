@@ -59,7 +59,8 @@ export function* record(engine) {
   }
 }
 
-const packed = (value) => gzip(JSON.stringify(value), { level: 9 });
+/** A lower `memLevel` makes shorter blocks, each with its own code table, which suits a reel's different parts. */
+const packed = (value) => gzip(JSON.stringify(value), { level: 9, memLevel: 6 });
 
 /** Free play shows its idle fetches, too. */
 const everyPosition = (_, { begin, end }) =>

@@ -49,27 +49,21 @@ export class ClusterState {
 
 export class ClusterModel {
   state = new ClusterState();
-  readonly #planner = new PlannerClient();
-  readonly #openStory: (story: string) => void;
-  readonly #onChange: () => void;
+  readonly planner = new PlannerClient();
   /** The latest paste, which may turn out to be a story. */
   #latestPaste: PlannerInput | null = null;
   /** Aborted when a newer request starts, so that the older one's result is dropped. */
   #latestRequest = new AbortController();
   #isLoadingColumns = false;
 
-  constructor(onChange: () => void, openStory: (story: string) => void) {
-    this.#onChange = onChange;
-    this.#openStory = openStory;
-  }
+  constructor(
+    private readonly onChange: () => void,
+    private readonly openStory: (story: string) => void,
+  ) {}
 
   set(change: Partial<ClusterState>): void {
     this.state = { ...this.state, ...change };
-    this.#onChange();
-  }
-
-  end(): void {
-    this.#planner.stop();
+    this.onChange();
   }
 
   /** Imports a paste, or files that are read as one text. A story is opened on the stage instead. */
@@ -120,7 +114,7 @@ export class ClusterModel {
     this.#isLoadingColumns = true;
     try {
       const { input, question } = analysis;
-      const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: partitionLimit });
+      const columns = await this.planner.ask(input, { kind: 'columns', question, filter, limit: partitionLimit });
       this.#isLoadingColumns = false;
       if (this.state.analysis === analysis) this.set({ analysis: { ...analysis, columns } });
       if (this.state.filter !== filter || this.state.partitionLimit !== partitionLimit) await this.showColumns({});
@@ -167,19 +161,19 @@ export class ClusterModel {
     this.set({ pendingInput: input, error: null });
     try {
       const isNewInput = oldAnalysis?.input !== input;
-      if (isNewInput && input === this.#latestPaste && (await this.#planner.ask(input, { kind: 'is-story' }))) {
+      if (isNewInput && input === this.#latestPaste && (await this.planner.ask(input, { kind: 'is-story' }))) {
         signal.throwIfAborted();
         this.set({ pendingInput: null });
-        return this.#openStory(input.text);
+        return this.openStory(input.text);
       }
       const overview =
-        oldAnalysis?.input === input ? oldAnalysis.overview : await this.#planner.ask(input, { kind: 'overview' });
+        oldAnalysis?.input === input ? oldAnalysis.overview : await this.planner.ask(input, { kind: 'overview' });
       const question = requested && canBeAsked(requested, overview) ? requested : overview.suggested;
       signal.throwIfAborted();
-      const answer = await this.#planner.ask(input, { kind: 'answer', question });
+      const answer = await this.planner.ask(input, { kind: 'answer', question });
       signal.throwIfAborted();
       const filter = stateOnSuccess.filter ?? this.state.filter;
-      const columns = await this.#planner.ask(input, { kind: 'columns', question, filter, limit: PARTITIONS_PER_PAGE });
+      const columns = await this.planner.ask(input, { kind: 'columns', question, filter, limit: PARTITIONS_PER_PAGE });
       signal.throwIfAborted();
       this.set({
         analysis: { input, overview, question, columns, ...answer },

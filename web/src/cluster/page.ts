@@ -7,7 +7,6 @@ import { isPlannerLoaded, loadPlanner } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import type { PastedContent } from '../model/intent';
 import type { Store } from '../model/store';
-import { noStorage } from '../model/tab_storage';
 import { setModal } from '../panel/controls';
 import { sharedStyleSheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
@@ -44,7 +43,7 @@ export class ClusterPage {
 
   /** `true` opens the page without a paste. The first call shows the tab's saved cluster; with a paste, Undo leads to it instead. */
   open(pasted: PastedContent | true): void {
-    const restored = !this.#wasOpened && this.#canUseStorage ? loadSavedInput() : null;
+    const restored = !this.#wasOpened && this.#store.isFullPage ? loadSavedInput() : null;
     this.#wasOpened = true;
     this.#savedInput ??= restored;
     this.#draw();
@@ -62,18 +61,13 @@ export class ClusterPage {
   }
 
   end(): void {
-    this.#model.end();
+    this.#model.planner.stop();
   }
 
   readonly #openOnStage: PageActions['openOnStage'] = (text, options) => {
     this.#shareAfterOpening = options?.thenShare ?? false;
     this.#store.send({ kind: 'own-story', text, title: words.name });
   };
-
-  /** False when the playground is embedded in another site, whose storage it must not use. */
-  get #canUseStorage(): boolean {
-    return this.#store.storage !== noStorage;
-  }
 
   #busyText(): string {
     if (isPlannerLoaded) return words.busy;
@@ -112,7 +106,7 @@ export class ClusterPage {
       this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
     if (shownAnalysis?.question !== this.#lastDrawnQuestion) this.#scrollToAnswer();
     this.#lastDrawnQuestion = shownAnalysis?.question;
-    if (this.#canUseStorage && analysis !== null && analysis.input !== this.#savedInput) {
+    if (this.#store.isFullPage && analysis !== null && analysis.input !== this.#savedInput) {
       this.#savedInput = analysis.input;
       saveInput(analysis.input);
     }

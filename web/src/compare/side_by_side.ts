@@ -122,7 +122,6 @@ function createStage(store: Store, side: number, element: HTMLElement) {
   /** The part of the board that the stage has asked for. */
   let viewport = emptyViewport;
   const stage = new StageView(element, {
-    select() {},
     openMenu() {},
     send() {},
     openPartition: (partition) => store.send({ kind: 'open-partition', partition }),

@@ -9,19 +9,19 @@ import type { Comparison } from '../model/comparison';
 import type { Intent, Send } from '../model/intent';
 import { isInternal } from '../model/partition_name';
 import type { State } from '../model/state';
-import { asOptions, button, collapsible, dropDown } from '../panel/controls';
-import { type Icon, icon } from '../panel/icon';
+import { asOptions, button, collapsible, dropDown, iconButton } from '../panel/controls';
+import type { Icon } from '../panel/icon';
 import { styled } from '../render/styled';
 import { compareWords as words } from '../text/compare';
 import { say } from '../text/messages';
-import { timeWords } from '../text/page';
+import { pageWords, timeWords } from '../text/page';
 import { formatSeconds } from '../text/quantity';
 
 /** `change` is a setting with its new value, such as `acks=all`. Null goes back to the list of changes. */
 const compareWith = (change: string | null): Intent => ({ kind: 'what-if', whatIf: { change, time: null } });
 
 const closeButton = (send: Send) =>
-  html`<button type="button" class="way what-if-close" @click=${() => send({ kind: 'what-if', whatIf: null })}>${words.close}</button>`;
+  html`<button type="button" class="way what-if-close" @click=${() => send({ kind: 'what-if', whatIf: null })}>${pageWords.close}</button>`;
 
 /** The list of settings and safety rules that can be changed, with a button for each new value. */
 export function changeList({ settings, problem }: WhatIf, state: State, send: Send): TemplateResult {
@@ -77,8 +77,8 @@ function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = 
 function timeBar(comparison: Comparison, send: Send): TemplateResult {
   const { time, playing, schedule, report } = comparison;
   const { differenceTime } = report;
-  const iconButton = (name: Icon, label: string, intent: Intent, className = '') =>
-    html`<button type="button" class="control ${className}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
+  const control = (name: Icon, label: string, intent: Intent, className = '') =>
+    iconButton(name, label, () => send(intent), `control ${className}`);
   const scrub = (event: Event) => send({ kind: 'scrub', wallMs: (event.target as HTMLInputElement).valueAsNumber });
   const stepByArrowKey = (event: KeyboardEvent) => {
     if (!event.key.startsWith('Arrow')) return;
@@ -87,9 +87,9 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
   };
   const timeText = words.seconds(formatSeconds(time));
   return html`<div class="what-if-time" role="group" aria-label=${timeWords.timeBar}>
-    ${iconButton('stepBack', timeWords.back, { kind: 'back' })}
-    ${playing ? iconButton('pause', timeWords.pause, { kind: 'pause' }, 'play') : iconButton('play', timeWords.play, { kind: 'play', direction: 'forwards' }, 'play')}
-    ${iconButton('step', words.next, { kind: 'next' })}
+    ${control('stepBack', timeWords.back, { kind: 'back' })}
+    ${playing ? control('pause', timeWords.pause, { kind: 'pause' }, 'play') : control('play', timeWords.play, { kind: 'play', direction: 'forwards' }, 'play')}
+    ${control('step', words.next, { kind: 'next' })}
     <div class="what-if-track">
       <input type="range" aria-label=${words.timeSlider} aria-valuetext=${timeText} max=${Math.ceil(schedule.durationMs)}
         .value=${live(String(Math.ceil(comparison.wallMsAtTime(time))))} @input=${scrub} @keydown=${stepByArrowKey} />

@@ -183,7 +183,7 @@ export function createSettingsTab(
     try {
       const source = store.read((run) => ({
         text: store.engine.withSetting(run.story, setupLineOwner(row.setting, row.owner), row.setting.name, value),
-        userActsText: run.userActsText(),
+        userActsText: run.session.userActsText(),
       }));
       if (source !== null) void rerun(row, source);
     } catch (error) {

@@ -9,7 +9,7 @@ import type { StoryError } from '../engine/view';
 import type { Store } from '../model/store';
 import { button, inputValue } from '../panel/controls';
 import { storyWords as words } from '../text/edit';
-import { fileText } from '../text/file_text';
+import { readTextFiles } from '../text/file_text';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const MAX_FILE_BYTES = 4 * 1_048_576;
@@ -233,11 +233,11 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   async function loadFile(file: File | undefined): Promise<void> {
     if (file === undefined) return;
     const isTooLarge = file.size > MAX_FILE_BYTES;
-    const bytes = isTooLarge ? null : await file.arrayBuffer().catch(() => null);
+    const content = isTooLarge ? null : await readTextFiles([file]).catch(() => null);
     if (isTooLarge) fileMessage = words.tooLarge(file.name, file.size, MAX_FILE_BYTES);
-    else if (bytes === null) fileMessage = words.unreadable(file.name);
+    else if (content === null) fileMessage = words.unreadable(file.name);
     else {
-      setAndCheckText(fileText(new Uint8Array(bytes)));
+      setAndCheckText(content);
       if (errors.length === 0) fileMessage = words.fileLoaded(file.name);
     }
     redrawAtFirstError();

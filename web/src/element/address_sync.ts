@@ -6,7 +6,6 @@ import { lastUserAct } from '../model/branch';
 import { hasWork } from '../model/saved_work';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
-import { noStorage } from '../model/tab_storage';
 import { pageAddress } from '../share/address';
 import { pageWords } from '../text/page';
 import type { PageHistory } from './page_history';
@@ -48,7 +47,7 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
       history.pushStory(story?.name ?? null, story?.level);
     }
     // The id ties this history entry to the work that is saved for a reload.
-    const needsEntryId = store.storage !== noStorage && hasWork(state) && !history.entryState.entryId;
+    const needsEntryId = store.isFullPage && hasWork(state) && !history.entryState.entryId;
     if (needsEntryId) history.updateEntryState({ entryId: Math.random().toString(36).slice(2) });
     if (clusterOpen !== before.clusterOpen) history.updateEntryState({ clusterOpen });
 

@@ -86,7 +86,7 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       part: 'console',
       request: (state) => (state.console === null ? null : state),
       load: async () => (await import('../terminal/terminal_view')).createTerminalView(root, store),
-      intent: (state) => (state?.console ? { kind: 'console', view: state.console } : { kind: 'close-console' }),
+      intent: (state) => ({ kind: 'console', view: state?.console ?? null }),
     }),
   ];
 }

@@ -5,12 +5,12 @@
 
 import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
-import { loadEngine } from '../engine/load';
 import { parsePrecomputedActs, parseReel, type Reel } from '../engine/reel';
 import { hostForReel } from '../engine/reel_engine';
 import type { ReelFiles } from '../engine/reel_files';
 import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
+import { compileEngine } from '../engine/wasm_modules';
 import { FREE_PLAY_REEL } from '../model/free_play';
 import { language } from '../text/language';
 import { loadMessages } from '../text/messages';
@@ -31,6 +31,17 @@ interface LoaderCallbacks {
   /** The precomputed first acts of free play (the run without a story) have arrived, so they need not wait for the engine. */
   onPrecomputedActsLoaded(): void;
 }
+
+/** Cached separately, so that the module is not downloaded again if only the engine's script fails. */
+const loadModule = loadOnce(compileEngine);
+
+/** Starts the engine once per page, for all elements. It lacks `stories` and `storyText` until `withStories` adds them. */
+const loadEngine = loadOnce(async () => {
+  if (typeof WebAssembly !== 'object') throw new Error('this browser has no WebAssembly');
+  const script = withTimeout("the engine's script", import('../engine/start'));
+  const [module, { startEngine }] = await Promise.all([loadModule(), script]);
+  return startEngine(module);
+});
 
 export class Loader {
   readonly #reelFiles: ReelFiles;

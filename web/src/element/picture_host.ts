@@ -2,17 +2,13 @@
 // The picture is the stage plus, for a large cluster, the overview: a compact grid of partitions, loaded on demand.
 
 import type { Viewport } from '../engine/viewport';
-import type { Entity } from '../model/entity';
 import { hasOverview } from '../model/picture';
 import type { Store } from '../model/store';
-import { menuTargetOf } from '../model/target';
-import { onLinkDragged } from '../render/drag';
+import { slowConnectionsByDragging } from '../render/drag';
 import type { PictureIntents } from '../render/input';
 import type { OverviewView, OverviewViewport } from '../render/overview_view';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
-import { boardText } from '../text/board';
-import { nodeName } from '../text/quantity';
 
 /** `canAct` says whether the user may act on the cluster through the picture, or only select things. */
 export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boolean) {
@@ -29,7 +25,6 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
 
   const intents: PictureIntents = {
     send: (intent) => store.send(intent),
-    select: (entity, addsToSelection) => store.send({ kind: 'select', entity, add: addsToSelection }),
     openPartition: (partition) => store.send({ kind: 'open-partition', partition }),
     openMenu: (entity, at) => store.send(canAct() ? { kind: 'menu', target: entity, at } : { kind: 'select', entity }),
     setViewport: (stage) => updateViewports({ stage }),
@@ -48,7 +43,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
     };
     const element = root.querySelector('.overview') as HTMLElement;
     const setViewport = (viewport: OverviewViewport) => updateViewports({ overview: viewport });
-    overview = new script.OverviewView(element, { ...intents, openPartition }, setViewport);
+    overview = new script.OverviewView(element, { ...intents, openPartition, setViewport });
     draw();
   }
 
@@ -75,20 +70,6 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
   }
 
   return { draw, end };
-}
-
-/** Dragging a connection sideways adds latency to it. Dragging a message or a waiting request does so for its connection. */
-function slowConnectionsByDragging(stageElement: HTMLElement, store: Store, canAct: () => boolean): void {
-  const connectionOf = (entity: Entity): Entity => {
-    const target = store.state.shownRun && menuTargetOf(store.state.shownRun.board, entity);
-    return target?.kind === 'connection' ? target : entity;
-  };
-  onLinkDragged(
-    stageElement,
-    connectionOf,
-    ({ from, to }, delayMs) => boardText.addedLatency(nodeName(from), nodeName(to ?? ''), delayMs),
-    ({ from, to }, delayMs) => canAct() && store.send({ kind: 'act', line: `slow ${from}-${to} by=${delayMs}ms` }),
-  );
 }
 
 /** Free play, the run without a story, never ends by itself, so it pauses while it is scrolled out of view. */

@@ -15,7 +15,6 @@ export interface Level {
 }
 
 export interface Chapter {
-  name: string;
   title: string;
   summary: string;
   levels: Level[];

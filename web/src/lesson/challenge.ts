@@ -10,8 +10,6 @@ import { challengeWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 
 export class ChallengePlay {
-  readonly context: LessonContext;
-  readonly challenge: Challenge;
   verdict: Verdict | null = null;
   /** Why the last button press did nothing. */
   notice = '';
@@ -20,10 +18,10 @@ export class ChallengePlay {
   #waitEnd: number | null = null;
   readonly #reportedSolutions = new Set<string>();
 
-  constructor(context: LessonContext, challenge: Challenge) {
-    this.context = context;
-    this.challenge = challenge;
-  }
+  constructor(
+    readonly context: LessonContext,
+    readonly challenge: Challenge,
+  ) {}
 
   /** Judges the goals at the position on screen. When that decides the challenge, pauses, and reports a solution. */
   update({ timeline, position }: ShownRun): void {
@@ -47,7 +45,7 @@ export class ChallengePlay {
 
   #reportSolution(moves: number): void {
     const { store } = this.context;
-    const text = store.read((run) => run.userActsText()) ?? '';
+    const text = store.read((run) => run.session.userActsText()) ?? '';
     if (this.#reportedSolutions.has(text)) return;
     this.#reportedSolutions.add(text);
     this.context.recordProgress({ done: true, solutions: [{ text, moves }] });

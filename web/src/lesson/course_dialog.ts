@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
 import { progressOf, readProgress, SavedProgress, writeProgress } from '../model/progress';
 import type { Store } from '../model/store';
-import { noStorage, storageKey } from '../model/tab_storage';
+import { storageKey } from '../model/tab_storage';
 import { button, closeButton, copyText } from '../panel/controls';
 import { Modal } from '../panel/modal';
 import { pageAddress } from '../share/address';
@@ -31,7 +31,7 @@ export class CourseDialog extends Modal {
     super(root, 'large-dialog', { name: 'course', style, onClose });
     this.#store = store;
     this.#openLevel = openLevel;
-    this.progress = new SavedProgress(store.storage === noStorage ? null : () => localStorage, storageKey('progress'));
+    this.progress = new SavedProgress(store.isFullPage ? () => localStorage : null, storageKey('progress'));
   }
 
   get levels(): Level[] {
@@ -81,7 +81,7 @@ export class CourseDialog extends Modal {
       <div role="status">${this.#notice && html`<p class="note">${this.#notice}</p>`}${this.storageNote(this.#redraw)}</div>
       <ol class="chapters">${this.chapters.map(chapterItem)}</ol>
       <div class="course-foot">
-        <p class="quiet">${this.#store.storage === noStorage ? words.notStored : words.storedLocally}</p>
+        <p class="quiet">${this.#store.isFullPage ? words.storedLocally : words.notStored}</p>
         ${button(words.moveProgress, () => void this.#copyProgressLink())}
         ${link && html`<label class="field">${words.linkLabel} ${link.copyStatus}<input class="input" readonly .value=${link.address} /></label>`}
       </div>`;

@@ -14,19 +14,17 @@ type Dialog = { redraw(): void; close(): void };
 
 export class LossSearch {
   readonly #client = new LossClient();
-  readonly #root: ShadowRoot;
-  readonly #store: Store;
-  readonly #dialog: Dialog;
   /** A new object for each search, so that a late reply to an earlier one is recognised. */
   #request: LossRequest | null = null;
   #report: LossReport | null = null;
   #error: string | null = null;
   #isRunning = false;
 
-  constructor(root: ShadowRoot, store: Store, dialog: Dialog) {
-    this.#root = root;
-    this.#store = store;
-    this.#dialog = dialog;
+  constructor(
+    private readonly root: ShadowRoot,
+    private readonly store: Store,
+    private readonly dialog: Dialog,
+  ) {
     void loadLossSearch();
   }
 
@@ -42,25 +40,25 @@ export class LossSearch {
     this.#request = request;
     this.#report = this.#error = null;
     this.#isRunning = true;
-    this.#dialog.redraw();
+    this.dialog.redraw();
     const isCurrent = () => this.#isRunning && this.#request === request;
     try {
       for await (const report of this.#client.search({ text, request })) {
         if (!isCurrent()) return;
         this.#report = report;
-        this.#dialog.redraw();
+        this.dialog.redraw();
       }
     } catch (error) {
       if (isCurrent()) this.#error = error instanceof InvalidInputError ? error.message : words.failed(String(error));
     }
     if (isCurrent()) this.#stop();
-    this.#root.querySelector('dialog[open] .loss-result')?.scrollIntoView({ block: 'nearest' });
+    this.root.querySelector('dialog[open] .loss-result')?.scrollIntoView({ block: 'nearest' });
   }
 
   #stop(): void {
     this.#isRunning = false;
     this.#client.stop();
-    this.#dialog.redraw();
+    this.dialog.redraw();
   }
 
   /** Stops the search and drops its result, so that a stale result is not shown beside changed settings. */
@@ -93,8 +91,8 @@ export class LossSearch {
     const assumptions = notes.length === 0 ? nothing : collapsible(words.assumptions, notes);
     if (outcome.kind === 'lost') {
       const playLoss = () => {
-        this.#dialog.close();
-        this.#store.send({ kind: 'own-story', text: outcome.story, title: words.storyTitle });
+        this.dialog.close();
+        this.store.send({ kind: 'own-story', text: outcome.story, title: words.storyTitle });
       };
       const losingCase = cases[outcome.case];
       return html`<h3 class="error">${words.lossFound(outcome.faults.length)}</h3>

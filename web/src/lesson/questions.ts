@@ -11,7 +11,6 @@ import { questionWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 
 export class Questions {
-  readonly #context: LessonContext;
   #timeline: Timeline | null = null;
   #questions: Ask[] = [];
   /** The position of the last update. Infinite at first, so that the first update passes no question. */
@@ -19,13 +18,11 @@ export class Questions {
   /** The id of the question that `showQueuedQuestion` last showed. */
   #dequeuedId: string | null = null;
 
-  constructor(context: LessonContext) {
-    this.#context = context;
-  }
+  constructor(private readonly context: LessonContext) {}
 
   /** Stops the story when it reaches an unanswered question. Continuing from there skips the question. */
   update(shownRun: ShownRun): void {
-    const { store } = this.#context;
+    const { store } = this.context;
     if (shownRun.timeline !== this.#timeline)
       this.#questions = store.read((run) => run.session.predictionQuestions()) ?? [];
     this.#timeline = shownRun.timeline;
@@ -38,34 +35,34 @@ export class Questions {
     const isFinished = shownRun.nextAction === 'story' && store.state.hasInteracted;
     // The page is still being drawn, so the jump back waits for a microtask, which runs before the browser paints the outcome.
     if (questionToAsk) queueMicrotask(() => store.send({ kind: 'go', ...questionToAsk.at }));
-    else if (isFinished && this.#context.progress()?.done === false) this.#context.recordProgress({ done: true });
+    else if (isFinished && this.context.progress()?.done === false) this.context.recordProgress({ done: true });
   }
 
   /** Chooses an answer to the question on screen. Returns false if there is no such answer, or the outcome is visible. */
   answer(index: number): boolean {
-    const { store } = this.#context;
+    const { store } = this.context;
     const { shownRun } = store.state;
     const ask = shownRun && this.#visibleQuestion(shownRun);
     const chosen = ask?.answers[index];
     if (!ask || !chosen || shownRun.position >= ask.reveal.position) return false;
-    this.#context.saveNotes({ answers: { ...this.#context.notes.answers, [ask.id]: index } });
-    this.#context.recordProgress({ answers: { [ask.id]: chosen.isRight } });
-    this.#context.dispatch('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
+    this.context.saveNotes({ answers: { ...this.context.notes.answers, [ask.id]: index } });
+    this.context.recordProgress({ answers: { [ask.id]: chosen.isRight } });
+    this.context.dispatch('highwater-answer', { question: ask.id, index, text: chosen.text, isRight: chosen.isRight });
     if (store.state.playing === null) store.send({ kind: 'next' });
     return true;
   }
 
   /** Replaces the outcome on screen with the queued question. Returns false if none is queued. */
   showQueuedQuestion(): boolean {
-    const { shownRun } = this.#context.store.state;
+    const { shownRun } = this.context.store.state;
     const queued = shownRun && this.#queuedQuestion(shownRun);
     if (!queued) return false;
     this.#dequeuedId = queued.id;
-    this.#context.redraw();
+    this.context.redraw();
     return true;
   }
 
-  readonly #isUnanswered = ({ id }: Ask) => !Object.hasOwn(this.#context.notes.answers, id);
+  readonly #isUnanswered = ({ id }: Ask) => !Object.hasOwn(this.context.notes.answers, id);
 
   #visibleQuestion(shownRun: ShownRun): Ask | undefined {
     const queued = this.#queuedQuestion(shownRun);
@@ -102,7 +99,7 @@ export class Questions {
   }
 
   #answers(ask: Ask, isRevealed: boolean): TemplateResult {
-    const chosen = this.#isUnanswered(ask) ? undefined : ask.answers[this.#context.notes.answers[ask.id] as number];
+    const chosen = this.#isUnanswered(ask) ? undefined : ask.answers[this.context.notes.answers[ask.id] as number];
     const item = (answer: Ask['answers'][number], index: number) => {
       // If no answer was chosen, because the question was skipped, every answer is explained.
       const isExplained = isRevealed && (answer.isRight || answer === chosen || chosen === undefined);

@@ -3,7 +3,7 @@
 
 import type { Timeline } from '../engine/timeline';
 import type { ActView, Place } from '../engine/view';
-import { branchWords } from '../text/branch';
+import { pageWords } from '../text/page';
 
 /** Describes a story, without its text. */
 export interface StoryMetadata {
@@ -64,5 +64,5 @@ export function isWorthKeeping(
 /** The metadata of a story after its text was changed. It is a new object, so that `isSameStory` takes it for another story. */
 export function metadataOfChangedStory(story: StoryMetadata | null): StoryMetadata {
   if (story !== null && story.name === null) return { ...story };
-  return { name: null, title: branchWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };
+  return { name: null, title: pageWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };
 }

@@ -2,11 +2,10 @@
 // Times are model time in µs, unless their name says otherwise.
 
 import type { Question } from '../engine/question';
-import type { ConfigView, StoryListing } from '../engine/view';
+import type { ConfigView, LedgerRow, StoryListing } from '../engine/view';
 import type { OpenConsole } from './console';
 import type { Draft } from './draft';
 import type { Entity } from './entity';
-import type { OpenLedger } from './ledger';
 import type { Pace } from './pacing';
 import type { Direction } from './playback';
 import type { MenuTarget } from './target';
@@ -30,6 +29,13 @@ export interface Editing {
 
 /** The owner of settings. `of` is its name: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
 export type ConfigOwner = Pick<ConfigView, 'scope' | 'of'>;
+
+/** The ledger panel, which lists what became of every record sent. `part` is its tab. */
+export interface OpenLedger {
+  part: 'records' | 'costs';
+  /** The expanded row. A record is identified, throughout a run, as the `n`-th of its producer. */
+  row: Pick<LedgerRow, 'producer' | 'n'> | null;
+}
 
 export type Intent =
   | { kind: 'play'; direction: Direction }
@@ -64,13 +70,12 @@ export type Intent =
   | { kind: 'act'; line: string }
   /** Runs the story again with another number of controllers. */
   | { kind: 'controllers'; count: number; combined: boolean }
-  | { kind: 'console'; view: OpenConsole }
+  | { kind: 'console'; view: OpenConsole | null }
   | { kind: 'console-status'; words: string }
-  | { kind: 'close-console' }
   | { kind: 'ledger'; open: boolean }
   | { kind: 'ledger-part'; part: OpenLedger['part'] }
   /** Expands the ledger's row for a producer's `n`-th record and selects `record`, if any; a null row collapses it. */
-  | { kind: 'ledger-row'; row: { producer: string; n: number } | null; record: Entity | null }
+  | { kind: 'ledger-row'; row: OpenLedger['row']; record: Entity | null }
   /** A branch is a version of the run that the user can return to. It is given by its id. */
   | { kind: 'switch-branch'; branch: number }
   | { kind: 'rename-branch'; branch: number; title: string }

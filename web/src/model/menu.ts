@@ -20,7 +20,7 @@ export interface Field {
   /** Values to offer as buttons. */
   presets: readonly string[];
   initial: string;
-  /** Kafka's default, for a setting. */
+  /** Kafka's default for a setting, which applies while the field is empty. */
   fallback: string;
   isOptional: boolean;
   /** Shown at once; the other fields are collapsed. */

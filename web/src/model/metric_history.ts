@@ -31,11 +31,8 @@ export function readingTimes({ timeline: { begin, end, moments } }: Run): number
 }
 
 export class MetricHistory {
-  readonly #series = new Map<string, Series>();
-
-  get series(): Series[] {
-    return [...this.#series.values()];
-  }
+  /** By MBean and name. */
+  readonly series = new Map<string, Series>();
 
   /** Reads all metrics at the time `at` (µs), which must ascend. Values are added up over processes, but `MaxLag` takes the maximum. */
   read(run: Run, at: number): void {
@@ -46,9 +43,9 @@ export class MetricHistory {
       const key = `${mbean} ${name}`;
       const total = totals.get(key) ?? 0;
       totals.set(key, name === 'MaxLag' ? Math.max(total, value) : total + value);
-      if (!this.#series.has(key)) this.#series.set(key, { mbean, name, meaning, changes: [] });
+      if (!this.series.has(key)) this.series.set(key, { mbean, name, meaning, changes: [] });
     }
-    for (const [key, { changes }] of this.#series) {
+    for (const [key, { changes }] of this.series) {
       const value = totals.get(key) ?? null;
       if (value !== changes.at(-1)?.value) changes.push({ position, time, value });
     }

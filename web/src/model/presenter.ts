@@ -12,7 +12,6 @@ import { consoleOutputOf } from './console';
 import { acksInUse, fitDraft } from './draft';
 import { captionAt, focusAt, hasManyPartitions, userActSinceCaption } from './grouping';
 import { laneRowsOf, lanesOf } from './lanes';
-import { MAX_LEDGER_ROWS } from './ledger';
 import { captionOf, suggestionAt } from './narration';
 import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView } from './question';
@@ -21,6 +20,9 @@ import type { Run } from './run';
 import { wallMsAt } from './schedule';
 import { initialState, type ShownRun, type SidePanel, type State } from './state';
 import { nodeOf } from './target';
+
+/** How many of the newest records the ledger lists. */
+const MAX_LEDGER_ROWS = 200;
 
 type DrawnLanes = Pick<ShownRun, 'laneRows' | 'lanes'>;
 

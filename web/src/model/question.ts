@@ -1,16 +1,10 @@
-// Builds and compares the questions that the *Why* tab answers, and finds the partition that the side panel is about.
+// Compares the questions that the *Why* tab answers, and finds the partition that the side panel is about.
 // An `Entity` is anything that the user can select. A `parked` one is a request that waits in a broker's purgatory.
 
 import type { Question } from '../engine/question';
-import type { Board, GroupView, PartitionView } from '../engine/view';
+import type { Board, PartitionView } from '../engine/view';
 import type { Entity } from './entity';
 import { isInternal } from './partition_name';
-
-/** Asks why a group lags, preferably on a partition that does. For a group without offsets it asks about the rebalance. */
-export function lagQuestion({ name: group, offsets }: GroupView): Question {
-  const partition = (offsets.find(({ lag }) => lag !== 0) ?? offsets[0])?.partition;
-  return partition === undefined ? { kind: 'rebalance', group } : { kind: 'lag', group, partition };
-}
 
 export function sameQuestion(a: Question, b: Question): boolean {
   return JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());

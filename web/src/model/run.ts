@@ -71,7 +71,7 @@ export class Run {
   toSaved(): { byHand: string; played: number } {
     if (this.#loadedSession === null && this.#savedUserActsText !== null)
       return { byHand: this.#savedUserActsText, played: this.#replayEnd };
-    return { byHand: this.userActsText(), played: this.timeline.end.position };
+    return { byHand: this.session.userActsText(), played: this.timeline.end.position };
   }
 
   fork(): Run {
@@ -149,21 +149,6 @@ export class Run {
   outcomeAt({ position, time }: Place): { outcome: string; back: number } {
     const last = this.session.positionAt(Math.floor(time)).position;
     return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, last - position) };
-  }
-
-  /** All the user's acts, including those that came with a link. */
-  userActsText(): string {
-    return this.session.userActsText();
-  }
-
-  /** The user's acts, followed by a line that cannot be run because the engine panics on it. */
-  userActsTextWith({ position, line }: LineAtPosition): string {
-    const fork = this.session.fork();
-    // Run a harmless line instead, to get the `run to` line that leads to the position.
-    fork.act(position, 'label tried-here');
-    const lines = fork.userActsText().split('\n');
-    fork.free();
-    return [...lines.slice(0, -1), line].join('\n');
   }
 
   /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */

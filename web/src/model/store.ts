@@ -39,6 +39,8 @@ export class Store {
   comparison: Comparison | null = null;
   /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
   intercept: ((intent: Intent) => boolean) | undefined;
+  /** False in an embed, which must not use the storage of the site around it. */
+  readonly isFullPage: boolean;
   /** The call during which the engine panicked. */
   failedCall: EngineCall | null = null;
   readonly #presenter: Presenter;
@@ -68,7 +70,7 @@ export class Store {
     this.#sliceRunner = new SliceRunner(this.#presenter, withPanicRecovery);
     const parts = [this.#presenter, this.#player, this.#branches, this.#sliceRunner] as const;
     this.#stories = new StoryOpener(...parts);
-    this.#stories.isFullPage = storage !== noStorage;
+    this.#stories.isFullPage = this.isFullPage = storage !== noStorage;
     this.#links = new LinkOpener(...parts);
     this.#actions = new Actions(...parts);
     this.#useHost(host);
@@ -313,7 +315,6 @@ export class Store {
     console: ({ view }) => this.#presenter.refresh({ console: view, menu: null }),
     'console-status': ({ words }, { console }) =>
       console && this.#presenter.set({ console: { ...console, status: words } }),
-    'close-console': () => this.#presenter.refresh({ console: null }),
     ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
     'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
     'ledger-row': ({ row, record }, { ledger, shownRun, selected }) => {

@@ -32,9 +32,3 @@ export const tabStorage: TabStorage = {
       return true;
     }) ?? value === null,
 };
-
-/** A stored list of texts, such as the console's history. */
-export function storedLines(storage: TabStorage, key: string): string[] {
-  const lines = storage.read(key);
-  return Array.isArray(lines) ? lines.filter((line) => typeof line === 'string') : [];
-}

@@ -5,8 +5,9 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory } from '../model/branch';
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
-import { runName, branchWords as words } from '../text/branch';
-import { pageWords, storyTitle } from '../text/page';
+import { branchWords as words } from '../text/branch';
+import { storyTitle } from '../text/page';
+import { laneWords, runName } from '../text/time_line';
 import type { OptionalTemplate } from './controls';
 import { icon } from './icon';
 
@@ -49,9 +50,9 @@ function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
   const name = runName(branch);
   const isCurrent = id === state.currentBranch;
   const parent = state.branches.find(({ id }) => id === forkPoint?.from);
-  const parentName = parent === undefined ? words.originalName : runName(parent);
+  const parentName = parent === undefined ? laneWords.originalRun : runName(parent);
   const originNote = forkPoint === null ? words.originalDescription : words.forkedFrom(parentName, forkPoint.time);
-  const storyName = story?.title ? storyTitle(story.title) : pageWords.ownStory;
+  const storyName = story?.title ? storyTitle(story.title) : words.ownStory;
   const storyNote = isSameStory(story, state.story) ? '' : `${words.fromOtherStory(storyName)}, `;
   const rename = (event: Event) => {
     const { value } = event.target as HTMLInputElement;

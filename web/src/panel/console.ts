@@ -25,7 +25,7 @@ export function consolePanel({ shownRun, console: view }: State, send: Send): un
     <div class="console-head">
       <h3 id="console-title">${pageWords.console}</h3>
       ${button(words.copy, (event) => copyOutput(event, send))}
-      ${closeButton(() => send({ kind: 'close-console' }), words.close)}
+      ${closeButton(() => send({ kind: 'console', view: null }), words.close)}
     </div>
     ${toolBar(view, shownRun, send)}
     ${isTerminal ? nothing : toolOutput(view.tool, outputs)}

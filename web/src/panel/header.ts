@@ -68,7 +68,7 @@ function toolEntries(state: State, send: Send): TemplateResult {
     ${entry(words.produce, { kind: 'tab', tab: 'produce' }, 'acts')}
     <button type="button" class="cluster-button" aria-haspopup="dialog" title=${words.clusterActions} @click=${openClusterMenu}>${words.cluster}</button>
     ${entry(words.settings, { kind: 'edit', editing: { tab: 'settings', owner: null } }, 'acts')}
-    ${entry(words.console, hasConsole ? { kind: 'close-console' } : { kind: 'console', view: initialConsole }, 'console-button', hasConsole)}
+    ${entry(words.console, { kind: 'console', view: hasConsole ? null : initialConsole }, 'console-button', hasConsole)}
     ${entry(words.ledger, { kind: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
     ${entry(words.whatIf, { kind: 'what-if', whatIf: { change: null, time: null } })}
     ${entry(words.metrics, { kind: 'metrics', open: true })}

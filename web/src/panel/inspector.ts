@@ -7,7 +7,7 @@ import { findTerm } from '../text/glossary';
 import { menuWords } from '../text/menu';
 import { say } from '../text/messages';
 import { metricWords } from '../text/metrics';
-import { inspectorWords, pageWords } from '../text/page';
+import { pageWords } from '../text/page';
 import { button, collapsible, controlRect, type StateWithRun, tabVisibilityClass } from './controls';
 import { glossaryButton, withTerms } from './terms';
 import { questionButtons } from './why';
@@ -20,7 +20,7 @@ export function inspectorPanel(state: StateWithRun, send: Send): unknown {
   const isSelectionGone = isEngineLoaded && inspection === null;
   const menuButton = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
     @click=${(event: Event) => send({ kind: 'menu', target: selected, at: controlRect(event) })}>${menuWords.actions} …</button>`;
-  const placeholder = html`<p class="quiet">${isSelectionGone ? inspectorWords.doesNotExist : inspectorWords.needsEngine}</p>`;
+  const placeholder = html`<p class="quiet">${isSelectionGone ? menuWords.doesNotExist : menuWords.needsEngine}</p>`;
   return html`<section class="inspector ${tabVisibilityClass(state, 'inspector')}" part="inspector" aria-labelledby="inspector-title">
     <h3 id="inspector-title">${say(inspection?.title ?? pageWords.tabs.inspector)}</h3>
     <div class="inspector-actions">

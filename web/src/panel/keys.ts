@@ -62,7 +62,7 @@ function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, st
 /** What Escape closes. The browser handles dialogs and popovers itself. */
 function closeTopmost(state: State, root: ShadowRoot): Intent | null {
   if (root.querySelector(':modal, :popover-open') !== null) return null;
-  if (state.console !== null) return { kind: 'close-console' };
+  if (state.console !== null) return { kind: 'console', view: null };
   if (state.ledger !== null) return { kind: 'ledger', open: false };
   return state.selected === null ? null : { kind: 'select', entity: null };
 }

@@ -6,8 +6,8 @@ import { ref } from 'lit/directives/ref.js';
 import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import type { ExplainedLedger, History, Problem } from '../engine/explain';
 import type { LedgerCopy, LedgerRow } from '../engine/view';
-import type { Send } from '../model/intent';
-import { type OpenLedger, recordEntityOf } from '../model/ledger';
+import type { Entity } from '../model/entity';
+import type { OpenLedger, Send } from '../model/intent';
 import type { State } from '../model/state';
 import type { Term } from '../text/glossary';
 import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells, ledgerWords as words } from '../text/ledger';
@@ -125,3 +125,11 @@ const FATE_SHAPES: Record<FateSign, TemplateResult> = {
   'not-stored': svg`<path d="M2 6h8" />`,
   lost: svg`<path d="M2 2l8 8M10 2l-8 8" />`,
 };
+
+/** What a click on a row selects on the stage: the leader's copy of its record, or else any replica's. Null if there is no copy. */
+export function recordEntityOf({ partition, copies }: LedgerRow): Entity | null {
+  const stored = copies.filter(({ offset }) => offset !== null);
+  const copy = stored.find(({ leads }) => leads) ?? stored[0];
+  if (partition === null || copy?.offset == null) return null;
+  return { kind: 'record', partition, broker: copy.broker, offset: copy.offset };
+}

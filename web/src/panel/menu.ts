@@ -11,9 +11,8 @@ import { addMemberLines, addTransactionalProducerLines } from '../model/new_clie
 import { isServer } from '../model/presenter';
 import type { OpenMenu, ShownRun, State } from '../model/state';
 import { type MenuTarget, nodeOf } from '../model/target';
-import { entryLabel, sectionTitle, menuWords as words } from '../text/menu';
+import { entryLabel, nodeTitle, sectionTitle, menuWords as words } from '../text/menu';
 import { pageWords } from '../text/page';
-import { nodeTitle } from '../text/quantity';
 import {
   asOptions,
   button,

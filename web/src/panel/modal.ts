@@ -2,7 +2,7 @@
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
-import { sharedStyleSheet } from '../render/sheet';
+import { adoptStyle } from '../render/nodes';
 import { closeButton, optionsFromLabels, tabList } from './controls';
 import frameStyle from './modal.css?inline';
 
@@ -32,8 +32,7 @@ export class Modal {
       this.isShown = false;
       onClose();
     });
-    const sheets = [frameStyle, style].map(sharedStyleSheet);
-    root.adoptedStyleSheets.push(...sheets.filter((sheet) => !root.adoptedStyleSheets.includes(sheet)));
+    for (const css of [frameStyle, style]) adoptStyle(root, css);
   }
 
   protected show(content: TemplateResult): void {

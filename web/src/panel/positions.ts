@@ -16,7 +16,7 @@ export function positionsTable(state: StateWithRun): OptionalTemplate {
     const hasNotFetched = leaderKnows !== null && leaderKnows < 0;
     const isLeaderViewStale = role === 'follower' && leaderKnows !== logEndOffset;
     return html`<tr class=${role}>
-      <th scope="row">${boardText.broker(broker)} <span class="quiet">${words.roles[role] ?? role}</span></th>
+      <th scope="row">${boardText.broker(broker)} <span class="quiet">${boardText.tileRole[role]}</span></th>
       <td>${logEndOffset}</td>
       <td class=${isLeaderViewStale ? 'behind' : ''}>${hasNotFetched ? words.notYetKnown : (leaderKnows ?? '–')}</td>
       <td>${highWatermark ?? '–'}</td>

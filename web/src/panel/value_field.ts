@@ -2,17 +2,12 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Field } from '../model/menu';
 import { menuWords } from '../text/menu';
 import { asOptions, choiceButtons, dropDown, inputValue } from './controls';
 
-export interface ValueField {
+export interface ValueField extends Pick<Field, 'choices' | 'presets' | 'fallback'> {
   label: string;
-  /** All valid values, if they are a fixed set. */
-  choices: readonly string[];
-  /** Common values of a field that takes others too. */
-  presets: readonly string[];
-  /** The default, which applies while the field is empty. */
-  fallback: string;
   /** Whether the field may be left empty. If so, pressing the chosen button again clears it. */
   isOptional?: boolean;
 }

@@ -1,15 +1,16 @@
 // Dragging a connection (a link) on the stage adds latency to it, which grows with the distance. Keyboard users use its menu instead.
 
-import type { Entity } from '../model/entity';
+import type { Store } from '../model/store';
+import { menuTargetOf } from '../model/target';
+import { boardText } from '../text/board';
+import { nodeName } from '../text/quantity';
 import { ignoreNextClick, isInteractive } from './interaction';
 import { createElement } from './nodes';
 
-type Connection = Entity & { kind: 'connection' };
-
 interface Drag {
-  link: Connection;
-  startX: number;
-  startY: number;
+  from: string;
+  to: string;
+  start: PointerEvent;
   /** Latency per message in ms; 0 below the drag threshold. */
   latency: number;
 }
@@ -17,14 +18,8 @@ interface Drag {
 /** A shorter movement, in px, is not a drag. */
 const DRAG_THRESHOLD_PX = 12;
 
-/** While a connection is dragged, a note at the pointer shows the text from `describe`. Releasing it calls `addLatency`. */
-export function onLinkDragged(
-  root: HTMLElement,
-  /** Maps a message or a waiting request to its connection, so that dragging one of those works too. */
-  linkOf: (entity: Entity) => Entity,
-  describe: (link: Connection, latency: number) => string,
-  addLatency: (link: Connection, latency: number) => void,
-): void {
+/** A note at the pointer shows the latency, and releasing adds it. Dragging a message or a waiting request slows its connection. */
+export function slowConnectionsByDragging(root: HTMLElement, store: Store, canAct: () => boolean): void {
   const note = createElement('div', 'hw-drag');
   note.setAttribute('aria-hidden', 'true');
   note.hidden = true;
@@ -36,23 +31,23 @@ export function onLinkDragged(
   };
   root.addEventListener('pointerdown', (event) => {
     const pressedEntity = event.button === 0 ? event.composedPath().find(isInteractive)?.interaction.entity : undefined;
-    const entity = pressedEntity && linkOf(pressedEntity);
-    const isLink = entity?.kind === 'connection' && entity.to !== null;
-    drag = isLink ? { link: entity, startX: event.clientX, startY: event.clientY, latency: 0 } : null;
+    const target = pressedEntity && store.state.shownRun && menuTargetOf(store.state.shownRun.board, pressedEntity);
+    const link = target?.kind === 'connection' ? target : null;
+    drag = link?.to ? { from: link.from, to: link.to, start: event, latency: 0 } : null;
   });
   root.addEventListener('pointermove', ({ clientX, clientY, pointerId }) => {
     if (drag === null) return;
-    drag.latency = latencyAt(Math.hypot(clientX - drag.startX, clientY - drag.startY));
+    drag.latency = latencyAt(Math.hypot(clientX - drag.start.clientX, clientY - drag.start.clientY));
     if (drag.latency > 0 && !root.hasPointerCapture(pointerId)) root.setPointerCapture(pointerId);
     note.hidden = drag.latency === 0;
     note.style.setProperty('--x', `${clientX}px`);
     note.style.setProperty('--y', `${clientY}px`);
-    note.textContent = describe(drag.link, drag.latency);
+    note.textContent = boardText.addedLatency(nodeName(drag.from), nodeName(drag.to), drag.latency);
   });
   root.addEventListener('pointerup', () => {
     if (drag !== null && drag.latency > 0) {
       ignoreNextClick(root);
-      addLatency(drag.link, drag.latency);
+      if (canAct()) store.send({ kind: 'act', line: `slow ${drag.from}-${drag.to} by=${drag.latency}ms` });
     }
     end();
   });

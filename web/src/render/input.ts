@@ -11,24 +11,23 @@ import { onMenuRequest } from './menu_request';
 import { addTooltip } from './tooltip';
 
 /** The callbacks through which a picture reports what the user wants. */
-export interface PictureIntents {
+export interface PictureIntents<Requested = Viewport> {
   send: Send;
   /** Loads a script that only some pictures need. */
   download: Download;
-  select(entity: Entity, extendsSelection: boolean): void;
   /** Brings a partition onto the stage. */
   openPartition(partition: string): void;
   /** Opens an item's menu next to a rectangle on screen. */
   openMenu(entity: Entity, at: DOMRect): void;
   /** Asks the engine for a different part of the board. */
-  setViewport(viewport: Viewport): void;
+  setViewport(viewport: Requested): void;
 }
 
 /** A click on these kinds opens their menu. Others need a right click, the menu key or a long press. */
 const KINDS_WITH_MENU = ['broker', 'controller', 'partition', 'producer', 'consumer', 'group', 'connection'];
 
 /** Returns a function through which the picture must be drawn, so that the focus and the tooltip stay correct. */
-export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: () => void) => void {
+export function handleInput(root: HTMLElement, intents: PictureIntents<never>): (draw: () => void) => void {
   const showTooltip = addTooltip(root);
   const hideTooltip = () => showTooltip();
   const openMenu = (event: Event, path: EventTarget[]) => {
@@ -47,7 +46,7 @@ export function handleInput(root: HTMLElement, intents: PictureIntents): (draw: 
     if (onActivate !== undefined) onActivate();
     else if (opensPartition !== undefined) intents.openPartition(opensPartition);
     else if (entity && !shiftKey && KINDS_WITH_MENU.includes(entity.kind)) openMenu(event, event.composedPath());
-    else if (entity) intents.select(entity, shiftKey);
+    else if (entity) intents.send({ kind: 'select', entity, add: shiftKey });
   };
   const drawKeepingFocus = navigateByKeys(root, activate);
   root.addEventListener('click', activate);

@@ -5,12 +5,6 @@ import { type Entity, sameEntity } from '../model/entity';
 import { type Direction, nearestInDirection } from '../scene/navigate';
 import { type Interactive, isInteractive } from './interaction';
 
-const DIRECTIONS: Record<string, Direction> = {
-  ArrowLeft: 'left',
-  ArrowRight: 'right',
-  ArrowUp: 'up',
-  ArrowDown: 'down',
-};
 const RECORD_SELECTOR = '.hw-record-stop';
 
 /**
@@ -56,7 +50,7 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
 
 /** Where a key moves the focus: null if it is a navigation key with nowhere to go, and undefined for any other key. */
 function destination(key: string, focused: HTMLElement, items: HTMLElement[]): Element | null | undefined {
-  const direction = DIRECTIONS[key];
+  const direction = key.match(/^Arrow(\w+)/)?.[1]?.toLowerCase() as Direction | undefined;
   if (key === 'Enter' || key === ' ')
     return focused.matches('[aria-selected=true]') ? focused.querySelector(`${RECORD_SELECTOR}:last-child`) : null;
   if (focused.matches(RECORD_SELECTOR)) {

@@ -46,8 +46,7 @@ export class OverviewView {
   readonly #root = createElement('div', 'ov', this.#content);
   /** Calls `draw`, and keeps the focus and the tooltip correct. */
   readonly #redraw: (draw: () => void) => void;
-  readonly #intents: PictureIntents;
-  readonly #setViewport: (viewport: OverviewViewport) => void;
+  readonly #intents: PictureIntents<OverviewViewport>;
   // Drawing changes the height, which an observer must not do in its own callback.
   readonly #resizeObserver = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
   /** The width and the font size, in px. */
@@ -58,9 +57,8 @@ export class OverviewView {
   /** The partition on the stage that the overview last paged to. */
   #pagedTo: string | undefined;
 
-  constructor(host: HTMLElement, intents: PictureIntents, setViewport: (viewport: OverviewViewport) => void) {
+  constructor(host: HTMLElement, intents: PictureIntents<OverviewViewport>) {
     this.#intents = intents;
-    this.#setViewport = setViewport;
     host.append(this.#root);
     adoptStyle(host, dividerStyle + style);
     this.#redraw = handleInput(this.#root, intents);
@@ -114,7 +112,7 @@ export class OverviewView {
   #setPage(change: Partial<OverviewPage>): void {
     this.#page = { ...this.#page, ...change };
     const { topic, ...rest } = this.#page;
-    this.#setViewport({ ...rest, expandedTopics: topic === null ? [] : [topic] });
+    this.#intents.setViewport({ ...rest, expandedTopics: topic === null ? [] : [topic] });
     this.#draw();
   }
 

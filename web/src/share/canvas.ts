@@ -6,11 +6,8 @@ import { encodeGif, type GifOptions, pngScale } from './picture/pixels';
 
 async function paint({ svg, width, height }: Picture, scale: number, canvas: HTMLCanvasElement) {
   const image = new Image();
-  await new Promise((resolve, reject) => {
-    image.onload = resolve;
-    image.onerror = reject;
-    image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
-  });
+  image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  await image.decode();
   if (canvas.height !== scale * height) Object.assign(canvas, { width: scale * width, height: scale * height });
   const context = canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D;
   context.drawImage(image, 0, 0, canvas.width, canvas.height);

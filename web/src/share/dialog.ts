@@ -158,7 +158,7 @@ export class ShareDialog {
   async #replacePastedNames(): Promise<void> {
     const { store } = this;
     const [text, userActsText = ''] =
-      store.read((run) => store.engine.withReplacedNames(run.story, run.userActsText())) ?? [];
+      store.read((run) => store.engine.withReplacedNames(run.story, run.session.userActsText())) ?? [];
     if (text === undefined) return;
     const storyInfo = { name: null, title: pastedNamesWords.title, summary: '' };
     const error = await store.rerun({ text, userActsText }, storyInfo, 'here');

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit/html.js';
 import { isLocalAddress, isServedFromPackage, packageUrl } from '../engine/package_url';
-import { noStorage, tryStorage } from '../model/tab_storage';
+import { tryStorage } from '../model/tab_storage';
 import { inputValue } from '../panel/controls';
 import { shareWords, embedFormWords as words } from '../text/share';
 import { type EmbedFormat, embedCode, embedFormats } from './embed';
@@ -35,7 +35,7 @@ export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices
   const folder = normaliseFolder(choices.folder);
   const choose = (change: Partial<Choices>) => {
     onChange({ ...choices, ...change });
-    if (store.storage !== noStorage)
+    if (store.isFullPage)
       tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...readStored(), ...change })));
   };
   const form = html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>

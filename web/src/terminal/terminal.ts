@@ -17,7 +17,6 @@ import type {
 import { timeToAdvanceTo } from '../model/actions';
 import { lastUserAct } from '../model/branch';
 import type { Store } from '../model/store';
-import { storedLines } from '../model/tab_storage';
 import { terminalWords as words } from '../text/terminal';
 
 const MAX_ENTRIES = 200;
@@ -40,7 +39,6 @@ export class Terminal {
   readonly history: string[];
   entries: Entry[] = [];
   editor: ConsoleEditor | null = null;
-  readonly #store: Store;
   #shell: Shell | undefined;
   /** A copy of the shell's files as [name, text], for a new shell after the engine has panicked. */
   #files: [string, string][] = [];
@@ -50,9 +48,9 @@ export class Terminal {
   /** A command has changed the run, so playback starts when the queue is empty. */
   #hasActed = false;
 
-  constructor(store: Store) {
-    this.#store = store;
-    this.history = storedLines(store.storage, 'console');
+  constructor(private readonly store: Store) {
+    const stored = store.storage.read('console');
+    this.history = Array.isArray(stored) ? stored.filter((line) => typeof line === 'string') : [];
   }
 
   /** The jobs that run at the moment shown, with their output by then. */
@@ -68,7 +66,7 @@ export class Terminal {
 
   /** Whether an act belongs to the run on screen, and has happened by the position on screen. */
   isInEffect({ position, line }: ActView): boolean {
-    const { shownRun } = this.#store.state;
+    const { shownRun } = this.store.state;
     if (shownRun === null || position > shownRun.position) return false;
     return shownRun.timeline.acts.some((act) => act.position === position && act.line === line);
   }
@@ -89,13 +87,13 @@ export class Terminal {
 
   /** Runs what was typed or pasted. */
   enter(text: string): void {
-    const isPlaying = this.#isComputing || this.#store.state.playing === 'forwards';
+    const isPlaying = this.#isComputing || this.store.state.playing === 'forwards';
     this.#runQueue((shell, context) => shell.enter(...context, text, isPlaying));
   }
 
   /** Stops `job`, or without one acts as Ctrl+C. While a command is being computed in the background, cancels that instead. */
   stop(job?: ConsoleJob): void {
-    if (this.#isComputing) this.#store.send({ kind: 'stop-computing' });
+    if (this.#isComputing) this.store.send({ kind: 'stop-computing' });
     else this.#runQueue((shell, context) => shell.stop(...context, job?.id));
   }
 
@@ -121,7 +119,7 @@ export class Terminal {
 
   /** Calls `work` with the shell and with where in the run it is to act. Returns null without a run or an engine. */
   #withShell<T>(work: (shell: Shell, context: ShellContext) => T): T | null {
-    return this.#store.read((run, { shownRun }) => {
+    return this.store.read((run, { shownRun }) => {
       if (!isAlive(this.#shell)) this.#startShell();
       const shell = this.#shell;
       if (shownRun === null || shell === undefined) return null;
@@ -131,7 +129,7 @@ export class Terminal {
 
   /** Starts a shell. One that replaces a panicked shell gets its files, but not its variables, entry ids or jobs. */
   #startShell(): void {
-    this.#shell = this.#store.engine.startShell?.();
+    this.#shell = this.store.engine.startShell?.();
     for (const [name, text] of this.#files) this.#shell?.writeFile(name, text);
     for (const entry of this.entries) Object.assign(entry, { id: NO_ENTRY_ID, hasJob: false });
   }
@@ -140,15 +138,15 @@ export class Terminal {
   #runQueue(...shellCalls: ShellCall[]): void {
     this.#queue.push(...shellCalls);
     // `Store.read` batches the changes of the state within it, so the page is drawn once, however many commands were pasted.
-    this.#store.read((_, { playing: directionBefore }) => {
+    this.store.read((_, { playing: directionBefore }) => {
       while (!this.#isComputing && this.#queue.length > 0) {
         const reply = this.#withShell(this.#queue.shift() as ShellCall);
         if (reply !== null) this.#applyReply(reply);
       }
       this.#files = this.#withShell((shell) => shell.files()) ?? this.#files;
       if (this.#isComputing) return;
-      const wasInterrupted = directionBefore === 'forwards' && this.#store.state.playing === null;
-      if (wasInterrupted || this.#hasActed) this.#store.send({ kind: 'play', direction: 'forwards' });
+      const wasInterrupted = directionBefore === 'forwards' && this.store.state.playing === null;
+      if (wasInterrupted || this.#hasActed) this.store.send({ kind: 'play', direction: 'forwards' });
       this.#hasActed = false;
     });
     // Drops the calls that could not be made because the engine is missing or has panicked.
@@ -160,7 +158,7 @@ export class Terminal {
    * is a slow story line or a wait, which the shell has left to the page, and `rest` is the input to run after that.
    */
   #applyReply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
-    const store = this.#store;
+    const store = this.store;
     for (const move of moves) {
       if ('lines' in move) {
         const error = store.act(move.lines);
@@ -191,14 +189,14 @@ export class Terminal {
     }
     entry.output = entry.output.concat(output);
     entry.failed ||= failed;
-    entry.act ??= this.#store.state.shownRun?.timeline.acts.findLast(({ position }) => position === actPosition);
+    entry.act ??= this.store.state.shownRun?.timeline.acts.findLast(({ position }) => position === actPosition);
     entry.hasJob = hasJob;
     if (kind === 'clear') this.clear();
     if (kind === 'history') entry.output.push({ kind: 'output', text: this.history.join('\n') });
     const isCommand = kind !== 'input' && kind !== 'job-end';
     if (isCommand && this.history.at(-1) !== command) {
       this.history.push(command);
-      this.#store.storage.write('console', this.history.slice(-MAX_STORED_COMMANDS));
+      this.store.storage.write('console', this.history.slice(-MAX_STORED_COMMANDS));
     }
     return entry;
   }
@@ -210,7 +208,7 @@ export class Terminal {
       entry.output.push({ kind: 'note', text });
     };
     const onDone = (error: StoryError | null) => {
-      const { shownRun } = this.#store.state;
+      const { shownRun } = this.store.state;
       if (error !== null) fail(error.reason);
       else if (shownRun !== null) {
         entry.act = lastUserAct(shownRun.timeline);
@@ -227,7 +225,7 @@ export class Terminal {
       this.#queue = [];
       fail(words.stopped);
     };
-    this.#isComputing = this.#store.actInSlices(line, onDone, onStopped);
+    this.#isComputing = this.store.actInSlices(line, onDone, onStopped);
   }
 }
 

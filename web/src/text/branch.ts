@@ -4,8 +4,8 @@ import { formatSeconds, plural } from './quantity';
 
 export const branchWords = {
   runCount: (count: number) => `${plural(count, 'run')}. Showing:`,
-  changedStoryTitle: (title: string) => `${title === '' ? 'A story' : title}, changed`,
-  originalName: 'original',
+  /** Stands in for a story's missing title. */
+  ownStory: 'A story of this page',
   /** Describes the original run, which no action started. */
   originalDescription: 'the story without your actions',
   /** `from` is the name of the parent run, and `time` is in µs. */
@@ -22,15 +22,3 @@ export const branchWords = {
   undo: 'Undo',
   redo: 'Redo',
 } as const;
-
-/** A run's name: the `title` that the user gave it, or else its first action. The original run has no `firstAct`. */
-export function runName({
-  title,
-  firstAct,
-}: {
-  title: string | null;
-  firstAct: { label: string; time: number } | null;
-}): string {
-  if (title !== null) return title;
-  return firstAct === null ? branchWords.originalName : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`;
-}

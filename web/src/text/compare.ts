@@ -23,5 +23,4 @@ export const compareWords = {
   next: 'Next',
   seconds: (clock: string) => `${clock} s`,
   firstDifference: 'First difference',
-  close: 'Close',
 } as const;

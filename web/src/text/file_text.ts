@@ -1,14 +1,9 @@
 // Decodes a text file that is in UTF-8, UTF-16 or Windows-1252.
 
-/** The file's text, with every line end changed to LF, as in a text area. */
-export function fileText(bytes: Uint8Array): string {
-  return decodeText(bytes).text.replace(/\r\n?/g, '\n');
-}
-
-/** Reads several files as one text. */
+/** Reads files as one text, with every line end changed to LF, as in a text area. */
 export async function readTextFiles(files: readonly Blob[]): Promise<string> {
-  const texts = await Promise.all(files.map(async (file) => fileText(new Uint8Array(await file.arrayBuffer()))));
-  return texts.join('\n');
+  const contents = await Promise.all(files.map((file) => file.arrayBuffer()));
+  return contents.map((bytes) => decodeText(new Uint8Array(bytes)).text.replace(/\r\n?/g, '\n')).join('\n');
 }
 
 /** The text without its byte order mark, and the encoding it was found to have. */

@@ -1,6 +1,12 @@
-// Texts of the action menus. The entries' labels come from the engine's command list.
+// Texts of the action menus and the inspector. The entries' labels come from the engine's command list.
 
-import { joinWithAnd, nodeName, nodeTitle, sentenceCase } from './quantity';
+import { joinWithAnd, nodeName, sentenceCase } from './quantity';
+
+/** A panel's title: `Broker 1`. User-given names keep their case. */
+export function nodeTitle(node: string): string {
+  const name = nodeName(node);
+  return name === node ? node : sentenceCase(name);
+}
 
 /** Capitalises only the first name: "Broker 1, broker 2 and broker 3". */
 const processList = (nodes: readonly string[]) =>
@@ -9,6 +15,8 @@ const processList = (nodes: readonly string[]) =>
 export const menuWords = {
   actions: 'Actions',
   moreActions: 'More actions',
+  doesNotExist: 'This does not exist at the moment shown. Step to a moment when it does.',
+  needsEngine: 'The details appear when the engine has loaded.',
   connections: 'Connections',
   connectionWith: (node: string | null) => (node === null ? 'all its connections' : `with ${nodeName(node)}`),
   connection: (from: string, to: string | null) =>

@@ -1,7 +1,7 @@
 // Turns the engine's messages (an id with arguments) into text. The catalog of Fluent templates loads with the engine. A reel's
 // sentences are text already, so the page can draw before the catalog has loaded.
 
-import type { Arg, LogLine } from '../engine/explain';
+import type { Arg } from '../engine/explain';
 
 let format: ((value: Arg) => string) | null = null;
 
@@ -15,9 +15,4 @@ export function say(sentence: Arg): string {
   if (typeof sentence === 'string') return sentence;
   if (format === null) throw new Error('The engine answered before the message catalog had loaded.');
   return format(sentence);
-}
-
-/** An event's sentence, prefixed with the name of its partition if it has one. */
-export function withPartition({ partition, message }: Pick<LogLine, 'partition' | 'message'>): string {
-  return partition === null ? say(message) : `${partition}: ${say(message)}`;
 }

@@ -41,8 +41,8 @@ export const pageWords = {
     names.length === 1 ? `The rule ${names[0]} is switched off.` : `Rules switched off: ${names.join(', ')}.`,
   openRules: 'Rules',
 
-  /** This and `untitled` stand in for a missing title: in the list of branches, and as a headline. */
-  ownStory: 'A story of this page',
+  changedStoryTitle: (title: string) => `${title === '' ? 'A story' : title}, changed`,
+  /** The headline of a story without a title. */
   untitled: 'A simulated Kafka cluster.',
   nextStep: 'Next step',
   next: (what: string) => `Next: ${what}`,
@@ -136,7 +136,6 @@ export const produceWords = {
 export const positionWords = {
   title: 'Positions',
   replica: 'Replica',
-  roles: { leader: 'leader', follower: 'follower', offline: 'offline' } as Readonly<Record<string, string>>,
   leaderKnows: 'leader knows',
   notYetKnown: 'not yet',
 } as const;
@@ -157,9 +156,4 @@ export const whyWords = {
   stepsBetween: (count: number) => `${count} steps between`,
   moreBranches: (count: number) => `${count} more`,
   allCausesApply: 'All of these at once:',
-};
-
-export const inspectorWords = {
-  doesNotExist: 'This does not exist at the moment shown. Step to a moment when it does.',
-  needsEngine: 'The details appear when the engine has loaded.',
 };

@@ -2,7 +2,7 @@
 
 import type { LogLine } from '../engine/explain';
 import { type ActView, type Caption, momentLabels } from '../engine/view';
-import { withPartition } from './messages';
+import { say } from './messages';
 import { formatDuration, formatSeconds, joinWithAnd, nodeName } from './quantity';
 
 /** The note shown while playback skips a wait. */
@@ -52,5 +52,6 @@ export function describeProcessAct({ command, processes }: Pick<ActView, 'comman
 /** What screen readers announce after a step or a pause. Nothing is announced while playing. */
 export function spokenMoment(time: number, caption: Caption | null, lines: readonly LogLine[]): string {
   const headline = caption === null ? [] : [`${caption.headline} ${caption.text}`];
-  return [`${formatSeconds(time)} s.`, ...headline, ...lines.map(withPartition)].join(' ');
+  const events = lines.map(({ partition, message }) => (partition === null ? '' : `${partition}: `) + say(message));
+  return [`${formatSeconds(time)} s.`, ...headline, ...events].join(' ');
 }

@@ -55,12 +55,6 @@ export function nodeName(node: string): string {
   return `${letter === 'b' ? 'broker' : 'controller'} ${number}`;
 }
 
-/** A panel's title: `Broker 1`. User-given names keep their case. */
-export function nodeTitle(node: string): string {
-  const name = nodeName(node);
-  return name === node ? node : sentenceCase(name);
-}
-
 /** one · one and two · one, two and three */
 export function joinWithAnd(words: readonly string[]): string {
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;

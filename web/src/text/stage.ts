@@ -73,8 +73,6 @@ export const stageText = {
   writeDelay: (micros: number) => `${roundedDuration(micros)} per write`,
   linkDelay: (micros: number) => `link +${roundedDuration(micros)}`,
   logStart: (offset: number) => `deleted before ${offset}`,
-  sizeOfEach: (size: string) => `${size} each`,
-  commitMarkerKey: '✓ commit marker',
   copiesInBursts: (micros: number) => `copies in bursts, ${roundedDuration(micros)} left`,
 
   /** The label of the flag that marks the high watermark. */
@@ -98,7 +96,7 @@ export const stageText = {
     duplicate: (names: readonly string[]) => `${abbreviatedList(names)} twice`,
     reordered: (names: readonly string[]) => `${abbreviatedList(names)} out of order`,
   },
-  reused: (names: readonly string[]) => `${abbreviatedList(names)} lost, offset reused`,
+  reused: (names: readonly string[], offset: number) => `${abbreviatedList(names)} lost, offset ${offset} reused`,
   lag: (node: string, records: number) => `${node} lag ${records}`,
   behind: (records: number) => `${plural(records, 'record')} behind`,
 

@@ -18,6 +18,7 @@ export const laneWords = {
     isr: (partition: string) => `Who is in the ISR of ${partition}`,
   },
   clientLane: (partition: string) => `What clients did and were told in ${partition}`,
+  originalRun: 'original',
   actLane: 'Actions, branches and violated invariants',
   otherPartitions: 'Other partitions',
   showInFull: (partition: string) => `Show ${partition} in full`,
@@ -26,6 +27,12 @@ export const laneWords = {
 /** The label of a leader's band: "broker 2, epoch 1". */
 export function leaderLabel({ leader, leaderEpoch: epoch }: Band): string {
   return leader === null ? `no leader, epoch ${epoch}` : `broker ${leader}, epoch ${epoch}`;
+}
+
+/** A run's name: the `title` that the user gave it, or else its first action. The original run has no `firstAct`. */
+export function runName(run: { title: string | null; firstAct: Pick<ActView, 'label' | 'time'> | null }): string {
+  const { title, firstAct } = run;
+  return title ?? (firstAct === null ? laneWords.originalRun : `${firstAct.label}, ${formatSeconds(firstAct.time)} s`);
 }
 
 /** Without `to`, the interval lasts to the end of the run. */

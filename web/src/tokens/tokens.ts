@@ -1,5 +1,6 @@
 // Colours and fonts of the whole page, in one place. `paper`, `raised` and `panel` are backgrounds, `ink` and `quiet` are text,
 // `wire` is a connection, and `hatch` the stripes of a pattern. `on-…` is the text on a background of that colour.
+// High-contrast mode uses the system colours, so everything that differs by colour also differs by shape. Print is black on white.
 
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;
@@ -35,7 +36,6 @@ export const tokens = `
 }
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
-/* High-contrast mode uses the system colours. Everything that differs by colour also differs by shape. */
 @media (forced-colors: active) {
   :host {
     --hw-paper: Canvas;
@@ -55,7 +55,6 @@ export const tokens = `
 ${Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `    --hw-epoch-${index}: CanvasText;`).join('\n')}
   }
 }
-/* Black on white. */
 @media print {
   :host, :host([theme]) {
     color-scheme: light;

@@ -51,7 +51,11 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
     const { shownRun, problem: trouble, selected: seen } = store.state;
     assert.notEqual(shownRun, null, trouble?.words?.text);
     assert.deepEqual(seen, selected);
-    const found = store.read((run) => ({ byHand: run.userActsText(), story: run.story, ...run.outcomeAt(shownRun) }));
+    const found = store.read((run) => ({
+      byHand: run.session.userActsText(),
+      story: run.story,
+      ...run.outcomeAt(shownRun),
+    }));
     assert.equal(found.byHand, opened.content.byHand);
     assert.equal(found.story, opened.text);
     assert.equal(opened.content.outcome, outcome);

@@ -8,7 +8,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { LedgerCopy, LedgerRow } from '../../src/engine/view';
-import { recordEntityOf } from '../../src/model/ledger';
+import { recordEntityOf } from '../../src/panel/ledger';
 import { ledgerCells as cells } from '../../src/text/ledger';
 import { withThousandsSeparators } from '../../src/text/quantity';
 

@@ -181,7 +181,7 @@ describe('acting through a menu', () => {
     expect(store.state.shownRun?.consoleOutput).toBeNull();
     store.send({ kind: 'console', view: { ...initialConsole, topic: 't' } });
     expect(store.state.shownRun?.consoleOutput?.[0]?.output).toMatch(/^Topic: t\t/);
-    store.send({ kind: 'close-console' });
+    store.send({ kind: 'console', view: null });
     expect(store.state.shownRun?.consoleOutput).toBeNull();
   });
 

@@ -17,7 +17,7 @@ it('applies pasted commands to the run, and replaying the recorded actions gives
   const paste = `kafka-topics --delete --topic payments\nstop b3\nsleep 5\nseq 3 | kafka-console-producer --topic orders; ${READ_ALL_ORDERS}`;
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
-  const replayed = engine.open(STORY, store.read((run) => run.userActsText()) ?? '');
+  const replayed = engine.open(STORY, store.read((run) => run.session.userActsText()) ?? '');
   // Requesting a board moves the replayed run to the position on screen.
   replayed.board(store.state.shownRun?.position ?? 0, emptyViewport);
   // The format is topic:partition:end offset, and `seq 3` produced three records.

@@ -178,7 +178,7 @@ function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxe
 function withRecordSize(panel: PanelScene | null): PanelScene | null {
   const [size, ...otherSizes] = new Set(panel?.records.map(({ view }) => view.size));
   if (panel === null || size === undefined || otherSizes.length > 0) return panel;
-  const details = [...splitRoleDetails(panel.roleDetails), stageText.sizeOfEach(formatBytes(size))];
+  const details = [...splitRoleDetails(panel.roleDetails), text.sizeOfEach(formatBytes(size))];
   return { ...panel, roleDetails: fitRoleDetails(panel, details) };
 }
 

@@ -4,7 +4,6 @@
 import type { Question } from '../../../engine/question';
 import type { Board, GroupView } from '../../../engine/view';
 import { addMemberLines } from '../../../model/new_clients';
-import { lagQuestion } from '../../../model/question';
 import { memberLines, groupText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { bottom, clamp, type Rect, right } from '../../geometry';
@@ -120,4 +119,10 @@ function membersOf(frame: Frame, group: GroupView, count: number) {
     const client = { kind: 'consumer', node, name: node, lines, variant } as const;
     return { ...client, isHighlighted: isHighlighted(frame, node), consumer };
   });
+}
+
+/** Asks why a group lags, preferably on a partition that does. For a group without offsets it asks about the rebalance. */
+function lagQuestion({ name: group, offsets }: GroupView): Question {
+  const partition = (offsets.find(({ lag }) => lag !== 0) ?? offsets[0])?.partition;
+  return partition === undefined ? { kind: 'rebalance', group } : { kind: 'lag', group, partition };
 }

@@ -3,7 +3,6 @@
 
 import { isInternal } from '../../../model/partition_name';
 import { coordinatorRecordLabel, transactionText } from '../../../text/group_stage';
-import { stageText } from '../../../text/stage';
 import type { Frame } from '../../frame';
 import { right } from '../../geometry';
 import type { ArrowLine } from '../arrows';
@@ -74,7 +73,8 @@ function withKindLabels(panel: PanelScene): PanelScene {
   });
   // A commit marker's shortest label is a tick. If one is used, a key to it follows the replica's role, space permitting.
   const hasTick = records.some(({ kindLabel }) => kindLabel === transactionText.cellLabels['commit-marker'].at(-1));
-  return { ...panel, records, roleDetails: panel.roleDetails + (hasTick ? ` · ${stageText.commitMarkerKey}` : '') };
+  const tickKey = hasTick ? ` · ${transactionText.commitMarkerKey}` : '';
+  return { ...panel, records, roleDetails: panel.roleDetails + tickKey };
 }
 
 export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene {
