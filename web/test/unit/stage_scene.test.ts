@@ -103,7 +103,7 @@ describe('logs', () => {
       return drawnLog({ ...boards.start, partitions }, 1)?.spans.map(({ label, width }) => [label, width > 0]);
     };
     expect(spans(42)).toEqual([['k lost', true]]);
-    expect(spans(41)).toEqual([['k lost, offset reused', false]]);
+    expect(spans(41)).toEqual([['k lost, offset 41 reused', false]]);
   });
 
   it('distinguish a replaced leader from its successor, while neither knows of the change', () => {

@@ -10,7 +10,7 @@ import type { Rect } from '../../scene/geometry';
 import { roundPx } from '../../scene/route';
 import type { CellName, PanelScene } from '../../scene/stage/replica';
 import { rolePieces } from '../../scene/stage/role';
-import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
+import { type HeadingScene, noTopicLabel, type RowScene, type StageScene } from '../../scene/stage/scene';
 import type { SpanScene } from '../../scene/stage/spans';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
@@ -62,7 +62,7 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
       (replica, column) => (replica === null ? emptyCell(column, boardText.noReplica) : panel(replica, card)),
     )}
     ${tiles.map((placed) => tile(placed.tile, rectStyle(placed.rect, card), placed.lines.join('\n'), { isFolded: true }))}
-    ${replicas.length === 0 ? emptyCell(0, text.noTopic) : nothing}
+    ${replicas.length === 0 ? emptyCell(0, noTopicLabel(broker)) : nothing}
   </div>`;
 }
 

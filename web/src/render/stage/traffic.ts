@@ -9,7 +9,7 @@ import { describeMessage } from '../../scene/message';
 import { pointAlong, roundPx, svgPath } from '../../scene/route';
 import type { ArrowLine, ArrowScene } from '../../scene/stage/arrows';
 import type { StageLayout } from '../../scene/stage/layout';
-import { type MessageScene, messagePosition } from '../../scene/stage/messages';
+import { type MessageScene, messagePosition, trailHeads } from '../../scene/stage/messages';
 import type { StageScene } from '../../scene/stage/scene';
 import { type WaitScene, waitLabel } from '../../scene/stage/waits';
 import { ARROW_HEAD, glyphs, linkSymbols } from '../../scene/symbols';
@@ -29,16 +29,20 @@ export function arrows({ arrows, messages, layout }: StageScene): TemplateResult
     html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${description} data-phase=${phase} data-link=${linkFault ?? nothing} ${styled(rectStyle(labelRect))} .interaction=${{ entity }}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
       <path class="st-trail" d=${messages.map(({ hasTrail, route }) => (hasTrail ? svgPath(route) : '')).join('')} />
+      <g class="st-trail-heads">${trailHeads(messages, layout.em).map((tip) => arrowHead(tip, layout.em))}</g>
       ${repeat(arrows, byKey, (line) => arrow(line, layout.em))}
     </svg>
     ${repeat(arrows, byKey, label)}`;
 }
 
+const arrowHead = ({ x, y, angle }: ReturnType<typeof pointAlong>, em: number) =>
+  svg`<path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${roundPx(x)} ${roundPx(y)}) rotate(${roundPx(angle)}) scale(${em / SYMBOL_FONT_SIZE})" />`;
+
 export function arrow({ route, phase, linkFault, faultSymbol, entity }: ArrowLine, em: number) {
-  const [line, tip, scale] = [svgPath(route), pointAlong(route, 1), em / SYMBOL_FONT_SIZE];
+  const [line, scale] = [svgPath(route), em / SYMBOL_FONT_SIZE];
   return svg`<g class="st-arrow" data-phase=${phase} data-link=${linkFault ?? nothing} .interaction=${{ entity }}>
     <path class="st-arrow-hit" d=${line} /><path class="st-arrow-line" d=${line} />
-    <path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${roundPx(tip.x)} ${roundPx(tip.y)}) rotate(${roundPx(tip.angle)}) scale(${scale})" />
+    ${arrowHead(pointAlong(route, 1), em)}
     ${linkFault === null ? nothing : svg`<g class="st-link" transform="translate(${roundPx(faultSymbol.x)} ${roundPx(faultSymbol.y)}) scale(${scale})"><circle r="11" /><path d=${linkSymbols[linkFault]} /></g>`}
   </g>`;
 }

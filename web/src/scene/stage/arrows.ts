@@ -133,7 +133,9 @@ function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader:
   const labelRect = { x: labelX, y: y - height / 2, width: grid.fetchLabelWidth, height };
   // The arrow turns between the rows, and leaves a straight piece for its head.
   const [goesUp, headLength] = [leader.row < follower.row, 1.4 * em];
-  const tipY = goesUp ? bottom(leaderCell) + 1 : leaderCell.y - 1;
+  // A note below the leader's cell would hide the head.
+  const noteHeight = leader.notes.some(({ x, endsAtX }) => x === leaderCell.x && !endsAtX) ? smallFontSize(em) : 0;
+  const tipY = goesUp ? bottom(leaderCell) + noteHeight + 1 : leaderCell.y - 1;
   const card = cards.get(leader.broker.node) as Rect;
   const turnY = goesUp ? Math.max(bottom(card) + 0.3 * em, tipY + headLength) : card.y - 0.3 * em;
   // An arrow for an offset that is out of view points at the ellipsis.

@@ -10,7 +10,7 @@ import type { Frame } from '../frame';
 import { middle, right } from '../geometry';
 import { endpointsOf, type Flight, glyphOf, isResponse, positionAt } from '../message';
 import type { RecordState } from '../replica';
-import { type Route, roundedRoute, routeVia, trimRoute } from '../route';
+import { pointAlong, type Route, roundedRoute, routeVia, trimRoute } from '../route';
 import type { Glyph } from '../symbols';
 import type { ArrowScene } from './arrows';
 import { type BaseScene, cellRect, findPanel } from './base_scene';
@@ -39,13 +39,20 @@ export interface MessageScene extends Flight {
 const MAX_RECORD_LABELS = 3;
 /** Records for a consumer are drawn smaller, to tell them from replication. */
 const CONSUMER_RECORD_SCALE = 0.7;
-/** In em: the height of held records that queue outside a log. */
-const QUEUED_HEIGHT = 1.5;
+/** In em: the height of held records, which are small so that they are not taken for part of a log. */
+const CHIP_HEIGHT = 1.5;
 
 export function messagePosition(message: MessageScene, { time, reducedMotion }: Frame) {
   const position = positionAt(message, time, reducedMotion);
   const widthRightOfCentre = Math.max(0, message.recordLabels.length - 0.5) * message.cell.width;
   return { ...position, x: Math.min(position.x, message.maxX - widthRightOfCentre) };
+}
+
+/** The arrowheads of dotted routes. A refusal has one, because its cross does not show who refuses whom. */
+export function trailHeads(messages: readonly MessageScene[], em: number) {
+  const refusals = messages.filter(({ hasTrail, glyph }) => hasTrail && glyph === 'error');
+  const starts = refusals.map(({ route }) => pointAlong(trimRoute(route, em, 0), 0));
+  return starts.map((start) => ({ ...start, angle: start.angle + 180 }));
 }
 
 /** The messages to draw. Idle ones are hidden unless the user asks for them, except for followers' fetches. */
@@ -88,7 +95,10 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
     const drawn = { ...messageScene(scene, message, part, leader, trimRoute(route, em, 1.5 * em)), hasTrail: false };
     if (isAnswer && (message.idle || part === null)) drawn.glyph = 'hollowDot';
     // A held message waits next to the symbol of the fault, in the row of its follower.
-    if (message.held) return [{ ...drawn, route: trimRoute(route, 2.6 * em, 0), restingProgress: isAnswer ? 1 : 0 }];
+    // Its records wait beyond the first corner of a detour, out of line with the log.
+    const toCorner = Math.max(...route.points.map(({ x }) => x)) - right(labelRect);
+    const gap = Math.max(2.6 * em, drawn.recordLabels.length > 0 ? toCorner + 1.5 * em : 0);
+    if (message.held) return [{ ...drawn, route: trimRoute(route, gap, 0), restingProgress: isAnswer ? 1 : 0 }];
     // The engine adds a slow disk's delay to the response's travel time. The records spend that time at the follower.
     const isAtSlowDisk = follower.broker.slowDisk > 0 && !linkFault && !message.transfer;
     if (drawn.recordLabels.length > 0 && isAtSlowDisk) {
@@ -132,21 +142,20 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   const cell = middle(cellRect(target, offset ?? target.replica.logEndOffset));
   const corner = { x: anchor.x < cell.x ? body.x - 0.4 * em : anchor.x, y: target.rect.y - 0.4 * em };
   // Held records stay outside the panel, and a response starts outside the log, so that a still picture is not misread.
-  if (message.held && message.kind === 'produce')
+  // So do records for a follower, whose fetch arrow would seem to take them on to the leader.
+  if (message.kind === 'produce' && (message.held || target.replica.role === 'follower'))
     return drawAlong(routeVia(anchor, corner.x, { x: target.rect.x, y: target.rect.y + 0.6 * em }, em));
   const corners = [anchor, { ...corner, y: anchor.y }, corner, { ...corner, x: cell.x }, cell];
   const gap = isResponse(message) ? target.grid.cellHeight * 0.9 : 0;
   return drawAlong(trimRoute(roundedRoute(corners, cornerRadius), 0, gap));
 }
 
-/** The held messages of a connection are small, and queue around the middle of their route with the oldest in front. */
-function inQueue({ frame, layout }: BaseScene, message: MessageScene): MessageScene {
-  const { view, route, recordLabels } = message;
+/** The held messages of a connection queue around the middle of their route with the oldest in front. */
+function inQueue({ frame }: BaseScene, message: MessageScene): MessageScene {
+  const { view, route, cell } = message;
   const queue = frame.board.messages.filter(({ held, from, to }) => held && from === view.from && to === view.to);
-  const width = Math.max(QUEUED_HEIGHT * layout.em, ...recordLabels.map((label) => chipWidth(label, MIN_FONT_SIZE)));
-  const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(view)) * (width + 1);
-  const cell = { width, height: QUEUED_HEIGHT * layout.em, fontSize: MIN_FONT_SIZE };
-  return { ...message, cell, restingProgress: 0.5 + fromMiddle / (route.lengths.at(-1) || 1) };
+  const fromMiddle = ((queue.length - 1) / 2 - queue.indexOf(view)) * (cell.width + 1);
+  return { ...message, restingProgress: 0.5 + fromMiddle / (route.lengths.at(-1) || 1) };
 }
 
 /** Messages about the cluster itself travel along the left edge of the brokers. */
@@ -198,6 +207,8 @@ export function messageScene(
   const [longest = ''] = recordLabels.toSorted((a, b) => b.length - a.length);
   const { cellWidth = 0, cellHeight = 0 } = target?.grid ?? {};
   const fontSize = Math.max(MIN_FONT_SIZE, fitToCell(longest).fontSize * scale);
+  const cell = { width: cellWidth * (longest.length > 2 ? 1 : scale), height: cellHeight * scale, fontSize };
+  const heldWidth = Math.max(CHIP_HEIGHT * layout.em, chipWidth(longest, MIN_FONT_SIZE));
   return {
     key: `${view.key}|${target?.partition.name}`,
     view,
@@ -206,7 +217,7 @@ export function messageScene(
     glyph,
     recordLabels,
     recordState: isForConsumer ? 'below' : 'above',
-    cell: { width: cellWidth * (longest.length > 2 ? 1 : scale), height: cellHeight * scale, fontSize },
+    cell: view.held ? { width: heldWidth, height: CHIP_HEIGHT * layout.em, fontSize: MIN_FONT_SIZE } : cell,
     epochColor: (target?.records.find(({ offset }) => offset === baseOffset) ?? target)?.epochColor ?? 0,
     maxX: target !== null && view.kind === 'fetch-answer' ? right(target.rect) : layout.width,
     label: part?.error ?? (view.held ? heldLabel(view) : ''),

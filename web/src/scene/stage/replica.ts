@@ -61,6 +61,8 @@ export interface PanelScene extends RoleLine {
 
 /** A name shortened to fewer characters says nothing. */
 const MIN_NAME_LENGTH = 3;
+/** In em: the width of a panel in which the high watermark fits after any role. */
+const LONG_ROLE_LINE = 30;
 
 /** Shortens a record's name to its cell, and picks the largest font size that fits. */
 export function cellName(fullName: string, { grid, em }: PlacedReplica): CellName {
@@ -82,7 +84,9 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   const lastStableX = visibleX(lastStableOffset) === highWatermarkX ? null : visibleX(lastStableOffset);
 
   const warning = tailWarning(placed, records, truncatedRecords[0]?.offset);
-  const note = lastStableX === null ? logNote(placed, highWatermarkX) : noteAt(placed, [text.lastStable], lastStableX);
+  // Next to a warning, the flag's label would be read with it as one phrase. It follows the role, if that has space.
+  const flagLabelX = warning?.x === highWatermarkX && rect.width > LONG_ROLE_LINE * em ? null : highWatermarkX;
+  const note = lastStableX === null ? logNote(placed, flagLabelX) : noteAt(placed, [text.lastStable], lastStableX);
   const noteAvoidsWarning = warning === null || (note?.endsAtX && note.x <= warning.x);
   const notes = [noteAvoidsWarning ? note : null, warning].filter((candidate) => candidate !== null);
   const spans = spansOf(placed, notes);

@@ -175,6 +175,9 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
   return { partition, rect, isrLabel: isFirstScreen ? '' : (isrLabel ?? ''), isWarning };
 }
 
+/** The text of a row in a cluster without topics. A broker that is down may still have the logs of a deleted one. */
+export const noTopicLabel = ({ state }: BrokerView): string => (state === 'down' ? '' : text.noTopic);
+
 export function commandFor(state: ProcessState): RowScene['command'] {
   if (state === 'down') return 'start';
   return state === 'paused' ? 'resume' : 'crash';

@@ -46,7 +46,7 @@ function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof 
   return runs.map((run) => {
     const [names, from] = [[...new Set(run.map(({ name = '' }) => name))], run[0]?.offset ?? 0];
     const [label, isReused] = [text.span[kind](names), kind === 'lost' && from < replica.logEndOffset];
-    if (isReused) return { kind: 'reused', label: text.reused(names), shortLabel: label, from, to: from };
+    if (isReused) return { kind: 'reused', label: text.reused(names, from), shortLabel: label, from, to: from };
     return { kind, label, from, to: (run.at(-1)?.offset ?? 0) + 1 };
   });
 }

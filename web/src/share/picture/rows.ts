@@ -7,9 +7,8 @@ import { bottom, middle, right } from '../../scene/geometry';
 import { cellRect } from '../../scene/stage/base_scene';
 import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replica';
 import { rolePieces } from '../../scene/stage/role';
-import type { HeadingScene, RowScene } from '../../scene/stage/scene';
+import { type HeadingScene, noTopicLabel, type RowScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
-import { stageText } from '../../text/stage';
 import { DOOMED_RECORD, DOWN_CARD, drawFlag, drawHatching, drawProcessLabel, FLAG_RISE, recordStyle } from './figures';
 import { drawTile } from './overview';
 import { HIGHLIGHT, inset, LINE_HEIGHT, type Pen, rotation, TEXT_HEIGHT, type TextLine } from './pen';
@@ -42,7 +41,7 @@ export function drawRow(pen: Pen, row: RowScene): void {
   for (const [column, rect] of panels.entries()) {
     const panel = replicas[column];
     if (panel) drawLog(pen, panel);
-    else pen.text(replicas.length > 0 ? boardText.noReplica : stageText.noTopic, rect, { anchor: 'middle' });
+    else pen.text(replicas.length > 0 ? boardText.noReplica : noTopicLabel(broker), rect, { anchor: 'middle' });
   }
   for (const { tile, rect, lines } of tiles) drawTile(pen, tile, rect, lines);
 }

@@ -6,7 +6,7 @@ import { middle, type Point, type Rect, rectAround, right } from '../../scene/ge
 import { pointAlong, svgPath } from '../../scene/route';
 import type { ArrowLine, ArrowScene } from '../../scene/stage/arrows';
 import { freeSpace, placementPriority } from '../../scene/stage/free_space';
-import { type MessageScene, messagePosition } from '../../scene/stage/messages';
+import { type MessageScene, messagePosition, trailHeads } from '../../scene/stage/messages';
 import { chipWidth } from '../../scene/stage/record_list';
 import type { StageScene } from '../../scene/stage/scene';
 import { type WaitScene, waitLabel } from '../../scene/stage/waits';
@@ -30,7 +30,7 @@ const GLYPH_STYLES: Partial<Record<Glyph, Partial<typeof ON_DISC>>> = {
   flag: ON_DISC,
   records: { colour: 'accent', zoom: 2 },
   done: { colour: 'good', zoom: 1.4 },
-  error: { colour: 'error', zoom: 1.4 },
+  error: { colour: 'error' },
   hollowDot: { colour: 'accent' },
 };
 
@@ -59,6 +59,8 @@ export function drawArrowsAndTrails(pen: Pen, arrows: ArrowScene[], messages: Me
   const dotted = { 'stroke-dasharray': '0.1 7', 'stroke-linecap': 'round' };
   for (const { hasTrail, route } of messages)
     if (hasTrail) pen.path(svgPath(route), { stroke: 'accent', strokeWidth: 2.2 }, dotted);
+  for (const tip of trailHeads(messages, pen.em))
+    pen.path(ARROW_HEAD, { fill: 'error' }, { transform: `${translation(tip)} rotate(${tip.angle})` });
   for (const arrow of arrows) drawArrow(pen, arrow, isHighlighted);
   // The labels come last, so that no arrow crosses one.
   for (const arrow of arrows) {
