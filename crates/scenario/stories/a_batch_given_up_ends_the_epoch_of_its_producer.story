@@ -8,7 +8,7 @@ settle
 run 700ms
 expect order-service acknowledged=1 producer-id=0 producer-epoch=0
 begin
-say start "The producer has written w0, with sequence number 0." "If a record gets no answer, it will give up after 5 s (delivery.timeout.ms). The default is two minutes."
+say start "The producer has written w0, with sequence number 0." "If a record gets no answer, the producer will give up after 5 s (delivery.timeout.ms). The default is two minutes."
 focus orders.placed-0@0 order-service sequences
 cut b1>order-service
 run 20ms

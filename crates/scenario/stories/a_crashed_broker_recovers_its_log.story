@@ -27,7 +27,7 @@ show until b1.orders-0 isr=1,2,3
 expect time since=clean at=0s..3s
 run 1s
 crash b3
-say crashed "Broker 3 crashes, with none of its log flushed." "It is out of the ISR, though the leader is still unaware. A crash can cut a write off halfway, so it cannot know which records are whole."
+say crashed "Broker 3 crashes, with none of its log flushed." "It is out of the ISR, though the leader has not heard yet. A crash can cut a write off halfway, so broker 3 cannot know which records are whole."
 focus orders-0 b3 disks
 show until orders-0 isr=1,2
 expect b3.orders-0 leo=8 flushed=0

@@ -12,7 +12,7 @@ request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 seque
 run until first error=NONE
 request produce b1 orders.placed-0 value=s1 acks=1 producer-id=7 sequence=1 as=second
 run until second error=NONE
-say in-order "Records A and B are taken, with numbers 0 and 1." "From a producer that it does not know yet, a leader takes any first number. After that, each number has to follow the last."
+say in-order "Records A and B are taken, with numbers 0 and 1." "Outside transactions, a leader takes any first number from a producer that it does not know yet. After that, each number has to follow the last."
 focus orders.placed-0@0 orders.placed-0@1 sequences
 show for 10ms
 expect orders.placed-0 leo=2
@@ -45,7 +45,7 @@ request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=
 run until new-epoch error=NONE
 request produce b1 orders.placed-0 value=s5 acks=1 producer-id=7 sequence=5 as=old-epoch
 run until old-epoch error=INVALID_PRODUCER_EPOCH
-say epochs "L counts from 0 again, and M is refused." "L has #0, which may follow #4 only in a new producer epoch. M goes on with #5 of the old count, and fails with INVALID_PRODUCER_EPOCH."
+say epochs "L counts from 0 again, and M is refused." "L has #0, which may follow #4 only in a new producer epoch. M goes on with #5, but a leader refuses an older epoch (INVALID_PRODUCER_EPOCH)."
 focus orders.placed-0@5 sequences
 expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0

@@ -45,7 +45,7 @@ run until orders.placed-0 leader=2
 expect orders.placed-0 epoch=3 partition-epoch=5 isr=1,2
 settle
 expect b2.orders.placed-0 role=leader epoch=3 leo=20 hw=20
-say cancel "A move to broker 3 is stuck: that broker is down." "Broker 4 has no replica now, and broker 2 leads. Broker 3 is being added but cannot copy anything, so this move would wait for ever."
+say cancel "A move to broker 3 is stuck: that broker is down." "Broker 2 leads: when a move removes the leader, the first in-sync replica takes over. Broker 3 cannot copy anything, so its move would wait for ever."
 focus orders.placed-0 b3
 show until orders.placed-0 partition-epoch=6
 stop b3
@@ -56,7 +56,7 @@ run 1s
 expect orders.placed-0 leader=2 epoch=3 isr=1,2
 reassign cancel orders.placed-0
 run until orders.placed-0 partition-epoch=7
-say cancelled "The move is cancelled: only brokers 1 and 2 have replicas." "Cancelling a move restores the old replicas, and raises the leader epoch. Brokers 1 and 2 have not heard yet, so they are still in epoch 3."
+say cancelled "The move is cancelled: only brokers 1 and 2 have replicas." "Cancelling restores the old replicas, and removing a replica raises the leader epoch. Brokers 1 and 2 have not heard yet, and are still in epoch 3."
 expect orders.placed-0 leader=2 epoch=4 isr=1,2
 describe orders.placed
 ---

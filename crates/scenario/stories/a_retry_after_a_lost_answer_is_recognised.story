@@ -9,7 +9,7 @@ run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=1 hw=1
 expect order-service producer-id=0 producer-epoch=0
 begin
-say start "An idempotent producer numbers its records: w0 has number 0." "That is the #0 below the record. By default every producer counts like this: from 0 in each partition, under a producer id from a broker."
+say start "An idempotent producer numbers its records: w0 has number 0." "That is the #0 below the record. By default the Java producer counts like this: from 0 in each partition, under a producer id from a broker."
 focus orders.placed-0@0 order-service sequences
 run 20ms
 produce orders.placed k1 from=order-service
@@ -41,7 +41,7 @@ say elected "Broker 2 leads. It has copied k2, and with it the number." "The num
 focus orders.placed-0@2 b2 sequences
 show for 5ms
 run until order-service acknowledged=3 max=20s
-say still-once "Broker 2 acknowledges k2, and has it once." "Try 2 succeeded while broker 1 is still down. Broker 2 had #2 in its own log, which is all that a leader needs to recognise a retry."
+say still-once "Broker 2 acknowledges k2, and has it once." "Try 2 succeeded while broker 1 is still down. Broker 2 had #2 in its own log, and a leader recognises a retry of a recent batch by its number."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 sequence=2 epoch=0
 expect orders.placed-0 leo=3 hw=3

@@ -22,7 +22,7 @@ say timed-out "Controller 1 keeps refunds in its log, without a majority." "Afte
 expect quorum state=no-majority topics=orders
 run 1s
 start second
-say returns "Controller 2 returns, with a shorter log." "It lacks refunds, and first tries to fetch from its old leader. In an election the shorter log cannot win, so it will vote for controller 1."
+say returns "Controller 2 returns, with a shorter log." "It lacks refunds, and first tries to fetch from its old leader. No controller votes for a log that is behind its own, so only controller 1 can win."
 run until quorum state=active
 settle
 say exists "The topic refunds exists." "Controller 1 was elected again, and its whole log is committed. A time-out says that the outcome is unknown."

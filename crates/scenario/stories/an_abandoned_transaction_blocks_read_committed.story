@@ -31,7 +31,7 @@ run 2s
 say waiting "pay is gone, and its transaction stays open." "__transaction_state still says open. A lost connection does not end a transaction, but transaction.timeout.ms does (60 s by default)."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
-say timed-out "__transaction_state says abort, and a marker is on its way." "Broker 2 leads that log, and has replicated the abort because pay's own, shorter timeout ran out. Now it sends orders-0 the marker."
+say timed-out "__transaction_state says abort, and a marker is on its way." "A coordinator aborts what outlasts its timeout, which a producer can shorten. Broker 2 has replicated the abort, and now sends orders-0 the marker."
 expect time at=15s..26s
 run until app.orders-0 position=5
 say freed "The marker is replicated, and app goes on." "It is given o2 and o3. p1 stays in the log, and the consumer leaves it out."

@@ -17,7 +17,7 @@ run until quorum state=active
 say two "The other two have elected a leader of their own." "For a moment two controllers believe that they lead. Only the one with a majority can commit anything."
 run until old role=prospective
 expect time at=3.5s..5.5s since=cut
-say resigned "Controller 1 has stepped down." "No majority fetched from it for 3 seconds, so it gave up epoch 1. Cut off, it seeks votes in vain. An election starts only once a majority says yes."
+say resigned "Controller 1 has stepped down." "No majority fetched from it for 3 seconds, so it gave up epoch 1. Cut off, it seeks votes in vain: a poll that it must win before a real election."
 settle
 alias successor active
 produce orders b from=shop

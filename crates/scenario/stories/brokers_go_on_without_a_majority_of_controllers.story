@@ -29,7 +29,7 @@ expect orders-0 leader=1 isr=1,2,3 leo=3 hw=2
 run 1s
 start second
 run until quorum state=active
-say back "A second controller makes a majority again." "Controller 1 is active again. A newly elected controller gives even a dead broker a fresh session: that of broker 3 ends in 9 seconds."
+say back "A second controller makes a majority again." "Controller 1 is active again. A newly elected controller gives every unfenced broker a fresh session: that of dead broker 3 ends in 9 seconds."
 show for 10ms
 run until orders-0 isr=1,2
 settle

@@ -30,7 +30,7 @@ run until b2 state=running
 run until b3 state=running
 run until orders-0 isr=1,2,3
 settle
-say back "The partition is back, with its record." "Broker 3 leads now, and all three have record a. A restart loses nothing that is on disk, neither records nor metadata."
+say back "The partition is back, with its record." "Broker 3 leads now, and all three have record a. After a restart, brokers read their records from disk, and controllers the metadata."
 expect orders-0 isr=1,2,3 log=a hw=1
 expect third role=follower
 run 1s

@@ -37,7 +37,7 @@ say healed "The controller has changed the ISR to brokers 1, 2, 3." "Broker 2 jo
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 writes p1 first. p2 to p5 are not written." "A leader refuses a batch that comes before its turn. p2 is already marked to try again. The crosses are more refusals, on their way to the producer."
+say gap "Broker 1 writes p1 first. p2 to p5 are not written." "A leader refuses a batch whose sequence number leaves a gap. p2 is already marked to try again. The crosses are more refusals, on their way back."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s

@@ -29,12 +29,12 @@ run 5ms
 expect b3.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b3>b1:fetch
 run 5ms
-say third "High watermark 2 at the leader, 0 at both followers." "Both have asked for 2, which moved the leader's high watermark. Their fetches are parked there, the rings, and only an answer can tell them."
+say third "High watermark 2 at the leader, 0 at both followers." "Both have asked for 2, which moved the leader's high watermark. The rings are their parked fetches. Only an answer can bring them the new value."
 expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
-say parked "Now the high watermark is 2 at both followers too." "Half a second later no fetch is parked, and the next two are held. Even an empty answer carries the high watermark of the moment it leaves."
+say parked "Now the high watermark is 2 at both followers too." "Half a second later no fetch is parked, and the next two are held. The answer to a parked fetch carries the latest high watermark, even when empty."
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
 run 100ms
@@ -65,7 +65,7 @@ run until b1.orders.placed-0 hw=5
 settle
 expect b2.orders.placed-0 leo=5 hw=5
 expect b3.orders.placed-0 leo=5 hw=5
-say end "Nothing is held any more, and all three agree." "All three flags stand after b4. A follower always learns the high watermark after the leader; if elected, it begins with the one it last heard."
+say end "Nothing is held any more, and all three agree." "All three flags stand after b4. A follower learns the high watermark late, from its leader's answers. If elected, it begins with the last it heard."
 show for 10ms
 run 20ms
 ---

@@ -41,7 +41,7 @@ request fetch b3 orders.placed-0 offset=0 epoch=0 as=old-at-3
 run until old-at-2 error=FENCED_LEADER_EPOCH
 run until old-at-3 error=FENCED_LEADER_EPOCH
 run until old-at-1 error=NONE
-say fenced "Only broker 1 is still in epoch 0." "Brokers 2 and 3 are in epoch 1. A broker refuses fetches of older epochs (FENCED_LEADER_EPOCH). Only a0 and a1 are below the zombie's high watermark."
+say fenced "Only broker 1 is still in epoch 0." "A broker in epoch 1, like 2 and 3, refuses fetches of epoch 0 (FENCED_LEADER_EPOCH). The zombie can still serve a0 and a1, below its high watermark."
 focus orders.placed-0 b1 epochs
 expect old-at-1 hw=2 records=2
 run until z3 error=REQUEST_TIMED_OUT max=10s

@@ -19,7 +19,7 @@ run 600ms
 produce orders.placed y{n} first=5 count=5 acks=1
 run until b1.orders.placed-0 leo=10
 run 100ms
-say lengths "The logs end at 10, 2 and 5." "The answers to both followers are held. They stay in the ISR, which allows 30 s of lag. Only the two records that all have are committed."
+say lengths "The logs end at 10, 2 and 5." "The answers to both followers are held. All three brokers stay in the ISR, which allows 30 s of lag. Only the two records that all have are committed."
 focus orders.placed-0@1
 expect b1.orders.placed-0 leo=10 hw=2
 expect b2.orders.placed-0 leo=2 hw=2
@@ -27,7 +27,7 @@ expect b3.orders.placed-0 leo=5 hw=2
 expect orders.placed-0 isr=1,2,3 hw=2
 crash b1
 release all
-say crash "Broker 1 crashes. One of the other two will lead." "Broker 2 has two records, and broker 3 has five. But brokers do not tell the controller how long their logs are."
+say crash "Broker 1 crashes. One of the other two will lead." "Broker 2 has two records, and broker 3 has five. Both are in the ISR. The controller will decide when the session of broker 1 ends."
 focus orders.placed-0@1 b1
 ask next "Who leads next?"
 answer wrong "Broker 3, which has more records" "orders.placed-0 leader=3" "It would if it stood before broker 2 in the assignment. The controller does not compare logs." replace="assignment=1,2,3" with="assignment=1,3,2"

@@ -36,7 +36,7 @@ run until b1.orders.placed-0 role=follower epoch=1
 say return "Broker 1 starts as a follower." "It still has x2 to x4, dashed because the leader lacks them. Its high watermark is 2. This story holds its fetches, to show them one by one."
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
-say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, and the leader is in epoch 1. A fetch always names the epoch of the last record, so a leader can compare the logs."
+say asking "Broker 1 fetches from offset 5." "Its log ends in epoch 0, and the leader is in epoch 1. A follower's fetch names the epoch of its last record, so a leader can compare the logs."
 focus b1 b2
 step b1>b2
 run until b1.orders.placed-0 leo=2

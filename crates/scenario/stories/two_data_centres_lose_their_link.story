@@ -35,7 +35,7 @@ focus orders-0 rack=east quorum
 run 1s
 produce orders o2 from=shop
 run 15s
-say stuck "Nobody is elected, and nothing can be written." "Only a majority of the controllers can name a leader, and controller 3 is alone. So dead broker 1 is still named leader, and o2 waits."
+say stuck "Nobody is elected, and nothing can be written." "Only a majority of the controllers can name a leader, and controller 3 is alone. So dead broker 1 is still named leader."
 focus orders-0 c3 shop racks quorum
 expect quorum state=no-majority
 expect orders-0 leader=1

@@ -31,7 +31,7 @@ expect orders.placed-0 epoch=1 partition-epoch=3 isr= elr=1 last-known-elr=1
 start b2
 run until b2 state=running max=20s
 run 1s
-say waits "Broker 2 is up. The partition stays offline." "Broker 1 has crashed with the only copy of b1 and b2. Broker 2 is not in sync, so Kafka waits for broker 1 rather than lose them."
+say waits "Broker 2 is up. The partition stays offline." "Broker 1 has crashed with the only copy of b1 and b2. Broker 2 is not in sync, so by default Kafka waits for broker 1."
 ask fate "An operator now forces broker 2 to lead, and later broker 1 returns. What becomes of records b1 and b2?"
 answer wrong "They are kept, because they were committed" "orders.placed-0 contains=b1" "They would be kept if the operator had waited for broker 1." replace="elect unclean orders.placed-0" with="run 0s"
 answer wrong "The producer sends them again" "order-service sent=5.." "The application would have to do that itself. The producer forgets a record once it is acknowledged."

@@ -16,7 +16,7 @@ start b1
 run until orders.placed-0 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader epoch=2
-say again "Broker 1 leads in epoch 2; broker 3 knows of epoch 0." "Cut off from the controller, broker 3 missed that its old leader has a new epoch. Broker 2 believes for a moment more that it leads."
+say again "Broker 1 leads in epoch 2; broker 3 knows of epoch 0." "Cut off from the controller's news, broker 3 missed that its old leader has a new epoch. Broker 2 believes for a moment more that it leads."
 expect b3.orders.placed-0 epoch=0
 heal b3-c1:metadata
 run until b3.orders.placed-0 epoch=2 max=20s

@@ -22,7 +22,7 @@ expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 expect b1.orders.placed-0 leo=0
 produce orders.placed k1 acks=1
 run 5s
-say two "Offset 0 is k1 at broker 1, but k0 at the others." "Both are of epoch 0, so comparing epochs cannot tell the logs apart. Kafka would refuse the new process for 9 s, and then begin a new epoch."
+say two "Offset 0 is k1 at broker 1, but k0 at the others." "Both are of epoch 0, so epochs cannot tell the logs apart. Kafka would refuse the new process until the old session ends, then begin a new epoch."
 focus orders.placed-0@0
 expect b1.orders.placed-0@0 key=k1 epoch=0
 expect b2.orders.placed-0@0 key=k0 epoch=0

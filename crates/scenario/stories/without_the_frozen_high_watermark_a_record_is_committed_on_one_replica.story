@@ -23,7 +23,7 @@ crash b1
 run until orders.placed-0 leader=none max=20s
 start b2
 run 5s
-say lost "Broker 2 leads, and k1 is lost." "Any member of the ELR may be elected. With the high watermark frozen, k1 would never have been committed, and no consumer could have read it."
+say lost "Broker 2 leads, and k1 is lost." "Once an ISR is empty, an ELR member may be elected. With the high watermark frozen, k1 would not have been committed, and no consumer could read it."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16

@@ -18,7 +18,7 @@ expect orders.placed-0 isr=1,2
 hold b1>b3:fetch                        # broker 3 asks, and gets nothing
 release b3>b1:fetch
 run 5s
-say joined "Broker 3 is in the ISR again, three records behind." "Its fetch at offset 1 let it in, although the high watermark is 4 and it is over the lag limit. The answer with k1 to k3 is held."
+say joined "Broker 3 is in the ISR again, three records behind." "It is over the lag limit, yet its fetch at offset 1 let it in, although the high watermark is 4. The answer with k1 to k3 is held."
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-09 I-10 I-11 I-13

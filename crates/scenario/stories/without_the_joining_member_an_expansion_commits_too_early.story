@@ -24,7 +24,7 @@ say joined "Broker 3 is in the ISR, and the leader is unaware." "The controller 
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
-say early "k2 is acknowledged, though broker 3 is in the ISR without it." "The answer with k2 is held, and has not reached broker 3. The leader is still unaware that it has joined, and commits without it."
+say early "k2 is acknowledged, though broker 3 is in the ISR without it." "The answer that carries k2 to broker 3 is held. The leader is still unaware that broker 3 has joined, and does not wait for it."
 expect b3.orders.placed-0 leo=2
 expect orders.placed-0 leo=3 hw=3
 expect app acknowledged=3

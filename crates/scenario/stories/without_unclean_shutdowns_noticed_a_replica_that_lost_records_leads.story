@@ -21,7 +21,7 @@ say offline "Nobody is up. Brokers 1 and 3 are eligible to lead." "Each had ever
 expect orders.placed-0 elr=1,3
 start b1
 run 5s
-say lost "Broker 1 is back and leads, with an empty log." "Kafka takes a broker out of the ELR after an unclean shutdown. It would wait for broker 3, which is eligible and has all three records."
+say lost "Broker 1 is back and leads, with an empty log." "A power loss is an unclean shutdown, so real Kafka would take broker 1 out of the ELR. It would wait for broker 3, which has all three records."
 expect orders.placed-0 leader=1
 expect b1.orders.placed-0 leo=0
 expect finding I-12 I-13 I-16 I-20
