@@ -15,7 +15,7 @@ run 20ms
 label sent
 produce orders.placed k1 from=order-service
 run until orders.placed-0 hw=2
-say stored "k1 is committed, and the answer does not get back." "Requests reach broker 1, but nothing from broker 1 reaches the producer."
+say stored "k1 is committed, and the answer does not get back." "k1 got through to broker 1, but the way back is cut. The answer is held there, and the producer still waits."
 focus orders.placed-0@1 order-service sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 run until order-service failed=1 max=10s

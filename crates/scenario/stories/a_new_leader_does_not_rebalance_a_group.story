@@ -13,7 +13,7 @@ produce orders b{n} count=2 partition=1 from=shop
 run until billing.orders-1 saved=2
 settle
 begin
-say start "Each member of the group reads one partition." "app-1 reads orders-0 from broker 1, and app-2 reads orders-1 from broker 2. The group's generation, which counts its rebalances, is 1."
+say start "Each member of the group reads one partition." "app-1 reads orders-0 from broker 1, and app-2 reads orders-1. The group's generation, which counts its rebalances, is 1."
 focus orders-0 orders-1
 ask group "Broker 1, from which app-1 reads, is about to crash. What happens to the group?"
 answer wrong "It rebalances its partitions" "billing epoch=2.." "It would if a member left or joined." replace="crash b1" with="close app-2; run 10s"

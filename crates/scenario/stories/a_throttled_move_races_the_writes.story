@@ -34,7 +34,7 @@ expect printed-line "Reassignment of partition clicks-0 is still in progress."
 expect b2.clicks-0 leo=4 backlog=6MB..6.1MB
 run 20ms
 reassign clicks-0 replicas=2 throttle=3MB/s
-say raised "The throttle is raised to 3 MB a second." "Broker 2 now copies faster than the producer writes, and is only four behind. To change a throttle, submit the same reassignment with a new rate."
+say raised "The throttle is raised to 3 MB a second." "Broker 2 is now only four behind. A throttle limits the average, so a burst can fill the network. To change one, submit the reassignment again."
 focus clicks-0 b2
 show for 1750ms
 expect b2 follower-throttle=3MB

@@ -34,7 +34,7 @@ say three "Broker 3 is starting, but is not eligible to lead." "It was neither i
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 elr=1
-say two "Broker 2 is back, and is no longer eligible." "It did not shut down cleanly, so its disk may have lost records."
+say two "Broker 2 is back, and is no longer eligible." "It did not shut down cleanly, so its disk may have lost records. Only broker 1 is left in the ELR."
 show for 500ms
 expect orders.placed-0 leader=none epoch=1 partition-epoch=4 last-known-elr=1
 run until b2 state=running

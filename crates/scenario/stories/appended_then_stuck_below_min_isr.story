@@ -7,7 +7,7 @@ produce orders.placed warm-up acks=1
 settle
 expect orders.placed-0 leo=1 hw=1
 begin
-say start "Both followers lose their connection, and are still in the ISR." "min.insync.replicas is 2. A leader does not drop a follower when a connection breaks, but only when it has lagged for too long."
+say start "Both followers lose their connection, and are still in the ISR." "min.insync.replicas is 2. The fetch that still waits arrived before the cut. A leader drops a follower only when it has lagged for too long."
 show for 10ms
 focus orders.placed-0
 cut b2-b1

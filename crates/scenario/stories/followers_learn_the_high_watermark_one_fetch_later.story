@@ -9,7 +9,7 @@ hold b3>b1:fetch
 # The fetches parked before the hold end after 500 ms; the next ones wait at the leader's door.
 run 600ms
 begin
-say start "Each follower's next fetch is held on its way." "A pause mark on an arrow stops every fetch there. They will be let through one by one, to show what each fetch and each answer carries."
+say start "Fetching is paused for both followers." "A pause mark on an arrow stops every fetch there. They will be let through one by one, to show what each fetch and each answer carries."
 focus orders.placed-0
 produce orders.placed a0 from=order-service
 produce orders.placed a1 from=order-service
@@ -69,7 +69,7 @@ say end "Nothing is held any more, and all three agree." "All three flags stand 
 show for 10ms
 run 20ms
 ---
-   0.000000    -- Each follower's next fetch is held on its way.
+   0.000000    -- Fetching is paused for both followers.
    0.000000  > produce orders.placed a0 from=order-service
    0.000000  > produce orders.placed a1 from=order-service
    0.000673  order-service sends 2 records of orders.placed-0 to b1

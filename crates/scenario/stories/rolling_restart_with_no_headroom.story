@@ -43,7 +43,7 @@ focus orders.placed-0 b2 order-service
 expect order-service acknowledged=2 failed=0
 expect orders.placed-0 leo=2 hw=2
 run until order-service acknowledged=3 max=30s
-say resumed "Broker 2 is in sync again, and m2 is written." "One record took the producer many tries and several seconds. Had broker 1 stopped while broker 2 was away, the partition would have been offline."
+say resumed "Broker 2 is in sync again, and m2 is written." "m2 took many tries and several seconds; admin's error is old. Had broker 1 stopped while broker 2 was away, the partition would have been offline."
 focus orders.placed-0@2 b2
 expect time since=down at=2s..13s
 expect orders.placed-0 leader=1 epoch=0 isr=1,2 leo=3 hw=3

@@ -30,7 +30,7 @@ produce orders.placed key=ord-1044 value="OrderPlaced evt-7003" headers=source:o
 run until b1.orders.placed-0 leo=45
 # linger.ms 5, one way 0.2 to 0.4 ms, service 0.05 to 0.1 ms
 expect time since=sent at=5.25ms..5.5ms
-say appended "The leader has the records. Nobody may read them yet." "Broker 1 gave them offsets 42 to 44, and copies leave for both followers. Its log ends at 45; the high watermark, where consumers stop, is still 42."
+say appended "The leader has the records. Nobody may read them yet." "Broker 1 gave them offsets 42 to 44; copies leave for both followers. Its log ends at the empty slot, 45. Consumers stop at the high watermark, 42."
 focus orders.placed-0@42 orders.placed-0@43 orders.placed-0@44
 expect b1.orders.placed-0 leo=45 hw=42 epochs=0@0
 expect orders.placed-0@42 key=ord-1042 value="OrderPlaced evt-7001" producer=order-service epoch=0 batch=42

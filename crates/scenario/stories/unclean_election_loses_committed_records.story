@@ -41,7 +41,7 @@ expect b2.orders.placed-0 leo=1
 describe orders.placed
 elect unclean orders.placed-0
 run until orders.placed-0 leader=2
-say unclean "An operator does not wait: broker 2 leads." "kafka-leader-election can force a replica that is not in sync to lead: an unclean election. Now the log of broker 2 counts, without b1 and b2."
+say unclean "Broker 2 leads, though it lacks two committed records." "An operator who will not wait can force this with kafka-leader-election: an unclean election. Now the log of broker 2 counts, without b1 and b2."
 focus orders.placed-0 b2
 show for 10ms
 expect orders.placed-0 epoch=2 partition-epoch=4 isr=2 elr= last-known-elr=
@@ -104,7 +104,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   15.788543  c1 orders.placed-0: isr none → 2
   15.788543  c1 orders.placed-0: elr 1 → none
   15.788543  c1 orders.placed-0: leader none → b2 in epoch 2, partition epoch 4, unclean
-  15.788543    -- An operator does not wait: broker 2 leads.
+  15.788543    -- Broker 2 leads, though it lacks two committed records.
   15.788912  admin has the answer to ElectLeaders
   15.788923  b2 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
   15.863408  reporting finds orders.placed-0 truncated: position 3 → 1

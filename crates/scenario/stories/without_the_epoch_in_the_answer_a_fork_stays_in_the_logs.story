@@ -28,7 +28,7 @@ start b1
 run until b1.orders.placed-0 role=leader max=20s
 produce orders.placed k3 acks=1
 run until b1.orders.placed-0 leo=3 max=20s
-say unclean "Broker 1 leads again, and writes k3." "It takes an unclean election to choose a broker that lacks committed records. The price is k2: broker 2 alone has it, and it is lost."
+say unclean "Broker 1 leads again, and writes k3." "Only an unclean election can choose a broker that lacks committed records. So k1 is back, and k2, which only broker 2 has, is lost."
 show for 10ms
 start b2
 run 5s

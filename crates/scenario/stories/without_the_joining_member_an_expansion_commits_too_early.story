@@ -20,7 +20,7 @@ hold c1>b1:metadata                     # nor does the news
 release b3>b1:fetch
 run until orders.placed-0 isr=1,2,3 max=20s
 hold b1>b3:fetch                        # broker 3 gets nothing new
-say joined "Broker 3 is in the ISR, and the leader is unaware." "The controller accepted the proposal. Its answer is held on the way, so the leader does not know."
+say joined "Broker 3 is in the ISR, and the leader is unaware." "The controller accepted the proposal, but its answer is held on the link to broker 1. From now on, the leader's answers to broker 3 are held too."
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
