@@ -29,7 +29,7 @@ pub(super) fn partition(partition: &PartitionView) -> Inspection {
 pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64) -> Inspection {
     let (broker, epoch) = (replica.broker, partition.leader_epoch);
     let mut out = Inspection::new(&message!("inspect-replica-title", partition = partition.name, broker));
-    // `named`: the controller's metadata names this replica as the leader. `role` is what the broker itself believes.
+    // The controller's metadata may differ from `role`, which is what the broker itself believes.
     if replica.is_recorded_leader {
         out.note(message!("inspect-replica-leads", broker, epoch));
     } else {

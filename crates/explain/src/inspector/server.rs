@@ -94,7 +94,7 @@ fn leadership_notes(board: &Board, broker: &BrokerView, out: &mut Inspection) {
 
     for partition in &board.partitions {
         let mut replicas = partition.replicas.iter();
-        // A stale leader believes that it leads, though the controller has not `named` it.
+        // A stale leader believes that it leads, though the controller's metadata does not have it as the leader.
         if replicas
             .any(|one| one.broker == id && one.role_status == RoleStatus::BelievesToLead && !one.is_recorded_leader)
         {

@@ -1,7 +1,7 @@
 //! The caption of one partition: who leads it, and who is in sync.
 //!
 //! The act is the last thing that a user or a story did to the cluster. The last argument of `Caption::new` lists the
-//! details of the picture to highlight. A replica's `named` says that the controller's metadata has it as the leader.
+//! details of the picture to highlight.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
