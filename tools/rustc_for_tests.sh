@@ -1,11 +1,9 @@
 #!/bin/sh
-# Cargo calls this in place of the compiler for the workspace's crates, in tools/rust.mjs and tools/wasm_pack.mjs. The
-# arguments are the compiler and its command line. Clippy's driver is a compiler that also lints, but it is slower and
-# makes slower code, so it sees each source file only once.
+# Cargo calls this in place of the compiler for the workspace's crates, in tools/rust.mjs. The arguments are the
+# compiler and its command line. Clippy's driver is a compiler that also lints, but it is slower and makes slower code,
+# so it sees each source file only once.
 
 case " $* " in
-# Nothing reads Cargo's report of the WebAssembly tests, so a warning has to fail the build.
-*" --test "*" --target wasm32-"*) exec clippy-driver "$@" -Dwarnings ;;
 # Test code is not optimised: that takes longer than running it. The libraries that it calls are. Cargo's profiles
 # cannot tell the two apart, because they belong to one package.
 *" --test "*) exec clippy-driver "$@" -Copt-level=0 ;;

@@ -28,6 +28,7 @@ const bindings = {
   name: 'Bindings in Chromium',
   lane: 'cargo',
   command: 'node tools/wasm_pack.mjs --chrome',
+  needs: [build],
 };
 
 /** @type {Check[]} */
@@ -39,7 +40,7 @@ const checks = [
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),
   compile,
-  // This compiles one crate after another, and would leave a core idle if it came last.
+  // This uses one core, and would leave the other idle if it came last.
   bindings,
   { part: 'rust', name: 'Rust tests', lane: 'cargo', command: 'node tools/rust.mjs test' },
   types('Web types', 'web'),

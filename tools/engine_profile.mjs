@@ -1,0 +1,38 @@
+// @ts-check
+// How Cargo compiles the engine to WebAssembly. The build and the bindings' tests use the same settings, and so share the libraries.
+
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { root } from './command.mjs';
+
+/** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
+const quick = process.env.HIGHWATER_QUICK === '1';
+export const profile = quick ? 'quick' : 'wasm';
+
+/** Little inlining and no unrolled loops, also in the crates that are not optimised for size alone. */
+const codeSize = [
+  '-inlinedefault-threshold=15',
+  '-inlinehint-threshold=100',
+  '-unroll-threshold=0',
+  '-unroll-partial-threshold=0',
+].map((option) => `-Cllvm-args=${option}`);
+
+/**
+ * LLVM inlines a function with one caller whatever its size. The large stack frames that result have many different offsets
+ * and locals, and compress badly. So a function whose frame has more bytes than this is not inlined.
+ */
+const smallFrames = '-Cllvm-args=-inline-max-stacksize=32';
+
+/** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
+const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
+
+/** Names that do not depend on where this machine keeps things, so that everybody ships the same bytes. */
+function remapped() {
+  const cargo = process.env.CARGO_HOME ?? join(homedir(), '.cargo');
+  return [`--remap-path-prefix=${join(cargo, 'registry/src')}=/crates`, `--remap-path-prefix=${root}=/highwater/`];
+}
+
+export const cargoEnv = {
+  CARGO_TARGET_DIR: join(root, 'target'),
+  CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : [...remapped(), ...simd, smallFrames]), ...codeSize].join('\x1f'),
+};
