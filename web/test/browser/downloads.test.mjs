@@ -178,6 +178,16 @@ async function obstruct(page, files) {
   return server;
 }
 
+/** Presses "Try again" if the page offers it. @param {Page} page @param {Step} step */
+async function retry(page, step) {
+  const [button] = await control(page, 'Try again').elementHandles();
+  if (button === undefined) return step.retry?.(page);
+  await button.click().catch(async (error) => {
+    // The page's prefetch may have loaded the file meanwhile, which removes the button.
+    if (await button.isVisible()) throw error;
+  });
+}
+
 /** @param {Page} page @param {Awaited<ReturnType<typeof obstruct>>} server @param {Step[]} steps */
 async function goThrough(page, server, steps) {
   const fail = async () => {
@@ -197,8 +207,7 @@ async function goThrough(page, server, steps) {
     if ((await firstOf(isDone, saysItFailed)) === 1) {
       if (!acting.includes(step) && !step.leavesRun) assert.match(await of(page, 'text'), ACTS);
       server.state = 'answers';
-      const again = control(page, 'Try again');
-      await ((await again.isVisible()) ? again.click() : step.retry?.(page));
+      await retry(page, step);
       await firstOf(isDone);
       assert.equal(await failureNotice(page).count(), 0);
     }
