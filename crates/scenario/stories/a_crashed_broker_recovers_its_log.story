@@ -44,7 +44,7 @@ focus orders-0 b3 isr
 expect b3 disk=recovering state=fenced
 expect orders-0 isr=1,2
 run until orders-0 isr=1,2,3
-say end "Broker 3 has read its log, and is back in sync." "At 400 KB/s, 8 MB take 20 seconds, here spread over three steps. A real broker may read up to 1 GB per partition, so give a shutdown time to finish."
+say end "Broker 3 has read its log, and is back in sync." "That took 9 more seconds: at 400 KB/s, 8 MB need 20 in all. A real broker may read up to 1 GB per partition, so give a shutdown time to finish."
 focus orders-0 b3
 show until b1.orders-0 isr=1,2,3
 expect time since=unclean at=20s..24s

@@ -27,7 +27,7 @@ say again "A new topic has the same name, and is empty." "Its offsets begin at 0
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "The new topic has one record, new-0." "Broker 3 has no copy of it, and has been down since before the deletion. It starts next: watch whether the old records come back with it."
+say returns "The new topic has one record, new-0." "Broker 3 is still down, and has nothing of the new topic. It starts next: watch whether it brings back the three records that the shop has lost."
 focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3

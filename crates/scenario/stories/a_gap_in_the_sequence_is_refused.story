@@ -38,7 +38,7 @@ run 300ms
 request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
 run until part error=OUT_OF_ORDER_SEQUENCE_NUMBER
 say part "J and K are refused as out of order." "They repeat #3 and #4, like E and F, but not the #2 of D. Those three came as one batch, and only a whole batch counts as a retry."
-focus orders.placed-0@3 orders.placed-0@4 sequences
+focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 sequences
 expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=1 sequence=0 as=new-epoch
@@ -51,7 +51,7 @@ expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0
 settle
 say end "Six records: numbers 0 to 4, then 0 again." "L has #0, because each producer epoch counts afresh. The refused records and the retry, G to I, have left no trace in the log."
-focus orders.placed-0 sequences
+focus orders.placed-0@5 sequences
 show for 10ms
 run 20ms
 ---

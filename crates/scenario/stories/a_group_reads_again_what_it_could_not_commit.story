@@ -42,7 +42,7 @@ say back "Broker 3 is back, and coordinates the group again." "It finds the grou
 focus orders-0 __consumer_offsets-0
 run until app-2 assigned=orders-0
 say moved "app-2 gets the partition, and asks where to begin." "It asks broker 3, the coordinator, what is saved. The answer will be the committed offset, 2."
-focus orders-0 app-2 consumer
+focus orders-0 __consumer_offsets-0 app-2 consumer
 run until app-2 received=3
 say again "app-2 reads o2 to o4, which app-1 had read already." "Everything since the last commit is processed twice. Had broker 3 lost its disk, all five would have come again."
 focus orders-0@2 orders-0@3 orders-0@4 app-2

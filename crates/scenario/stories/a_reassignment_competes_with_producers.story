@@ -29,7 +29,7 @@ expect b2.archive-0 backlog=5MB..5.001MB
 run 400ms
 produce orders o2 from=shop
 run until b1.orders-0 leo=2
-say waiting "Broker 1 has o2, and the producer waits." "a1 is on its way, and fills the network. By default a follower uses one fetch for all topics from a leader, so o2 must wait for the next megabyte."
+say waiting "Broker 1 has o2, and the producer waits." "a1 fills the network. By default a follower asks a leader for all topics in the same fetch, so o2 must wait for the next megabyte."
 focus orders-0@1 archive-0 shop
 show for 400ms
 expect orders-0 hw=1 isr=1,2

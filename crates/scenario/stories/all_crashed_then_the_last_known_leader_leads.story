@@ -34,7 +34,7 @@ say three "Broker 3 is starting, but is not eligible to lead." "It was neither i
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 elr=1
-say two "Broker 2 is back, and is no longer eligible." "It did not shut down cleanly, so its disk may have lost records. Only broker 1 is left in the ELR."
+say two "Broker 2 is back, and is no longer eligible." "A broker that returns from a crash leaves the ELR, because its disk may have lost records. Only broker 1 is left in the ELR."
 show for 500ms
 expect orders.placed-0 leader=none epoch=1 partition-epoch=4 last-known-elr=1
 run until b2 state=running
@@ -43,7 +43,7 @@ expect orders.placed-0 leader=none partition-epoch=4
 describe orders.placed
 start b1
 run until orders.placed-0 elr=
-say one-back "Broker 1 is starting, and is not eligible either." "No replica is known to be complete. The controller compares no logs: it only remembers who led last."
+say one-back "Broker 1 is starting, and is not eligible either." "It has just registered, and no replica is known to be complete. The controller compares no logs: it only remembers who led last."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=5 last-known-elr=1
 run until orders.placed-0 leader=1
 say last-known "Broker 1, the last known leader, leads in epoch 2." "When no replica is eligible, Kafka falls back on the one that led last, even if unclean.leader.election.enable is false."

@@ -12,7 +12,7 @@ subscribe orders by=reader
 run until reader received=1 max=30s
 settle
 begin
-say start "The order o1 has been read. There is no invoice yet." "reader and writer are one application that turns orders into invoices. It must now write the invoice and commit offset 1: both or neither."
+say start "The order o1 has been read. There is no invoice yet." "reader has o1, and writer has no transaction yet. Their application must write the invoice and commit offset 1: both or neither."
 focus orders-0 invoices-0 reader writer
 run 20ms
 transaction copy writer of=reader to=invoices

@@ -30,7 +30,7 @@ produce orders.placed key=ord-1044 value="OrderPlaced evt-7003" headers=source:o
 run until b1.orders.placed-0 leo=45
 # linger.ms 5, one way 0.2 to 0.4 ms, service 0.05 to 0.1 ms
 expect time since=sent at=5.25ms..5.5ms
-say appended "The leader has the records. Nobody may read them yet." "Broker 1 gave them offsets 42 to 44; copies leave for both followers. Its log ends at the empty slot, 45. Consumers stop at the high watermark, 42."
+say appended "The leader has the records. Nobody may read them yet." "Broker 1 gave them offsets 42 to 44; copies leave for both followers. Its log now ends after 44, but consumers stop at the high watermark, 42."
 focus orders.placed-0@42 orders.placed-0@43 orders.placed-0@44
 expect b1.orders.placed-0 leo=45 hw=42 epochs=0@0
 expect orders.placed-0@42 key=ord-1042 value="OrderPlaced evt-7001" producer=order-service epoch=0 batch=42
@@ -128,7 +128,7 @@ expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say fenced "In epoch 2, the old leader refuses the fetches that waited." "The crosses are broker 2's answers to brokers 1 and 3 and the consumer: FENCED_LEADER_EPOCH. New fetches for partition 0 go to broker 1."
+say fenced "In epoch 2, the old leader refuses the requests that waited." "The crosses are broker 2's answers to brokers 1 and 3 and the consumer: FENCED_LEADER_EPOCH. New fetches for partition 0 go to broker 1."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46
@@ -214,7 +214,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	Replicati
   11.396213    -- A preferred election: broker 1 leads again, in epoch 2.
   11.396256  b3 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
   11.396260  b2 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.396260    -- In epoch 2, the old leader refuses the fetches that waited.
+  11.396260    -- In epoch 2, the old leader refuses the requests that waited.
   11.396260  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 

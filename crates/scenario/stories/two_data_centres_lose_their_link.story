@@ -6,7 +6,7 @@ producer shop
 produce orders o0 from=shop
 settle
 begin
-say start "Each of two sites has two replicas." "Controllers decide by majority, and three do not divide evenly. When the link fails, controllers 1 and 2 will be on the east's side."
+say start "Each of two sites has two replicas." "There are also three controllers, of which two must agree. If the link between the sites fails, only one side can have that majority."
 focus orders-0 racks quorum
 run 1s
 split rack=east,c1,c2 rack=west,c3

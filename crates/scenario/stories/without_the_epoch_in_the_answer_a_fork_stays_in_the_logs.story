@@ -28,7 +28,7 @@ start b1
 run until b1.orders.placed-0 role=leader max=20s
 produce orders.placed k3 acks=1
 run until b1.orders.placed-0 leo=3 max=20s
-say unclean "Broker 1 leads again, and writes k3." "Only an unclean election can choose a broker that lacks committed records. So k1 is back, and k2, which only broker 2 has, is lost."
+say unclean "Broker 1 leads again, and writes k3." "So k1 is back. Broker 2 is starting, but too late: k2, which only it has, is lost. Losing committed records is the risk of an unclean election."
 show for 10ms
 start b2
 run 5s

@@ -23,6 +23,9 @@ export interface Flight {
 
 export const isResponse = ({ kind }: MessageView): boolean => kind.endsWith('-answer');
 
+export const isProduceRefusal = ({ kind, parts }: MessageView): boolean =>
+  kind === 'produce-answer' && parts.some(({ error }) => error);
+
 export function endpointsOf(message: MessageView) {
   const [requester, responder] = isResponse(message) ? [message.to, message.from] : [message.from, message.to];
   return { requester, responder };

@@ -64,7 +64,7 @@ export const transactionText = {
     'commit-marker': ['commit', '✓'],
     'abort-marker': ['abort', '✕'],
   } satisfies Record<RecordNature, string[]>,
-  commitMarkerKey: '✓ commit marker',
+  markerKeys: { '✓': '✓ commit marker', '✕': '✕ abort marker' } as Record<string, string>,
   /** Names the producer whose open transaction holds back the last stable offset; longest wording first. */
   lastStableLabels({ node, producerId, hanging }: HolderView): string[] {
     const who = node ?? `producer ${producerId}`;

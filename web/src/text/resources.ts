@@ -35,6 +35,7 @@ export const resourceText = {
     `recovering its log: ${formatBytes(bytes)} to read, ${wholeSeconds(micros)} left`,
     `recovering, ${wholeSeconds(micros)} left`,
   ],
+  sameFetch: 'same fetch',
   sizeOfEach: (size: string) => `${size} each`,
   behind: (bytes: number) => `${formatBytes(bytes)} behind`,
   catchingUp: (rate: number, micros: number) => [

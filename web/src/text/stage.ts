@@ -13,6 +13,7 @@ const roundedDuration = (micros: number) => formatDuration(micros < 2e6 ? micros
 export const stageText = {
   stage: 'The cluster: a row for each broker, a column for each partition',
   noTopic: 'no topic',
+  filesStay: 'any old files stay on its disk',
   morePartitions: (count: number) => `+${count}`,
   showPartition: (name: string) => `Show ${name}`,
   isr: (ids: readonly number[]) => [
@@ -44,7 +45,7 @@ export const stageText = {
     },
     minIsr: { unit: () => 'must be in sync', less: 'Lower min.insync.replicas', more: 'Raise min.insync.replicas' },
   },
-  links: { cut: 'cut off from', held: 'held link to', slow: 'slow link to' },
+  links: { cut: 'cut off from', held: 'held link to', slow: 'slow link to', cutOneWay: 'no route to' },
   linksBriefly: { cut: 'cut link', held: 'held link', slow: 'slow link' },
 
   leader: '★ leader',
@@ -69,6 +70,7 @@ export const stageText = {
   notAwaited: 'the leader does not wait for it',
   lastEpoch: (epoch: number) => `log ends in epoch ${epoch}`,
   eligible: 'may lead (ELR)',
+  notEligible: 'not eligible',
   ledLast: 'last known leader',
   writeDelay: (micros: number) => `${roundedDuration(micros)} per write`,
   linkDelay: (micros: number) => `link +${roundedDuration(micros)}`,
@@ -104,6 +106,7 @@ export const stageText = {
   fetchesWait: (count: number) => (count === 1 ? '1 fetch waits' : `${count} fetches wait`),
   fetchHeld: 'fetch held',
   answerHeld: 'answer held',
+  oldAnswerHeld: 'old answer held',
   refused: 'refused',
   ackWaits: 'ack waits',
   /** This and `lagTime` label countdowns, and are followed by `seconds`. */
@@ -131,6 +134,7 @@ export const stageText = {
     failed: '✕ failed',
     unknown: 'no answer',
   },
+  failedEarlier: '✕ failed earlier',
   onTry: (attempts: number) => ` on try ${attempts}`,
   /** What became of a record: `toldMark` follows the result that its producer got, `readMark` a record that was read. */
   toldMark: { lost: 'but lost', duplicate: 'twice', reordered: 'out of order', stored: 'but stored', missed: '' },

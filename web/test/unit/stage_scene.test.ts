@@ -378,7 +378,7 @@ describe('the facts that captions state', () => {
   it('include the time since the previous caption, once playback has reached the caption, unless it is short', () => {
     const elapsed = (micros: number, position: number) => {
       const captions = [caption('first'), caption('second', micros, position)];
-      const timeline = { partitions: [], acts: [], captions };
+      const timeline = { partitions: [], acts: [], moments: [], captions };
       return scene(boards.copiedByOneFollower, { timeline, caption: captions[1] ?? null }).elapsed?.label;
     };
     const { position } = boards.copiedByOneFollower;
@@ -407,6 +407,21 @@ describe('the facts that captions state', () => {
     );
   });
 
+  it('tell a cut of one direction from a cut of both', () => {
+    const outward = { from: 'b1', to: 'shop', purpose: null, state: 'cut' } as const;
+    const label = (links: Board['links']) => scene({ ...boards.start, links }).rows[0]?.stateLabel;
+    expect(label([outward])).toBe('no route to shop');
+    expect(label([outward, { ...outward, from: 'shop', to: 'b1' }])).toBe('cut off from shop');
+  });
+
+  it('name the error at the latest refusal of a producer', () => {
+    const messages = [1, 2].map((sentAt) =>
+      boards.message('produce-answer', 'b1', 'order-service', sentAt, 10, { error: 'NOT_ENOUGH_REPLICAS' }),
+    );
+    const labels = scene({ ...boards.start, messages }).messages.map(({ label }) => label);
+    expect(labels).toEqual(['refused', 'NOT_ENOUGH_REPLICAS']);
+  });
+
   it('tell a held fetch from a held answer, and draw neither on a cut connection', () => {
     const messages = [
       { ...boards.message('fetch', 'b2', 'b1', 0, 10, { fetchOffset: 42 }), held: true },
@@ -418,6 +433,19 @@ describe('the facts that captions state', () => {
     };
     expect(labels('held')).toEqual(expect.arrayContaining(['fetch held', 'answer held']));
     expect(labels('cut')).toEqual([]);
+  });
+
+  it('call a held answer old once its partition has changed its leader', () => {
+    const messages = [boards.message('fetch-answer', 'b1', 'b3', 5, null, { records: 0 })];
+    const board = { ...boards.start, messages };
+    const labels = (time: number, position: number) => {
+      const election = { kind: 'leader-changed', weight: 9, partition: board.partitions[0]?.name ?? null };
+      const timeline = { ...frame(board).timeline, moments: [{ ...election, time, position }] };
+      return scene(board, { timeline }).messages.map(({ label }) => label);
+    };
+    expect(labels(6, board.position)).toEqual(['old answer held']);
+    expect(labels(4, board.position)).toEqual(['answer held']);
+    expect(labels(6, board.position + 1)).toEqual(['answer held']);
   });
 });
 

@@ -52,6 +52,8 @@ export function keepClear(stage: HTMLElement, scene: StageScene, frame: Frame): 
     move(sprite, from, to);
     const labelBox = to && label && measure(label);
     if (labelBox) move(label, labelBox, space.placeLabel(labelBox, to));
+    const trail = stage.querySelectorAll('.st-trail')[scene.messages.indexOf(sprite.scene)];
+    if (getComputedStyle(sprite).visibility === 'hidden') trail?.setAttribute('data-moved', 'away');
   }
 }
 

@@ -28,7 +28,7 @@ export function arrows({ arrows, messages, layout }: StageScene): TemplateResult
   const label = ({ label, labelRect, phase, linkFault, entity, description }: ArrowScene) =>
     html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${description} data-phase=${phase} data-link=${linkFault ?? nothing} ${styled(rectStyle(labelRect))} .interaction=${{ entity }}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
-      <path class="st-trail" d=${messages.map(({ hasTrail, route }) => (hasTrail ? svgPath(route) : '')).join('')} />
+      ${messages.map(({ hasTrail, route }) => svg`<path class="st-trail" d=${hasTrail ? svgPath(route) : ''} />`)}
       <g class="st-trail-heads">${trailHeads(messages, layout.em).map((tip) => arrowHead(tip, layout.em))}</g>
       ${repeat(arrows, byKey, (line) => arrow(line, layout.em))}
     </svg>

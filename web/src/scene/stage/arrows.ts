@@ -105,7 +105,9 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
   if (replica.role !== 'follower') return null;
   const fetch = (node: string, phase: ArrowLine['phase'], offset = replica.logEndOffset) => ({ node, phase, offset });
   const isOfPartition = (part: { partition: string }) => part.partition === partition.name;
-  for (const { kind, from, to, parts } of board.messages) {
+  for (const { kind, from, to, parts, held } of board.messages) {
+    // A former leader's held answer does not keep the follower from fetching from the present one.
+    if (held && kind === 'fetch-answer' && replica.standing === 'follows' && from !== `b${partition.leader}`) continue;
     const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(to, 'asking', part.fetchOffset ?? undefined);
     if (part && kind === 'fetch-answer' && to === broker.node) return fetch(from, 'answered');

@@ -10,6 +10,7 @@ import { stageText as text } from '../../text/stage';
 import { englishTextOf } from '../../text/translation';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Point, type Rect, right, sum } from '../geometry';
+import { isProduceRefusal } from '../message';
 import { CLIENTS_HEIGHT, labelWidth, type StageLayout, smallFontSize } from './layout';
 import * as lists from './record_list';
 import { captionMentions, isCaptionAbout, isHighlighted } from './subjects';
@@ -236,6 +237,11 @@ function rawProducerOf(client: RawClientView, { frame, layout }: ClientsContext)
   };
   const sent = sentSinceBegin(client);
   const records = lists.sentRecords(sent, captionMentions(frame, 'acks=') ? acksOf : undefined);
+  // Once a producer has written a later record, a failure is no longer a warning about the present.
+  const written = frame.board.producers.flatMap(sentSinceBegin).filter(({ result }) => result === 'written');
+  const isOutdated = layout.shape === 'wide' && written.some(({ sentAt }) => sent.every((own) => own.sentAt < sentAt));
+  for (const record of records.filter(({ label }) => isOutdated && label === text.told.failed))
+    Object.assign(record, { label: text.failedEarlier, isWarning: false });
   const lastAct = sent.at(-1)?.act;
   const firstSequence = layout.shape === 'wide' && isCaptionAbout(frame, 'sequences') && optionOf('sequence', lastAct);
   const lastBatch = firstSequence ? records.slice(-Number(optionOf('count', lastAct) ?? 1)) : [];
@@ -262,7 +268,8 @@ function consumerOf(consumer: ConsumerView, { frame, partitionNames }: ClientsCo
 /** A single controller is drawn only while it matters. Those of a quorum are drawn by the extended stage. */
 function controllersOf({ frame, layout }: ClientsContext): Client[] {
   const { quorum, controllers, messages } = frame.board;
-  const altersIsr = messages.some(({ kind }) => kind.startsWith('alter-partition'));
+  // Refusals on their way to a producer pass the controller's box, and would seem to come from it.
+  const altersIsr = messages.some(({ kind }) => kind.startsWith('alter-partition')) && !messages.some(isProduceRefusal);
   const isWanted = frame.idleMessages || isCaptionAbout(frame, 'controller') || altersIsr;
   return (quorum === undefined ? controllers : []).flatMap(({ node, state }) => {
     const lines = state === 'running' ? [] : [boardText.state[state]];

@@ -40,6 +40,9 @@ export function freeSpace({ layout: { width, height, em }, arrowBoxes, panels }:
       const sender = recordLabels.length > 0 && findPanel(panels, view.from, part?.partition ?? '');
       const beyondColumn = { x: maxX, y: 0, width, height };
       const misleading = [...(sender ? [sender.rect, beyondColumn] : []), ...(hasTrail ? arrowBoxes : [])];
+      // A refusal on another partition's panel would seem to come from that partition.
+      if (part?.error)
+        misleading.push(...panels.flatMap(({ partition, rect }) => (partition.name === part.partition ? [] : rect)));
       const fullSize = claimFirstFree(box, nearestFirst.filter(isNear), misleading);
       if (fullSize) return fullSize;
       const [small, centres] = [boxAround(origin, shrink()), SHIFTS_EM.flatMap(shiftedBy)];

@@ -2,13 +2,13 @@
 // a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the font size in px. A message
 // has a part for each partition. Each follower has an arrow to its leader, which is `resting` while no fetch is under way.
 
-import type { MessagePartView, MessageView } from '../../engine/view';
+import type { MessagePartView, MessageView, Place } from '../../engine/view';
 import { apiLabel, responseError } from '../../text/api';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import { middle, right } from '../geometry';
-import { endpointsOf, type Flight, glyphOf, isResponse, positionAt } from '../message';
+import { endpointsOf, type Flight, glyphOf, isProduceRefusal, isResponse, positionAt } from '../message';
 import type { RecordState } from '../replica';
 import { pointAlong, type Route, roundedRoute, routeVia, trimRoute } from '../route';
 import type { Glyph } from '../symbols';
@@ -42,15 +42,17 @@ const CONSUMER_RECORD_SCALE = 0.7;
 /** In em: the height of held records, which are small so that they are not taken for part of a log. */
 const CHIP_HEIGHT = 1.5;
 
+const isOfClient = ({ kind }: MessageView) => /^(produce|consumer-fetch)/.test(kind);
+
 export function messagePosition(message: MessageScene, { time, reducedMotion }: Frame) {
   const position = positionAt(message, time, reducedMotion);
   const widthRightOfCentre = Math.max(0, message.recordLabels.length - 0.5) * message.cell.width;
   return { ...position, x: Math.min(position.x, message.maxX - widthRightOfCentre) };
 }
 
-/** The arrowheads of dotted routes. A refusal has one, because its cross does not show who refuses whom. */
+/** The arrowheads of dotted routes, which show who refuses whom. That is plain for a client, whose text a head would cross. */
 export function trailHeads(messages: readonly MessageScene[], em: number) {
-  const refusals = messages.filter(({ hasTrail, glyph }) => hasTrail && glyph === 'error');
+  const refusals = messages.filter(({ hasTrail, glyph, view }) => hasTrail && glyph === 'error' && !isOfClient(view));
   const starts = refusals.map(({ route }) => pointAlong(trimRoute(route, em, 0), 0));
   return starts.map((start) => ({ ...start, angle: start.angle + 180 }));
 }
@@ -60,7 +62,7 @@ export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): 
   const { board, idleMessages } = scene.frame;
   const messages = board.messages.flatMap((message) => {
     if (message.kind.startsWith('fetch')) return fetchMessages(scene, message, arrows);
-    if (!/^(produce|consumer-fetch)/.test(message.kind)) return controlMessage(scene, message);
+    if (!isOfClient(message)) return controlMessage(scene, message);
     const isRoutine = message.idle || message.kind === 'consumer-fetch';
     return isRoutine && !idleMessages ? [] : message.parts.flatMap((part) => clientMessage(scene, message, part));
   });
@@ -69,13 +71,14 @@ export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): 
 
 /**
  * Of several messages with the same label, one keeps it, with records if possible. The others have none, or just "refused" in place
- * of an error. Held messages keep one label for each connection.
+ * of an error, which a producer's latest refusal names. Held messages keep one label for each connection.
  */
 export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] {
   const keyOf = ({ label, view }: MessageScene) => (view.held ? `${label}|${view.from}|${view.to}` : label);
-  const recordsFirst = messages.toSorted((a, b) => b.recordLabels.length - a.recordLabels.length);
+  const rankOf = ({ view, recordLabels }: MessageScene) => (isProduceRefusal(view) ? view.sentAt : recordLabels.length);
+  const ranked = messages.toSorted((a, b) => rankOf(b) - rankOf(a));
   return messages.map((message) => {
-    const keepsLabel = recordsFirst.find((other) => keyOf(other) === keyOf(message)) === message;
+    const keepsLabel = ranked.find((other) => keyOf(other) === keyOf(message)) === message;
     return keepsLabel ? message : { ...message, label: message.glyph === 'error' ? text.refused : '' };
   });
 }
@@ -113,12 +116,12 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
   const withoutArrow = message.parts.flatMap((part) => {
     const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
     if (from === undefined || to === undefined || arrows.some(({ follower }) => follower === from)) return [];
-    // On a wide stage a refusal passes left of the logs, where it cannot be taken for the new leader's answer.
-    const x = part.error && scene.layout.shape === 'wide' ? to.rect.x - em : to.grid.detourX;
+    // On a wide stage a refusal or a held answer passes left of the logs, where it cannot be taken for the new leader's.
+    const x = (part.error || message.held) && scene.layout.shape === 'wide' ? to.rect.x - em : to.grid.detourX;
     const ends = [from, to].map((end) => ({ x, y: middle(cellRect(end, 0)).y }));
     return messageScene(scene, message, part, to, roundedRoute(ends, 0));
   });
-  return [...onArrows, ...withoutArrow];
+  return [...withoutArrow, ...onArrows];
 }
 
 /** A produce or consumer fetch message, between its client and a cell of the partition's log. */
@@ -177,11 +180,16 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   const route = routeVia(anchorOf(requester), Math.max(0.3 * em, body.x - 0.5 * em), anchorOf(responder), em);
   const drawn = messageScene(scene, message, message.parts[0] ?? null, null, route);
   const label = idle ? '' : (error ?? apiLabel(api, isResponse(message)));
-  return [{ ...drawn, glyph: error === null ? drawn.glyph : 'error', label }];
+  if (error !== null) return [{ ...drawn, glyph: 'error', label }];
+  return [{ ...drawn, label: label && message.held && isResponse(message) ? `${label} · ${boardText.held}` : label }];
 }
 
-function heldLabel(message: MessageView): string {
-  if (isResponse(message)) return text.answerHeld;
+/** The answer to a fetch is old if one of its partitions has changed its leader since it was sent. */
+function heldLabel({ board, timeline }: Frame, message: MessageView): string {
+  const isSinceSent = ({ time, position }: Place) => time > message.sentAt && position <= board.position;
+  const elections = timeline.moments.filter((moment) => moment.kind === 'leader-changed' && isSinceSent(moment));
+  const isOld = message.parts.some((part) => elections.some(({ partition }) => partition === part.partition));
+  if (isResponse(message)) return isOld && message.kind === 'fetch-answer' ? text.oldAnswerHeld : text.answerHeld;
   return message.kind === 'fetch' ? text.fetchHeld : boardText.held;
 }
 
@@ -220,7 +228,7 @@ export function messageScene(
     cell: view.held ? { width: heldWidth, height: CHIP_HEIGHT * layout.em, fontSize: MIN_FONT_SIZE } : cell,
     epochColor: (target?.records.find(({ offset }) => offset === baseOffset) ?? target)?.epochColor ?? 0,
     maxX: target !== null && view.kind === 'fetch-answer' ? right(target.rect) : layout.width,
-    label: part?.error ?? (view.held ? heldLabel(view) : ''),
+    label: part?.error ?? (view.held ? heldLabel(frame, view) : ''),
     hasTrail: true,
     route,
   };

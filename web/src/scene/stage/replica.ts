@@ -142,10 +142,12 @@ export function panelScene(placed: PlacedReplica): PanelScene {
  * A diverging record is not doomed while the leader is down, because another replica may be elected. Nor is one that was copied
  * from the leader after the point of divergence, which happens only with a safety rule switched off.
  */
-function isDoomed({ replicas }: PartitionView, record: RecordView): boolean {
+function isDoomed({ replicas, lost = [] }: PartitionView, record: RecordView): boolean {
   if (record.mark === 'lost') return true;
   const leader = replicas.find(({ named, role }) => named && role !== 'offline');
-  if (!record.diverges || leader === undefined) return false;
+  // With a safety rule switched off, the leader may replace a lost record within one epoch, so that nothing diverges.
+  const isLost = lost.some(({ name, offset }) => name === record.name && offset === record.offset);
+  if (!(record.diverges || isLost) || leader === undefined) return false;
   const atLeader = leader.records.find(({ offset }) => offset === record.offset);
   return atLeader?.epoch !== record.epoch || !isSameRecord(atLeader, record);
 }

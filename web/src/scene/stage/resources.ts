@@ -194,10 +194,13 @@ export function withResources(scene: StageScene, resources: Resources): Resource
     }),
   );
   const gauges = rows.flatMap((row, index) => placeGauges(resources[index]?.gauges ?? [], row, scene));
-  // A large message shows its size.
+  // A large message shows its size. On the arrows of partitions for which it has no records, it says that it is the same one.
   const messages = scene.messages.map((message) => {
     const { view, label } = message;
-    return view.bytes && !view.held ? { ...message, label: label || formatBytes(view.bytes) } : message;
+    if (!view.bytes || view.held || label) return message;
+    const hasRecordsElsewhere = scene.messages.some((other) => other.view === view && other.glyph === 'records');
+    const isEmptyPart = hasRecordsElsewhere && message.glyph !== 'records';
+    return { ...message, label: isEmptyPart ? text.sameFetch : formatBytes(view.bytes) };
   });
   return { ...scene, rows, dividers, gauges, messages: dedupeLabels(messages) };
 }

@@ -68,6 +68,7 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
     replica.removing && boardText.removing,
     ...membershipDetails(placed),
     partition.leader === null && partition.lastKnownElr.includes(broker.id) && text.ledLast,
+    partition.leader === null && partition.lastKnownElr.length > 0 && !replica.inElr && text.notEligible,
     agreesWithController && isCaptionAbout(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
     ...disagreementDetails(placed),
     replica.preferred && isCaptionAbout(frame, 'preferred') && boardText.preferred,

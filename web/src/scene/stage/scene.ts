@@ -176,7 +176,8 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
 }
 
 /** The text of a row in a cluster without topics. A broker that is down may still have the logs of a deleted one. */
-export const noTopicLabel = ({ state }: BrokerView): string => (state === 'down' ? '' : text.noTopic);
+export const noTopicLabel = ({ state, ended }: BrokerView): string =>
+  state === 'down' && ended !== 'disk-lost' ? text.filesStay : text.noTopic;
 
 export function commandFor(state: ProcessState): RowScene['command'] {
   if (state === 'down') return 'start';
@@ -190,12 +191,13 @@ function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: Stag
   // The text names the broker's faulty links to clients and controllers: cut, slow, or held (their messages wait for release).
   // Links between brokers (`b1`, `b2`) are left to the fetch arrows, and network splits have a heading of their own.
   const faults = (['cut', 'held', 'slow'] as const).flatMap((state) => {
-    const ends = ownLinks.filter((link) => link.state === state && !link.split).flatMap(({ from, to }) => [from, to]);
-    const peers = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
-    return peers.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, peers };
+    const links = ownLinks.filter((link) => link.state === state && !link.split);
+    const peers = [...new Set(links.flatMap(({ from, to }) => [from, to]))].filter((node) => !/^b\d+$/.test(node));
+    const words = text.links[state === 'cut' && links.every(({ from }) => from === broker.node) ? 'cutOneWay' : state];
+    return peers.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, words, peers };
   });
   const withState = (labels: string[]) => [brokerStateLabel(broker), ...labels].filter(Boolean).join(', ');
-  const long = withState(faults.map(({ state, peers }) => `${text.links[state]} ${peers.map(nodeName).join(', ')}`));
+  const long = withState(faults.map(({ words, peers }) => `${words} ${peers.map(nodeName).join(', ')}`));
   const brief = withState(faults.map(({ state }) => text.linksBriefly[state]));
   // The longest wording adds the delay of a slow link, if all the broker's faulty links have that same delay.
   const [delay, ...otherDelays] = new Set(ownLinks.map((link) => link.delay));

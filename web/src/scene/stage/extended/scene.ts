@@ -71,10 +71,9 @@ function withKindLabels(panel: PanelScene): PanelScene {
     const kindLabel = wordings.find((word) => hasHeight && labelWidth(word, em) < grid.cellWidth - CELL_PADDING_PX);
     return { ...record, kindLabel };
   });
-  // A commit marker's shortest label is a tick. If one is used, a key to it follows the replica's role, space permitting.
-  const hasTick = records.some(({ kindLabel }) => kindLabel === transactionText.cellLabels['commit-marker'].at(-1));
-  const tickKey = hasTick ? ` · ${transactionText.commitMarkerKey}` : '';
-  return { ...panel, records, roleDetails: panel.roleDetails + tickKey };
+  // A marker's shortest label is a tick or a cross. A key to the newest one follows the replica's role, space permitting.
+  const keys = records.flatMap(({ kindLabel = '' }) => transactionText.markerKeys[kindLabel] ?? []);
+  return { ...panel, records, roleDetails: [panel.roleDetails, ...keys.slice(-1)].join(' · ') };
 }
 
 export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene {
