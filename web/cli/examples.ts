@@ -28,10 +28,11 @@ export function findExamples({ path, text }: SourceFile): Example[] {
   const markup = maskCode(text, code);
   const lineAt = lineFinder(text);
 
-  // By offset, the code blocks that are not commented out. `takeBlock` removes those that belong to an element.
+  // The code blocks that are not commented out, by start offset. `takeBlock` removes those that belong to an element.
+  // No key is null: the type only allows lookups with the parser's nullable `startIndex`.
   const blocks = new Map<number | null, { story: WrittenStory; isStory: boolean; isSkipped: boolean }>();
   for (const { start, block } of code) {
-    // `maskCode` puts the tag `<c/>` at the start of each block, and then blanks out comments with any such tag in them.
+    // In `markup`, each block starts with the placeholder tag `<c/>`, unless it was blanked out as part of a comment.
     const isCommentedOut = markup[start] !== '<';
     if (block === undefined || isCommentedOut) continue;
     blocks.set(start, {
@@ -67,7 +68,7 @@ export function findExamples({ path, text }: SourceFile): Example[] {
   return examples.sort((a, b) => a.line - b.line);
 }
 
-/** The element's story if it is a script, a `<pre>`, or Markdown's indented code. */
+/** The story written inside the element as a `<script>`, a `<pre>` or indented Markdown code; otherwise null. */
 function storyInMarkup(element: Element, page: string, lineAt: (offset: number) => number): WrittenStory | null {
   const inline = inlineStory<MarkupNode>(element);
   const { children, name, startIndex } = (inline?.node ?? element) as Element;

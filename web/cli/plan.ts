@@ -15,7 +15,7 @@ export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ig
       --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and decide how long copying takes.
       With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, 3 for unknown, 2 for unusable input.`;
 
-/** The planner's own limit. It keeps a wrong file, or an endless pipe, from filling the memory. */
+/** Equals the planner's limit (`TEXT_BYTES` in crates/paste). Stops a huge file or endless pipe from filling memory. */
 const MAX_MEBIBYTES = 64;
 const STANDARD_INPUT = '-';
 

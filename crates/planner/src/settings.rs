@@ -1,4 +1,5 @@
-//! Selects the pasted settings that affect the answers, and turns them into the engine's configuration.
+//! Picks, from the Kafka settings in the text that the user pasted, those that affect the planner's answers, and turns
+//! them into the configuration of the simulated brokers and controllers.
 
 use paste::facts::{MIN_ISR, Settings};
 use paste::layout::{Layout, NoteKind};
@@ -42,6 +43,7 @@ pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
             if is_valid { &mut topic.settings } else { &mut invalid }.insert(name.to_string(), value);
         }
         topic.settings.insert(MIN_ISR.into(), topic.min_isr.to_string());
+        // The lists of throttled replicas do not count as unused: they were read into `has_throttled_replicas`.
         unused.extend(own.into_iter().filter(|(name, _)| !name.ends_with(".throttled.replicas")));
     }
     for name in CLUSTER_SETTINGS {

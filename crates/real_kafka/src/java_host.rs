@@ -28,7 +28,7 @@ const SOURCES: [(&str, &str); 6] = [
 pub struct JavaClient {
     /// `producer` or `consumer`.
     pub kind: &'static str,
-    /// Its place among the story's clients, from 0.
+    /// Its index among the story's Java clients, in order of creation. A consumer uses it to choose its member id.
     pub rank: usize,
     pub config: BTreeMap<String, String>,
     /// The story crashes it at some point, so it runs in `own_host`, a JVM of its own.
@@ -106,6 +106,7 @@ async fn compile_host(kafka: &Kafka) -> LabResult<PathBuf> {
     }
     let output = javac.stdin(Stdio::null()).kill_on_drop(true).output().await.context("java")?;
     if !output.status.success() {
+        // The likely cause is a Java runtime without a compiler. Only stories that use this Java host need one.
         return Err(LabError(format!(
             "Stories with a quorum, groups, transactions, throttles or a steady writer need a JDK (Debian: apt install \
              openjdk-17-jdk-headless). Compiling the lab's clients failed:\n{}",

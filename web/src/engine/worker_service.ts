@@ -16,7 +16,7 @@ export type Service<Input, Call> = (request: WorkerRequest<Input, Call>) => Prom
 /**
  * Returns the function that serves one request. In a worker, that function is also made the handler of incoming messages.
  * @param init The function by which wasm-bindgen's script starts the module.
- * @param createSolver Makes the module's object that answers calls about an input. That is costly, so the solver is kept until the input changes.
+ * @param createSolver Builds the solver, the WebAssembly object that answers calls. Costly, so cached per input.
  * @param answer Returns the JSON for one call. The solver is created when `getSolver()` is first called.
  */
 export function createService<Input, Call, Solver extends { free(): void }>(

@@ -1,5 +1,5 @@
-// The course: its chapters and levels, the learner's progress, and the dialog that lists them. A link can move the progress
-// to another browser. In the store (the page's state), the course page '' is this list of levels, and null closes it.
+// The dialog that lists the course's chapters and levels with the learner's progress, which a link can carry to
+// another browser. The store's `coursePage` is '' while this list is shown, and null when the course is closed.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
@@ -112,10 +112,10 @@ export class CourseDialog extends Modal {
     const { name, kind, title, asks: hasQuestions } = level;
     const { done, solutions, answers } = progressOf(this.progress.all, name);
     const [best] = solutions;
-    const areRight = Object.values(answers);
+    const verdicts = Object.values(answers); // For each answered question, whether the answer was right.
     // In a `search` level the learner chooses settings instead of making moves, so the solution's text is those settings.
     const solutionText = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
-    const scoreText = areRight.length > 0 && words.predicted(areRight.filter(Boolean).length, areRight.length);
+    const scoreText = verdicts.length > 0 && words.predicted(verdicts.filter(Boolean).length, verdicts.length);
     const onClick = (event: MouseEvent) => {
       // With a modifier key, the browser opens the address in another tab or window.
       if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -130,7 +130,7 @@ export class CourseDialog extends Modal {
     </li>`;
   }
 
-  /** Says why progress is not being saved, if it is not. Unreadable progress can be backed up, so that saving works again. */
+  /** Says why progress is not saved. Offers to back up unreadable progress, unless the browser `refused` storage. */
   storageNote(redraw: () => void): unknown {
     const { problem } = this.progress;
     if (problem === null) return nothing;

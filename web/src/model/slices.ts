@@ -1,6 +1,6 @@
-// Runs long computations of the engine in slices, so that the page stays responsive, shows the progress and can cancel them.
-// A `Computation` is a generator that yields its progress in percent. There is at most one job at a time: opening a run, or an
-// action of the user on the current one. `host` provides the engine, and restarts it after a panic.
+// Runs long engine computations in slices, so that the page stays responsive, shows progress and can cancel them.
+// A `Computation` is a generator that yields its progress in percent. One job runs at a time: it either opens a run
+// or applies a user's action to the open run. An `EngineHost` provides the engine, and restarts it after a panic.
 
 import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
@@ -9,7 +9,7 @@ import { groupMoments } from './grouping';
 import type { Presenter } from './presenter';
 import { Run } from './run';
 
-/** The first slice is limited by units of work (about one per step), not by time, so ordinary work is synchronous on any machine. */
+/** Limits the first slice in work units (about one per step), not time, so small jobs are synchronous everywhere. */
 const FIRST_SLICE_UNITS = 6_000;
 /** A computation that is below `MIN_SAMPLE_PERCENT` after this many units will not fit into the first slice. */
 const SAMPLE_UNITS = 1_000;
@@ -123,9 +123,9 @@ export function* prepareRun(run: Run, time: number): Computation {
   yield* run.load();
   if (time > 0) yield* run.extendInSlices(time);
   yield 100;
-  const { timeline } = run;
+  const { timeline } = run; // The getter reads the timeline from the engine and caches it.
   yield 100;
-  groupMoments(timeline, timeline.end);
+  groupMoments(timeline, timeline.end); // Called only to fill its cache.
   yield 100;
 }
 

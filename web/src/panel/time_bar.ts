@@ -19,11 +19,11 @@ import { type Icon, icon } from './icon';
 import { stageLegend } from './legend';
 import { timeLine } from './time_line';
 
-/** `isMinimal` is an embed without side panel and actions. `openInFull` opens its run on the full page. */
+/** `isMinimal`: an embed with only caption, stage and time bar. `openInFull` opens the run on the full page. */
 export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
   const { shownRun, playing, lanesOpen } = state;
   const hasUserActed = lastUserAct(shownRun.timeline) !== undefined;
-  const isStoryOver = !shownRun.isFreePlay && shownRun.nextAction !== 'step';
+  const isStoryOver = !shownRun.isFreePlay && shownRun.nextAction !== 'step'; // 'step': there is more to play.
   const showsWhatIfAndUndo = !isMinimal && !lanesOpen && !state.sideOpen;
   const canStartOver = !isMinimal && shownRun.isFreePlay && (hasUserActed || state.branches.length > 1);
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
@@ -99,7 +99,7 @@ function playbackNote({ skipNotice, playing, shownRun, pace }: StateWithRun): st
 function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }: State, send: Send): void {
   const { key, shiftKey } = event;
   const { localName } = event.target as HTMLElement;
-  // Space presses a button. With the time line collapsed, arrow keys on a button move by story steps (`handleClickerKey`).
+  // Keys ignored on a button: Space, which presses it, and arrows while the lanes are closed (`handleClickerKey`).
   const isLeftToButton = localName === 'button' && (key === ' ' || (!lanesOpen && key.startsWith('Arrow')));
   if (event.ctrlKey || event.metaKey || event.altKey || localName === 'select' || isLeftToButton) return;
   const intents: Record<string, Intent | null> = {

@@ -10,7 +10,7 @@ import { brokerStateLabel } from './replica';
 import { brokersInOrder } from './stage/selection';
 import { type TileScene, tileOf } from './tile';
 
-/** The partitions to show. A partition's `row` is its index in the engine's filtered list. */
+/** The partitions to show. A partition's `row` is its index in the engine's filtered list; it is drawn as a column. */
 export interface OverviewPage extends Pick<Viewport, 'pageStart' | 'pageSize' | 'nameFilter' | 'unhealthyOnly'> {
   /** In a paginated cluster, the topic whose partitions are listed. A search overrides it. */
   topic: string | null;
@@ -38,7 +38,7 @@ export const isSearch = ({ nameFilter, unhealthyOnly }: OverviewPage): boolean =
 export function overviewScene(board: Board, page: OverviewPage): OverviewScene {
   const { pageStart, pageSize } = page;
   const partitions = board.partitions.filter(
-    ({ row }) => row !== null && row >= pageStart && row < pageStart + pageSize,
+    ({ row: listIndex }) => listIndex !== null && listIndex >= pageStart && listIndex < pageStart + pageSize,
   );
   const rows = brokersInOrder(board).map((broker): OverviewRow => {
     const tiles = partitions.flatMap((partition, column) => {
@@ -75,8 +75,8 @@ export function tileLabel({ symbol, logEndOffset, recordsBehind }: TileScene, co
 export type Health = keyof typeof text.health;
 
 /**
- * The SVG path of a cell in a topic's health map: `w` healthy (pale), `u` under-replicated (half filled), `m` under min ISR
- * (filled), `n` no leader (a cross).
+ * The SVG path of a cell in a topic's health map, by the letter that `TopicView.health` has for the partition:
+ * `w` all in sync (pale), `u` under-replicated (half filled), `m` under min ISR (filled), `n` no leader (a cross).
  */
 const cellPaths: Record<Health, (size: number) => string> = {
   w: (size) => `h${size}v${size}h${-size}z`,

@@ -9,7 +9,7 @@ type Countdown = { since: number; until: number };
 export const remainingShare = ({ since, until }: Countdown, time: number): number =>
   until <= since ? 0 : clamp((until - time) / (until - since), 0, 1);
 
-/** A countdown appears after this share of it has passed. Heartbeats have pauses, and every follower lags briefly. */
+/** The share that must pass before a countdown shows. Gaps between heartbeats and brief follower lag are normal. */
 const VISIBLE_AFTER = { session: 1 / 3, lag: 0.05 };
 
 /** Null while the broker's heartbeats arrive, or while no controller could end its session. */
@@ -21,7 +21,7 @@ export function sessionCountdown({ time, controllers, quorum }: Board, broker: B
   return isSilent ? { since, until } : null;
 }
 
-/** Null unless an ISR member has lagged for a while, and a controller could remove it. */
+/** Counts down to `lagEnds`, when ISR removal is due. Null if the lag is brief or the quorum has no majority. */
 export function lagCountdown({ time, quorum }: Board, { caughtUpAt: since, lagEnds: until }: ReplicaView) {
   if (quorum?.state === 'no-majority' || since === null || until === null) return null;
   return time - since > (until - since) * VISIBLE_AFTER.lag ? { since, until } : null;

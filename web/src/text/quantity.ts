@@ -1,4 +1,4 @@
-// Formats values for people: durations with up to three digits, offset ranges, lists, and process names.
+// Formats values for people: rounded durations, offset ranges, lists, and process names.
 
 /** 450 µs · 1.2 ms · 31.2 s · 4 min 12 s */
 export function formatDuration(micros: number): string {
@@ -21,7 +21,7 @@ export function durationParts(
   return { unit: 'minutes', minutes: Math.floor(seconds / 60), seconds: seconds % 60 };
 }
 
-/** Rounds to one decimal, or from 100 on to a whole number. */
+/** At most three digits: one decimal below 100 (31.2), and a whole number from 100 on (450). */
 function roundedText(value: number): string {
   if (value >= 99.95) return String(Math.round(value));
   return String(Math.round(value * 10) / 10);

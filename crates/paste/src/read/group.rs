@@ -1,8 +1,9 @@
 //! The tables and notices of `kafka-consumer-groups --describe`, and the table of `kafka-transactions find-hanging`.
 //!
-//! Their rows are wider than most terminals and have no keys, so the module `unwrap`, which joins wrapped lines, cannot
-//! repair them. They are taken out before it runs: of all ways to join the next few lines, the right one fills every
-//! column and has a lag that adds up: it equals the log end offset minus the committed offset.
+//! Their rows are wider than most terminals, so they are often wrapped. The module `unwrap` joins wrapped lines, but
+//! cannot repair these, because their cells have no labels. So this module reads and removes them first. It tries the
+//! ways to join the next few lines, and takes one that fills every column and whose lag adds up, that is, equals the
+//! log end offset minus the committed offset.
 //!
 //! Source: ConsumerGroupCommand.printOffsets, shouldPrintMemberState, printStates; TransactionsCommand.
 
@@ -77,8 +78,8 @@ fn column_titled(title: &str) -> Option<Column> {
 
 struct Table {
     columns: Vec<Column>,
-    /// The signs between the titles, besides blanks: commas in Kafka 0.9 and in CSV, bars in Markdown. Any other sign
-    /// is part of a cell, since a group's name may contain it.
+    /// The separator characters found in the header, besides blanks: commas in Kafka 0.9 and in CSV, bars in Markdown.
+    /// A character that the header does not use is part of a cell, since a group's name may contain it.
     separators: Vec<char>,
 }
 
@@ -97,7 +98,7 @@ impl Table {
     fn from_header(text: &str) -> Option<Table> {
         let text = text.to_lowercase().replace('_', "-").replace("log end", "log-end").replace(" offset", "-offset");
         let mut table = Table { columns: Vec::new(), separators: vec![',', ';', '|', '"'] };
-        table.separators.retain(|sign| text.contains(*sign));
+        table.separators.retain(|separator| text.contains(*separator));
         table.columns = table.cells(&text).into_iter().map(column_titled).collect::<Option<_>>()?;
         let kinds = [Column::Committed, Column::Member, Column::State, Column::TransactionStart];
         (table.columns.len() > 2 && kinds.into_iter().any(|kind| table.has(kind))).then_some(table)
@@ -185,6 +186,7 @@ struct GroupReader<'a> {
 /// Reads what is about groups, and empties those lines.
 pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
     let default_table = Table::from_header(USUAL_TITLES).expect("these are the tool's titles");
+    // Until the text names a group, rows get the same placeholder name as a topic without one: "unnamed".
     let mut reader = GroupReader { facts, table: None, default_table, last_named_group: UNNAMED_TOPIC.into() };
     for at in 0..lines.len() {
         let text = &lines[at].text;
@@ -305,8 +307,8 @@ impl GroupReader<'_> {
     }
 }
 
-/// The row that begins with the first line, and how many lines it takes. One that somebody has shortened or edited is
-/// taken as it stands.
+/// Parses the row that begins on the first line, and returns it with the number of lines it takes. If no way of joining
+/// lines gives an exact row (it may have been shortened or edited by hand), the first line is parsed alone.
 fn parse_wrapped_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
     let rest = lines[1..].iter().take_while(|line| table.parse_row(&line.text).is_none());
     let exact = |(text, taken): (String, usize)| {
@@ -317,7 +319,8 @@ fn parse_wrapped_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
         Some(row) if row.is_exact => (row, 1),
         alone => joined().or(alone.map(|row| (row, 1)))?,
     };
-    // The break may also fall within the last cell, the client id, with which the member's id begins.
+    // A row can look complete although its last cell, the client id, wraps onto the next line. A member id begins with
+    // the client id, so a next line that occurs within the member id is taken as the rest of that cell.
     let is_tail = |line: &Line| row.progress.owner.member().is_some_and(|id| id.contains(&line.text));
     let tail = usize::from(lines.get(taken).is_some_and(is_tail));
     Some((row, taken + tail))

@@ -1,6 +1,6 @@
 //! Throttled moves (reassignments) and steady writers (producers that send at a fixed interval).
-//! While either is in progress the cluster does not settle, so `run` takes real time
-//! and snapshots are marked as unsettled.
+//! While either is in progress the logs keep growing, so there is no stable state to wait for. The story command `run`
+//! then waits in real time, and snapshots are marked as unsettled.
 
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -33,9 +33,9 @@ impl Driver<'_> {
             }
             Command::Admin(admin @ AdminRequest { request: Request::AlterPartitionReassignments(request), .. }) => {
                 let Some(options) = self.throttle_options(line, admin, request) else { return Ok(false) };
-                let plan = request.partitions.iter().map(|of| {
-                    let name = format!("{}-{}", of.partition.topic, of.partition.partition);
-                    (name, of.replicas.iter().flatten().map(|id| id.0).collect())
+                let plan = request.partitions.iter().map(|target| {
+                    let name = format!("{}-{}", target.partition.topic, target.partition.partition);
+                    (name, target.replicas.iter().flatten().map(|id| id.0).collect())
                 });
                 (options, plan.collect())
             }
@@ -102,6 +102,7 @@ impl Driver<'_> {
     pub(super) async fn await_move(&mut self, condition: &Condition) -> LabResult<()> {
         let Subject::Partition(partition) = &condition.subject else { return Ok(()) };
         let mut facts = condition.facts.iter().map(|(spec, wanted)| (spec.name, wanted.to_string()));
+        // A story asks for the end of a move with `reassigning` false, or with an empty list of `adding` replicas.
         let asks_for_end =
             facts.any(|(name, wanted)| matches!((name, &*wanted), ("reassigning", "false") | ("adding", "")));
         if asks_for_end && self.has_throttles {

@@ -142,6 +142,7 @@ impl Broker {
         let is_not_controller = response.error == ErrorCode::NotController
             || response.partitions.iter().any(|result| result.error == ErrorCode::NotController);
         if is_not_controller {
+            // Handled like a lost connection: the same request is sent again after a delay.
             return self.alter_partition_disconnected(context);
         }
         context.out.cancel_timer(Timer::RequestTimeout(correlation));

@@ -2,7 +2,8 @@
 //!
 //! A partition whose leader is fenced in the image is reported without a leader.
 //!
-//! Differs: Kafka reports a random live broker as the controller.
+//! Differs: Kafka reports a random live broker as the controller. The model reports the controller that this broker
+//! sends its requests to.
 //!
 //! Source: KafkaApis.handleTopicMetadataRequest, KRaftMetadataCache.getPartitionMetadata.
 

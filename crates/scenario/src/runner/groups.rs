@@ -1,4 +1,5 @@
-//! Calls to members of groups, and the runs of kafka-consumer-groups that change something.
+//! Runs a story's consumer group commands: those for one consumer (subscribe, unsubscribe, polling, commit), and those
+//! that act like kafka-consumer-groups (set or reset offsets, delete a group).
 
 use replication::base::coordinator::CoordinatorType;
 use replication::base::error_code::ErrorCode;
@@ -50,6 +51,7 @@ impl Runner {
                 let reason = match self.commit_as_tool(group, offsets, at)? {
                     ErrorCode::None => return Ok(None),
                     ErrorCode::UnknownMemberId => "the group has members",
+                    // Any other error, including a time-out, is reported as a failure to write the offsets.
                     _ => "the group's partition of __consumer_offsets takes no commit",
                 };
                 return Err(self.cannot_run(at, reason));
@@ -113,6 +115,7 @@ impl Runner {
             if self.mark().time >= deadline {
                 break;
             }
+            // Let the simulation run for the back-off time before the next attempt.
             self.queue_run_to(self.mark().time + RETRY_BACKOFF, None)?;
             self.run_tasks(u64::MAX, at)?;
         }

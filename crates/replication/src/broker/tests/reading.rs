@@ -5,8 +5,9 @@
 //! log_end_offset)` builds a log. `answer(high_watermark, batches)` is a leader's Fetch response. `registered(broker,
 //! epoch, fenced, in_controlled_shutdown)` is a registration record.
 //!
-//! `batch(base_offset, record_count, epoch)` builds a batch. `.waits(min_bytes)` makes a Fetch wait, for at most 500
-//! ms; a waiting request is called parked. `1 << 30` is a `min_bytes` that is never reached.
+//! `batch(base_offset, record_count, epoch)` builds a batch. `.waits(min_bytes)` lets the broker hold a Fetch until it
+//! has that many bytes to return, for at most 500 ms. A held request is called parked. `1 << 30` is a `min_bytes` that
+//! is never reached. `harness.run(ms)` advances the clock and fires due timers; `harness.wait(ms)` fires none.
 
 use crate::base::config::Acks;
 use crate::base::epoch::LeaderEpoch;
@@ -38,8 +39,9 @@ fn a_new_leader_withholds_the_latest_offset_until_its_epoch_start_is_committed()
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 0, 0);
     let started = harness.at;
-    for (wait, records) in [(10, 1), (1, 1), (1, 3)] {
-        harness.wait(wait);
+    // `wait` only advances the clock, so the batches are appended 10, 11 and 12 ms after `started`.
+    for (delay_ms, records) in [(10, 1), (1, 1), (1, 3)] {
+        harness.wait(delay_ms);
         harness.append(records);
     }
     let since = |ms: i64| OffsetSpec::Timestamp(started.as_millis() + ms);
@@ -107,7 +109,7 @@ fn a_consumer_beyond_the_high_watermark_is_answered_at_once_and_empty() {
 fn a_parked_fetch_waits_for_min_bytes() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1], &[1], Some(1), 0, 0);
-    // More than one batch of one record, and no more than two.
+    // A `min_bytes` of 150 is not reached by one single-record batch, but is reached by two.
     let parked = harness.park(consumer(0).waits(150));
     harness.append(1);
     assert_eq!(harness.fetched(parked), None);
@@ -147,7 +149,7 @@ fn no_response_is_sent_on_a_lost_connection() {
     assert_eq!(harness.high_watermark(), 1);
 }
 
-/// Observed on 4.3.1.
+/// This behaviour was observed on real Kafka 4.3.1.
 #[test]
 fn only_the_leader_answers_offset_for_leader_epoch() {
     let ask = |leader, epoch| {
@@ -176,6 +178,7 @@ fn metadata_shows_no_leader_that_is_fenced() {
     let mut harness = BrokerHarness::new(&[]);
     harness.partition(0, &[1, 2], &[1, 2], Some(2), 3, 4);
     harness.metadata(vec![registered(2, 102, true, false)]);
+    // Topic "t" is the harness's topic; "u" does not exist.
     let names = ["t", "u"].map(Into::into).to_vec();
     let (_, answer) = harness.request(Request::Metadata(MetadataRequest { topics: Some(names) }));
     let Some(Response::Metadata(answer)) = answer else { panic!("no answer") };

@@ -119,12 +119,12 @@ const ALIAS: Spec = Spec {
 };
 
 fn alias(args: &mut Args<'_>) -> BuildResult {
-    let (name, of) = (unwrap_required(args.text("name")), take_controller(args)?);
+    let (name, controller) = (unwrap_required(args.text("name")), take_controller(args)?);
     if args.declared.is_taken(&name) || args.declared.requests.contains(&name) {
         return Err(StoryError::new(Code::NameTaken, args.at, name, "choose another name for the alias"));
     }
     require_quorum(args)?.aliases.insert(name.clone());
-    Ok(Command::Quorum(QuorumCommand::Alias { name, of }))
+    Ok(Command::Quorum(QuorumCommand::Alias { name, of: controller }))
 }
 
 const ADD_CONTROLLER: Spec = Spec {
