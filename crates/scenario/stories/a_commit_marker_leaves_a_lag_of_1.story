@@ -20,7 +20,7 @@ say written "o1 to o3 take offsets 0, 1 and 2." "Their transaction is still open
 run 20ms
 transaction commit shop
 run until orders-0 hw=4
-say marker "The commit takes an offset too." "Offset 3 is a marker: a record that tells readers how the transaction ended. So app, which is still at 0, has a lag of 4 for three orders."
+say marker "The commit takes an offset too." "Offset 3 is a marker: a record of how the transaction ended. Three orders and the marker are on their way to app, so its lag is 4."
 expect orders-0 log=o1,o2,o3,commit
 run until app.orders-0 position=4
 say read "The application is given three records, and never the marker." "Its consumer steps over the marker, to position 4. The application saw o3 last, at offset 2, so it is about to commit 3."

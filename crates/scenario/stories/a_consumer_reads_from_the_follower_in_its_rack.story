@@ -22,7 +22,7 @@ focus orders.placed-0@1 b3 in-rack-c
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
-say leader-first "The consumer at the leader reads k1 first." "k1 is committed, and the producer's answer is on its way. Broker 3's flag has not moved: a follower learns the high watermark by fetching."
+say leader-first "The consumer at the leader reads k1 before rack c does." "k1 is committed, and the producer's answer is on its way. Broker 3's flag has not moved: a follower learns the high watermark by fetching."
 focus orders.placed-0@1 anywhere
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
@@ -43,7 +43,7 @@ run 20ms
    0.045830  b1 (leader) orders.placed-0: hw 1 → 2
    0.045830  b1 answers the produce of order-service to orders.placed-0: NONE
    0.046104  anywhere reads orders.placed-0 from 1, position 2
-   0.046104    -- The consumer at the leader reads k1 first.
+   0.046104    -- The consumer at the leader reads k1 before rack c does.
    0.046129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    0.556033  b3 (follower) orders.placed-0: hw 1 → 2

@@ -54,7 +54,7 @@ run until b3.orders-0 log-start=3
 run until b1 disk-used=0..3.001MB
 run until b2 disk-used=0..3.001MB
 run until b3 disk-used=0..3.001MB
-say retention "The oldest records are deleted, and 3 MB are left." "Setting retention.bytes limits a log's size. Kafka deletes whole files, and by default checks only every five minutes. The disk needs room for what arrives meanwhile."
+say retention "The oldest records are deleted, and only 3 MB are used." "Setting retention.bytes limits a log's size. Kafka deletes whole files, and by default checks only every five minutes. The disk needs room for what arrives meanwhile."
 focus orders-0
 expect orders-0 log=o3,o4,o5
 run 20ms
@@ -144,4 +144,4 @@ run 20ms
   60.410830  b1 deletes segments of orders-0 by size: 3 with 3.000252MB
   60.410950  b2 deletes of orders-0: log start 0 → 3
   60.410950  b2 deletes segments of orders-0 by size: 3 with 3.000252MB
-  65.410950    -- The oldest records are deleted, and 3 MB are left.
+  65.410950    -- The oldest records are deleted, and only 3 MB are used.

@@ -37,7 +37,7 @@ expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
 run until part error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say part "J and K are refused as out of order." "They repeat #3 and #4, like E and F, but not the #2 of D. Those three came as one batch, and only a whole batch counts as a retry."
+say part "J and K are refused as out of order." "They repeat #3 and #4, like E and F, but not the #2 of D. Only a whole batch counts as a retry: here, all three outlined records, D to F."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 sequences
 expect orders.placed-0 leo=5
 run 300ms

@@ -45,7 +45,7 @@ run until orders.placed-0 leader=2
 expect orders.placed-0 epoch=3 partition-epoch=5 isr=1,2
 settle
 expect b2.orders.placed-0 role=leader epoch=3 leo=20 hw=20
-say cancel "A move to broker 3 is stuck: that broker is down." "Broker 2 leads: when a move removes the leader, the first in-sync replica takes over. Broker 3 cannot copy anything, so its move would wait for ever."
+say cancel "A move to broker 3 is stuck: that broker is down." "Broker 2 took over from broker 4, because the last move named it first and it is in sync. Broker 3 cannot copy, so this move would wait for ever."
 focus orders.placed-0 b3
 show until orders.placed-0 partition-epoch=6
 stop b3

@@ -37,7 +37,7 @@ say healed "The controller has changed the ISR to brokers 1, 2, 3." "Broker 2 jo
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "Broker 1 writes p1 first. p2 to p5 are not written." "A leader refuses a batch whose sequence number leaves a gap. p2 is already marked to try again. The crosses are more refusals, on their way back."
+say gap "Broker 1 writes p1 first. p2 to p5 are not written." "They were refused because they came before p1, when #1 was still missing. p2 is marked to try again. The three crosses are the other refusals."
 focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s

@@ -20,7 +20,7 @@ expect orders.placed-0 isr=1 leo=2 hw=2
 crash b1
 release all
 run 12s
-say lost "Broker 2 leads all the same, without k1." "It was not in sync, and the acknowledged k1 is lost. Kafka would wait for broker 1, because unclean.leader.election.enable is false by default."
+say lost "Broker 2 leads all the same, without k1." "Elected from outside the ISR, it forms a new one. The acknowledged k1 is lost. By default (unclean.leader.election.enable) Kafka waits for broker 1."
 expect orders.placed-0 leader=2
 expect b2.orders.placed-0 leo=1
 expect finding I-12 I-13 I-16 I-20

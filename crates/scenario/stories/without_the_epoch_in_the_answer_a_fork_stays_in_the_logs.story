@@ -28,7 +28,7 @@ start b1
 run until b1.orders.placed-0 role=leader max=20s
 produce orders.placed k3 acks=1
 run until b1.orders.placed-0 leo=3 max=20s
-say unclean "Broker 1 leads again, and writes k3." "So k1 is back. Broker 2 is starting, but too late: k2, which only it has, is lost. Losing committed records is the risk of an unclean election."
+say unclean "Broker 1 leads again, and writes k3." "It was not in sync, so the election was unclean. k1 is back at offset 1, and the committed k2 is lost. Broker 2, which has k2, is starting too late."
 show for 10ms
 start b2
 run 5s
