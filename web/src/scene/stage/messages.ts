@@ -186,11 +186,12 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
 
 /** The answer to a fetch is old if one of its partitions has changed its leader since it was sent. */
 function heldLabel({ board, timeline }: Frame, message: MessageView): string {
+  if (message.kind === 'fetch') return text.fetchHeld;
+  if (message.kind !== 'fetch-answer') return isResponse(message) ? text.answerHeld : boardText.held;
   const isSinceSent = ({ time, position }: Place) => time > message.sentAt && position <= board.position;
   const elections = timeline.moments.filter((moment) => moment.kind === 'leader-changed' && isSinceSent(moment));
   const isOld = message.parts.some((part) => elections.some(({ partition }) => partition === part.partition));
-  if (isResponse(message)) return isOld && message.kind === 'fetch-answer' ? text.oldAnswerHeld : text.answerHeld;
-  return message.kind === 'fetch' ? text.fetchHeld : boardText.held;
+  return isOld ? text.oldAnswerHeld : text.answerHeld;
 }
 
 /** A message on a given route. `target` is the replica whose cell size its records take; null if it has no partition. */
