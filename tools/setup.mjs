@@ -81,7 +81,7 @@ function checkWasmBindgenVersions() {
   );
 }
 
-/** On Linux rustc allocates with jemalloc, and compiles about a tenth faster if that asks for transparent huge pages. */
+/** On Linux rustc allocates with jemalloc, and compiles 5 to 10 % faster if that asks for transparent huge pages. */
 function useHugePages() {
   if (process.platform === 'linux') process.env.MALLOC_CONF ??= 'thp:always,metadata_thp:always';
 }
