@@ -484,6 +484,10 @@ pub struct MessageView {
     /// The time of arrival. None while the connection is cut or held, or while the transfer is stalled or queued.
     pub deliver_at: Option<i64>,
     pub held: bool,
+    /// True for a held answer to a follower if one of its partitions has changed its leader epoch since it was sent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub outdated: Option<bool>,
     /// Its content per partition.
     pub parts: Vec<MessagePartView>,
     /// Decoded fields with Kafka's names and order. Only the selected message has all of them.

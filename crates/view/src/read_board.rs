@@ -78,6 +78,10 @@ pub fn board(cluster: &Cluster, truth: &GroundTruth, clock: Clock, viewport: &Vi
     if cluster.has_groups() {
         group::add_groups(cluster, &mut board);
     }
+    for message in board.messages.iter_mut().filter(|it| it.held && it.kind == MessageKind::FetchAnswer) {
+        let has_new_epoch = |part: &MessagePartView| reader.epoch_began(truth, &part.partition) > Some(message.sent_at);
+        message.outdated = message.parts.iter().any(has_new_epoch).then_some(true);
+    }
     board
 }
 
@@ -162,6 +166,12 @@ impl BoardReader<'_> {
         let Node::Controller(controller) = slot.node()? else { return None };
         let last_contact = controller.sessions().last_contact(id, epoch)?;
         Some((last_contact, slot.config.controller().session_timeout))
+    }
+
+    /// When the controller wrote the partition's current leader epoch.
+    fn epoch_began(&self, truth: &GroundTruth, partition: &str) -> Option<i64> {
+        let id = name::find_partition(self.image?, partition)?;
+        Some(self.clock.time(truth.partitions.get(&id)?.leaderships.last()?.at))
     }
 
     fn partitions(&self) -> Vec<PartitionView> {

@@ -104,6 +104,7 @@ fn message(
         bytes,
         transfer,
         held,
+        outdated: None,
         idle,
         fields: fields(image, envelope, if is_selected { usize::MAX } else { viewport.max_fields }),
         parts,

@@ -48,12 +48,15 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
             .is_some_and(|it| !matches!(it.config.process, ProcessConfig::Producer(_)))
         {
             let node = name::node(cluster, NodeId::Client(*client));
-            board
-                .raw_clients
-                .get_or_insert_default()
-                .push(RawClientView { node, told: reader.sent_records(*client, sender, &marked) });
+            let told = reader.sent_records(*client, sender, &marked);
+            board.raw_clients.get_or_insert_default().push(RawClientView { node, told, outdated: false });
         }
         lost.extend(marked.into_iter().filter(|(_, mark)| *mark == RecordMark::Lost).map(|(batch, _)| batch));
+    }
+    let results = board.producers.iter().flat_map(|producer| producer.told.iter().flatten());
+    let newest_written = results.filter(|it| it.result == SendResult::Written).map(|it| it.sent_at).max();
+    for client in board.raw_clients.iter_mut().flatten() {
+        client.outdated = newest_written > client.told.last().map(|it| it.sent_at);
     }
     for partition in &mut board.partitions {
         let id = cluster.partition_named(&partition.topic, partition.partition);

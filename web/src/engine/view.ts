@@ -528,7 +528,11 @@ offset: number | null,
  */
 error: string | null, mark: RecordMark | null, };
 
-export type RawClientView = { node: string, told: Array<SentRecordView>, };
+export type RawClientView = { node: string, told: Array<SentRecordView>, 
+/**
+ * A producer has written a record that it sent after this client's last one, so this client's failures are past.
+ */
+outdated: boolean, };
 
 export type ReadView = { name: string, partition: string, offset: number, epoch: number, mark: RecordMark | null, };
 
@@ -614,6 +618,10 @@ api: string, from: string, to: string, sentAt: number,
  * The time of arrival. None while the connection is cut or held, or while the transfer is stalled or queued.
  */
 deliverAt: number | null, held: boolean, 
+/**
+ * True for a held answer to a follower if one of its partitions has changed its leader epoch since it was sent.
+ */
+outdated?: boolean, 
 /**
  * Its content per partition.
  */

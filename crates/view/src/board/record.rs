@@ -85,4 +85,6 @@ pub struct LostRecordView {
 pub struct RawClientView {
     pub node: String,
     pub told: Vec<SentRecordView>,
+    /// A producer has written a record that it sent after this client's last one, so this client's failures are past.
+    pub outdated: bool,
 }

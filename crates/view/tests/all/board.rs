@@ -259,3 +259,20 @@ fn a_crashed_client_stays_on_the_board_and_a_closed_one_leaves() {
     let (mut session, end) = at_end("cluster brokers=1\nconsumer a\nconsumer b\nbegin\ncrash a\nclose b\nrun 1s");
     assert!(session.board(end, &Viewport::default()).consumers.iter().map(|consumer| &consumer.node).eq(["a"]));
 }
+
+#[test]
+fn a_held_answer_is_outdated_once_its_partition_has_a_new_leader_epoch() {
+    let is_outdated_after = |lines: &str| {
+        let (mut session, end) = at_end(&format!(
+            "cluster brokers=3\ntopic t assignment=1,2,3\ntopic other assignment=3,1\nsettle\nbegin\n\
+             hold b1>b2:fetch\nproduce t k acks=1\nrun 100ms\n{lines}"
+        ));
+        let messages = session.board(end, &Viewport::default()).messages;
+        let held = Vec::from_iter(messages.iter().filter(|it| it.held));
+        let [answer] = held[..] else { panic!("one held answer, not {held:?}") };
+        answer.outdated == Some(true)
+    };
+    assert!(!is_outdated_after(""));
+    assert!(!is_outdated_after("stop b3\nrun until other-0 leader=1 max=10s\n"), "another partition's election");
+    assert!(is_outdated_after("pause b1\nrun until t-0 epoch=1 max=20s\n"));
+}

@@ -120,3 +120,20 @@ fn retention_loses_nothing() {
         at_end(&format!("{THREE_BROKERS}produce orders a from=shop\nsettle\nretention b1 orders-0 below=1\nrun 2s"));
     assert_eq!((at_producer(&board), view.ledger(0).counts.lost), (vec!["a".to_string()], 0));
 }
+
+#[test]
+fn a_raw_clients_failure_is_outdated_once_a_later_record_is_written() {
+    // Broker 2 is a follower, and refuses the request.
+    let refused = "request produce b2 orders-0 value=raw acks=1\nrun 100ms\n";
+    let (sent, written) = ("produce orders k from=shop\n", "produce orders k from=shop\nrun 1s\n");
+    let is_outdated = |lines: &[&str]| {
+        let clients = after(&format!("settle\nbegin\n{}", lines.concat())).raw_clients.unwrap();
+        assert_eq!(clients[0].told[0].result, SendResult::Failed);
+        clients[0].outdated
+    };
+    assert!(!is_outdated(&[refused]));
+    assert!(!is_outdated(&[written, refused]));
+    assert!(!is_outdated(&[refused, sent]));
+    assert!(is_outdated(&[refused, written]));
+    assert!(!is_outdated(&[refused, written, refused]));
+}

@@ -40,6 +40,7 @@ export function keepClear(stage: HTMLElement, scene: StageScene, frame: Frame): 
   const occupied = [...stage.querySelectorAll(OBSTACLES)].map(measure).concat(textBoxes(stage).map(toStageRect));
   const space = freeSpace(scene, occupied);
   const sprites = [...stage.querySelectorAll<HTMLElement & { scene: MessageScene }>('.st-mover')];
+  const trails = stage.querySelectorAll('.st-trail');
   for (const sprite of sprites.sort((a, b) => placementPriority(b.scene) - placementPriority(a.scene))) {
     const [body, label] = [...sprite.children] as [Element, HTMLElement?];
     let from = measure(body);
@@ -52,7 +53,7 @@ export function keepClear(stage: HTMLElement, scene: StageScene, frame: Frame): 
     move(sprite, from, to);
     const labelBox = to && label && measure(label);
     if (labelBox) move(label, labelBox, space.placeLabel(labelBox, to));
-    const trail = stage.querySelectorAll('.st-trail')[scene.messages.indexOf(sprite.scene)];
+    const trail = trails[scene.messages.indexOf(sprite.scene)];
     if (getComputedStyle(sprite).visibility === 'hidden') trail?.setAttribute('data-moved', 'away');
   }
 }

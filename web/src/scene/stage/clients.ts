@@ -237,9 +237,7 @@ function rawProducerOf(client: RawClientView, { frame, layout }: ClientsContext)
   };
   const sent = sentSinceBegin(client);
   const records = lists.sentRecords(sent, captionMentions(frame, 'acks=') ? acksOf : undefined);
-  // Once a producer has written a later record, a failure is no longer a warning about the present.
-  const written = frame.board.producers.flatMap(sentSinceBegin).filter(({ result }) => result === 'written');
-  const isOutdated = layout.shape === 'wide' && written.some(({ sentAt }) => sent.every((own) => own.sentAt < sentAt));
+  const isOutdated = layout.shape === 'wide' && client.outdated;
   for (const record of records.filter(({ label }) => isOutdated && label === text.told.failed))
     Object.assign(record, { label: text.failedEarlier, isWarning: false });
   const lastAct = sent.at(-1)?.act;

@@ -2,7 +2,7 @@
 // a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the font size in px. A message
 // has a part for each partition. Each follower has an arrow to its leader, which is `resting` while no fetch is under way.
 
-import type { MessagePartView, MessageView, Place } from '../../engine/view';
+import type { MessagePartView, MessageView } from '../../engine/view';
 import { apiLabel, responseError } from '../../text/api';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
@@ -70,13 +70,14 @@ export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): 
 }
 
 /**
- * Of several messages with the same label, one keeps it, with records if possible. The others have none, or just "refused" in place
- * of an error, which a producer's latest refusal names. Held messages keep one label for each connection.
+ * Of several messages with the same label, one keeps it: the latest refusal of a producer, or else the one with the most records.
+ * The others have none, or just "refused" in place of an error. Held messages keep one label for each connection.
  */
 export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] {
   const keyOf = ({ label, view }: MessageScene) => (view.held ? `${label}|${view.from}|${view.to}` : label);
-  const rankOf = ({ view, recordLabels }: MessageScene) => (isProduceRefusal(view) ? view.sentAt : recordLabels.length);
-  const ranked = messages.toSorted((a, b) => rankOf(b) - rankOf(a));
+  const refusals = messages.filter(({ view }) => isProduceRefusal(view)).sort((a, b) => b.view.sentAt - a.view.sentAt);
+  const mostRecordsFirst = messages.toSorted((a, b) => b.recordLabels.length - a.recordLabels.length);
+  const ranked = [...refusals, ...mostRecordsFirst];
   return messages.map((message) => {
     const keepsLabel = ranked.find((other) => keyOf(other) === keyOf(message)) === message;
     return keepsLabel ? message : { ...message, label: message.glyph === 'error' ? text.refused : '' };
@@ -184,14 +185,10 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   return [{ ...drawn, label: label && message.held && isResponse(message) ? `${label} · ${boardText.held}` : label }];
 }
 
-/** The answer to a fetch is old if one of its partitions has changed its leader since it was sent. */
-function heldLabel({ board, timeline }: Frame, message: MessageView): string {
-  if (message.kind === 'fetch') return text.fetchHeld;
-  if (message.kind !== 'fetch-answer') return isResponse(message) ? text.answerHeld : boardText.held;
-  const isSinceSent = ({ time, position }: Place) => time > message.sentAt && position <= board.position;
-  const elections = timeline.moments.filter((moment) => moment.kind === 'leader-changed' && isSinceSent(moment));
-  const isOld = message.parts.some((part) => elections.some(({ partition }) => partition === part.partition));
-  return isOld ? text.oldAnswerHeld : text.answerHeld;
+function heldLabel(message: MessageView): string {
+  if (message.outdated) return text.oldAnswerHeld;
+  if (isResponse(message)) return text.answerHeld;
+  return message.kind === 'fetch' ? text.fetchHeld : boardText.held;
 }
 
 /** A message on a given route. `target` is the replica whose cell size its records take; null if it has no partition. */
@@ -229,7 +226,7 @@ export function messageScene(
     cell: view.held ? { width: heldWidth, height: CHIP_HEIGHT * layout.em, fontSize: MIN_FONT_SIZE } : cell,
     epochColor: (target?.records.find(({ offset }) => offset === baseOffset) ?? target)?.epochColor ?? 0,
     maxX: target !== null && view.kind === 'fetch-answer' ? right(target.rect) : layout.width,
-    label: part?.error ?? (view.held ? heldLabel(frame, view) : ''),
+    label: part?.error ?? (view.held ? heldLabel(view) : ''),
     hasTrail: true,
     route,
   };
