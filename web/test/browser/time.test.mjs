@@ -255,6 +255,9 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
     assert.ok((await seconds(page)) > 0.01);
     assert.ok(await page.locator('.lane.leader').isVisible());
     assert.ok(await page.getByLabel('Pace').isVisible());
+    const legend = await control(page, 'Lane symbols').boundingBox();
+    const firstTime = await page.locator('.tick text').first().boundingBox();
+    assert.ok(legend.x + legend.width <= firstTime.x, 'the button for the legend ends before the first time');
     const wider = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(wider <= 0);
     await control(page, 'Details').tap();

@@ -6,7 +6,7 @@
 // `message` takes kind, sender, receiver, and the times of sending and delivery.
 
 import { describe, expect, it } from 'vitest';
-import type { Board, Caption, LinkState, ReplicaView } from '../../src/engine/view';
+import type { Board, Caption, LinkState, MessageView, ReplicaView } from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
 import { bottom, freeStretches, right } from '../../src/scene/geometry';
 import { positionAt, routeProgress } from '../../src/scene/message';
@@ -435,17 +435,45 @@ describe('the facts that captions state', () => {
     expect(labels('cut')).toEqual([]);
   });
 
-  it('call a held answer old once its partition has changed its leader', () => {
-    const messages = [boards.message('fetch-answer', 'b1', 'b3', 5, null, { records: 0 })];
-    const board = { ...boards.start, messages };
-    const labels = (time: number, position: number) => {
-      const election = { kind: 'leader-changed', weight: 9, partition: board.partitions[0]?.name ?? null };
-      const timeline = { ...frame(board).timeline, moments: [{ ...election, time, position }] };
-      return scene(board, { timeline }).messages.map(({ label }) => label);
+  it('say that an acknowledgement waits, unless an arrow from above would cross the label', () => {
+    const ackLabel = (leader: number, follower: number) => {
+      const { partitions, parked } = boards.confirmedByOneFollower;
+      const roleOf = (broker: number) =>
+        broker === leader
+          ? ({ role: 'leader', standing: 'leads' } as const)
+          : ({ role: 'follower', standing: 'follows' } as const);
+      const board = {
+        ...boards.confirmedByOneFollower,
+        partitions: partitions.slice(0, 1).map((partition) => {
+          const replicas = partition.replicas.map((replica) => ({ ...replica, ...roleOf(replica.broker) }));
+          return { ...partition, leader, replicas };
+        }),
+        parked: parked.filter(({ kind }) => kind === 'produce').map((request) => ({ ...request, broker: leader })),
+        messages: [boards.message('fetch', `b${follower}`, `b${leader}`, 0, 10, { fetchOffset: 45 })],
+      };
+      return scene(board).waits.find(({ kind }) => kind === 'produce')?.label;
     };
-    expect(labels(6, board.position)).toEqual(['old answer held']);
-    expect(labels(4, board.position)).toEqual(['answer held']);
-    expect(labels(6, board.position + 1)).toEqual(['answer held']);
+    expect(ackLabel(1, 2)).toBe('ack waits');
+    expect(ackLabel(2, 1)).toBe('');
+  });
+
+  it('call a held answer old if the engine says that it is outdated', () => {
+    const answer = boards.message('fetch-answer', 'b1', 'b3', 5, null, { records: 0 });
+    const labels = (message: MessageView) =>
+      scene({ ...boards.start, messages: [message] }).messages.map(({ label }) => label);
+    expect(labels({ ...answer, outdated: true })).toEqual(['old answer held']);
+    expect(labels(answer)).toEqual(['answer held']);
+  });
+
+  it('do not warn of a raw client’s failure that is outdated', () => {
+    const sent = { name: 'A', n: 0, sentAt: 0, act: 0, epoch: null, attempts: 1, offset: null, mark: null };
+    const told = [{ ...sent, result: 'failed', error: 'NOT_ENOUGH_REPLICAS' } as const];
+    const records = (outdated: boolean) =>
+      scene({ ...boards.start, rawClients: [{ node: 'admin', told, outdated }] }).clients.find(
+        ({ node }) => node === 'admin',
+      )?.records;
+    expect(records(false)).toMatchObject([{ label: '✕ failed', isWarning: true }]);
+    expect(records(true)).toMatchObject([{ label: '✕ failed earlier', isWarning: false }]);
   });
 });
 

@@ -119,8 +119,9 @@ export function composeStage<T extends ClientsScene>(
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
   const base = { ...placeClients({ frame, layout, cards, partitionNames }), frame, layout, panels, cards };
-  const [arrows, waits] = [arrowsOf(base), waitsOf(base)];
+  const arrows = arrowsOf(base);
   const arrowBoxes = arrows.flatMap((arrow) => boxesAroundArrow(arrow, layout.em));
+  const waits = waitsOf(base, arrowBoxes);
   const buttonBoxes = arrows.flatMap((arrow) => arrow.controlsRect ?? []);
   const obstacles = [...arrowBoxes, ...timerBoxes(waits, layout.em), ...buttonBoxes];
   for (const panel of panels) panel.obstacles = [...panel.obstacles, ...obstacles];

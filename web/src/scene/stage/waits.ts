@@ -6,7 +6,7 @@ import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
-import { bottom, middle, type Point, type Rect, right } from '../geometry';
+import { bottom, middle, overlaps, type Point, type Rect, right } from '../geometry';
 import { lagCountdown, sessionCountdown } from '../timer';
 import { type BaseScene, cellRect } from './base_scene';
 import { labelWidth } from './layout';
@@ -33,8 +33,8 @@ const [OUTER_FETCH_RADIUS, FETCH_RADIUS_RANGE] = [0.34, 0.26];
 const [CORNER_INSET, MIN_GAP_BEFORE_ARROWS] = [3.8, 3.4];
 const WIDEST_SECONDS = '00 s';
 
-export const waitsOf = (scene: BaseScene): WaitScene[] =>
-  scene.panels.flatMap((panel) => [...parkedRingsIn(scene, panel), ...timerRingIn(scene, panel)]);
+export const waitsOf = (scene: BaseScene, arrowBoxes: readonly Rect[]): WaitScene[] =>
+  scene.panels.flatMap((panel) => [...parkedRingsIn(scene, panel, arrowBoxes), ...timerRingIn(scene, panel)]);
 
 /** A timer's label ends with the seconds that are left at this time. */
 export function waitLabel({ kind, label, until }: Pick<WaitScene, 'kind' | 'label' | 'until'>, time: number): string {
@@ -52,7 +52,11 @@ export const timerBoxes = (waits: readonly WaitScene[], em: number): Rect[] =>
 const fitsAt = (label: string, x: number, { rect, em }: PanelScene) => x + labelWidth(label, em) + em < right(rect);
 
 /** Followers' fetches are concentric rings in the cell of the next record. A produce request is a ring on its last record. */
-function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, panel: PanelScene): WaitScene[] {
+function parkedRingsIn(
+  { frame: { board }, layout: { em, shape } }: BaseScene,
+  panel: PanelScene,
+  arrowBoxes: readonly Rect[],
+) {
   const { partition, broker, replica, grid } = panel;
   // A leader holds a fetch until it expires. It is drawn only while a running replica waits for the answer.
   const running = board.brokers.filter(({ id, state }) => state !== 'down' && partition.assigned.includes(id));
@@ -79,7 +83,9 @@ function parkedRingsIn({ frame: { board }, layout: { em, shape } }: BaseScene, p
     if (kind === 'produce') {
       // Only a lone ring at the end of the log gets a label. Anywhere else the label would cover records or fetch rings.
       const isAloneAtLogEnd = fetches.length === 0 && grid.xOf(replica.logEndOffset) === cell.x;
-      const label = isAloneAtLogEnd && hasSpaceAbove && fitsAt(text.ackWaits, cell.x, panel) ? text.ackWaits : '';
+      const labelBox = { x: cell.x + 0.3 * em, y: cell.y - em, width: labelWidth(text.ackWaits, em), height: em };
+      const isFree = fitsAt(text.ackWaits, cell.x, panel) && !arrowBoxes.some((box) => overlaps(box, labelBox));
+      const label = isAloneAtLogEnd && hasSpaceAbove && isFree ? text.ackWaits : '';
       // The cells of a narrow stage are small, so the ring moves up to keep the record's name visible.
       const y = cell.y + (shape === 'narrow' && hasSpaceAbove ? 0 : 0.2 * em);
       return { ...wait, kind, x: cell.x - 0.3 * em, y, radius: 0.4 * em, label };
