@@ -22,8 +22,8 @@ type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEv
 
 /** `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions. */
 export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
-  /** The partitions, captions, acts and moments of the whole run, not only of this position. */
-  timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts' | 'moments'>;
+  /** The partitions, captions and acts of the whole run, not only of this position. */
+  timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts'>;
   /** Whether the user may act on the cluster. False in an embed with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
