@@ -39,7 +39,7 @@ impl Checkpoints {
         self.cost
     }
 
-    pub fn worlds(&self) -> impl Iterator<Item = &World> {
+    pub fn worlds(&self) -> impl DoubleEndedIterator<Item = &World> {
         self.kept.iter().map(|checkpoint| checkpoint.world.as_ref())
     }
 
@@ -80,7 +80,8 @@ fn shrink_to_fit(world: &mut World) {
     // A slot holds one process and its disk.
     for slot in world.cluster.slots.values_mut().filter_map(shrink_unshared) {
         slot.process.as_mut().and_then(shrink_unshared);
-        for log in Arc::get_mut(&mut slot.disk).into_iter().flat_map(|disk| disk.logs.values_mut()) {
+        let Some(disk) = Arc::get_mut(&mut slot.disk) else { continue };
+        for log in disk.logs.values_mut() {
             shrink_unshared(log);
         }
     }

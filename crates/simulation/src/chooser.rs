@@ -4,7 +4,6 @@
 //! default answer is a hash of the seed, the question and how often it was asked before. With a sequential generator,
 //! one changed setting would reshuffle every later latency. A scripted chooser answers from its list first.
 
-use std::collections::VecDeque;
 use std::hash::Hash;
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -51,9 +50,9 @@ pub fn by_seed(seed: u64) -> impl FnMut(&Question) -> u64 {
 
 /// A chooser that uses up `answers` in order, clamped to each question's range, and then continues like `by_seed`.
 pub fn scripted(answers: impl IntoIterator<Item = u64>, seed: u64) -> impl FnMut(&Question) -> u64 {
-    let mut answers: VecDeque<u64> = answers.into_iter().collect();
+    let mut answers = answers.into_iter();
     let mut otherwise = by_seed(seed);
-    move |question| match answers.pop_front() {
+    move |question| match answers.next() {
         Some(answer) => answer.clamp(question.min, question.max),
         None => otherwise(question),
     }

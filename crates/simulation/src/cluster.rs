@@ -383,8 +383,8 @@ impl Cluster {
         // The fault takes only one message. It may have been set for this kind of traffic or for all, so both are
         // cleared.
         let path = self.network.link(id).path(direction);
-        self.network.change(path.into(), |condition| condition.lose = false);
-        self.network.change(path.without_purpose().into(), |condition| condition.lose = false);
+        self.network.change(path.into(), &|condition| condition.lose = false);
+        self.network.change(path.without_purpose().into(), &|condition| condition.lose = false);
         self.reset(id);
         StepKind::Lost {
             connection: self.network.link(id).connection,
@@ -400,8 +400,7 @@ impl Cluster {
     pub(crate) fn reset(&mut self, id: LinkId) {
         let (now, step) = (self.now, self.steps);
         self.network.link_mut(id).reset(now, step);
-        self.reschedule(id, Direction::Request);
-        self.reschedule(id, Direction::Response);
+        self.reschedule_link(id);
     }
 
     fn fire_timer<W: Observer>(
@@ -517,8 +516,7 @@ impl Cluster {
         if let Some(id) = self.network.find(connection) {
             let (now, step) = (self.now, self.steps);
             self.network.link_mut(id).close(by, false, now, step);
-            self.reschedule(id, Direction::Request);
-            self.reschedule(id, Direction::Response);
+            self.reschedule_link(id);
         }
     }
 
@@ -586,6 +584,11 @@ impl Cluster {
         }
     }
 
+    pub(crate) fn reschedule_link(&mut self, id: LinkId) {
+        self.reschedule(id, Direction::Request);
+        self.reschedule(id, Direction::Response);
+    }
+
     /// Ends a process, cancels its timers and closes its connections. Its slot stays.
     pub(crate) fn end(&mut self, id: NodeId, end: End) {
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
@@ -607,14 +610,15 @@ impl Cluster {
         let is_orderly = matches!(end, End::Stopped | End::Halted);
         for link in self.network.links_of(id) {
             self.network.link_mut(link).close(id, is_orderly, now, step);
-            self.reschedule(link, Direction::Request);
-            self.reschedule(link, Direction::Response);
+            self.reschedule_link(link);
         }
     }
 
     /// The brokers of the cluster, running or not.
     pub fn brokers(&self) -> impl Iterator<Item = (BrokerId, &Slot)> {
-        self.slots.iter().filter_map(|(id, slot)| id.broker().map(|broker| (broker, slot.as_ref())))
+        let mut slots = self.slots.iter();
+        // Not `filter_map`, which would be compiled anew into each of the many callers' iterator chains.
+        std::iter::from_fn(move || slots.find_map(|(id, slot)| Some((id.broker()?, slot.as_ref()))))
     }
 
     pub fn client_named(&self, name: &str) -> Option<ClientId> {

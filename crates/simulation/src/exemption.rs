@@ -14,10 +14,11 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::log::Log;
+use replication::log::record_batch::RecordBatch;
 
 use crate::cluster::Cluster;
 use crate::gaps::Gaps;
-use crate::ground_truth::{Election, FailureCount, PartitionTruth};
+use crate::ground_truth::{Election, FailureCount, Loss, PartitionTruth};
 use crate::invariant::first_difference_from;
 use crate::queries::{Replica, accepts_requests};
 use crate::world::World;
@@ -97,11 +98,13 @@ pub fn was_ever_exempt(world: &World, partition: TopicPartition) -> bool {
 /// member of the ISR then, so it can only be missing after a later loss.
 pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: Offset, epoch: LeaderEpoch) -> bool {
     last_recovery(world, partition).is_some_and(|recovery| {
-        let later = world.truth.losses.iter().filter(|loss| loss.partition == partition && loss.step > recovery.step);
-        let mut lost_later = later.flat_map(|loss| &loss.batches);
-        epoch <= recovery.leader_epoch
-            && !lost_later
-                .any(|batch| batch.leader_epoch == epoch && (batch.base_offset..batch.next_offset()).contains(&offset))
+        let holds_it = |batch: &Arc<RecordBatch>| {
+            batch.leader_epoch == epoch && (batch.base_offset..batch.next_offset()).contains(&offset)
+        };
+        let is_later_loss = |loss: &Arc<Loss>| {
+            loss.partition == partition && loss.step > recovery.step && loss.batches.iter().any(holds_it)
+        };
+        epoch <= recovery.leader_epoch && !world.truth.losses.iter().any(is_later_loss)
     })
 }
 
@@ -150,7 +153,7 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     let (leading, leaders_log) = (cluster.leading(broker, partition)?, cluster.log(broker, partition)?);
     let is_in_sync = |id: &BrokerId| {
         // A member must also have all that the leader believes it has.
-        let believed = leading.followers.iter().find(|known| known.broker == *id).map(|known| known.log_end_offset);
+        let believed = leading.follower(*id).map(|known| known.log_end_offset);
         let needed = leader.high_watermark.max(believed.unwrap_or(Offset::ZERO));
         cluster.node(NodeId::Broker(*id)).is_some_and(accepts_requests)
             && cluster.replica(*id, partition).is_some_and(|replica| replica.log_end_offset >= needed)

@@ -24,6 +24,7 @@ use crate::act::{ClientKind, LinkSelector, Operation};
 use crate::chooser::Subject;
 use crate::cluster::{Cluster, End, Observer, ScheduledTimer, Slot, StepContext, Waiting};
 use crate::event::{Deferred, Event, Rejected};
+use crate::network::Condition;
 use crate::raft::DiskFault;
 
 type Outcome = Result<(), Rejected>;
@@ -157,22 +158,22 @@ impl Cluster {
                 }
                 Ok(())
             }
-            Operation::Cut(links) => self.change_links(*links, |condition| condition.cut = true),
+            Operation::Cut(links) => self.change_links(*links, &|condition| condition.cut = true),
             Operation::Heal(links) => self.heal(*links),
             Operation::Slow { links, latency } => {
                 let slow = (*latency != Micros(0)).then_some(*latency);
-                self.change_links(*links, |condition| condition.slow = slow)
+                self.change_links(*links, &|condition| condition.slow = slow)
             }
             Operation::Hold(links) => {
-                self.change_links(*links, |faults| (faults.held, faults.responses_pass) = (true, false))
+                self.change_links(*links, &|faults| (faults.held, faults.responses_pass) = (true, false))
             }
             Operation::HoldRequests(links) => {
-                self.change_links(*links, |faults| (faults.held, faults.responses_pass) = (true, true))
+                self.change_links(*links, &|faults| (faults.held, faults.responses_pass) = (true, true))
             }
             Operation::Release(links) => {
-                self.change_links(*links, |faults| (faults.held, faults.responses_pass) = (false, false))
+                self.change_links(*links, &|faults| (faults.held, faults.responses_pass) = (false, false))
             }
-            Operation::Lose(links) => self.change_links(*links, |condition| condition.lose = true),
+            Operation::Lose(links) => self.change_links(*links, &|condition| condition.lose = true),
             Operation::StepLink(links) => self.step_links(*links),
             Operation::Reset(links) => {
                 // Both lanes of a connection may be listed, and it is reset only once.
@@ -375,7 +376,7 @@ impl Cluster {
         set.map_err(Rejected::Config)
     }
 
-    fn change_links(&mut self, links: LinkSelector, change: impl Fn(&mut crate::network::Condition)) -> Outcome {
+    fn change_links(&mut self, links: LinkSelector, change: &dyn Fn(&mut Condition)) -> Outcome {
         for (link, direction) in self.network.change(links, change) {
             self.reschedule(link, direction);
         }
@@ -388,7 +389,7 @@ impl Cluster {
         for (id, direction) in self.network.lanes_of(links) {
             self.network.link_mut(id).retransmit(direction, now);
         }
-        self.change_links(links, |condition| {
+        self.change_links(links, &|condition| {
             condition.cut = false;
             condition.slow = None;
         })

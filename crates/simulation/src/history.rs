@@ -128,11 +128,13 @@ impl History {
         while world.cluster.steps < self.end {
             let act = self.choices.get(&world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
             let step = replay(&mut world, &self.choices, &mut notes);
-            found.extend(
-                checker.check(act, &step, &notes, &world).into_iter().map(|violation| (step.number, violation)),
-            );
+            for violation in checker.check(act, &step, &notes, &world) {
+                found.push((step.number, violation));
+            }
         }
-        found.extend(check_all(&world).into_iter().map(|violation| (self.end, violation)));
+        for violation in check_all(&world) {
+            found.push((self.end, violation));
+        }
         found
     }
 
@@ -190,12 +192,22 @@ impl History {
 
     /// Like `advance`, with given values for the step's random draws.
     pub fn advance_with(&mut self, choice: Choice) -> Step {
+        let recorded = self.choices.get(&self.position());
+        if self.position() < self.end && recorded.map_or(choice.is_default(), |recorded| *recorded == choice) {
+            return replay(&mut self.world, &self.choices, &mut self.notes);
+        }
+        self.append_choice(choice)
+    }
+
+    /// Takes a new step, and discards any later ones. At the end of the run it does the same as `advance`, but needs no
+    /// comparison of acts, which is a lot of WebAssembly.
+    pub fn append(&mut self, act: &Act) -> Step {
+        self.append_choice(Choice::of(act.clone()))
+    }
+
+    fn append_choice(&mut self, choice: Choice) -> Step {
         let position = self.position();
         if position < self.end {
-            let known = self.choices.get(&position).cloned().unwrap_or_else(|| Choice::of(Act::Due));
-            if known == choice {
-                return self.replay_one();
-            }
             self.discard_after(position);
         }
         if !choice.is_default() {
@@ -210,7 +222,7 @@ impl History {
     /// Runs scheduled events until `stop` returns true or the schedule is empty.
     pub fn run_until(&mut self, mut stop: impl FnMut(&World) -> bool) {
         while !stop(&self.world) && self.world.cluster.next_due().is_some() {
-            self.advance(&Act::Due);
+            self.append(&Act::Due);
         }
     }
 
@@ -273,7 +285,7 @@ impl History {
     /// then replays only those steps.
     fn cache_before_moments(&mut self, position: Position) {
         let Some(first) = self.track.moments_up_to(position).nth_back(RECENT_MOMENTS) else { return };
-        if first.position > self.latest_known(|world| world.cluster.steps <= position).cluster.steps {
+        if first.position > self.latest_known(&|world| world.cluster.steps <= position).cluster.steps {
             self.before_moments = Some(self.world_at(first.position));
         }
     }
@@ -289,16 +301,15 @@ impl History {
     }
 
     /// The latest checkpoint or cached state that meets a condition. Position 0 must meet it.
-    fn latest_known(&self, fits: impl Fn(&World) -> bool) -> &World {
-        let known = self
-            .checkpoints
-            .worlds()
-            .chain(&self.before_target)
-            .chain(&self.before_seek)
-            .chain(&self.before_moments)
-            .chain(&self.at_end)
-            .chain([&self.world]);
-        known.filter(|world| fits(world)).max_by_key(|world| world.cluster.steps).expect("position 0 is always kept")
+    fn latest_known(&self, fits: &dyn Fn(&World) -> bool) -> &World {
+        let mut latest = self.checkpoints.worlds().rfind(|world| fits(world)).expect("position 0 is always kept");
+        let cached = [&self.before_target, &self.before_seek, &self.before_moments, &self.at_end];
+        for world in cached.into_iter().flatten().chain([&self.world]) {
+            if world.cluster.steps >= latest.cluster.steps && fits(world) {
+                latest = world;
+            }
+        }
+        latest
     }
 
     /// The world at a position up to the end.
@@ -308,7 +319,7 @@ impl History {
 
     /// Like `world_at`, with one more known world to replay from.
     fn world_from(&mut self, reusable: Option<World>, position: Position) -> World {
-        let known = self.latest_known(|world| world.cluster.steps <= position);
+        let known = self.latest_known(&|world| world.cluster.steps <= position);
         let reusable = reusable.filter(|reusable| (known.cluster.steps..=position).contains(&reusable.cluster.steps));
         let mut world = reusable.unwrap_or_else(|| known.clone());
         let is_far = position - world.cluster.steps > 2 * CACHE_DISTANCE;
@@ -324,9 +335,9 @@ impl History {
 
     /// Goes to the last position whose time is not after `at`.
     pub fn seek_time(&mut self, at: SimTime) {
-        let known = self.latest_known(|world| world.cluster.now <= at).cluster.steps;
+        let known = self.latest_known(&|world| world.cluster.now <= at).cluster.steps;
         self.cache_before_moments(known.max(self.track.last_moment_by(at)));
-        let mut world = self.latest_known(|world| world.cluster.now <= at).clone();
+        let mut world = self.latest_known(&|world| world.cluster.now <= at).clone();
         let mut notes = StepNotes::default();
         // Keeps the two latest samples taken every `CACHE_DISTANCE` steps. The older one is shortly before the target, and is
         // cached.
@@ -395,10 +406,6 @@ impl History {
             self.track.record_violations(&observed.step, check_touched_and_whole_logs(&before, &self.world));
         }
         observed.step
-    }
-
-    fn replay_one(&mut self) -> Step {
-        replay(&mut self.world, &self.choices, &mut self.notes)
     }
 
     /// Adds to the track the new leader and ISR of each partition in which the step changed either.

@@ -45,8 +45,9 @@ impl Label for TopicPartition {
 
 /// A broker's renamed log directories, sorted, without the random part of their names: `orders-0-delete`, `orders-1-stray`.
 pub fn renamed_logs(cluster: &Cluster, disk: &Disk) -> Vec<String> {
-    let deleted = disk.logs_to_delete.iter().map(|(id, ..)| id.label(cluster) + "-delete");
-    let mut names = Vec::from_iter(deleted.chain(disk.stray_logs.iter().map(|id| id.label(cluster) + "-stray")));
+    let mut names = Vec::new();
+    disk.logs_to_delete.iter().for_each(|(id, ..)| names.push(id.label(cluster) + "-delete"));
+    disk.stray_logs.iter().for_each(|id| names.push(id.label(cluster) + "-stray"));
     sort(&mut names);
     names
 }

@@ -177,7 +177,7 @@ impl Lane {
     }
 
     fn ends_closed(&self) -> bool {
-        self.packets.back().is_some_and(|packet| packet.content == Content::Closed)
+        self.packets.back().is_some_and(|packet| matches!(packet.content, Content::Closed))
     }
 }
 
@@ -457,7 +457,7 @@ impl Network {
 
     /// Changes the faults on these paths, for future links too, and returns the affected lanes. A change to all
     /// purposes of a pair also applies to each purpose with its own entry.
-    pub(crate) fn change(&mut self, links: LinkSelector, change: impl Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
+    pub(crate) fn change(&mut self, links: LinkSelector, change: &dyn Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
         for (from, to) in directions(links) {
             let path = Path { from, to, purpose: links.purpose };
             change(self.conditions.entry(path).or_default());

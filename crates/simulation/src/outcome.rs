@@ -5,10 +5,12 @@
 //! result.
 
 use std::hash::Hash;
+use std::sync::Arc;
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
 use replication::base::sort::sort;
+use replication::log::log::Log;
 use replication::message::application::SendError;
 
 use crate::digest::Digest;
@@ -16,11 +18,11 @@ use crate::ground_truth::{BatchTruth, Outcome};
 use crate::world::World;
 
 /// A topic's name and a partition's number.
-type PartitionName = (String, i32);
+type PartitionName<'a> = (&'a str, i32);
 
 #[derive(Hash)]
-struct PartitionOutcome {
-    partition: PartitionName,
+struct PartitionOutcome<'a> {
+    partition: PartitionName<'a>,
     leader: Option<i32>,
     leader_epoch: i32,
     partition_epoch: i32,
@@ -30,37 +32,44 @@ struct PartitionOutcome {
 }
 
 #[derive(Hash)]
-struct ReplicaOutcome {
+struct ReplicaOutcome<'a> {
     broker: i32,
-    partition: PartitionName,
+    partition: PartitionName<'a>,
     log_start_offset: i64,
     log_end_offset: i64,
     /// None while its process is down.
     high_watermark: Option<i64>,
     /// Each leader epoch with its start offset.
     epochs: Vec<(i32, i64)>,
-    batches: Vec<BatchOutcome>,
+    batches: Vec<BatchOutcome<'a>>,
 }
 
 #[derive(Hash)]
-struct BatchOutcome {
+struct BatchOutcome<'a> {
     base_offset: i64,
     leader_epoch: i32,
-    /// Each record's sender, number, key and value.
-    records: Vec<(String, u32, Option<String>, Option<String>)>,
+    records: Vec<RecordOutcome<'a>>,
 }
 
 #[derive(Hash)]
-struct SendResult {
-    client: String,
+struct RecordOutcome<'a> {
+    sender: &'a str,
+    n: u32,
+    key: Option<Arc<str>>,
+    value: Option<Arc<str>>,
+}
+
+#[derive(Hash)]
+struct SendResult<'a> {
+    client: &'a str,
     /// The number of the batch's first record among those of its client.
     first: u32,
     records: u32,
-    partition: Option<PartitionName>,
+    partition: Option<PartitionName<'a>>,
     /// As in Kafka's protocol, where -1 is `all`.
     acks: Option<i16>,
     /// The name of the result, and the base offset if one was acknowledged.
-    result: Option<(String, Option<i64>)>,
+    result: Option<(&'static str, Option<i64>)>,
 }
 
 impl World {
@@ -68,19 +77,21 @@ impl World {
         Digest::of(&(self.partition_outcomes(), self.replica_outcomes(), self.send_results()))
     }
 
-    fn partition_name(&self, partition: TopicPartition) -> PartitionName {
+    fn partition_name(&self, partition: TopicPartition) -> PartitionName<'_> {
         let topic = self.cluster.metadata().and_then(|image| image.topic_name(partition.topic));
-        (topic.map_or_else(String::new, ToString::to_string), partition.partition)
+        (topic.map_or("", |name| name), partition.partition)
     }
 
-    fn partition_outcomes(&self) -> Vec<PartitionOutcome> {
+    fn partition_outcomes(&self) -> Vec<PartitionOutcome<'_>> {
         let sorted = |ids: &[BrokerId]| {
             let mut ids: Vec<i32> = ids.iter().map(|id| id.0).collect();
             sort(&mut ids);
             ids
         };
-        let registrations = self.cluster.metadata().into_iter().flat_map(|image| &image.partitions);
-        registrations
+        let Some(image) = self.cluster.metadata() else { return Vec::new() };
+        image
+            .partitions
+            .iter()
             .map(|(partition, registration)| PartitionOutcome {
                 partition: self.partition_name(*partition),
                 leader: registration.leader.map(|id| id.0),
@@ -93,7 +104,7 @@ impl World {
             .collect()
     }
 
-    fn replica_outcomes(&self) -> Vec<ReplicaOutcome> {
+    fn replica_outcomes(&self) -> Vec<ReplicaOutcome<'_>> {
         let mut outcomes = Vec::new();
         for partition in self.cluster.partitions() {
             for (broker, log) in self.cluster.logs(partition) {
@@ -105,34 +116,35 @@ impl World {
                     log_end_offset: log.log_end_offset().0,
                     high_watermark: replica.map(|replica| replica.high_watermark.0),
                     epochs: log.epochs.entries().iter().map(|e| (e.epoch.0, e.start_offset.0)).collect(),
-                    batches: log
-                        .batches()
-                        .map(|batch| BatchOutcome {
-                            base_offset: batch.base_offset.0,
-                            leader_epoch: batch.leader_epoch.0,
-                            records: batch
-                                .records
-                                .iter()
-                                .map(|record| {
-                                    let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().map(String::from);
-                                    let sender = self.client_name(record.id.producer.0);
-                                    (sender, record.id.n, text(&record.key()), text(&record.value()))
-                                })
-                                .collect(),
-                        })
-                        .collect(),
+                    batches: self.batch_outcomes(log),
                 });
             }
         }
         outcomes
     }
 
-    fn client_name(&self, id: u16) -> String {
-        let name = self.cluster.clients.get(usize::from(id));
-        name.map_or_else(String::new, ToString::to_string)
+    fn batch_outcomes(&self, log: &Log) -> Vec<BatchOutcome<'_>> {
+        let mut outcomes = Vec::new();
+        for batch in log.batches() {
+            let mut records = Vec::with_capacity(batch.records.len());
+            for record in batch.records.iter() {
+                let sender = self.client_name(record.id.producer.0);
+                records.push(RecordOutcome { sender, n: record.id.n, key: record.key(), value: record.value() });
+            }
+            outcomes.push(BatchOutcome {
+                base_offset: batch.base_offset.0,
+                leader_epoch: batch.leader_epoch.0,
+                records,
+            });
+        }
+        outcomes
     }
 
-    fn send_results(&self) -> Vec<SendResult> {
+    fn client_name(&self, id: u16) -> &str {
+        self.cluster.clients.get(usize::from(id)).map_or("", |name| name)
+    }
+
+    fn send_results(&self) -> Vec<SendResult<'_>> {
         let mut outcomes = Vec::new();
         for (client, sender) in &self.truth.senders {
             for batch in sender.batches.iter() {
@@ -155,13 +167,13 @@ impl World {
     }
 }
 
-fn result_name_and_offset(batch: &BatchTruth) -> Option<(String, Option<i64>)> {
+fn result_name_and_offset(batch: &BatchTruth) -> Option<(&'static str, Option<i64>)> {
     let result = batch.result?;
     Some(match result.outcome {
-        Outcome::Acknowledged { base_offset } => ("acknowledged".into(), base_offset.map(|offset| offset.0)),
-        Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => (error.name().into(), None),
-        Outcome::Failed(SendError::Timeout { .. }) => ("timeout".into(), None),
-        Outcome::Failed(error) => (crate::names::send_error(error).into(), None),
-        Outcome::Unknown => ("unknown".into(), None),
+        Outcome::Acknowledged { base_offset } => ("acknowledged", base_offset.map(|offset| offset.0)),
+        Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => (error.name(), None),
+        Outcome::Failed(SendError::Timeout { .. }) => ("timeout", None),
+        Outcome::Failed(error) => (crate::names::send_error(error), None),
+        Outcome::Unknown => ("unknown", None),
     })
 }

@@ -5,6 +5,7 @@
 //! block needs (frame-of-reference encoding). Any one item can be read without decoding the others.
 
 use std::borrow::Cow;
+use std::ops::Range;
 use std::sync::Arc;
 
 use replication::base::chunks::Chunks;
@@ -80,15 +81,13 @@ impl<T: Row> PackedList<T> {
         }
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = Cow<'_, T>> + ExactSizeIterator {
+    pub fn iter(&self) -> Iter<'_, T> {
         self.range(0..self.len())
     }
 
-    pub fn range(
-        &self,
-        range: std::ops::Range<usize>,
-    ) -> impl DoubleEndedIterator<Item = Cow<'_, T>> + ExactSizeIterator {
-        range.map(|n| self.get(n).expect("the range is within the list"))
+    pub fn range(&self, indexes: Range<usize>) -> Iter<'_, T> {
+        assert!(indexes.end <= self.len(), "the range is within the list");
+        Iter { list: self, indexes }
     }
 
     /// As `slice::partition_point`.
@@ -118,18 +117,45 @@ impl<T: Row> PackedList<T> {
     }
 }
 
+/// Iterates over a range of a list. Unlike `Range::map`, it adds almost no code to the adapters that follow it.
+#[derive(Debug)]
+pub struct Iter<'a, T> {
+    list: &'a PackedList<T>,
+    indexes: Range<usize>,
+}
+
+impl<'a, T: Row> Iterator for Iter<'a, T> {
+    type Item = Cow<'a, T>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        self.list.get(self.indexes.next()?)
+    }
+
+    fn size_hint(&self) -> (usize, Option<usize>) {
+        self.indexes.size_hint()
+    }
+}
+
+impl<T: Row> DoubleEndedIterator for Iter<'_, T> {
+    fn next_back(&mut self) -> Option<Self::Item> {
+        self.list.get(self.indexes.next_back()?)
+    }
+}
+
+impl<T: Row> ExactSizeIterator for Iter<'_, T> {}
+
 impl<T: Row> Block<T> {
     fn of(items: &[T]) -> Self {
         let mut values = Vec::new();
-        let all_convert = items.iter().all(|item| {
-            let columns = item.to_columns().filter(|columns| T::from_columns(columns) == *item);
-            columns.map(|columns| values.extend_from_slice(columns.as_ref())).is_some()
-        });
-        // Any value may be its column's minimum, which has to leave room for the width in the header.
-        match all_convert && values.iter().all(|value| value.leading_zeros() >= WIDTH_BITS) {
-            true => Block::Packed(pack(&values)),
-            false => Block::Plain(Arc::new(items.to_vec())),
+        for item in items {
+            match item.to_columns() {
+                Some(columns) if fits_header(columns.as_ref()) && T::from_columns(&columns) == *item => {
+                    values.extend_from_slice(columns.as_ref());
+                }
+                _ => return Block::Plain(Arc::new(items.to_vec())),
+            }
         }
+        Block::Packed(pack(&values))
     }
 
     fn get(&self, n: usize) -> Cow<'_, T> {
@@ -144,7 +170,11 @@ impl<T: Row> Block<T> {
     }
 
     fn to_vec(&self) -> Vec<T> {
-        (0..ITEMS_PER_BLOCK).map(|n| self.get(n).into_owned()).collect()
+        let mut items = Vec::with_capacity(ITEMS_PER_BLOCK);
+        for n in 0..ITEMS_PER_BLOCK {
+            items.push(self.get(n).into_owned());
+        }
+        items
     }
 
     fn items_mut(&mut self) -> &mut Vec<T> {
@@ -156,6 +186,11 @@ impl<T: Row> Block<T> {
             }
         }
     }
+}
+
+/// Any value may be its column's minimum, which has to leave room for the width in the header.
+fn fits_header(values: &[u64]) -> bool {
+    values.iter().all(|value| value.leading_zeros() >= WIDTH_BITS)
 }
 
 /// Takes the values of a block row by row. Returns the header of each column, followed by the bits of each column.

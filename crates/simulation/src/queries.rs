@@ -9,6 +9,7 @@ use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, TopicParti
 use replication::base::metric::Metric;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
+use replication::broker::Broker;
 use replication::broker::fetcher::Fetcher;
 use replication::broker::lifecycle::BrokerState;
 use replication::client::consumer::Consumer;
@@ -64,6 +65,12 @@ pub struct LeaderState {
     pub followers: Vec<FollowerState>,
 }
 
+impl LeaderState {
+    pub fn follower(&self, broker: BrokerId) -> Option<&FollowerState> {
+        self.followers.iter().find(|follower| follower.broker == broker)
+    }
+}
+
 /// A follower as its leader knows it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct FollowerState {
@@ -109,15 +116,18 @@ pub(crate) fn leading_in(hosted: &Partition) -> Option<LeaderState> {
         log_end_offset: replica.log_end_offset,
         broker_epoch: replica.broker_epoch.filter(|epoch| *epoch != BrokerEpoch::UNKNOWN),
     };
-    let proposed = leader.isr_state.sent().into_iter().flat_map(|sent| &sent.new_isr);
+    let (mut proposed, mut proposed_without_epoch) = (Set::new(), Set::new());
+    for &(broker, epoch) in leader.isr_state.sent().map_or(&[][..], |sent| &sent.new_isr) {
+        proposed.insert(broker);
+        if epoch == BrokerEpoch::UNKNOWN {
+            proposed_without_epoch.insert(broker);
+        }
+    }
     Some(LeaderState {
         isr: leader.isr_state.isr().clone(),
         maximal_isr: leader.isr_state.maximal_isr(),
-        proposed_isr: leader.isr_state.sent().map(|sent| sent.new_isr.iter().map(|(broker, _)| *broker).collect()),
-        proposed_without_epoch: proposed
-            .filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN)
-            .map(|(broker, _)| *broker)
-            .collect(),
+        proposed_isr: leader.isr_state.sent().map(|_| proposed),
+        proposed_without_epoch,
         min_isr: hosted.effective_min_insync_replicas(leader),
         under_min_isr: hosted.is_under_min_isr(leader),
         epoch_start_offset: leader.epoch_start_offset,
@@ -182,6 +192,13 @@ impl Cluster {
     /// The process, if it is up.
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.slots.get(&id)?.node()
+    }
+
+    pub(crate) fn broker(&self, id: BrokerId) -> Option<&Broker> {
+        match self.node(NodeId::Broker(id))? {
+            Node::Broker(broker) => Some(broker),
+            _ => None,
+        }
     }
 
     pub fn consumer(&self, id: ClientId) -> Option<&Consumer> {
@@ -300,15 +317,22 @@ impl Cluster {
 
     /// Every replica of a partition that a running process holds.
     pub fn replicas(&self, partition: TopicPartition) -> Vec<(BrokerId, Replica)> {
-        let replica = |broker| self.replica(broker, partition).map(|replica| (broker, replica));
-        self.brokers().filter_map(|(broker, _)| replica(broker)).collect()
+        let mut replicas = Vec::new();
+        for (broker, _) in self.brokers() {
+            if let Some(replica) = self.replica(broker, partition) {
+                replicas.push((broker, replica));
+            }
+        }
+        replicas
     }
 
     /// Every log of a partition, whether or not its process is up.
     pub fn logs(&self, partition: TopicPartition) -> Vec<(BrokerId, &Log)> {
         let mut logs = Vec::new();
         for (broker, slot) in self.brokers() {
-            logs.extend(slot.disk.log(partition).map(|log| (broker, log)));
+            if let Some(log) = slot.disk.log(partition) {
+                logs.push((broker, log));
+            }
         }
         logs
     }
@@ -320,6 +344,12 @@ impl Cluster {
         let replica = self.replica(broker, partition)?;
         let acts = replica.role == Role::Leader && replica.leader_epoch == registration.leader_epoch;
         (acts && self.node(NodeId::Broker(broker)).is_some_and(accepts_requests)).then_some((broker, replica))
+    }
+
+    /// The acting leader and its log.
+    pub fn leaders_log(&self, partition: TopicPartition) -> Option<(BrokerId, &Log)> {
+        let (leader, _) = self.acting_leader(partition)?;
+        Some((leader, self.log(leader, partition)?))
     }
 
     /// A broker's `broker.rack`.

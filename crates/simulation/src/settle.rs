@@ -125,12 +125,13 @@ pub fn is_settled(world: &World) -> bool {
         pending.retain(|reason| reason.can_end(world));
         pending.is_empty()
     };
-    // The newest topic is the most likely to be busy.
-    let mut partitions = world.cluster.metadata().into_iter().flat_map(|image| image.partitions.keys().rev());
     passes(&check_brokers)
         && passes(&check_clients)
         && passes(&check_timers)
-        && partitions.all(|partition| passes(&|world, pending| check_partition(world, *partition, pending)))
+        && world.cluster.metadata().is_none_or(|image| {
+            // The newest topic is the most likely to be busy.
+            image.partitions.keys().rev().all(|id| passes(&|world, pending| check_partition(world, *id, pending)))
+        })
 }
 
 fn check_clients(world: &World, pending: &mut Vec<NotSettled>) {
@@ -173,8 +174,11 @@ fn has_produce_in_flight(world: &World, client: ClientId, link: &Link) -> bool {
 fn check_timers(world: &World, pending: &mut Vec<NotSettled>) {
     for (node, slot) in &world.cluster.slots {
         let is_endless = |timer: Timer| timer == Timer::MetadataRefresh && asks_for_missing_topic(world, slot.node());
-        let pending_timers = slot.timers.keys().filter(|timer| means_pending_work(**timer) && !is_endless(**timer));
-        pending.extend(pending_timers.map(|timer| NotSettled::TimerRuns(*node, *timer)));
+        for &timer in slot.timers.keys() {
+            if means_pending_work(timer) && !is_endless(timer) {
+                pending.push(NotSettled::TimerRuns(*node, timer));
+            }
+        }
     }
 }
 

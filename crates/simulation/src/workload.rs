@@ -157,7 +157,7 @@ impl Workload {
     /// Starts the cluster, and runs until all brokers are unfenced and every partition has a leader.
     pub fn start(config: WorkloadConfig) -> Self {
         let mut history = History::new(config.seed);
-        let operate = |history: &mut History, operation| history.advance(&Act::Operate(operation));
+        let operate = |history: &mut History, operation| history.append(&Act::Operate(operation));
         if let Some(rule) = config.without {
             operate(&mut history, Operation::SwitchRule { rule, on: false });
         }
@@ -222,11 +222,11 @@ impl Workload {
     }
 
     pub fn command(&mut self, client: ClientId, command: Command) {
-        self.history.advance(&Act::Operate(Operation::Command { client, command }));
+        self.history.append(&Act::Operate(Operation::Command { client, command }));
     }
 
     pub fn operate(&mut self, operation: Operation) {
-        self.history.advance(&Act::Operate(operation));
+        self.history.append(&Act::Operate(operation));
     }
 
     pub fn now(&self) -> SimTime {
@@ -243,16 +243,16 @@ impl Workload {
     pub fn run_for(&mut self, length: Micros) {
         let end = self.now() + length;
         while self.history.world().cluster.next_due_at().is_some_and(|at| at <= end) {
-            self.history.advance(&Act::Due);
+            self.history.append(&Act::Due);
         }
-        self.history.advance(&Act::Wait(end));
+        self.history.append(&Act::Wait(end));
     }
 
     /// Produces at the steady rate for this long.
     pub fn produce_for(&mut self, length: Micros) {
         let end = self.now() + length;
         while let Some(act) = self.load.next(&self.history.world().cluster, end) {
-            self.history.advance(&act);
+            self.history.append(&act);
         }
     }
 

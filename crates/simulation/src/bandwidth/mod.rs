@@ -218,8 +218,7 @@ impl Cluster {
             return;
         }
         for link in self.network.links_of(node) {
-            self.reschedule(link, Direction::Request);
-            self.reschedule(link, Direction::Response);
+            self.reschedule_link(link);
         }
     }
 

@@ -61,9 +61,15 @@ impl Bandwidth {
 
 /// The smallest rate per user that any resource has left, and that resource. `None` once every user has its rate.
 fn scarcest(supplies: &[Supply]) -> Option<(u64, (BrokerId, Resource))> {
-    let parts =
-        supplies.iter().filter_map(|supply| Some((supply.unassigned.checked_div(supply.users)?, supply.resource)));
-    parts.min_by_key(|(part, _)| *part)
+    let mut scarcest = None;
+    for supply in supplies {
+        if let Some(part) = supply.unassigned.checked_div(supply.users)
+            && scarcest.is_none_or(|(smallest, _)| part < smallest)
+        {
+            scarcest = Some((part, supply.resource));
+        }
+    }
+    scarcest
 }
 
 #[cfg(test)]

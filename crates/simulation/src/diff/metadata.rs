@@ -9,12 +9,12 @@ use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
 
 use crate::observe::Change;
 
-/// The changes that new metadata records make. `known` returns a partition's state before them.
+/// Adds the changes that new metadata records make. `known` returns a partition's state before them.
 pub(super) fn metadata_changes(
     records: &[Arc<MetadataRecord>],
     known: impl Fn(TopicPartition) -> Option<Arc<PartitionRegistration>>,
-) -> Vec<Change> {
-    let mut changes = Vec::new();
+    changes: &mut Vec<Change>,
+) {
     // The partitions' states after the records so far. They take precedence over `known`.
     let mut written: Map<TopicPartition, Arc<PartitionRegistration>> = Map::new();
     for record in records {
@@ -66,20 +66,19 @@ pub(super) fn metadata_changes(
                         count: new_partitions(records, partition.topic),
                     });
                 }
-                registration_changes(*partition, None, registration, &mut changes);
+                registration_changes(*partition, None, registration, changes);
                 written.insert(*partition, Arc::new(registration.clone()));
             }
             MetadataRecord::PartitionChange { partition, change } => {
                 let old = written.get(partition).cloned().or_else(|| known(*partition));
                 let Some(old) = old else { continue };
                 let new = old.merge(change);
-                registration_changes(*partition, Some(&old), &new, &mut changes);
+                registration_changes(*partition, Some(&old), &new, changes);
                 written.insert(*partition, Arc::new(new));
             }
             _ => {}
         }
     }
-    changes
 }
 
 /// Whether the records create the topic.

@@ -121,9 +121,11 @@ pub fn diff(before: &World, after: &World, step: &Step) -> Vec<Change> {
         if let NodeId::Broker(broker) = *id {
             limit_changes(broker, &before.cluster, &after.cluster, &mut changes);
         }
-        let logs = old.into_iter().chain([slot]).flat_map(|slot| slot.disk.logs.keys().copied());
-        let partitions = Vec::from_iter(logs.collect::<Set<_>>());
-        ProcessBefore::of(before, *id, &partitions).changes(*id, after, &mut changes);
+        let mut partitions: Set<TopicPartition> = slot.disk.logs.keys().copied().collect();
+        if let Some(old) = old {
+            partitions.extend(old.disk.logs.keys().copied());
+        }
+        ProcessBefore::of(before, *id, partitions.iter().as_slice()).changes(*id, after, &mut changes);
     }
     let links = after.cluster.network.links_since(&before.cluster.network);
     step_changes(step, links, before.truth.ends.len(), after, &mut changes);
@@ -172,7 +174,7 @@ impl ProcessBefore {
                 let committed =
                     quorum.map(|quorum| crate::raft::changes::committed(quorum, id, *log_length as i64, changes));
                 let records = committed.as_deref().or(slot.disk.metadata_log.get(*log_length..)).unwrap_or_default();
-                changes.extend(metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone())));
+                metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone()), changes);
                 // A ClearElr record names no partitions, so the ELRs that it emptied are found by comparing.
                 if records.iter().any(|record| matches!(**record, MetadataRecord::ClearElr { .. })) {
                     for (&partition, before) in

@@ -12,9 +12,6 @@ use crate::observe::Change;
 
 /// Changes that leave no trace in the state, taken from the reasons that the process reported.
 pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
-    if step.explained.is_empty() {
-        return;
-    }
     let change = |why: &Why| match (why, step.actor()?) {
         (
             Why::DuplicateBatch { partition, producer, base_sequence, last_sequence, base_offset },
@@ -55,12 +52,17 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         }
         _ => None,
     };
-    changes.extend(step.explained.iter().filter_map(|why| match why {
-        Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
-        // A transactional call can end in the step of the operation that makes it, and such a step has no actor.
-        Why::Txn(event) => crate::txn::events::change(event, step.actor()),
-        _ => change(why),
-    }));
+    for why in &step.explained {
+        let found = match why {
+            Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
+            // A transactional call can end in the step of the operation that makes it, and such a step has no actor.
+            Why::Txn(event) => crate::txn::events::change(event, step.actor()),
+            _ => change(why),
+        };
+        if let Some(change) = found {
+            changes.push(change);
+        }
+    }
 }
 
 /// The results that a client returned to its application.

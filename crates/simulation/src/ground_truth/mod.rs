@@ -303,6 +303,11 @@ impl GroundTruth {
         self.partitions.get(&partition).map(|tracked| tracked.gaps).unwrap_or_default()
     }
 
+    /// Each leader epoch of a partition that the controller has written, oldest first.
+    pub(crate) fn leaderships(&self, partition: TopicPartition) -> &[Leadership] {
+        self.partitions.get(&partition).map_or(&[], |tracked| &tracked.leaderships)
+    }
+
     /// How a process last went down.
     pub fn last_end(&self, node: NodeId) -> Option<End> {
         self.ends.iter().rfind(|ended| ended.node == node).map(|ended| ended.end)
@@ -310,8 +315,13 @@ impl GroundTruth {
 
     /// Whether a power loss or a lost disk has ever taken records from this replica.
     pub fn disk_lost_records(&self, broker: BrokerId, partition: TopicPartition) -> bool {
-        let mut losses = self.losses.iter().filter(|loss| loss.cause != LossCause::Truncation);
-        losses.any(|loss| loss.broker == broker && loss.partition == partition)
+        self.last_disk_loss(broker, partition).is_some()
+    }
+
+    /// The last time that a power loss or a lost disk took records from this replica.
+    pub(crate) fn last_disk_loss(&self, broker: BrokerId, partition: TopicPartition) -> Option<&Arc<Loss>> {
+        let mut losses = self.losses.iter();
+        losses.rfind(|loss| loss.broker == broker && loss.partition == partition && loss.cause != LossCause::Truncation)
     }
 
     /// Whether a consumer skipped this batch because its transaction was aborted.

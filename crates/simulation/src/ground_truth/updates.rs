@@ -209,14 +209,9 @@ impl GroundTruth {
         let Some(tracked) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
             return;
         };
-        let others = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > previous_epoch);
-        let others = others.filter(|leadership| leadership.leader != Some(broker));
-        let shortest_start = others.filter_map(|leadership| leadership.start_offset).min();
-        let longest_follower_end = leading.followers.iter().map(|follower| follower.log_end_offset).max();
-        if shortest_start
-            .zip(longest_follower_end)
-            .is_some_and(|(shortest_start, longest_follower_end)| longest_follower_end > shortest_start)
-        {
+        let mut since = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > previous_epoch);
+        let is_below_a_follower = |start| leading.followers.iter().any(|follower| follower.log_end_offset > start);
+        if since.any(|other| other.leader != Some(broker) && other.start_offset.is_some_and(is_below_a_follower)) {
             Arc::make_mut(tracked).gaps.stale_follower_state = true;
         }
     }

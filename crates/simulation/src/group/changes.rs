@@ -40,7 +40,11 @@ pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Opti
 /// were taken away and not given up.
 #[inline(never)]
 pub(crate) fn assignment_text(gained: &str, revoked: &str, lost: bool) -> String {
-    let parts = [(if lost { "has lost" } else { "gives up" }, revoked), ("gets", gained)];
-    Vec::from_iter(parts.iter().filter(|(_, list)| !list.is_empty()).map(|(verb, list)| format!("{verb} {list}")))
-        .join(" and ")
+    let verb = if lost { "has lost" } else { "gives up" };
+    match (revoked, gained) {
+        ("", "") => String::new(),
+        ("", _) => format!("gets {gained}"),
+        (_, "") => format!("{verb} {revoked}"),
+        _ => format!("{verb} {revoked} and gets {gained}"),
+    }
 }

@@ -9,18 +9,19 @@ pub(crate) mod settle;
 use std::sync::Arc;
 
 use replication::base::config::{ConsumerConfig, GroupProtocol, ProcessConfig};
-use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
-use replication::base::group::{CommittedOffset, GroupState, MemberId};
-use replication::base::id::{BrokerId, ClientId, NamedPartition, NodeId, TopicPartition};
+use replication::base::coordinator::CoordinatorType;
+use replication::base::group::{Assignment, CommittedOffset, GroupState, MemberId};
+use replication::base::id::{BrokerId, ClientId, NamedPartition, TopicPartition};
 use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::broker::coordinator::Coordinators;
 use replication::broker::group::GroupShard;
-use replication::broker::group::store::{Group, GroupStore, Membership};
+use replication::broker::group::store::{Group, GroupStore, Membership, StoredOffset};
 use replication::client::consumer::Consumer;
-use replication::node::Node;
+use replication::log::log::Log;
 
 use crate::cluster::Cluster;
+use crate::txn::internal_partition;
 
 /// A group as its coordinator would describe it to a tool.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -66,35 +67,40 @@ impl GroupSummary {
 }
 
 pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
+    let list = |partitions: &Assignment| Vec::from_iter(partitions.iter().cloned());
+    let mut members = Vec::new();
     match membership {
-        Membership::Classic(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
-            // During a rebalance this is still the previous assignment. Source: ClassicGroupMember.describeNoMetadata.
-            let assigned = Vec::from_iter(member.assignment.iter().cloned());
-            MemberSummary {
-                id: *id,
-                protocol: GroupProtocol::Classic,
-                epoch: group.generation,
-                target: assigned.clone(),
-                assigned,
+        Membership::Classic(group) => {
+            for (&id, member) in &group.members {
+                // During a rebalance this is still the previous assignment. Source: ClassicGroupMember.describeNoMetadata.
+                let (assigned, target) = (list(&member.assignment), list(&member.assignment));
+                let (protocol, epoch) = (GroupProtocol::Classic, group.generation);
+                members.push(MemberSummary { id, protocol, epoch, assigned, target });
             }
-        })),
-        Membership::Consumer(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
-            MemberSummary {
-                id: *id,
-                protocol: match member.metadata.classic_session_timeout {
-                    Some(_) => GroupProtocol::Classic,
-                    None => GroupProtocol::Consumer,
-                },
-                epoch: member.current.epoch,
+        }
+        Membership::Consumer(group) => {
+            for (&id, member) in &group.members {
                 // Includes the partitions that it is still revoking. Source:
                 // ConsumerGroupMember.asConsumerGroupDescribeMember.
-                assigned: Set::from_iter(member.current.assigned.keys().chain(member.current.revoking.keys()))
-                    .into_iter()
-                    .cloned()
-                    .collect(),
-                target: member.target.iter().flatten().cloned().collect(),
+                let mut assigned = Assignment::new();
+                for partitions in [&member.current.assigned, &member.current.revoking] {
+                    partitions.keys().for_each(|partition| _ = assigned.insert(partition.clone()));
+                }
+                let protocol = match member.metadata.classic_session_timeout {
+                    Some(_) => GroupProtocol::Classic,
+                    None => GroupProtocol::Consumer,
+                };
+                let (epoch, target) = (member.current.epoch, member.target.as_ref().map(list).unwrap_or_default());
+                members.push(MemberSummary { id, protocol, epoch, assigned: list(&assigned), target });
             }
-        })),
+        }
+    }
+    members
+}
+
+fn add_committed(stored: &Map<NamedPartition, StoredOffset>, offsets: &mut Map<NamedPartition, CommittedOffset>) {
+    for (partition, stored) in stored {
+        offsets.insert(partition.clone(), stored.committed);
     }
 }
 
@@ -102,10 +108,14 @@ impl Cluster {
     /// All groups that a consumer is configured with or a coordinator knows, sorted by name.
     #[inline(never)]
     pub fn groups(&self) -> Vec<GroupSummary> {
-        let shards = self.brokers().filter_map(|(id, _)| self.coordinators_of(id)).flat_map(|all| all.groups.values());
-        let known = shards.flat_map(|shard| shard.latest.groups.keys().map(|name| &**name));
-        let names: Set<&str> = self.group_consumers().map(|(_, name, _)| name).chain(known).collect();
-        names.into_iter().filter_map(|name| self.group(name)).collect()
+        let mut names: Set<&str> = self.group_consumers().map(|(_, name, _)| name).collect();
+        for (broker, _) in self.brokers() {
+            let Some(coordinators) = self.coordinators_of(broker) else { continue };
+            for shard in coordinators.groups.values() {
+                shard.latest.groups.keys().for_each(|name| _ = names.insert(name));
+            }
+        }
+        names.iter().filter_map(|name| self.group(name)).collect()
     }
 
     /// Describes a group from its coordinator, or from a replica's log while there is none or it is still loading.
@@ -122,15 +132,22 @@ impl Cluster {
         // memory.
         let classic = self.coordinated_group(name).filter(|group| matches!(group.membership, Membership::Classic(_)));
         let membership = stored.map(|stored| &classic.unwrap_or(stored).membership);
-        let consumers = Vec::from_iter(self.group_consumers().filter(|(_, group, _)| *group == name));
+        let (mut consumers, mut configured_protocol) = (Vec::new(), None);
+        for (client, _, config) in self.group_consumers().filter(|(_, group, _)| *group == name) {
+            consumers.push(client);
+            configured_protocol.get_or_insert(config.group_protocol);
+        }
         let (protocol, assignment_epoch) = match membership {
             Some(Membership::Classic(group)) => (GroupProtocol::Classic, group.generation),
             Some(Membership::Consumer(group)) => (GroupProtocol::Consumer, group.assignment_epoch),
             // Nothing is stored yet, so the protocol is the one in the first consumer's settings.
-            None => (consumers.first()?.2.group_protocol, 0),
+            None => (configured_protocol?, 0),
         };
-        let offsets = stored.iter().flat_map(|group| &group.offsets);
-        let pending = stored.iter().flat_map(|group| group.pending.values().flatten());
+        let (mut offsets, mut pending) = (Map::new(), Map::new());
+        if let Some(group) = stored {
+            add_committed(&group.offsets, &mut offsets);
+            group.pending.values().for_each(|of_producer| add_committed(of_producer, &mut pending));
+        }
         Some(GroupSummary {
             name: name.into(),
             partition,
@@ -141,17 +158,15 @@ impl Cluster {
             epoch: membership.map_or(0, Membership::epoch),
             assignment_epoch,
             members: membership.map(members_of).unwrap_or_default(),
-            consumers: consumers.iter().map(|(id, ..)| *id).collect(),
-            offsets: offsets.map(|(name, stored)| (name.clone(), stored.committed)).collect(),
-            pending: pending.map(|(name, stored)| (name.clone(), stored.committed)).collect(),
+            consumers,
+            offsets,
+            pending,
         })
     }
 
     /// The group's partition of `__consumer_offsets`, if that exists.
     pub fn group_partition(&self, name: &str) -> Option<TopicPartition> {
-        let (_, broker) = self.brokers().next()?;
-        let id =
-            self.partition_named(OFFSETS_TOPIC, CoordinatorType::Group.partition_for(name, broker.config.broker()))?;
+        let id = internal_partition(self, CoordinatorType::Group, name)?;
         self.registration(id).map(|_| id)
     }
 
@@ -175,17 +190,21 @@ impl Cluster {
     }
 
     fn coordinators_of(&self, broker: BrokerId) -> Option<&Coordinators> {
-        match self.node(NodeId::Broker(broker))? {
-            Node::Broker(broker) => broker.coordinators.as_deref(),
-            _ => None,
-        }
+        self.broker(broker)?.coordinators.as_deref()
     }
 
     /// The groups in the shortest log among the ISR and ELR, which survive any clean election.
     fn stored_groups(&self, id: TopicPartition) -> Option<GroupStore> {
         let record = self.registration(id)?;
-        let logs = record.isr.iter().chain(&record.elr).filter_map(|broker| self.log(*broker, id));
-        logs.min_by_key(|log| log.log_end_offset()).map(|log| GroupStore::of_log(log, log.log_end_offset()))
+        let mut shortest: Option<&Log> = None;
+        for broker in record.isr.iter().chain(&record.elr) {
+            if let Some(log) = self.log(*broker, id)
+                && shortest.is_none_or(|shortest| log.log_end_offset() < shortest.log_end_offset())
+            {
+                shortest = Some(log);
+            }
+        }
+        shortest.map(|log| GroupStore::of_log(log, log.log_end_offset()))
     }
 
     /// Consumers that have a `group.id`, running or not, each with that id.

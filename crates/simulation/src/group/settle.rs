@@ -27,7 +27,8 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
                 None => NotSettled::NoOffsetsPartition(client),
             });
         }
-        for (partition, assigned) in consumer.iter().flat_map(|consumer| consumer.assigned()) {
+        let Some(consumer) = consumer else { continue };
+        for (partition, assigned) in consumer.assigned() {
             pending.extend(unfinished_read(cluster, client, config, partition, assigned));
         }
     }
@@ -47,19 +48,19 @@ fn can_write(cluster: &Cluster, group: &str) -> bool {
 /// it is down or paused; the coordinator must then have removed it.
 fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option<&Consumer>, name: &str) -> bool {
     let membership = cluster.coordinated_group(name).map(|group| &group.membership);
-    let mut listed = membership.map(members_of).unwrap_or_default();
-    listed.retain(|member| member.id.client == client);
+    let members = membership.map(members_of).unwrap_or_default();
+    let mut listed = members.iter().filter(|member| member.id.client == client);
     let Some((consumer, consumers_view)) = consumer.zip(consumer.and_then(Consumer::group)) else {
-        return listed.is_empty();
+        return listed.next().is_none();
     };
     let lacks_position =
         consumer.assigned().values().any(|one| one.state == FetchState::Initializing && !one.is_paused)
             && !waits_for_open_transaction(cluster, name, consumer);
-    // `listed` holds the members that the coordinator has for this client. Two mean that an old one has yet to expire.
-    match listed.as_slice() {
+    // `listed` yields the members that the coordinator has for this client. Two mean that an old one has yet to expire.
+    match (listed.next(), listed.next()) {
         _ if consumers_view.is_busy() || lacks_position => false,
-        [] => consumers_view.phase != Phase::Stable,
-        [member] => {
+        (None, _) => consumers_view.phase != Phase::Stable,
+        (Some(member), None) => {
             (consumers_view.member, consumers_view.generation, consumers_view.coordinator)
                 == (Some(member.id), member.epoch, cluster.group_coordinator(name))
                 && membership.is_some_and(|group| {

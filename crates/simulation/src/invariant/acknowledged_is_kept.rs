@@ -62,10 +62,7 @@ pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Repor
 }
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    let Some((leader, _)) = world.cluster.acting_leader(partition) else {
-        return;
-    };
-    let Some(log) = world.cluster.log(leader, partition).filter(|_| !is_exempt(world, partition)) else {
+    let Some((leader, log)) = world.cluster.leaders_log(partition).filter(|_| !is_exempt(world, partition)) else {
         return;
     };
     for batch in acknowledged(world, partition, report) {

@@ -43,8 +43,7 @@ mod group {
             return;
         }
         // The coordinator is the partition's leader, once that broker has taken up the role and accepts requests.
-        let Some((leader, _)) = world.cluster.acting_leader(id) else { return };
-        let Some(log) = world.cluster.log(leader, id) else { return };
+        let Some((leader, log)) = world.cluster.leaders_log(id) else { return };
         for ((group, partition), commit) in
             truth.acknowledged.iter().filter(|(_, commit)| commit.offsets_partition == id)
         {
@@ -55,11 +54,12 @@ mod group {
                 // Both are offsets in `__consumer_offsets`: the coordinator has this commit's record or a later one.
                 stored.is_some_and(|stored| stored.record >= commit.offset)
             });
+            let is_tombstone = |record: &GroupRecord| {
+                record.group == *group && matches!(&record.entry, GroupEntry::Offset(of, None) if of == partition)
+            };
             let was_deleted = || {
-                let tombstone =
-                    GroupRecord { group: group.clone(), entry: GroupEntry::Offset(partition.clone(), None) };
                 commit.offset < deleted_below(world, id)
-                    || log.batches_from(commit.offset).any(|batch| batch.group_records().contains(&tombstone))
+                    || log.batches_from(commit.offset).any(|batch| batch.group_records().iter().any(is_tombstone))
             };
             let holds = (is_in_log && is_served)
                 || was_deleted()

@@ -27,15 +27,9 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    let Some((leader, _)) = world.cluster.acting_leader(partition) else {
+    let Some((leader, log)) = world.cluster.leaders_log(partition).filter(|_| !is_exempt(world, partition)) else {
         return;
     };
-    let Some(log) = world.cluster.log(leader, partition) else {
-        return;
-    };
-    if is_exempt(world, partition) {
-        return;
-    }
     let deleted = deleted_below(world, partition);
     for read in world.truth.reads.iter().filter(|((_, of), _)| *of == partition).flat_map(|(_, reads)| reads.iter()) {
         let mut batches_at_read_offsets =

@@ -34,7 +34,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         report.expect(old == new || have_epochs_risen || only_lost_directories_differ(), &[], &epochs);
     }
     // Each leader epoch that the controller has written, with its leader. Whoever acts as leader must be among them.
-    let leaderships = after.truth.partitions.get(&partition).map_or(&[][..], |tracked| &tracked.leaderships);
+    let leaderships = after.truth.leaderships(partition);
     for (broker, replica) in after.cluster.replicas(partition) {
         if replica.role == Role::Leader {
             let elected = leaderships

@@ -36,7 +36,8 @@ fn refused_before_append(batch: &BatchTruth) -> bool {
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     for batch in report.sent_to(world, partition).iter().filter(|batch| refused_before_append(batch)) {
-        let brokers: Vec<_> = batch.append.iter().map(|append| append.broker).collect();
-        report.expect(batch.append.is_none(), &brokers, &[("record", i64::from(batch.first.n))]);
+        if let Some(append) = batch.append {
+            report.violation(&[append.broker], &[("record", i64::from(batch.first.n))]);
+        }
     }
 }

@@ -29,7 +29,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         let old_maximal_isr = before.leading(leader).map(|leading| leading.maximal_isr);
         let is_new = |joining: &&BrokerId| !old_maximal_isr.as_ref().is_some_and(|members| members.contains(joining));
         for joining in leading.maximal_isr.difference(&leading.isr).filter(is_new) {
-            let known = leading.followers.iter().find(|follower| follower.broker == *joining);
+            let known = leading.follower(*joining);
             let end = known.map_or(-1, |follower| follower.log_end_offset.0);
             report.expect(
                 end >= replica.high_watermark.0 && end >= leading.epoch_start_offset.0,
@@ -66,8 +66,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         // A broker that fetched before it had registered is proposed with epoch -1, which the controller does not check
         // (ReplicationControlManager.ineligibleReplicasForIsr).
         let leading = leading.filter(|leading| !leading.proposed_without_epoch.contains(member));
-        let mut followers = leading.iter().flat_map(|leading| &leading.followers);
-        let fetched = followers.find(|follower| follower.broker == *member);
+        let fetched = leading.as_ref().and_then(|leading| leading.follower(*member));
         if let (Some(registered), Some(fetched)) = (registered, fetched.and_then(|follower| follower.broker_epoch)) {
             report.expect(
                 fetched == registered,

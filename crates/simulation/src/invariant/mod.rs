@@ -57,7 +57,7 @@ use replication::quorum::image::MetadataImage;
 
 use crate::cluster::Cluster;
 use crate::exemption::{has_lost_metadata, has_uncovered_loss, is_exempt, last_recovery, was_lost_while_exempt};
-use crate::ground_truth::{BatchTruth, LossCause};
+use crate::ground_truth::BatchTruth;
 use crate::raft::Quorum;
 use crate::world::World;
 pub use checker::{Checker, Coverage};
@@ -134,6 +134,30 @@ pub const INVARIANTS: &[Invariant] = &[
     throttle_is_kept::INVARIANT,
 ];
 
+/// The part of an `Invariant` that a run needs.
+#[derive(Clone, Copy, Debug)]
+pub struct InvariantCheck {
+    pub code: &'static str,
+    statement: &'static str,
+    check: Check,
+}
+
+/// `INVARIANTS` without what only tests and documentation need. Runs read this list, so that the rest stays out of the
+/// WebAssembly module.
+pub static CHECKS: [InvariantCheck; INVARIANTS.len()] = {
+    const fn check_of(index: usize) -> InvariantCheck {
+        let Invariant { code, statement, check, .. } = INVARIANTS[index];
+        InvariantCheck { code, statement, check }
+    }
+    let mut checks = [check_of(0); INVARIANTS.len()];
+    let mut index = 1;
+    while index < checks.len() {
+        checks[index] = check_of(index);
+        index += 1;
+    }
+    checks
+};
+
 /// A violated invariant.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Violation {
@@ -175,7 +199,7 @@ impl Report {
             return;
         }
         self.partition = Some(partition);
-        for invariant in INVARIANTS {
+        for invariant in &CHECKS {
             self.invariant = invariant.code;
             match (invariant.check, before) {
                 (Check::State(check), _) => check(after, partition, self),
@@ -220,17 +244,16 @@ impl Report {
             }
             sent
         });
-        let batches = sent.get(&partition).into_iter().flatten();
-        batches.filter_map(|(client, index)| senders[client].batches.get(*index)).collect()
+        let mut batches = Vec::new();
+        for (client, index) in sent.get(&partition).map_or(&[][..], Vec::as_slice) {
+            batches.push(senders[client].batches.get(*index).expect("it was listed"));
+        }
+        batches
     }
 
     fn violation(&mut self, brokers: &[BrokerId], facts: &[(&'static str, i64)]) {
-        self.violations.extend(self.partition.map(|partition| Violation {
-            invariant: self.invariant,
-            partition,
-            brokers: brokers.to_vec(),
-            facts: facts.to_vec(),
-        }));
+        let (invariant, Some(partition)) = (self.invariant, self.partition) else { return };
+        self.violations.push(Violation { invariant, partition, brokers: brokers.to_vec(), facts: facts.to_vec() });
     }
 
     /// Reports a violation unless `holds` is true.
@@ -243,7 +266,7 @@ impl Report {
 
 impl Violation {
     pub fn statement(&self) -> &'static str {
-        let of = INVARIANTS.iter().find(|invariant| invariant.code == self.invariant);
+        let of = CHECKS.iter().find(|invariant| invariant.code == self.invariant);
         of.map_or("", |invariant| invariant.statement)
     }
 }
@@ -257,11 +280,14 @@ pub fn check_touched_and_whole_logs(before: &World, after: &World) -> Vec<Violat
 /// Checks the partitions that differ between two worlds a step apart. `Checker` finds the same with far less work.
 pub fn check_touched(before: &World, after: &World, whole_logs: bool) -> Vec<Violation> {
     let mut report = Report::default();
-    if after.cluster.quorum.is_some() {
-        raft::check(&after.cluster, &mut report);
-    }
-    for (partition, before) in &snapshot::touched(before, after) {
-        report.check_partition(Some(before), after, *partition, whole_logs);
+    raft::check(&after.cluster, &mut report);
+    let [old_brokers, new_brokers] = [before, after].map(|world| world.cluster.metadata().map(|image| &image.brokers));
+    let have_brokers_changed = old_brokers != new_brokers;
+    for partition in after.cluster.partitions() {
+        let snapshot = PartitionSnapshot::of(before, partition);
+        if have_brokers_changed || !snapshot.is_current(after, partition) {
+            report.check_partition(Some(&snapshot), after, partition, whole_logs);
+        }
     }
     report.violations
 }
@@ -269,9 +295,7 @@ pub fn check_touched(before: &World, after: &World, whole_logs: bool) -> Vec<Vio
 /// Checks every invariant that concerns a single state.
 pub fn check_all(world: &World) -> Vec<Violation> {
     let mut report = Report::default();
-    if world.cluster.quorum.is_some() {
-        raft::check(&world.cluster, &mut report);
-    }
+    raft::check(&world.cluster, &mut report);
     for partition in world.cluster.partitions() {
         report.check_partition(None, world, partition, true);
     }
@@ -282,9 +306,8 @@ pub fn check_all(world: &World) -> Vec<Violation> {
 /// epochs of deleted records, so a follower whose log starts lower may keep a divergent tail there. Source:
 /// LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
 fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
-    let starts = world.cluster.logs(partition).into_iter().map(|(_, log)| log.highest_start_offset());
-    let remembered = world.truth.partitions.get(&partition).map(|tracked| tracked.deleted_below);
-    starts.chain(remembered).max().unwrap_or(Offset::ZERO)
+    let remembered = world.truth.partitions.get(&partition).map_or(Offset::ZERO, |tracked| tracked.deleted_below);
+    world.cluster.logs(partition).iter().fold(remembered, |highest, (_, log)| highest.max(log.highest_start_offset()))
 }
 
 /// Below this offset, batches were written over lost ones (`Gaps::reused_offsets`), so they need not line up with each
@@ -317,10 +340,7 @@ fn is_loss_unknown_to(world: &World, image: &MetadataImage, broker: BrokerId, pa
         return true;
     }
     let node = NodeId::Broker(broker);
-    let mut losses = world.truth.losses.iter();
-    let last = losses
-        .rfind(|loss| loss.broker == broker && loss.partition == partition && loss.cause != LossCause::Truncation);
-    let Some(last) = last else { return false };
+    let Some(last) = world.truth.last_disk_loss(broker, partition) else { return false };
     let Some(known) = image.brokers.get(&broker) else {
         return true;
     };

@@ -23,40 +23,51 @@ pub const INVARIANT: Invariant = Invariant {
 
 /// Its functions are not inlined, which keeps them out of the code that runs without groups.
 mod group {
+    use replication::base::group::MemberId;
     use replication::base::id::{NamedPartition, TopicPartition};
-    use replication::base::sort::sort;
-    use replication::broker::group::store::Membership;
+    use replication::base::sort::sort_by_key;
+    use replication::broker::group::store::{Group, Membership};
 
     use crate::invariant::Report;
     use crate::world::World;
 
-    /// For each group of this partition of `__consumer_offsets`: what each member holds.
-    fn assignments(world: &World, id: TopicPartition) -> impl Iterator<Item = Vec<Vec<&NamedPartition>>> {
-        let groups = world.cluster.group_shard(id).into_iter().flat_map(|shard| shard.latest.groups.values());
-        groups.map(|group| match &group.membership {
+    fn groups(world: &World, id: TopicPartition) -> impl Iterator<Item = &Group> {
+        world.cluster.group_shard(id).into_iter().flat_map(|shard| shard.latest.groups.values())
+    }
+
+    /// Every partition that a member holds, with that member. A partition that is held twice is listed twice.
+    fn holdings(group: &Group) -> Vec<(&NamedPartition, MemberId)> {
+        let mut held = Vec::new();
+        match &group.membership {
             Membership::Classic(group) => {
-                group.members.values().map(|member| member.assignment.iter().collect()).collect()
+                for (id, member) in &group.members {
+                    member.assignment.iter().for_each(|partition| held.push((partition, *id)));
+                }
             }
             Membership::Consumer(group) => {
-                let members = group.members.values().map(|member| &member.current);
-                members.map(|current| current.assigned.keys().chain(current.revoking.keys()).collect()).collect()
+                for (id, member) in &group.members {
+                    for partitions in [&member.current.assigned, &member.current.revoking] {
+                        partitions.keys().for_each(|partition| held.push((partition, *id)));
+                    }
+                }
             }
-        })
+        }
+        held
     }
 
     #[inline(never)]
     pub(super) fn check(world: &World, id: TopicPartition, report: &mut Report) {
-        for members in assignments(world, id) {
-            let mut held = members.concat();
-            sort(&mut held);
-            for pair in held.windows(2) {
-                report.expect(pair[0] != pair[1], &[], &[("partition", pair[0].partition.into())]);
+        for group in groups(world, id) {
+            let mut held = holdings(group);
+            sort_by_key(&mut held, |(partition, _)| *partition);
+            for [(one, _), (next, _)] in held.array_windows() {
+                report.expect(one != next, &[], &[("partition", one.partition.into())]);
             }
         }
     }
 
     #[inline(never)]
     pub(super) fn is_exercised(world: &World, id: TopicPartition) -> bool {
-        assignments(world, id).any(|members| members.iter().filter(|held| !held.is_empty()).count() >= 2)
+        groups(world, id).any(|group| holdings(group).array_windows().any(|[(_, one), (_, next)]| one != next))
     }
 }

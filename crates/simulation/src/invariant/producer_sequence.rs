@@ -8,12 +8,13 @@
 use replication::base::id::{ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
-use replication::base::time::{Millis, SimTime};
+use replication::base::time::Millis;
 use replication::log::log::Log;
 use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, increment_sequence};
 
 use super::{Check, Invariant, Report, deleted_below, is_exempt, recovered_from};
 use crate::ground_truth::{BatchTruth, Outcome};
+use crate::ledger::appends;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -89,17 +90,17 @@ pub(super) fn may_be_forgotten(
     let Some(tracked) = truth_of(world, batch) else {
         return false;
     };
-    let appends = tracked.append.iter().chain(&tracked.copies);
-    let at_this_offset = appends.filter(|append| append.base_offset == batch.base_offset);
-    let latest: Option<SimTime> = at_this_offset.map(|append| append.at).max();
-    latest.is_some_and(|at| previous_timestamp.saturating_add(expiration.0) <= at.as_millis())
+    let expires_at = previous_timestamp.saturating_add(expiration.0);
+    appends(&tracked).any(|append| append.base_offset == batch.base_offset && expires_at <= append.at.as_millis())
 }
 
 /// The lowest `producer.id.expiration.ms` among the brokers.
 pub(super) fn shortest_expiration(world: &World) -> Millis {
-    let brokers = world.cluster.brokers();
-    let configured = brokers.map(|(_, slot)| slot.config.broker().producer_id_expiration);
-    configured.min().unwrap_or(Millis(i64::MAX))
+    let mut shortest = Millis(i64::MAX);
+    for (_, slot) in world.cluster.brokers() {
+        shortest = shortest.min(slot.config.broker().producer_id_expiration);
+    }
+    shortest
 }
 
 /// What the simulation has recorded about a batch: its attempts, appends and result.

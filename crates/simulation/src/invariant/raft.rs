@@ -5,7 +5,7 @@
 use replication::base::id::NodeId;
 use replication::base::raft::{METADATA_PARTITION, majority};
 
-use super::{Check, INVARIANTS, Invariant, Report};
+use super::{CHECKS, Check, Invariant, Report};
 use crate::cluster::Cluster;
 use crate::queries::image_of;
 use crate::raft::Quorum;
@@ -55,7 +55,7 @@ pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
 pub(super) fn check(cluster: &Cluster, report: &mut Report) {
     let Some(quorum) = cluster.quorum.as_ref().filter(|quorum| !quorum.static_voter_lost_disk) else { return };
     report.partition = Some(METADATA_PARTITION);
-    for invariant in INVARIANTS {
+    for invariant in &CHECKS {
         if let Check::Quorum(check) = invariant.check {
             report.invariant = invariant.code;
             check(cluster, quorum, report);

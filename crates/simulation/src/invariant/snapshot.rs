@@ -7,17 +7,16 @@
 use std::sync::Arc;
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
-use replication::base::map::Map;
 use replication::base::offset::Offset;
+use replication::base::set::Set;
 use replication::log::leader_epoch_cache::EpochEntry;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
-use replication::message::broker_lifecycle::BrokerRegistration;
 use replication::node::Node;
 use replication::partition::Partition;
 
-use crate::cluster::{Cluster, Slot};
+use crate::cluster::Slot;
 use crate::exemption::is_exempt;
 use crate::queries::{LeaderState, Replica, leading_in, replica_of};
 use crate::world::World;
@@ -117,13 +116,16 @@ impl ReplicaSnapshot {
     /// The old offsets, if the step only appended to this replica or moved its high watermark.
     fn growth(&self, new: &ReplicaSnapshot, broker: BrokerId, log: &Log) -> Option<Growth> {
         let old @ Replica { log_end_offset, high_watermark, .. } = self.replica?;
-        let isr = |snapshot: &ReplicaSnapshot| Some(snapshot.process.as_ref()?.as_leader()?.isr_state.isr().clone());
         let has_only_grown = self.log.as_ref()?.is_prefix_of(log)
             && old == Replica { log_end_offset, high_watermark, ..new.replica? }
             && is_same_arc(self.applied.as_ref(), new.applied.as_ref())
             && self.broker_epochs == new.broker_epochs
-            && isr(self) == isr(new);
+            && self.isr() == new.isr();
         has_only_grown.then_some(Growth { broker, log_end_offset, high_watermark })
+    }
+
+    fn isr(&self) -> Option<&Set<BrokerId>> {
+        Some(self.process.as_ref()?.as_leader()?.isr_state.isr())
     }
 
     fn leading(&self) -> Option<LeaderState> {
@@ -224,19 +226,4 @@ fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
 fn true_high_watermark(world: &World, partition: TopicPartition) -> Option<Offset> {
     let tracked = world.truth.partitions.get(&partition);
     tracked.map(|tracked| tracked.true_high_watermark)
-}
-
-/// The old snapshots of all partitions whose replicas, logs or metadata have changed.
-pub(super) fn touched(before: &World, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
-    let have_brokers_changed = registered(&before.cluster) != registered(&after.cluster);
-    let of = |partition| {
-        let old = PartitionSnapshot::of(before, partition);
-        (have_brokers_changed || !old.is_current(after, partition)).then_some((partition, old))
-    };
-    after.cluster.partitions().into_iter().filter_map(of).collect()
-}
-
-/// The broker registrations in the controller's metadata.
-fn registered(cluster: &Cluster) -> Option<&Map<BrokerId, BrokerRegistration>> {
-    cluster.metadata().map(|image| &image.brokers)
 }

@@ -32,7 +32,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
     for (leader, replica) in world.cluster.replicas(partition) {
         if replica.role == Role::Leader {
-            let members = registration.isr.iter().copied();
+            let members = &mut registration.isr.iter().copied();
             holds_committed(world, image, partition, (leader, replica.high_watermark), members, report);
         }
     }

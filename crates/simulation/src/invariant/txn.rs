@@ -7,15 +7,19 @@
 //!
 //! The entry points are not inlined, which keeps them out of the code that runs without transactions.
 
+use std::sync::Arc;
+
+use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::map::Map;
+use replication::base::offset::Offset;
 use replication::base::txn::TxnState;
 use replication::log::coordinator_record::CoordinatorRecords;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
 
 use super::{Report, deleted_below, is_exempt, recovered_from};
 use crate::exemption::was_ever_exempt;
-use crate::ground_truth::{self, BatchTruth};
+use crate::ground_truth::{self, BatchTruth, Leadership};
 use crate::txn::settle::reads_committed;
 use crate::txn::{self, Outcome};
 use crate::world::World;
@@ -34,28 +38,29 @@ struct TxnBatch<'a> {
 fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBatch<'_>> {
     // `open` holds the batches of each open transaction, by producer id.
     let (mut open, mut all): (Map<i64, Vec<TxnBatch<'_>>>, _) = (Map::new(), Vec::new());
-    let leader = world.cluster.acting_leader(partition).filter(|_| !is_exempt(world, partition));
-    let Some((leader, _)) = leader else { return all };
+    let leaders_log = world.cluster.leaders_log(partition).filter(|_| !is_exempt(world, partition));
+    let Some((leader, log)) = leaders_log else { return all };
     let from = recovered_from(world, partition);
     let was_open_at_recovery =
         |id, offset| world.truth.txn.as_ref().is_some_and(|truth| truth.was_open_at_recovery(partition, id, offset));
-    let mut close_transaction = |batches: Vec<_>, outcome| {
+    let mut close_transaction = |batches: &mut Vec<_>, outcome| {
         if batches.first().is_some_and(|first: &TxnBatch<'_>| first.batch.base_offset >= from) {
-            all.extend(batches.into_iter().map(|written| TxnBatch { outcome, ..written }));
+            batches.iter().for_each(|written| all.push(TxnBatch { outcome, ..*written }));
         }
+        batches.clear();
     };
-    for batch in world.cluster.log(leader, partition).into_iter().flat_map(|log| log.batches()) {
+    for batch in log.batches() {
         let Some(producer) = batch.producer.filter(|_| batch.is_transactional) else { continue };
         let batches = open.entry(producer.id).or_default();
         match batch.control.map(|marker| marker.result) {
-            Some(TransactionResult::Commit) => close_transaction(std::mem::take(batches), Outcome::Committed),
-            Some(TransactionResult::Abort) => close_transaction(std::mem::take(batches), Outcome::Aborted),
+            Some(TransactionResult::Commit) => close_transaction(batches, Outcome::Committed),
+            Some(TransactionResult::Abort) => close_transaction(batches, Outcome::Aborted),
             // The transaction's first batches, which would show that it began before `from`, may have been deleted.
             None if was_open_at_recovery(producer.id, batch.base_offset) => {}
             None => batches.push(TxnBatch { leader, batch, producer, outcome: Outcome::Open }),
         }
     }
-    open.into_iter().for_each(|(_, batches)| close_transaction(batches, Outcome::Open));
+    open.values_mut().for_each(|batches| close_transaction(batches, Outcome::Open));
     all
 }
 
@@ -94,24 +99,22 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
     let is_coordinated_here = |client| {
         txn::transactional_id(cluster, client).and_then(|id| txn::state_partition(cluster, id)) == Some(state_partition)
     };
-    let producers: Vec<_> =
-        cluster.slots.keys().filter_map(|node| node.client()).filter(|id| is_coordinated_here(*id)).collect();
-    if producers.is_empty() || !bumps_epochs(world) {
+    if !cluster.slots.keys().any(|node| node.client().is_some_and(is_coordinated_here)) || !bumps_epochs(world) {
         return;
     }
     // By each transaction's first record: the outcome that its producer saw, or else that of the first batch found.
     let mut outcomes: Map<RecordId, Outcome> = Map::new();
-    for TxnBatch { leader, batch, producer, outcome } in
-        cluster.partitions().into_iter().flat_map(|id| transactional_batches(world, id))
-    {
-        let record = batch.records[0].id;
-        let is_checked = outcome != Outcome::Open
-            && producers.contains(&record.producer)
-            && !truth.ended_by_operator.contains(&producer.id);
-        if let Some((first, reported)) = truth.transaction_of(record).filter(|_| is_checked) {
-            let expected = *outcomes.entry(first).or_insert_with(|| reported.unwrap_or(outcome));
-            let holds = outcome == expected || is_forgotten(world, state_partition, producer);
-            report.expect(holds, &[leader], &[("producer_id", producer.id), ("record", record.n.into())]);
+    for partition in cluster.partitions() {
+        for TxnBatch { leader, batch, producer, outcome } in transactional_batches(world, partition) {
+            let record = batch.records[0].id;
+            let is_checked = outcome != Outcome::Open
+                && is_coordinated_here(record.producer)
+                && !truth.ended_by_operator.contains(&producer.id);
+            if let Some((first, reported)) = truth.transaction_of(record).filter(|_| is_checked) {
+                let expected = *outcomes.entry(first).or_insert_with(|| reported.unwrap_or(outcome));
+                let holds = outcome == expected || is_forgotten(world, state_partition, producer);
+                report.expect(holds, &[leader], &[("producer_id", producer.id), ("record", record.n.into())]);
+            }
         }
     }
 }
@@ -149,18 +152,18 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
 /// completes a transaction does not count: the next coordinator writes it again.
 fn is_forgotten(world: &World, state_partition: TopicPartition, producer: ProducerIdAndEpoch) -> bool {
     let cluster = &world.cluster;
-    let current = cluster.acting_leader(state_partition).and_then(|(leader, _)| cluster.log(leader, state_partition));
-    let removed =
-        world.truth.losses.iter().filter(|loss| loss.partition == state_partition).flat_map(|loss| &loss.batches);
-    let stored = cluster.logs(state_partition).into_iter().flat_map(|(_, log)| log.batches());
+    let current = cluster.leaders_log(state_partition);
+    let is_lost_record = |batch: &Arc<RecordBatch>| {
+        let Some(CoordinatorRecords::Transaction(_, metadata)) = batch.coordinator.as_deref() else { return false };
+        metadata.producer.id == producer.id
+            && metadata.producer.epoch >= producer.epoch
+            && !matches!(metadata.state, TxnState::CompleteCommit | TxnState::CompleteAbort)
+            && current.and_then(|(_, log)| log.batch_at(batch.base_offset)) != Some(batch)
+    };
+    let mut losses = world.truth.losses.iter();
     coordinator_has_forgotten(world, state_partition)
-        && removed.chain(stored).any(|batch| {
-            let Some(CoordinatorRecords::Transaction(_, metadata)) = batch.coordinator.as_deref() else { return false };
-            metadata.producer.id == producer.id
-                && metadata.producer.epoch >= producer.epoch
-                && !matches!(metadata.state, TxnState::CompleteCommit | TxnState::CompleteAbort)
-                && current.and_then(|log| log.batch_at(batch.base_offset)) != Some(batch)
-        })
+        && (losses.any(|loss| loss.partition == state_partition && loss.batches.iter().any(is_lost_record))
+            || cluster.logs(state_partition).iter().any(|(_, log)| log.batches().any(is_lost_record)))
 }
 
 /// Whether a record that a coordinator may have acted on is gone. Besides the usual losses, that happens when a leader
@@ -168,17 +171,15 @@ fn is_forgotten(world: &World, state_partition: TopicPartition, producer: Produc
 /// A restarted broker that the metadata still names as leader does so too, and sends markers before it is registered.
 /// Source: TransactionStateManager.loadTransactionMetadata, BrokerServer.startup.
 pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition) -> bool {
-    let leaderships = world.truth.partitions.get(&state_partition).into_iter().flat_map(|tracked| &tracked.leaderships);
-    let mut restarts = world.truth.txn.iter().flat_map(|truth| truth.led_at_startup.iter());
-    let lost_after_restart = restarts.any(|&(partition, epoch, end)| {
+    let leaderships = world.truth.leaderships(state_partition);
+    let lost_after_restart = |&(partition, epoch, end): &(TopicPartition, LeaderEpoch, Offset)| {
+        let is_shorter = |leadership: &Leadership| leadership.start_offset.is_some_and(|start| start < end);
         partition == state_partition
-            && leaderships
-                .clone()
-                .any(|leadership| leadership.epoch > epoch && leadership.start_offset.is_some_and(|start| start < end))
-    });
+            && leaderships.iter().any(|leadership| leadership.epoch > epoch && is_shorter(leadership))
+    };
     was_ever_exempt(world, state_partition)
-        || lost_after_restart
-        || !leaderships.filter_map(|leadership| leadership.start_offset).is_sorted()
+        || world.truth.txn.as_ref().is_some_and(|truth| truth.led_at_startup.iter().any(lost_after_restart))
+        || !leaderships.iter().filter_map(|leadership| leadership.start_offset).is_sorted()
 }
 
 /// Whether a batch that was never appended may have had the epoch and sequence of an earlier one. Kafka then acknowledges it as

@@ -41,7 +41,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                     registration.replicas.contains(member) && !registration.adding_replicas.contains(member)
                 })
             };
-            let members = leading.isr.iter().copied().filter(stays);
+            let members = &mut leading.isr.iter().copied().filter(stays);
             holds_committed(world, image, partition, (leader, replica.high_watermark), members, report);
         }
     }
@@ -54,7 +54,7 @@ pub fn holds_committed(
     known: &MetadataImage,
     partition: TopicPartition,
     (leader, high_watermark): (BrokerId, Offset),
-    members: impl Iterator<Item = BrokerId>,
+    members: &mut dyn Iterator<Item = BrokerId>,
     report: &mut Report,
 ) {
     let Some(leaders_log) = world.cluster.log(leader, partition) else {

@@ -47,17 +47,19 @@ impl Ledger<'_> {
                 }
             }
         }
-        let summarize = |(acks, latencies_micros): (Acks, Vec<u64>)| {
-            let (least, most) = (latencies_micros.iter().min().copied()?, latencies_micros.iter().max().copied()?);
-            Some(Latency {
+        let mut latencies = Vec::new();
+        for (&acks, micros) in &latencies_micros {
+            let (least, most) =
+                micros.iter().fold((u64::MAX, 0), |(least, most), &one| (least.min(one), most.max(one)));
+            latencies.push(Latency {
                 acks,
-                records: latencies_micros.len() as u32,
+                records: micros.len() as u32,
                 least: Micros(least),
-                median: Micros(median(&latencies_micros, least, most)),
+                median: Micros(median(micros, least, most)),
                 most: Micros(most),
-            })
-        };
-        latencies_micros.into_iter().filter_map(summarize).collect()
+            });
+        }
+        latencies
     }
 
     /// The size of every log that is not empty.

@@ -239,9 +239,8 @@ impl Ledger<'_> {
     fn old_leaders_end(&self, append: &Append, leadership: &Leadership) -> Option<End> {
         let node = NodeId::Broker(append.broker);
         let between = |step| (append.step..=leadership.step).contains(&step);
-        let ends = self.world.truth.ends.iter().rev();
-        let mut own = ends.filter(|ended| ended.node == node && between(ended.step));
-        own.next().map(|ended| ended.end)
+        let mut ends = self.world.truth.ends.iter();
+        ends.rfind(|ended| ended.node == node && between(ended.step)).map(|ended| ended.end)
     }
 
     /// The value of `LossExplanation::kept_with` for this cause.

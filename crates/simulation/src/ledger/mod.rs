@@ -23,7 +23,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::message::{Body, Request};
 
 use crate::act::Direction;
-use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth};
+use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth, Read};
 use crate::network::Content;
 use crate::queries::{Replica, Role};
 use crate::track::Track;
@@ -109,9 +109,9 @@ impl<'a> Ledger<'a> {
             let (broker, replica) = self.acting_leader(partition)?;
             Some((self.world.cluster.log(broker, partition)?, replica.high_watermark))
         });
-        leader.into_iter().flat_map(move |(log, high_watermark)| {
-            let stored_appends = appends(batch).filter(move |append| is_stored_in(log, batch.first, append));
-            stored_appends.map(move |append| (append, high_watermark))
+        appends(batch).filter_map(move |append| {
+            let (log, high_watermark) = leader?;
+            is_stored_in(log, batch.first, append).then_some((append, high_watermark))
         })
     }
 
@@ -135,54 +135,46 @@ impl<'a> Ledger<'a> {
         let partition = batch.partition;
         self.world.cluster.brokers().filter_map(move |(broker, slot)| {
             let log = slot.disk.log(partition?)?;
-            let append = appends(batch).find(|append| is_stored_in(log, batch.first, append))?;
-            Some((broker, log, append))
+            Some((broker, log, append_in(log, batch)?))
         })
     }
 
     /// Every removal of a batch from a log, oldest first.
     pub fn removals(&self, batch: &BatchTruth) -> Vec<Removal> {
-        let of_partition = self.world.truth.losses.iter();
-        let of_partition = of_partition.filter(|loss| Some(loss.partition) == batch.partition);
-        let losses_of_batch = of_partition.filter(|loss| {
+        let mut removals = Vec::new();
+        for loss in self.world.truth.losses.iter() {
             let is_among_lost = |append: &Append| {
                 let at = loss.batches.partition_point(|lost| lost.base_offset < append.base_offset);
                 loss.batches
                     .get(at)
                     .is_some_and(|lost| lost.records[0].id == batch.first && lost.leader_epoch == append.epoch)
             };
-            appends(batch).any(is_among_lost)
-        });
-        let removal = |loss: &std::sync::Arc<crate::ground_truth::Loss>| Removal {
-            broker: loss.broker,
-            cause: loss.cause,
-            at: loss.at,
-            step: loss.step,
-        };
-        losses_of_batch.map(removal).collect()
+            if Some(loss.partition) == batch.partition && appends(batch).any(is_among_lost) {
+                removals.push(Removal { broker: loss.broker, cause: loss.cause, at: loss.at, step: loss.step });
+            }
+        }
+        removals
     }
 
     /// The outcome of the batch's transaction in the leader's log; `None` if it is not transactional.
     pub fn transaction(&self, batch: &BatchTruth) -> Option<crate::txn::Outcome> {
         let partition = batch.partition.filter(|_| self.world.truth.txn.is_some())?;
         let log = self.world.cluster.log(self.acting_leader(partition)?.0, partition)?;
-        let append = appends(batch).find(|append| is_stored_in(log, batch.first, append))?;
-        crate::txn::outcome(log, log.batch_at(append.base_offset)?)
+        crate::txn::outcome(log, log.batch_at(append_in(log, batch)?.base_offset)?)
     }
 
     /// The consumers that have received a record.
     pub fn readers(&self, partition: TopicPartition, append: &Append, offset: Offset) -> Vec<ClientId> {
-        let reads_of_partition = self.world.truth.reads.iter().filter(|((_, of), _)| *of == partition);
-        let covering_reads = reads_of_partition.filter(|(_, reads)| {
-            let covers = |read: &crate::ground_truth::Read| {
-                read.epoch == append.epoch && (read.from..read.next).contains(&offset)
-            };
-            reads.iter().any(covers)
-        });
-        covering_reads
-            .map(|((consumer, _), _)| *consumer)
-            .filter(|reader| !self.world.truth.has_skipped(*reader, partition, append.base_offset))
-            .collect()
+        let truth = &self.world.truth;
+        let covers = |read: &Read| read.epoch == append.epoch && (read.from..read.next).contains(&offset);
+        let mut readers = Vec::new();
+        for (&(reader, of), reads) in &truth.reads {
+            if of == partition && reads.iter().any(covers) && !truth.has_skipped(reader, partition, append.base_offset)
+            {
+                readers.push(reader);
+            }
+        }
+        readers
     }
 
     fn deleted_at(&self, partition: TopicPartition) -> Option<SimTime> {
@@ -224,20 +216,16 @@ impl<'a> Ledger<'a> {
         if self.acting_leader(partition).is_some() || self.deleted_at(partition).is_some() {
             return false;
         }
-        let held_by = |broker| {
-            let log = self.world.cluster.log(broker, partition);
-            log.is_some_and(|log| appends(batch).any(|append| is_stored_in(log, batch.first, append)))
-        };
-        if !self.world.cluster.brokers().any(|(broker, _)| held_by(broker)) {
+        if self.holders(batch).next().is_none() {
             return false;
         }
-        let leaderships = self.partition_truth(partition).map_or(&[][..], |tracked| &tracked.leaderships);
+        let leaderships = self.world.truth.leaderships(partition);
         // The latest leadership that was taken up: only such a one has a start offset.
         let last = leaderships.iter().rev().find(|leadership| leadership.start_offset.is_some());
         let was_superseded = last.is_some_and(|leadership| {
             let is_later_epoch = batch.append.is_some_and(|append| append.epoch < leadership.epoch);
             let lacks_batch = leadership.leader.is_some_and(|leader| match self.world.cluster.log(leader, partition) {
-                Some(_) => !held_by(leader),
+                Some(log) => append_in(log, batch).is_none(),
                 // A reassignment has removed its replica since.
                 None => appends(batch).all(|append| leadership.start_offset <= Some(append.base_offset)),
             });
@@ -258,6 +246,11 @@ impl<'a> Ledger<'a> {
 /// Every append of a batch by a leader, oldest first.
 pub fn appends(batch: &BatchTruth) -> impl DoubleEndedIterator<Item = &Append> + Clone {
     batch.append.iter().chain(&batch.copies)
+}
+
+/// The first append of a batch that this log holds.
+fn append_in<'a>(log: &Log, batch: &'a BatchTruth) -> Option<&'a Append> {
+    appends(batch).find(|append| is_stored_in(log, batch.first, append))
 }
 
 fn is_stored_in(log: &Log, first: RecordId, append: &Append) -> bool {

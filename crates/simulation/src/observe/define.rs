@@ -65,13 +65,17 @@ macro_rules! events {
             /// Its kind and fields for the page; `None` for `page custom` and `page none`.
             pub fn fields(&self, $cluster: &Cluster) -> Option<field::Fields<field::Value>> {
                 match self {
-                    $(Change::$event { $($field),* } => events!(@fields $page $($field: field::Field::value($field, $cluster)),*)),*
+                    $(Change::$event { $($field),* } => events!(@if_plain $page {
+                        field::values($page, &[$(stringify!($field)),*], &[$($field),*], $cluster)
+                    })),*
                 }
             }
 
             /// The TypeScript types of all that `fields` returns.
             pub fn field_types() -> impl Iterator<Item = field::Fields<&'static str>> {
-                [$(events!(@fields $page $($field: <$type as field::Field>::TYPESCRIPT),*)),*].into_iter().flatten()
+                [$(events!(@if_plain $page {
+                    field::Fields { kind: $page, fields: vec![$((stringify!($field), <$type as field::Field>::typescript())),*] }
+                })),*].into_iter().flatten()
             }
         }
 
@@ -81,11 +85,9 @@ macro_rules! events {
     (@first $first:expr $(, $default:expr)?) => { $first };
     (@rule none) => { None };
     (@rule $page:tt $rule:expr) => { Some($rule) };
-    (@fields $kind:literal $($field:ident: $value:expr),*) => {
-        Some(field::Fields { kind: $kind, fields: vec![$((stringify!($field), $value)),*] })
-    };
-    (@fields custom $($unused:tt)*) => { None };
-    (@fields none $($unused:tt)*) => { None };
+    (@if_plain $kind:literal { $fields:expr }) => { Some($fields) };
+    (@if_plain custom $unused:tt) => { None };
+    (@if_plain none $unused:tt) => { None };
     (@kinds $($kind:ident $name:literal $weight:literal $label:literal)*) => {
         /// What makes a step notable.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -33,15 +33,29 @@ pub enum Value {
 
 /// A type that the page can be given.
 pub trait Field {
-    const TYPESCRIPT: &str;
+    fn typescript() -> &'static str
+    where
+        Self: Sized;
     fn value(&self, cluster: &Cluster) -> Value;
+}
+
+/// An event with these fields. All events share this function, which keeps the WebAssembly module small.
+pub(super) fn values(
+    kind: &'static str,
+    names: &[&'static str],
+    fields: &[&dyn Field],
+    cluster: &Cluster,
+) -> Fields<Value> {
+    Fields { kind, fields: names.iter().zip(fields).map(|(name, field)| (*name, field.value(cluster))).collect() }
 }
 
 /// Implements `Field`. A row reads `Rust types => "TypeScript type", |field, cluster| value;`.
 macro_rules! fields {
     ($($($type:ty),+ => $typescript:literal, |$field:ident, $cluster:pat_param| $value:expr;)*) => {
         $($(impl Field for $type {
-            const TYPESCRIPT: &str = $typescript;
+            fn typescript() -> &'static str {
+                $typescript
+            }
             fn value(&self, $cluster: &Cluster) -> Value {
                 let $field = self;
                 $value

@@ -52,8 +52,9 @@ impl Cluster {
     #[inline(never)]
     pub(crate) fn format_disks(&mut self) {
         let setup = self.quorum_mut().setup.clone();
-        let added = self.controllers().filter(|id| !setup.voters.contains(id));
-        let bootstrap: Arc<[ControllerId]> = setup.voters.iter().copied().chain(added).collect();
+        let mut bootstrap = setup.voters.clone();
+        bootstrap.extend(self.controllers().filter(|id| !setup.voters.contains(id)));
+        let bootstrap: Arc<[ControllerId]> = bootstrap.into();
         for (&node, slot) in &mut self.slots {
             if node.client().is_none() && slot.disk.raft.as_ref().is_none_or(|stored| stored.bootstrap != bootstrap) {
                 let disk = Arc::make_mut(&mut Arc::make_mut(slot).disk);
@@ -97,17 +98,19 @@ impl Cluster {
             roles.pop_if(|role| {
                 role.broker().is_some() && self.colocated_node(*role).is_some() && self.node(*role).is_none()
             });
-            roles.into_iter()
+            roles
         };
-        let on_disks =
-            |node, fault: DiskFault| roles(node).into_iter().map(|role| Operation::on_disk(role, fault)).collect();
+        let on_each = |roles: &[NodeId], operation: &dyn Fn(NodeId) -> Operation| {
+            roles.iter().map(|role| operation(*role)).collect()
+        };
+        let on_disks = |node, fault: DiskFault| on_each(&roles(node), &|role| Operation::on_disk(role, fault));
         match *operation {
-            Operation::Start(node) => roles(node).into_iter().map(Operation::Start).collect(),
-            Operation::Crash(node) => running(node).map(Operation::Crash).collect(),
-            Operation::Pause(node) => running(node).map(Operation::Pause).collect(),
-            Operation::Resume(node) => running(node).map(Operation::Resume).collect(),
+            Operation::Start(node) => on_each(&roles(node), &Operation::Start),
+            Operation::Crash(node) => on_each(&running(node), &Operation::Crash),
+            Operation::Pause(node) => on_each(&running(node), &Operation::Pause),
+            Operation::Resume(node) => on_each(&running(node), &Operation::Resume),
             // Only the last running role is stopped. When a broker exits, its controller is stopped in turn.
-            Operation::Stop(node) => running(node).rev().take(1).map(Operation::Stop).collect(),
+            Operation::Stop(node) => on_each(running(node).pop().as_slice(), &Operation::Stop),
             Operation::PowerLoss(id) => on_disks(NodeId::Broker(id), DiskFault::PowerLoss),
             Operation::LoseDisk(id) => on_disks(NodeId::Broker(id), DiskFault::Lost),
             Operation::SlowDisk { broker, per_append } => on_disks(NodeId::Broker(broker), DiskFault::Slow(per_append)),
@@ -138,12 +141,16 @@ impl Cluster {
     /// the first one that is running and can reach the quorum's leader.
     pub fn forwarding_broker(&self) -> Option<NodeId> {
         let leader = self.latest_leader().map(NodeId::Controller);
-        // `false` sorts first, so the key is negated: a serving broker wins, then one that reaches the leader.
-        let best = self.brokers().min_by_key(|(id, slot)| {
+        let mut best = None;
+        for (id, slot) in self.brokers() {
+            let broker = NodeId::Broker(id);
             let serves = !slot.paused && slot.node().is_some_and(crate::queries::is_running);
-            (!serves, !leader.is_some_and(|leader| self.can_talk(NodeId::Broker(*id), leader, Purpose::Forwarding)))
-        });
-        best.map(|(id, _)| NodeId::Broker(id))
+            let rank = (serves, leader.is_some_and(|leader| self.can_talk(broker, leader, Purpose::Forwarding)));
+            if best.is_none_or(|(_, best_rank)| rank > best_rank) {
+                best = Some((broker, rank));
+            }
+        }
+        best.map(|(broker, _)| broker)
     }
 
     fn lose_controller_disk<W: Observer>(

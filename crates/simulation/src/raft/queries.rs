@@ -129,12 +129,11 @@ impl Cluster {
     #[inline(never)]
     pub fn controller_named(&self, name: &str) -> Option<ControllerId> {
         let voters = self.voters().into_iter();
+        let log_end = |id| self.raft_disk(NodeId::Controller(id)).map(|stored| stored.log.end_offset());
         match name {
             "active" => self.active_controller(),
-            // Reversed, so that the lowest id wins a tie: `max_by_key` returns the last maximum.
-            "longest-log" => voters
-                .rev()
-                .max_by_key(|id| self.raft_disk(NodeId::Controller(*id)).map(|stored| stored.log.end_offset())),
+            // The lowest id wins a tie.
+            "longest-log" => voters.reduce(|longest, id| if log_end(id) > log_end(longest) { id } else { longest }),
             // `standby1` is the first voter other than the latest leader, and so on. Any other name is an alias.
             _ => match ROLES[1..].iter().position(|role| *role == name) {
                 Some(index) => voters.filter(|id| Some(*id) != self.latest_leader()).nth(index),

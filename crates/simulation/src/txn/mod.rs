@@ -12,7 +12,6 @@ use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::SimTime;
-use replication::broker::Broker;
 use replication::client::producer::txn::TxnSession;
 use replication::log::log::Log;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
@@ -76,13 +75,6 @@ pub enum Hold {
     Hanging,
 }
 
-fn broker(cluster: &Cluster, id: BrokerId) -> Option<&Broker> {
-    match cluster.node(NodeId::Broker(id))? {
-        Node::Broker(broker) => Some(broker),
-        _ => None,
-    }
-}
-
 /// The transaction state of a running transactional producer.
 pub fn session(cluster: &Cluster, client: ClientId) -> Option<&TxnSession> {
     match cluster.node(NodeId::Client(client))? {
@@ -114,7 +106,7 @@ pub fn coordinator(cluster: &Cluster, transactional_id: &str) -> Option<BrokerId
     let partition = state_partition(cluster, transactional_id)?;
     let (leader, _) = cluster.acting_leader(partition)?;
     // The leader of an empty partition sets its coordinator up at the first request.
-    let coordinators = broker(cluster, leader)?.coordinators.as_ref();
+    let coordinators = cluster.broker(leader)?.coordinators.as_ref();
     coordinators.and_then(|it| it.led.get(&partition)).is_none_or(|led| led.is_loaded).then_some(leader)
 }
 
@@ -122,8 +114,8 @@ pub fn coordinator(cluster: &Cluster, transactional_id: &str) -> Option<BrokerId
 pub fn list(cluster: &Cluster) -> Vec<TxnDescription<'_>> {
     let mut all = Vec::new();
     for (coordinator, _) in cluster.brokers() {
-        let txn = broker(cluster, coordinator).and_then(|broker| broker.txn.as_ref());
-        for (key, entry) in txn.into_iter().flat_map(|txn| &txn.entries) {
+        let Some(txn) = cluster.broker(coordinator).and_then(|broker| broker.txn.as_ref()) else { continue };
+        for (key, entry) in &txn.entries {
             if cluster.acting_leader(key.partition).is_some_and(|(leader, _)| leader == coordinator) {
                 all.push(TxnDescription {
                     transactional_id: &key.id,
@@ -183,13 +175,13 @@ pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) ->
             .is_some_and(|entry| entry.current_txn_first_offset == Some(first_offset))
     };
     // On a follower, the transaction may look open only because the leader's marker has not been copied yet.
-    let leaders_log = cluster.acting_leader(partition).and_then(|(leader, _)| cluster.log(leader, partition));
+    let leaders_log = cluster.leaders_log(partition);
     // If a coordinator still owes a marker: the result that it has decided, and the transaction's deadline.
     let owed = known
         .filter(|known| !known.markers_cancelled)
         .map(|known| (known.metadata.prepared(), known.metadata.deadline()));
     let hold = match owed {
-        _ if !is_open_in(log) || !leaders_log.is_none_or(is_open_in) => Hold::MarkerUnreplicated,
+        _ if !is_open_in(log) || !leaders_log.is_none_or(|(_, log)| is_open_in(log)) => Hold::MarkerUnreplicated,
         Some((Some(result), _)) => Hold::MarkerPending(result),
         Some((_, Some(times_out))) => Hold::Open { times_out },
         _ if lacks_coordinator(cluster, id) => Hold::NoCoordinator,

@@ -13,20 +13,27 @@ use crate::settle::NotSettled;
 /// Adds to `pending` every reason why transactions have not settled.
 #[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
-    let running = cluster.slots.iter().filter(|(_, slot)| !slot.paused).filter_map(|(node, _)| node.client());
-    let busy = running.filter(|client| super::session(cluster, *client).is_some_and(|session| session.is_busy()));
-    pending.extend(busy.map(NotSettled::RequestOpen));
-    let takes_writes = |partition: &TopicPartition| {
-        let leading = cluster.acting_leader(*partition).and_then(|(leader, _)| cluster.leading(leader, *partition));
-        leading.is_some_and(|leading| !leading.under_min_isr)
+    for (node, slot) in &cluster.slots {
+        if let Some(client) = node.client().filter(|_| !slot.paused)
+            && super::session(cluster, client).is_some_and(|session| session.is_busy())
+        {
+            pending.push(NotSettled::RequestOpen(client));
+        }
+    }
+    let mut await_write = |partition: TopicPartition| {
+        let leading = cluster.acting_leader(partition).and_then(|(leader, _)| cluster.leading(leader, partition));
+        if leading.is_some_and(|leading| !leading.under_min_isr) {
+            pending.push(NotSettled::TransactionEnds(partition));
+        }
     };
     for known in super::list(cluster) {
         // The transaction is decided, and its coordinator has not given up sending markers.
         if known.metadata.prepared().is_some() && !known.markers_cancelled {
+            known.metadata.partitions.iter().for_each(|partition| await_write(*partition));
             // Once all markers are written, the record that completes the transaction remains.
-            let completion = known.metadata.partitions.is_empty().then_some(known.state_partition);
-            let to_write = known.metadata.partitions.iter().copied().chain(completion);
-            pending.extend(to_write.filter(takes_writes).map(NotSettled::TransactionEnds));
+            if known.metadata.partitions.is_empty() {
+                await_write(known.state_partition);
+            }
         }
     }
 }
