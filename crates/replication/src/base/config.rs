@@ -7,6 +7,7 @@
 //!
 //! Source: ReplicationConfigs, ServerConfigs, QuorumConfig, TopicConfig, ProducerConfig, ConsumerConfig of 4.3.
 
+use std::slice;
 use std::sync::Arc;
 
 use super::id::BrokerId;
@@ -272,6 +273,44 @@ impl Value for GroupProtocol {
     }
 }
 
+/// A field of any settings struct. Access by name goes through this trait, so that its code exists once, not once per
+/// setting.
+trait Field {
+    /// `None` if the text is not of this kind; the field then keeps its value.
+    fn set(&mut self, text: &str, kind: Kind) -> Option<()>;
+    fn get(&self) -> String;
+}
+
+impl<T: Value> Field for T {
+    fn set(&mut self, text: &str, kind: Kind) -> Option<()> {
+        *self = T::parse(text, kind)?;
+        Some(())
+    }
+    fn get(&self) -> String {
+        self.print()
+    }
+}
+
+/// `fields` are in the order of `settings`.
+fn set_field(settings: &[Setting], fields: &mut [&mut dyn Field], name: &str, text: &str) -> Result<(), ConfigError> {
+    let Some(index) = index_of(settings, name) else {
+        return Err(ConfigError::UnknownName { known: settings.iter().map(|setting| setting.name).collect() });
+    };
+    let kind = settings[index].kind;
+    fields[index].set(text, kind).ok_or(ConfigError::NotOfKind { kind })
+}
+
+fn index_of(settings: &[Setting], name: &str) -> Option<usize> {
+    settings.iter().position(|setting| setting.name == name)
+}
+
+/// The default of the next setting. Inlined, it would be repeated for every field.
+#[inline(never)]
+fn next_default<T: Value>(settings: &mut slice::Iter<'_, Setting>) -> T {
+    let value = settings.next().and_then(|setting| T::parse(setting.default, setting.kind));
+    value.expect("a default lies within its bounds")
+}
+
 macro_rules! settings {
     ($(#[$doc:meta])* $struct:ident { $($field:ident: $type:ty = $default:literal $name:literal $kind:expr, $meaning:literal;)* }) => {
         $(#[$doc])*
@@ -291,27 +330,20 @@ macro_rules! settings {
 
             /// Sets one value by Kafka's name.
             pub fn set(&mut self, name: &str, text: &str) -> Result<(), ConfigError> {
-                match name {
-                    $($name => {
-                        self.$field = <$type as Value>::parse(text, $kind).ok_or(ConfigError::NotOfKind { kind: $kind })?;
-                    })*
-                    _ => return Err(ConfigError::UnknownName { known: Self::SETTINGS.iter().map(|s| s.name).collect() }),
-                }
-                Ok(())
+                set_field(Self::SETTINGS, &mut [$(&mut self.$field),*], name, text)
             }
 
             /// One value by Kafka's name, as Kafka prints it.
             pub fn get(&self, name: &str) -> Option<String> {
-                match name {
-                    $($name => Some(Value::print(&self.$field)),)*
-                    _ => None,
-                }
+                let fields: &[&dyn Field] = &[$(&self.$field),*];
+                Some(fields[index_of(Self::SETTINGS, name)?].get())
             }
         }
 
         impl Default for $struct {
             fn default() -> Self {
-                $struct { $($field: <$type as Value>::parse($default, $kind).expect("a default lies within its bounds")),* }
+                let mut settings = Self::SETTINGS.iter();
+                $struct { $($field: next_default(&mut settings)),* }
             }
         }
     };
