@@ -5,6 +5,7 @@
 //! chunks unless that chunk is the last.
 
 use std::hash::{Hash, Hasher};
+use std::slice;
 use std::sync::Arc;
 
 const ITEMS_PER_CHUNK: usize = 64;
@@ -75,8 +76,45 @@ impl<T: Clone> Chunks<T> {
         Arc::make_mut(chunk).get_mut(n % ITEMS_PER_CHUNK)
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> {
-        self.full.iter().chain([&self.last]).flat_map(|chunk| chunk.iter())
+    pub fn iter(&self) -> Iter<'_, T> {
+        Iter::new(&[], &self.full, &self.last)
+    }
+}
+
+/// Iterates over the items of shared chunks. Unlike `flat_map`, it adds almost no code to the adapters that follow it.
+#[derive(Clone, Debug)]
+pub struct Iter<'a, T> {
+    front: slice::Iter<'a, T>,
+    chunks: slice::Iter<'a, Arc<Vec<T>>>,
+    back: slice::Iter<'a, T>,
+}
+
+impl<'a, T> Iter<'a, T> {
+    /// The items of `front`, then of each of `chunks`, then of `back`.
+    pub fn new(front: &'a [T], chunks: &'a [Arc<Vec<T>>], back: &'a [T]) -> Self {
+        Iter { front: front.iter(), chunks: chunks.iter(), back: back.iter() }
+    }
+}
+
+impl<'a, T> Iterator for Iter<'a, T> {
+    type Item = &'a T;
+
+    fn next(&mut self) -> Option<&'a T> {
+        while self.front.len() == 0 {
+            let Some(chunk) = self.chunks.next() else { return self.back.next() };
+            self.front = chunk.iter();
+        }
+        self.front.next()
+    }
+}
+
+impl<'a, T> DoubleEndedIterator for Iter<'a, T> {
+    fn next_back(&mut self) -> Option<&'a T> {
+        while self.back.len() == 0 {
+            let Some(chunk) = self.chunks.next_back() else { return self.front.next_back() };
+            self.back = chunk.iter();
+        }
+        self.back.next_back()
     }
 }
 

@@ -16,11 +16,12 @@ pub fn parse(text: &str) -> Option<Millis> {
 
 /// Adds up text such as `3H4M`, in ms. `units` are the allowed letters in order, each with its length in ms.
 fn sum_millis(mut text: &str, units: &[(char, i64)]) -> Option<i64> {
+    let is_digits = |text: &str| text.bytes().all(|digit| digit.is_ascii_digit());
     let mut total: i64 = 0;
     for (unit, ms) in units {
         let Some((number, rest)) = text.split_once(*unit) else { continue };
         let (whole, fraction) = number.split_once(['.', ',']).filter(|_| *unit == 'S').unwrap_or((number, ""));
-        if !whole.chars().chain(fraction.chars()).all(|digit| digit.is_ascii_digit()) {
+        if !is_digits(whole) || !is_digits(fraction) {
             return None;
         }
         // Pad or cut the fraction to three digits, which are milliseconds.

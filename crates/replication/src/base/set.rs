@@ -5,6 +5,8 @@ use std::fmt;
 use std::slice;
 use std::vec;
 
+use super::map::insert_at;
+
 /// A set that iterates in ascending order.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Set<T> {
@@ -28,7 +30,7 @@ impl<T: Ord> Set<T> {
     pub fn insert(&mut self, member: T) -> bool {
         let index = self.index(&member);
         if let Err(index) = index {
-            self.members.insert(index, member);
+            insert_at(&mut self.members, index, member);
         }
         index.is_err()
     }

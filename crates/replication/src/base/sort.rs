@@ -5,7 +5,8 @@
 use std::cmp::Ordering;
 
 pub fn sort<T: Ord>(items: &mut [T]) {
-    if !items.is_sorted() {
+    // `is_sorted` would compile `PartialOrd` as well, and an unrolled loop.
+    if !items.is_sorted_by(|a, b| a.cmp(b).is_le()) {
         sort_by(items, T::cmp);
     }
 }

@@ -71,8 +71,9 @@ impl Broker {
             Body::Request(Request::Fetch(fetch)) if !matches!(fetch.reader, Reader::Replica { .. }) => {}
             Body::Request(Request::Fetch(fetch)) => {
                 affected.extend(fetch.partitions.iter().map(|p| p.partition));
-                affected
-                    .extend(self.fetch_sessions.get(fetch.session.id).into_iter().flat_map(|session| &session.active));
+                if let Some(session) = self.fetch_sessions.get(fetch.session.id) {
+                    affected.extend(&session.active);
+                }
             }
             Body::Response(Response::Fetch(fetch)) => affected.extend(fetch.partitions.iter().map(|p| p.partition)),
             Body::Response(Response::AlterPartition(altered)) => {
@@ -93,8 +94,8 @@ impl Broker {
                 | Request::ConsumerGroupHeartbeat(_)
                 | Request::OffsetCommit(_),
             ) => {
-                let topics = CoordinatorType::ALL.map(|kind| self.metadata.image.topic_ids.get(kind.topic()));
-                for &topic in topics.into_iter().flatten() {
+                for kind in CoordinatorType::ALL {
+                    let Some(&topic) = self.metadata.image.topic_ids.get(kind.topic()) else { continue };
                     let logs = disk.logs.range(TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX));
                     affected.extend(logs.map(|(id, _)| *id));
                 }

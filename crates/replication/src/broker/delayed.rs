@@ -306,8 +306,9 @@ impl Broker {
     /// On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
     /// Source: DelayedProduce.onExpiration.
     pub(super) fn expire_produce(&mut self, context: &mut Context<'_>, key: u64) {
-        let partitions = self.produces.get(key).into_iter().flat_map(|produce| &produce.partitions);
-        self.meters.produce_expires += partitions.filter(|waiting| waiting.pending).count() as u32;
+        if let Some(produce) = self.produces.get(key) {
+            self.meters.produce_expires += produce.partitions.iter().filter(|waiting| waiting.pending).count() as u32;
+        }
         self.complete_produce(context, key);
     }
 

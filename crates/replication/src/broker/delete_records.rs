@@ -136,8 +136,9 @@ impl Broker {
         // A completed request leaves the list, so `n` advances only past those that still wait.
         let mut n = 0;
         while let Some(key) = self.deletes.watcher(id, n) {
-            let waiting = self.deletes.get(key).into_iter().flat_map(|delete| &delete.partitions);
-            let partitions = waiting.map(|waiting| self.try_complete_delete(context, *waiting)).collect();
+            let Some(delete) = self.deletes.get(key) else { return };
+            let partitions =
+                delete.partitions.iter().map(|waiting| self.try_complete_delete(context, *waiting)).collect();
             let Some(delete) = self.deletes.get_mut(key) else { return };
             delete.partitions = partitions;
             if delete.partitions.iter().any(|waiting| waiting.pending) {
@@ -168,11 +169,7 @@ impl Broker {
         let Some(delete) = self.deletes.take(key) else { return };
         context.out.cancel_timer(Timer::DelayedDeleteRecords(CorrelationKey(key)));
         let partitions = delete.partitions.into_iter().map(|waiting| waiting.answer).collect();
-        if !delete.requester.lost {
-            let Requester { connection, correlation, .. } = delete.requester;
-            let response = Response::DeleteRecords(DeleteRecordsResponse { partitions });
-            context.out.reply(connection, correlation, response);
-        }
+        delete.requester.answer(context, Response::DeleteRecords(DeleteRecordsResponse { partitions }));
     }
 
     /// Deletes the committed records below an offset. Source: UnifiedLog.deleteOldSegments.

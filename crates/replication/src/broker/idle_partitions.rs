@@ -141,8 +141,8 @@ impl Broker {
     }
 
     pub(super) fn wake_session(&mut self, id: SessionId) {
-        let partitions = self.fetch_sessions.get(id).into_iter().flat_map(|session| session.partitions.keys());
-        for partition in Vec::from_iter(partitions.copied()) {
+        let Some(session) = self.fetch_sessions.get(id) else { return };
+        for partition in Vec::from_iter(session.partitions.keys().copied()) {
             self.wake_for(partition, |replica| replica.idle_in == Some(id));
             activate(&mut self.fetch_sessions, &mut self.fetches, id, partition);
         }

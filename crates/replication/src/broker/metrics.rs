@@ -46,52 +46,38 @@ impl Broker {
             };
             self.partitions.values().filter(counted).count() as i64
         };
-        let fetch_states = || self.fetchers.values().flat_map(|fetcher| &fetcher.partitions);
-        let max_lag = fetch_states().map(|(_, state)| state.reported_lag).max().unwrap_or(0);
-        let meters = &self.meters;
-        let producers: i64 = self
-            .partitions
-            .keys()
-            .filter_map(|id| disk.log(*id))
-            .map(|log| log.producers.producers().len() as i64)
-            .sum();
-        [
-            (REPLICA_MANAGER, "UnderReplicatedPartitions", count_led(Broker::is_under_replicated)),
-            (
-                REPLICA_MANAGER,
-                "UnderMinIsrPartitionCount",
-                count_led(|_, partition, leader| partition.is_under_min_isr(leader)),
-            ),
-            (
-                REPLICA_MANAGER,
-                "AtMinIsrPartitionCount",
-                count_led(|_, partition, leader| isr_size(leader) == partition.effective_min_insync_replicas(leader)),
-            ),
-            (REPLICA_MANAGER, "LeaderCount", count_led(|_, _, _| true)),
-            (REPLICA_MANAGER, "PartitionCount", self.partitions.len() as i64),
-            (
-                REPLICA_MANAGER,
-                "ReassigningPartitions",
-                count_led(|broker, partition, _| broker.is_reassigning(partition)),
-            ),
-            (REPLICA_MANAGER, "IsrShrinksPerSec", i64::from(meters.isr_shrinks)),
-            (REPLICA_MANAGER, "IsrExpandsPerSec", i64::from(meters.isr_expands)),
-            (REPLICA_MANAGER, "FailedIsrUpdatesPerSec", i64::from(meters.failed_isr_updates)),
-            (REPLICA_MANAGER, "ProducerIdCount", producers),
-            (FETCHER_MANAGER, "MaxLag", max_lag),
-            (FETCHER_MANAGER, "FailedPartitionsCount", self.failed_partitions.len() as i64),
-            (PRODUCE_PURGATORY, "PurgatorySize", self.produces.size()),
-            (
-                FETCH_PURGATORY,
-                "PurgatorySize",
-                self.fetches.iter().map(|(_, parked)| self.awaited_by(parked).len() as i64).sum(),
-            ),
-            (PRODUCE_EXPIRES, "ExpiresPerSec", i64::from(meters.produce_expires)),
-            (FOLLOWER_EXPIRES, "ExpiresPerSec", i64::from(meters.follower_fetch_expires)),
-            (CONSUMER_EXPIRES, "ExpiresPerSec", i64::from(meters.consumer_fetch_expires)),
-        ]
-        .map(|(mbean, name, value)| Metric { mbean, name, value })
-        .to_vec()
+        let under_min_isr = count_led(|_, partition, leader| partition.is_under_min_isr(leader));
+        let at_min_isr =
+            count_led(|_, partition, leader| isr_size(leader) == partition.effective_min_insync_replicas(leader));
+        let reassigning = count_led(|broker, partition, _| broker.is_reassigning(partition));
+        let logs = self.partitions.keys().filter_map(|id| disk.log(*id));
+        let producers = logs.map(|log| log.producers.producers().len() as i64).sum();
+        let mut max_lag = 0;
+        for fetcher in self.fetchers.values() {
+            max_lag = fetcher.partitions.values().map(|state| state.reported_lag).fold(max_lag, i64::max);
+        }
+        let awaited_partitions = self.fetches.iter().map(|(_, parked)| self.awaited_by(parked).len() as i64).sum();
+
+        let (meters, mut metrics) = (&self.meters, Vec::new());
+        let mut add = |mbean, name, value| metrics.push(Metric { mbean, name, value });
+        add(REPLICA_MANAGER, "UnderReplicatedPartitions", count_led(Broker::is_under_replicated));
+        add(REPLICA_MANAGER, "UnderMinIsrPartitionCount", under_min_isr);
+        add(REPLICA_MANAGER, "AtMinIsrPartitionCount", at_min_isr);
+        add(REPLICA_MANAGER, "LeaderCount", count_led(|_, _, _| true));
+        add(REPLICA_MANAGER, "PartitionCount", self.partitions.len() as i64);
+        add(REPLICA_MANAGER, "ReassigningPartitions", reassigning);
+        add(REPLICA_MANAGER, "IsrShrinksPerSec", meters.isr_shrinks.into());
+        add(REPLICA_MANAGER, "IsrExpandsPerSec", meters.isr_expands.into());
+        add(REPLICA_MANAGER, "FailedIsrUpdatesPerSec", meters.failed_isr_updates.into());
+        add(REPLICA_MANAGER, "ProducerIdCount", producers);
+        add(FETCHER_MANAGER, "MaxLag", max_lag);
+        add(FETCHER_MANAGER, "FailedPartitionsCount", self.failed_partitions.len() as i64);
+        add(PRODUCE_PURGATORY, "PurgatorySize", self.produces.size());
+        add(FETCH_PURGATORY, "PurgatorySize", awaited_partitions);
+        add(PRODUCE_EXPIRES, "ExpiresPerSec", meters.produce_expires.into());
+        add(FOLLOWER_EXPIRES, "ExpiresPerSec", meters.follower_fetch_expires.into());
+        add(CONSUMER_EXPIRES, "ExpiresPerSec", meters.consumer_fetch_expires.into());
+        metrics
     }
 
     /// Whether the ISR is smaller than the assignment, not counting replicas that are being added.

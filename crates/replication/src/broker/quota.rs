@@ -124,8 +124,8 @@ impl Broker {
         if limits != [None, None] {
             self.start_quotas(context);
         }
-        for (quota, limit) in self.quotas.iter_mut().flat_map(|quotas| quotas.iter_mut()).zip(limits) {
-            quota.limit = limit;
+        if let Some([leader, follower]) = self.quotas.as_deref_mut() {
+            [leader.limit, follower.limit] = limits;
         }
     }
 

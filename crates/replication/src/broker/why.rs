@@ -59,19 +59,18 @@ impl Broker {
         let Some(produce) = self.produces.get(key) else {
             return Vec::new();
         };
-        let pending = produce.partitions.iter().filter(|waiting| waiting.pending);
-        pending
-            .filter_map(|waiting| {
-                let partition = waiting.answer.partition;
-                Some(Why::ProduceWaits {
-                    partition,
-                    acks: Acks::All,
-                    required_offset: waiting.required_offset,
-                    high_watermark: self.partitions.get(&partition)?.high_watermark,
-                    until: produce.until,
-                })
-            })
-            .collect()
+        let mut reasons = Vec::new();
+        for waiting in produce.partitions.iter().filter(|waiting| waiting.pending) {
+            let Some(partition) = self.partitions.get(&waiting.answer.partition) else { continue };
+            reasons.push(Why::ProduceWaits {
+                partition: waiting.answer.partition,
+                acks: Acks::All,
+                required_offset: waiting.required_offset,
+                high_watermark: partition.high_watermark,
+                until: produce.until,
+            });
+        }
+        reasons
     }
 
     /// What a parked fetch waits for, by partition.

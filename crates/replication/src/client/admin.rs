@@ -168,7 +168,8 @@ impl Admin {
                 && required_broker(&call.request).is_none()
             {
                 // Try the bootstrap broker with the next higher id, wrapping around to the lowest.
-                *failed = self.bootstrap.iter().copied().min_by_key(|id| (*id <= *failed, *id)).unwrap_or(*failed);
+                let next = self.bootstrap.iter().map(|&id| (id <= *failed, id)).min();
+                *failed = next.map_or(*failed, |(_, id)| id);
             }
             call.backoff = Millis(call.backoff.0 * 2).min(RETRY_BACKOFF_MAX);
         } else {

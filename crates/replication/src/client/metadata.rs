@@ -373,9 +373,10 @@ impl Metadata {
         }
         self.interest.retain(|_, interest| !is_idle(interest));
         let snapshot = Arc::make_mut(&mut self.snapshot);
-        let names: Vec<_> = snapshot.topics.keys().filter(|name| !self.interest.contains_key(*name)).cloned().collect();
-        for name in names {
-            if let Some(id) = snapshot.forget_topic(&name) {
+        for name in Vec::from_iter(snapshot.topics.keys().cloned()) {
+            if !self.interest.contains_key(&name)
+                && let Some(id) = snapshot.forget_topic(&name)
+            {
                 Arc::make_mut(&mut self.last_seen_leader_epoch).retain(|partition, _| partition.topic != id);
             }
         }

@@ -12,8 +12,6 @@
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 
-use std::collections::VecDeque;
-
 use super::backoff::exponential_backoff;
 use super::metadata::Metadata;
 use super::settings::ClientSettings;
@@ -64,7 +62,7 @@ pub struct BrokerConnection<A> {
     /// When it was last opened or lost.
     last_attempt: SimTime,
     /// In the order sent; answers come in the same order.
-    pub in_flight: VecDeque<InFlightRequest<A>>,
+    pub in_flight: Vec<InFlightRequest<A>>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -139,12 +137,19 @@ impl<A> NetworkClient<A> {
 
     /// The application's unanswered requests with the time each was sent, by broker and then in that order.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &A)> {
-        let busy = self.connections.iter().filter(|(_, connection)| !connection.in_flight.is_empty());
-        busy.flat_map(|(broker, connection)| {
-            connection.in_flight.iter().filter_map(|request| match &request.kind {
-                RequestKind::Application(kind) => Some((*broker, request.sent_at, kind)),
-                RequestKind::ApiVersions | RequestKind::Metadata => None,
-            })
+        // With `flat_map`, each caller would compile its own copy of the nested loops.
+        let mut connections = self.connections.iter();
+        let (mut broker, mut requests) = (BrokerId(0), [].iter());
+        std::iter::from_fn(move || {
+            loop {
+                match requests.next() {
+                    Some(InFlightRequest { kind: RequestKind::Application(kind), sent_at, .. }) => {
+                        return Some((broker, *sent_at, kind));
+                    }
+                    Some(_) => {}
+                    None => (broker, requests) = connections.next().map(|(id, next)| (*id, next.in_flight.iter()))?,
+                }
+            }
         })
     }
 
@@ -230,7 +235,7 @@ impl<A> NetworkClient<A> {
         let Connection { from, to, purpose } = connection_to(self.id, broker);
         out.send(from, to, purpose, correlation, request);
         out.set_timer(Timer::RequestTimeout(correlation), timeout);
-        self.connection_mut(broker).in_flight.push_back(InFlightRequest { correlation, sent_at: at, kind });
+        self.connection_mut(broker).in_flight.push(InFlightRequest { correlation, sent_at: at, kind });
     }
 
     fn next_correlation(&mut self) -> CorrelationId {
@@ -244,7 +249,7 @@ impl<A> NetworkClient<A> {
             failed_attempts: 0,
             failed_connects: 0,
             last_attempt: SimTime::ZERO,
-            in_flight: VecDeque::new(),
+            in_flight: Vec::new(),
         })
     }
 
@@ -330,20 +335,25 @@ impl<A> NetworkClient<A> {
 
     /// Source: NetworkClient.leastLoadedNode.
     fn least_loaded(&self, settings: &ClientSettings) -> LeastLoaded {
-        let ready = self
-            .known_brokers()
-            .filter(|(broker, _)| self.can_send(*broker, settings).is_ok())
-            .min_by_key(|(broker, connection)| (connection.map_or(0, |c| c.in_flight.len()), *broker));
-        if let Some((broker, _)) = ready {
-            return LeastLoaded::Ready(broker);
+        // Brokers come in ascending order, so among equals the lowest id wins.
+        let (mut ready, mut connectable) = (None, None);
+        for (broker, connection) in self.known_brokers() {
+            let (load, last_attempt) =
+                (connection.map_or(0, |c| c.in_flight.len()), connection.map(|c| c.last_attempt));
+            match self.can_send(broker, settings) {
+                Ok(()) if ready.is_none_or(|(_, least)| load < least) => ready = Some((broker, load)),
+                Err(NodeNotReady::NotConnected) if connectable.is_none_or(|(_, oldest)| last_attempt < oldest) => {
+                    connectable = Some((broker, last_attempt))
+                }
+                _ => {}
+            }
         }
-        if self.any_connecting() {
-            return LeastLoaded::Connecting;
+        match (ready, connectable) {
+            (Some((broker, _)), _) => LeastLoaded::Ready(broker),
+            _ if self.any_connecting() => LeastLoaded::Connecting,
+            (_, Some((broker, _))) => LeastLoaded::Connectable(broker),
+            (None, None) => LeastLoaded::None,
         }
-        self.known_brokers()
-            .filter(|(_, connection)| connection.is_none_or(|c| c.state == ConnectionState::Disconnected))
-            .min_by_key(|(broker, connection)| (connection.map(|c| c.last_attempt), *broker))
-            .map_or(LeastLoaded::None, |(broker, _)| LeastLoaded::Connectable(broker))
     }
 
     /// Handles a response. One to a request of the application is returned to the caller. Source:
@@ -360,7 +370,7 @@ impl<A> NetworkClient<A> {
         };
         let connection = self.connections.get_mut(&broker)?;
         let index = connection.in_flight.iter().position(|request| request.correlation == envelope.correlation)?;
-        let request = connection.in_flight.remove(index)?;
+        let request = connection.in_flight.remove(index);
         out.cancel_timer(Timer::RequestTimeout(request.correlation));
         match request.kind {
             RequestKind::ApiVersions => {
@@ -415,7 +425,7 @@ impl<A> NetworkClient<A> {
     pub fn connected(&mut self, connection: Connection, settings: &ClientSettings, out: &mut Outbox) {
         if let Some(connection) = node_of(connection).and_then(|broker| self.connections.get_mut(&broker))
             && connection.state == ConnectionState::Connecting
-            && let Some(request) = connection.in_flight.front()
+            && let Some(request) = connection.in_flight.first()
         {
             out.set_timer(Timer::RequestTimeout(request.correlation), settings.request_timeout);
             connection.state = ConnectionState::CheckingApiVersions;
@@ -492,7 +502,7 @@ impl<A> NetworkClient<A> {
         connection.last_attempt = at;
         let mut requests = Vec::new();
         let mut metadata_failed = self.metadata.update_due();
-        for request in connection.in_flight.drain(..) {
+        for request in std::mem::take(&mut connection.in_flight) {
             out.cancel_timer(Timer::RequestTimeout(request.correlation));
             match request.kind {
                 RequestKind::ApiVersions => {}

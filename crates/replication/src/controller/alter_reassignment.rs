@@ -57,16 +57,20 @@ impl Controller {
         request: &ListPartitionReassignmentsRequest,
     ) -> ListPartitionReassignmentsResponse {
         let wanted = request.partitions.clone().unwrap_or_else(|| self.all_partitions());
-        let ongoing = |named: NamedPartition| {
-            let (_, partition) = find_partition(&self.image, &named).ok()?;
-            is_in_progress(partition).then(|| OngoingReassignment {
-                partition: named.clone(),
-                replicas: partition.replicas.clone(),
-                adding_replicas: partition.adding_replicas.clone(),
-                removing_replicas: partition.removing_replicas.clone(),
-            })
-        };
-        ListPartitionReassignmentsResponse { partitions: wanted.into_iter().filter_map(ongoing).collect() }
+        let mut partitions = Vec::new();
+        for named in wanted {
+            if let Ok((_, partition)) = find_partition(&self.image, &named)
+                && is_in_progress(partition)
+            {
+                partitions.push(OngoingReassignment {
+                    partition: named,
+                    replicas: partition.replicas.clone(),
+                    adding_replicas: partition.adding_replicas.clone(),
+                    removing_replicas: partition.removing_replicas.clone(),
+                });
+            }
+        }
+        ListPartitionReassignmentsResponse { partitions }
     }
 }
 

@@ -74,39 +74,41 @@ fn config_records(
         let text = format!("The topic '{name}' does not exist.");
         return Err((ErrorCode::UnknownTopicOrPartition, text));
     }
-    let record = |(name, value): &(Arc<str>, Option<Arc<str>>)| MetadataRecord::Config {
-        resource: resource.clone(),
-        name: name.clone(),
-        value: value.clone(),
-    };
-    // A topic's setting is written only if it changes; any other always, so a cluster-wide one always empties the ELRs.
-    let is_written = |(name, value): &&(Arc<str>, Option<Arc<str>>)| {
-        !matches!(resource, ConfigResource::Topic(_))
+    let mut records = Vec::new();
+    for (name, value) in configs {
+        // A topic's setting is written only if it changes; any other always, so a cluster-wide one always empties the
+        // ELRs.
+        if !matches!(resource, ConfigResource::Topic(_))
             || image.configs.get(&(resource.clone(), name.clone())) != value.as_ref()
-    };
-    let mut records: Vec<MetadataRecord> = configs.iter().filter(is_written).map(record).collect();
-    let clears = clear_elr_records(image, &records);
-    records.extend(clears);
+        {
+            records.push(MetadataRecord::Config {
+                resource: resource.clone(),
+                name: name.clone(),
+                value: value.clone(),
+            });
+        }
+    }
+    add_clear_elr_records(image, &mut records);
     Ok(records)
 }
 
-/// One `ClearElr` per `min.insync.replicas` among these records, while ELR is on. One without a topic clears all.
+/// Adds one `ClearElr` per `min.insync.replicas` among these records, while ELR is on. One without a topic clears all.
 /// Source: ConfigurationControlManager.createClearElrRecordsAsNeeded; KIP-966.
-pub(super) fn clear_elr_records(image: &MetadataImage, records: &[MetadataRecord]) -> Vec<MetadataRecord> {
+pub(super) fn add_clear_elr_records(image: &MetadataImage, records: &mut Vec<MetadataRecord>) {
     if !image.elr_enabled() {
-        return Vec::new();
+        return;
     }
-    let clear = |record: &MetadataRecord| match record {
-        MetadataRecord::Config { resource, name, .. } if &**name == MIN_INSYNC_REPLICAS => {
+    for index in 0..records.len() {
+        if let MetadataRecord::Config { resource, name, .. } = &records[index]
+            && &**name == MIN_INSYNC_REPLICAS
+        {
             let topic = match resource {
                 ConfigResource::Topic(topic) => Some(topic.clone()),
                 ConfigResource::Cluster | ConfigResource::Broker(_) => None,
             };
-            Some(MetadataRecord::ClearElr { topic })
+            records.push(MetadataRecord::ClearElr { topic });
         }
-        _ => None,
-    };
-    records.iter().filter_map(clear).collect()
+    }
 }
 
 /// Kafka's error for an unknown setting or an invalid value. Source: LogConfig.validate, ConfigDef.parseType,

@@ -6,11 +6,10 @@
 //!
 //! Source: ReplicationControlManager.createPartitions; KIP-195.
 
-use super::topic_creation::{ApiError, initial_registration, no_active_replica, validate_assignment};
+use super::topic_creation::{ApiError, add_partition_records, assigned_partitions};
 use super::{Batch, Controller, ControllerContext};
 use crate::base::error_code::ErrorCode;
-use crate::base::id::{BrokerId, TopicId, TopicPartition};
-use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
+use crate::log::metadata_record::MetadataRecord;
 use crate::message::admin::{CreatePartitionsRequest, CreatePartitionsResponse};
 
 impl Controller {
@@ -52,50 +51,28 @@ impl Controller {
             return Err((ErrorCode::InvalidPartitions, text));
         }
         let partitions = match &request.assignments {
-            Some(assignments) => self.assigned_partitions(assignments, more, current, replication_factor)?,
+            Some(assignments) if assignments.len() as i32 != more => {
+                let text = format!(
+                    "Attempted to add {more} additional partition(s), but only {} assignment(s) were specified.",
+                    assignments.len()
+                );
+                return Err((ErrorCode::InvalidReplicaAssignment, text));
+            }
+            Some(assignments) => assigned_partitions(&self.image, assignments, current, replication_factor)?,
             // Unlike in CreateTopics, an error text from automatic replica placement is returned unchanged.
-            None => self.placed(more, replication_factor as i32, |text| text)?,
+            None => self.placed(more, replication_factor as i32, &|text| text)?,
         };
-        Ok(records(id, current, partitions))
+        let mut records = Vec::new();
+        add_partition_records(&mut records, id, current, partitions);
+        Ok(records)
     }
-
-    /// Validates a manual assignment of `more` new partitions, numbered from `first`, and returns their initial state.
-    fn assigned_partitions(
-        &self,
-        assignments: &[Vec<BrokerId>],
-        more: i32,
-        first: i32,
-        replication_factor: usize,
-    ) -> Result<Vec<PartitionRegistration>, ApiError> {
-        let invalid = |text: String| (ErrorCode::InvalidReplicaAssignment, text);
-        if assignments.len() as i32 != more {
-            return Err(invalid(format!(
-                "Attempted to add {more} additional partition(s), but only {} assignment(s) were specified.",
-                assignments.len()
-            )));
-        }
-        let registration = |(number, replicas): (i32, &Vec<BrokerId>)| {
-            validate_assignment(&self.image, replicas, replication_factor).map_err(invalid)?;
-            initial_registration(&self.image, replicas.clone()).ok_or_else(|| invalid(no_active_replica(number)))
-        };
-        (first..).zip(assignments).map(registration).collect()
-    }
-}
-
-/// The metadata records that create these partitions, numbered from `first`.
-fn records(topic: TopicId, first: i32, partitions: Vec<PartitionRegistration>) -> Vec<MetadataRecord> {
-    let record = |(number, registration)| MetadataRecord::Partition {
-        partition: TopicPartition::new(topic, number),
-        registration,
-    };
-    (first..).zip(partitions).map(record).collect()
 }
 
 #[cfg(test)]
 mod tests {
     // Partition notation: R replicas, I ISR, L leader (L- none), E ELR, K last known leader, rm/ad being removed/added,
     // rec recovering, le/pe leader/partition epoch. `harness.end()` is the end offset of the metadata log.
-    use super::*;
+    use crate::base::id::BrokerId;
     use crate::controller::harness::ControllerHarness;
 
     fn cluster() -> ControllerHarness {

@@ -80,15 +80,18 @@ impl Controller {
     }
 
     pub(super) fn all_partitions(&self) -> Vec<NamedPartition> {
-        let named = |id: &TopicPartition| {
-            Some(NamedPartition { topic: self.image.topic_name(id.topic)?.clone(), partition: id.partition })
-        };
-        self.image.partitions.keys().filter_map(named).collect()
+        let mut all = Vec::new();
+        for id in self.image.partitions.keys() {
+            if let Some(topic) = self.image.topic_name(id.topic) {
+                all.push(NamedPartition { topic: topic.clone(), partition: id.partition });
+            }
+        }
+        all
     }
 
     /// Source: ReplicationControlManager.maybeBalancePartitionLeaders.
     pub(super) fn maybe_balance_partition_leaders(&mut self, context: &mut ControllerContext<'_>) {
-        let elections = run_election_pass(&self.image, context.rules, |_, partition| {
+        let elections = run_election_pass(&self.image, context.rules, &|_, partition| {
             (partition.leader != partition.preferred_leader()).then_some(Election::Preferred)
         });
         let period = context.imbalance_check_interval();
@@ -99,7 +102,7 @@ impl Controller {
     /// Source: ReplicationControlManager.maybeElectUncleanLeaders.
     pub(super) fn maybe_elect_unclean_leaders(&mut self, context: &mut ControllerContext<'_>) {
         let (image, rules) = (&self.image, context.rules);
-        let elections = run_election_pass(image, rules, |id, partition| {
+        let elections = run_election_pass(image, rules, &|id, partition| {
             let needs_election =
                 partition.leader.is_none() && election_allowed(image, rules, id.topic) == Election::Unclean;
             needs_election.then_some(Election::Unclean)
@@ -115,7 +118,7 @@ impl Controller {
 fn run_election_pass(
     image: &MetadataImage,
     rules: &Rules,
-    election: impl Fn(TopicPartition, &PartitionRegistration) -> Option<Election>,
+    election: &dyn Fn(TopicPartition, &PartitionRegistration) -> Option<Election>,
 ) -> Batch {
     let mut batch = Batch::default();
     for (id, registration) in &image.partitions {

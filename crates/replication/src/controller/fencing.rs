@@ -63,14 +63,15 @@ impl Controller {
 
 /// Source: ReplicationControlManager.handleBrokerFenced.
 pub(super) fn fence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
-    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, |p| p.isr.contains(&broker));
+    let mut batch =
+        leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, &|p| p.isr.contains(&broker));
     batch.records.extend(registration_change(image, broker, Some(true), None));
     batch
 }
 
 /// Source: ReplicationControlManager.handleBrokerUnfenced.
 pub(super) fn unfence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
-    let elections = leader_and_isr_updates(image, rules, broker, BrokerTransition::Arrives, |p| p.leader.is_none());
+    let elections = leader_and_isr_updates(image, rules, broker, BrokerTransition::Arrives, &|p| p.leader.is_none());
     let mut batch = Batch::of(registration_change(image, broker, Some(false), None).into_iter().collect());
     batch.append(elections);
     batch
@@ -83,7 +84,7 @@ pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, br
     if !is_already_stopping {
         batch.records.extend(registration_change(image, broker, None, Some(true)));
     }
-    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, |p| p.isr.contains(&broker)));
+    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, &|p| p.isr.contains(&broker)));
     batch
 }
 
@@ -96,11 +97,11 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
     let in_isr = |p: &PartitionRegistration| p.isr.contains(&broker);
     let keeps_elr = clean || !image.elr_enabled() || !rules.on(Rule::UncleanShutdownLeavesElr);
     if keeps_elr {
-        return leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, in_isr);
+        return leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, &in_isr);
     }
     let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
-    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, in_isr);
-    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, in_elr));
+    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, &in_isr);
+    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::StoppedUncleanly, &in_elr));
     batch
 }
 
@@ -108,8 +109,8 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
 pub(super) fn unregister(image: &MetadataImage, rules: &Rules, broker: BrokerId, broker_epoch: BrokerEpoch) -> Batch {
     let in_isr = |p: &PartitionRegistration| p.isr.contains(&broker);
     let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
-    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, in_isr);
-    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, in_elr));
+    let mut batch = leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, &in_isr);
+    batch.append(leader_and_isr_updates(image, rules, broker, BrokerTransition::Leaves, &in_elr));
     batch.records.push(MetadataRecord::UnregisterBroker { broker, broker_epoch });
     batch
 }
@@ -120,7 +121,7 @@ fn leader_and_isr_updates(
     rules: &Rules,
     broker: BrokerId,
     transition: BrokerTransition,
-    is_affected: impl Fn(&PartitionRegistration) -> bool,
+    is_affected: &dyn Fn(&PartitionRegistration) -> bool,
 ) -> Batch {
     let mut batch = Batch::default();
     let acceptable = AcceptableLeaders {

@@ -42,19 +42,19 @@ impl Controller {
             partitions().filter(|partition| partition.leader != partition.replicas.first().copied()).count();
         let fenced = image.brokers.values().filter(|broker| broker.fenced).count();
         let active = image.brokers.len() - fenced;
-        [
-            (CONTROLLER_MBEAN, "OfflinePartitionsCount", offline as i64),
-            (CONTROLLER_MBEAN, "PreferredReplicaImbalanceCount", imbalanced as i64),
-            (CONTROLLER_MBEAN, "ActiveBrokerCount", active as i64),
-            (CONTROLLER_MBEAN, "FencedBrokerCount", fenced as i64),
-            (CONTROLLER_MBEAN, "GlobalTopicCount", image.topics.len() as i64),
-            (CONTROLLER_MBEAN, "GlobalPartitionCount", image.partitions.len() as i64),
-            (STATS_MBEAN, "UncleanLeaderElectionsPerSec", i64::from(self.meters.unclean_leader_elections)),
-            (STATS_MBEAN, "ElectionFromEligibleLeaderReplicasPerSec", i64::from(self.meters.elections_from_elr)),
-        ]
-        .into_iter()
-        .chain(self.quorum.as_ref().map(|member| (CONTROLLER_MBEAN, "ActiveControllerCount", member.is_active.into())))
-        .map(|(mbean, name, value)| Metric { mbean, name, value })
-        .collect()
+        let mut metrics = Vec::new();
+        let mut add = |mbean, name, value| metrics.push(Metric { mbean, name, value });
+        add(CONTROLLER_MBEAN, "OfflinePartitionsCount", offline as i64);
+        add(CONTROLLER_MBEAN, "PreferredReplicaImbalanceCount", imbalanced as i64);
+        add(CONTROLLER_MBEAN, "ActiveBrokerCount", active as i64);
+        add(CONTROLLER_MBEAN, "FencedBrokerCount", fenced as i64);
+        add(CONTROLLER_MBEAN, "GlobalTopicCount", image.topics.len() as i64);
+        add(CONTROLLER_MBEAN, "GlobalPartitionCount", image.partitions.len() as i64);
+        add(STATS_MBEAN, "UncleanLeaderElectionsPerSec", self.meters.unclean_leader_elections.into());
+        add(STATS_MBEAN, "ElectionFromEligibleLeaderReplicasPerSec", self.meters.elections_from_elr.into());
+        if let Some(member) = &self.quorum {
+            add(CONTROLLER_MBEAN, "ActiveControllerCount", member.is_active.into());
+        }
+        metrics
     }
 }

@@ -6,7 +6,7 @@
 //!
 //! Source: ReplicationControlManager.createTopics, createTopic, validateManualPartitionAssignment; Topic.validate.
 
-use super::config_control::{clear_elr_records, validate_topic_config};
+use super::config_control::{add_clear_elr_records, validate_topic_config};
 use super::placement::{UsableBroker, place};
 use super::{Batch, Controller, ControllerContext};
 use crate::base::config::ConfigResource;
@@ -15,7 +15,7 @@ use crate::base::coordinator::{INERT_TOPIC_SETTINGS, OFFSETS_TOPIC, TRANSACTION_
 use crate::base::epoch::{LeaderEpoch, PartitionEpoch};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
-use crate::base::map::Map;
+use crate::base::sort::sort;
 use crate::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionRegistration};
 use crate::message::admin::{CreatableTopic, CreateTopicsRequest, CreateTopicsResponse, CreatedTopic, Placement};
 use crate::quorum::image::MetadataImage;
@@ -73,7 +73,7 @@ impl Controller {
         }
         let partitions = match &topic.placement {
             Placement::Assignment(assignment) if !assignment.is_empty() => {
-                assigned_partitions(&self.image, assignment)?
+                assigned_partitions(&self.image, assignment, 0, assignment[0].len())?
             }
             // As on the wire, an empty assignment means automatic placement; -1 selects the defaults.
             Placement::Assignment(_) => self.placed_partitions(-1, -1, config)?,
@@ -82,17 +82,12 @@ impl Controller {
             }
         };
         let mut records = vec![MetadataRecord::Topic { topic: id, name: topic.name.clone() }];
-        records.extend(topic.configs.iter().map(|(name, value)| MetadataRecord::Config {
-            resource: ConfigResource::Topic(topic.name.clone()),
-            name: name.clone(),
-            value: Some(value.clone()),
-        }));
-        let clears = clear_elr_records(&self.image, &records);
-        records.extend(clears);
-        records.extend((0..).zip(partitions).map(|(number, registration)| MetadataRecord::Partition {
-            partition: TopicPartition::new(id, number),
-            registration,
-        }));
+        for (name, value) in &topic.configs {
+            let resource = ConfigResource::Topic(topic.name.clone());
+            records.push(MetadataRecord::Config { resource, name: name.clone(), value: Some(value.clone()) });
+        }
+        add_clear_elr_records(&self.image, &mut records);
+        add_partition_records(&mut records, id, 0, partitions);
         Ok(records)
     }
 
@@ -115,7 +110,7 @@ impl Controller {
         let partitions = or_default(partitions, config.num_partitions);
         let replication_factor = or_default(replication_factor, config.default_replication_factor);
         let unable = |text: String| unable_to_replicate(replication_factor, &text);
-        self.placed(partitions, replication_factor, unable)
+        self.placed(partitions, replication_factor, &unable)
     }
 
     /// Places new partitions automatically. `format_error` formats the placer's errors.
@@ -123,33 +118,47 @@ impl Controller {
         &mut self,
         partitions: i32,
         replication_factor: i32,
-        format_error: impl Fn(String) -> String,
+        format_error: &dyn Fn(String) -> String,
     ) -> Result<Vec<PartitionRegistration>, ApiError> {
         let to_api_error = |text: String| (ErrorCode::InvalidReplicationFactor, format_error(text));
         let usable = self.usable_brokers();
         let mut draw = |bound| self.placement_draws.next_int(bound);
         let placed = place(partitions, replication_factor, &usable, &mut draw).map_err(to_api_error)?;
-        let first_state = |replicas| {
-            initial_registration(&self.image, replicas).ok_or_else(|| {
+        let mut registrations = Vec::new();
+        for replicas in placed {
+            let Some(registration) = initial_registration(&self.image, replicas) else {
                 // Kafka uses this wording for both CreateTopics and CreatePartitions.
                 let text = "All brokers are currently fenced or in controlled shutdown.";
-                (ErrorCode::InvalidReplicationFactor, unable_to_replicate(replication_factor, text))
-            })
-        };
-        placed.into_iter().map(first_state).collect()
+                return Err((ErrorCode::InvalidReplicationFactor, unable_to_replicate(replication_factor, text)));
+            };
+            registrations.push(registration);
+        }
+        Ok(registrations)
     }
 
     /// The registered brokers that are not shutting down, fenced or not. Source: BrokerHeartbeatManager.usableBrokers.
     fn usable_brokers(&self) -> Vec<UsableBroker> {
-        let usable = |(id, state): (&BrokerId, &super::BrokerHeartbeatState)| {
-            let registration = self.image.brokers.get(id)?;
-            (!state.is_shutting_down()).then(|| UsableBroker {
-                id: *id,
-                rack: registration.rack.clone(),
-                fenced: registration.fenced,
-            })
-        };
-        self.heartbeats.iter().filter_map(usable).collect()
+        let mut usable = Vec::new();
+        for (&id, state) in &self.heartbeats {
+            if let Some(registration) = self.image.brokers.get(&id)
+                && !state.is_shutting_down()
+            {
+                usable.push(UsableBroker { id, rack: registration.rack.clone(), fenced: registration.fenced });
+            }
+        }
+        usable
+    }
+}
+
+/// Adds a record for each new partition, numbered from `first`.
+pub(super) fn add_partition_records(
+    records: &mut Vec<MetadataRecord>,
+    topic: TopicId,
+    first: i32,
+    partitions: Vec<PartitionRegistration>,
+) {
+    for (number, registration) in (first..).zip(partitions) {
+        records.push(MetadataRecord::Partition { partition: TopicPartition::new(topic, number), registration });
     }
 }
 
@@ -158,7 +167,7 @@ fn unable_to_replicate(replication_factor: i32, why: &str) -> String {
 }
 
 /// The error for an assignment without an active broker.
-pub(super) fn no_active_replica(partition: i32) -> String {
+fn no_active_replica(partition: i32) -> String {
     format!(
         "All brokers specified in the manual partition assignment for partition {partition} are fenced or in controlled \
          shutdown."
@@ -215,16 +224,19 @@ fn validate_name(image: &MetadataImage, name: &str) -> Result<(), ApiError> {
     }
 }
 
-/// Source: ReplicationControlManager.createTopic, validateManualPartitionAssignment.
-fn assigned_partitions(
+/// Validates a manual assignment of new partitions, numbered from `first`, and returns their initial state.
+/// Source: ReplicationControlManager.createTopic, createPartitions, validateManualPartitionAssignment.
+pub(super) fn assigned_partitions(
     image: &MetadataImage,
     assignment: &[Vec<BrokerId>],
+    first: i32,
+    replication_factor: usize,
 ) -> Result<Vec<PartitionRegistration>, ApiError> {
     let invalid = |text: String| (ErrorCode::InvalidReplicaAssignment, text);
-    let expected = assignment.first().map_or(0, Vec::len);
+
     let mut partitions = Vec::new();
-    for (number, replicas) in (0..).zip(assignment) {
-        validate_assignment(image, replicas, expected).map_err(invalid)?;
+    for (number, replicas) in (first..).zip(assignment) {
+        validate_assignment(image, replicas, replication_factor).map_err(invalid)?;
         let registration =
             initial_registration(image, replicas.clone()).ok_or_else(|| invalid(no_active_replica(number)))?;
         partitions.push(registration);
@@ -238,18 +250,16 @@ pub(super) fn validate_assignment(image: &MetadataImage, replicas: &[BrokerId], 
     if replicas.is_empty() {
         return Err("The manual partition assignment includes an empty replica list.".into());
     }
-    let mut occurrences: Map<BrokerId, u32> = Map::new();
-    for id in replicas {
-        *occurrences.entry(*id).or_default() += 1;
-    }
-    for (id, occurrences) in occurrences {
+    let mut sorted = replicas.to_vec();
+    sort(&mut sorted);
+    for (index, id) in sorted.iter().enumerate() {
         let number = id.0;
-        if !image.brokers.contains_key(&id) {
+        if !image.brokers.contains_key(id) {
             return Err(format!(
                 "The manual partition assignment includes broker {number}, but no such broker is registered."
             ));
         }
-        if occurrences > 1 {
+        if sorted.get(index + 1) == Some(id) {
             return Err(format!("The manual partition assignment includes the broker {number} more than once."));
         }
     }
@@ -265,7 +275,7 @@ pub(super) fn validate_assignment(image: &MetadataImage, replicas: &[BrokerId], 
 
 /// The first state of a partition, unless none of its replicas is active.
 /// Source: ReplicationControlManager.buildPartitionRegistration.
-pub(super) fn initial_registration(image: &MetadataImage, replicas: Vec<BrokerId>) -> Option<PartitionRegistration> {
+fn initial_registration(image: &MetadataImage, replicas: Vec<BrokerId>) -> Option<PartitionRegistration> {
     let isr: Vec<BrokerId> = replicas.iter().copied().filter(|id| image.is_active(*id)).collect();
     let leader = *isr.first()?;
     Some(PartitionRegistration {

@@ -38,10 +38,10 @@ impl RecordBatch {
 
     /// A batch that carries `content`, with one displayable record for each of its entries.
     pub fn of_coordinator(content: CoordinatorRecords, timestamp: i64) -> Self {
-        let records = content
-            .texts()
-            .into_iter()
-            .map(|(key, value)| Record::new(RecordId::CONTROL, timestamp, Payload::new(Some(&key), value.as_deref())));
-        RecordBatch { coordinator: Some(Arc::new(content)), ..RecordBatch::of(records.collect()) }
+        let mut records = Vec::new();
+        for (key, value) in content.texts() {
+            records.push(Record::new(RecordId::CONTROL, timestamp, Payload::new(Some(&key), value.as_deref())));
+        }
+        RecordBatch { coordinator: Some(Arc::new(content)), ..RecordBatch::of(records.into()) }
     }
 }

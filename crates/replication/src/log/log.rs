@@ -14,6 +14,7 @@ use super::record::BATCH_OVERHEAD;
 use super::record_batch::{RecordBatch, TransactionResult};
 use super::segments::Segment;
 use super::transaction_index::TransactionIndex;
+use crate::base::chunks;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::offset::Offset;
 
@@ -98,7 +99,7 @@ impl Log {
 
     /// All batches, oldest first. The first may begin below `log_start_offset`.
     pub fn batches(&self) -> impl DoubleEndedIterator<Item = &Arc<RecordBatch>> {
-        self.chunks.iter().flat_map(|chunk| chunk.iter())
+        chunks::Iter::new(&[], &self.chunks, &[])
     }
 
     pub fn last_batch(&self) -> Option<&Arc<RecordBatch>> {
@@ -186,10 +187,7 @@ impl Log {
 
     /// Batches from the one that contains `offset` on.
     pub fn batches_from(&self, offset: Offset) -> impl Iterator<Item = &Arc<RecordBatch>> {
-        let is_before = |batch: &Arc<RecordBatch>| batch.last_offset() < offset;
-        let chunks = &self.chunks[count_before(&self.chunks, |chunk| chunk.last().is_some_and(is_before))..];
-        let (first, later) = chunks.split_first().map_or((&[][..], chunks), |(first, later)| (first, later));
-        first[count_before(first, is_before)..].iter().chain(later.iter().flat_map(|chunk| chunk.iter()))
+        batches_from(&self.chunks, offset)
     }
 
     /// The batch that holds this offset.
@@ -258,11 +256,9 @@ impl Log {
             self.truncate_fully_and_start_at(checkpointed_start);
         }
         if !clean {
-            let unflushed: Vec<(LeaderEpoch, Offset)> =
-                self.batches_from(self.recovery_point).map(|batch| (batch.leader_epoch, batch.base_offset)).collect();
-            for (epoch, base_offset) in unflushed {
-                if self.latest_epoch().is_none_or(|latest| epoch > latest) {
-                    self.epochs.assign(epoch, base_offset);
+            for batch in batches_from(&self.chunks, self.recovery_point) {
+                if self.epochs.latest_epoch().is_none_or(|latest| batch.leader_epoch > latest) {
+                    self.epochs.assign(batch.leader_epoch, batch.base_offset);
                 }
             }
         }
@@ -338,8 +334,8 @@ impl Log {
         self.highest_start_offset = self.highest_start_offset.max(offset);
         self.epochs.truncate_from_start(offset);
         self.producers.high_watermark_updated(offset);
-        let below: Vec<_> = self.batches().take_while(|batch| batch.last_offset() < offset).cloned().collect();
-        Arc::make_mut(&mut self.hidden).extend(below);
+        let below = chunks::Iter::new(&[], &self.chunks, &[]).take_while(|batch| batch.last_offset() < offset);
+        Arc::make_mut(&mut self.hidden).extend(below.cloned());
         while let Some(chunk) = self.chunks.first_mut() {
             if chunk.last().is_some_and(|batch| batch.last_offset() < offset) {
                 self.chunks.remove(0);
@@ -365,6 +361,14 @@ impl Log {
     pub fn flush(&mut self) {
         self.recovery_point = self.log_end_offset;
     }
+}
+
+/// `Log::batches_from`, for callers that meanwhile change another field of the log.
+fn batches_from(all: &[Arc<Vec<Arc<RecordBatch>>>], offset: Offset) -> chunks::Iter<'_, Arc<RecordBatch>> {
+    let is_before = |batch: &Arc<RecordBatch>| batch.last_offset() < offset;
+    let chunks = &all[count_before(all, |chunk| chunk.last().is_some_and(is_before))..];
+    let (first, later) = chunks.split_first().map_or((&[][..], chunks), |(first, later)| (first, later));
+    chunks::Iter::new(&first[count_before(first, is_before)..], later, &[])
 }
 
 /// `partition_point` that tries the last two items first, because most reads are at the end of a log.

@@ -186,8 +186,9 @@ impl ProducerStateManager {
     pub(super) fn take_snapshot(&mut self, offset: Offset, log_start_offset: Offset) {
         let newest = self.snapshots.last().map_or(log_start_offset, |snapshot| snapshot.offset);
         if offset > newest {
-            let producers = self.producers.iter().map(|(id, entry)| (*id, entry.as_in_snapshot()));
-            self.snapshots.push(Snapshot { offset, producers: Arc::new(producers.collect()) });
+            let mut producers = self.producers.clone();
+            producers.values_mut().for_each(|entry| *entry = entry.as_in_snapshot());
+            self.snapshots.push(Snapshot { offset, producers: Arc::new(producers) });
         }
     }
 
@@ -201,10 +202,12 @@ impl ProducerStateManager {
         let Some(snapshot) = self.snapshots.last() else {
             return log_start_offset;
         };
-        let kept = snapshot.producers.iter().filter(|(_, entry)| !is_expired(entry, expired_until));
-        self.producers = kept.map(|(id, entry)| (*id, *entry)).collect();
-        let open = |(id, entry): (&i64, &ProducerStateEntry)| Some((entry.current_txn_first_offset?, *id));
-        self.ongoing = self.producers.iter().filter_map(open).collect();
+        for (&id, entry) in snapshot.producers.iter().filter(|(_, entry)| !is_expired(entry, expired_until)) {
+            self.producers.insert(id, *entry);
+            if let Some(first_offset) = entry.current_txn_first_offset {
+                self.ongoing.insert(first_offset, id);
+            }
+        }
         snapshot.offset
     }
 

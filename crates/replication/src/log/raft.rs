@@ -108,8 +108,11 @@ impl RaftLog {
 
     /// The records of the whole batches from the one that contains `from` to the last that ends at or below `to`.
     pub fn records(&self, from: i64, to: i64) -> Vec<Arc<MetadataRecord>> {
-        let batches = self.batches_from(from).take_while(|batch| batch.end_offset() <= to);
-        batches.flat_map(|batch| batch.records.iter().cloned()).collect()
+        let mut records = Vec::new();
+        for batch in self.batches_from(from).take_while(|batch| batch.end_offset() <= to) {
+            records.extend_from_slice(&batch.records);
+        }
+        records
     }
 
     /// The offset up to which two logs are the same. Logs that share a batch share everything before it.
@@ -132,11 +135,9 @@ impl RaftLog {
     /// Keeps the batches that end at or below `offset`. Appending them anew recomputes `last_voters` and `idle_from`.
     pub fn truncate_to(&mut self, offset: i64) {
         let old_log = std::mem::take(self);
-        old_log
-            .batches
-            .iter()
-            .take_while(|batch| batch.end_offset() <= offset)
-            .for_each(|kept| self.append(kept.clone()));
+        for kept in old_log.batches.iter().take_while(|batch| batch.end_offset() <= offset) {
+            self.append(kept.clone());
+        }
     }
 
     /// The epoch and end offset that the log has after its first `batches` batches.

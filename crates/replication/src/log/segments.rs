@@ -39,7 +39,8 @@ impl Log {
 
     /// Oldest first. The last is the active segment, which may be empty.
     pub fn segments(&self) -> impl Iterator<Item = Segment> {
-        self.closed_segments.iter().copied().chain([self.active_segment()])
+        let active = self.active_segment();
+        (0..self.closed_segments.len() + 1).map(move |n| *self.closed_segments.get(n).unwrap_or(&active))
     }
 
     fn active_segment(&self) -> Segment {

@@ -8,81 +8,62 @@ impl Response {
     /// Every error code with Kafka's message, if the API has one. Real errors come before `NONE`. The error of a fetch
     /// session is not among them.
     pub fn errors(&self) -> Vec<(ErrorCode, Option<&str>)> {
-        fn with_message<'a>(error: &ErrorCode, text: &'a Option<String>) -> (ErrorCode, Option<&'a str>) {
-            (*error, text.as_deref())
-        }
-        let without_message = |error| (error, None);
-        let mut errors: Vec<_> = match self {
-            Response::CreateTopics(response) => {
-                let topics = response.topics.iter();
-                topics.map(|topic| with_message(&topic.error, &topic.message)).collect()
+        let mut errors = Vec::new();
+        let mut add = |error| errors.push((error, None));
+        match self {
+            Response::FindCoordinator(response) => add(response.error),
+            Response::JoinGroup(response) => add(response.error),
+            Response::SyncGroup(response) => add(response.error),
+            Response::ConsumerGroupHeartbeat(response) => add(response.error),
+            Response::OffsetFetch(response) => add(response.error),
+            Response::OffsetCommit(response) | Response::TxnOffsetCommit(response) => add(response.error),
+            Response::Heartbeat(error) | Response::LeaveGroup(error) | Response::DeleteGroups(error) => add(*error),
+            Response::Vote(vote) => add(vote.status.error),
+            Response::BeginQuorumEpoch(status) | Response::EndQuorumEpoch(status) => add(status.error),
+            Response::RaftFetch(fetched) => add(fetched.status.error),
+            Response::DeleteTopics(response) => add(response.error),
+            Response::AssignReplicasToDirs(assigned) => add(assigned.error),
+            Response::BrokerRegistration(registration) => add(registration.error),
+            Response::BrokerHeartbeat(heartbeat) => add(heartbeat.error),
+            Response::InitProducerId(response) => add(response.error),
+            Response::AddOffsetsToTxn(added) => add(added.error),
+            Response::EndTxn(ended) => add(ended.error),
+            Response::AllocateProducerIds(response) => add(response.error),
+            Response::Produce(produce) => produce.partitions.iter().for_each(|part| add(part.error)),
+            Response::Fetch(fetch) => fetch.partitions.iter().for_each(|part| add(part.error)),
+            Response::DeleteRecords(delete) => delete.partitions.iter().for_each(|part| add(part.error)),
+            Response::ListOffsets(list) => list.partitions.iter().for_each(|part| add(part.error)),
+            Response::OffsetForLeaderEpoch(epochs) => epochs.partitions.iter().for_each(|part| add(part.error)),
+            Response::Metadata(metadata) => metadata.topics.iter().for_each(|topic| add(topic.error)),
+            Response::AddPartitionsToTxn(added) => added.partitions.iter().for_each(|(_, error)| add(*error)),
+            Response::AlterPartition(alter) => {
+                add(alter.error);
+                alter.partitions.iter().for_each(|part| add(part.error));
             }
-            Response::FindCoordinator(response) => vec![without_message(response.error)],
-            Response::JoinGroup(response) => vec![without_message(response.error)],
-            Response::SyncGroup(response) => vec![without_message(response.error)],
-            Response::ConsumerGroupHeartbeat(response) => vec![without_message(response.error)],
-            Response::OffsetFetch(response) => vec![without_message(response.error)],
-            Response::OffsetCommit(response) | Response::TxnOffsetCommit(response) => {
-                vec![without_message(response.error)]
+            Response::WriteTxnMarkers(written) => {
+                for marker in &written.markers {
+                    marker.partitions.iter().for_each(|(_, error)| add(*error));
+                }
             }
-            Response::Heartbeat(error) | Response::LeaveGroup(error) | Response::DeleteGroups(error) => {
-                vec![without_message(*error)]
-            }
-            Response::Vote(vote) => vec![(vote.status.error, None)],
-            Response::BeginQuorumEpoch(status) | Response::EndQuorumEpoch(status) => vec![(status.error, None)],
-            Response::RaftFetch(fetched) => vec![(fetched.status.error, None)],
+            // The APIs that have messages.
             Response::AddRaftVoter(change) | Response::RemoveRaftVoter(change) => {
-                vec![with_message(&change.error, &change.message)]
+                errors.push((change.error, change.message.as_deref()))
             }
-            Response::DeleteTopics(response) => vec![(response.error, None)],
-            Response::CreatePartitions(response) => vec![with_message(&response.error, &response.message)],
-            Response::UnregisterBroker(response) => vec![with_message(&response.error, &response.message)],
-            Response::AlterConfigs(response) => vec![with_message(&response.error, &response.message)],
+            Response::CreatePartitions(response) => errors.push((response.error, response.message.as_deref())),
+            Response::UnregisterBroker(response) => errors.push((response.error, response.message.as_deref())),
+            Response::AlterConfigs(response) => errors.push((response.error, response.message.as_deref())),
+            Response::CreateTopics(response) => {
+                response.topics.iter().for_each(|topic| errors.push((topic.error, topic.message.as_deref())))
+            }
             Response::ElectLeaders(response) => {
-                let partitions = response.partitions.iter();
-                let partitions = partitions.map(|(_, error, text)| with_message(error, text));
-                partitions.chain([(response.error, None)]).collect()
+                response.partitions.iter().for_each(|(_, error, text)| errors.push((*error, text.as_deref())));
+                errors.push((response.error, None));
             }
             Response::AlterPartitionReassignments(response) => {
-                let partitions = response.partitions.iter();
-                partitions.map(|(_, error, text)| with_message(error, text)).collect()
+                response.partitions.iter().for_each(|(_, error, text)| errors.push((*error, text.as_deref())))
             }
-            Response::Produce(produce) => {
-                produce.partitions.iter().map(|part| part.error).map(without_message).collect()
-            }
-            Response::Fetch(fetch) => fetch.partitions.iter().map(|part| part.error).map(without_message).collect(),
-            Response::DeleteRecords(delete) => {
-                delete.partitions.iter().map(|part| part.error).map(without_message).collect()
-            }
-            Response::ListOffsets(list) => list.partitions.iter().map(|part| part.error).map(without_message).collect(),
-            Response::OffsetForLeaderEpoch(epochs) => {
-                epochs.partitions.iter().map(|part| part.error).map(without_message).collect()
-            }
-            Response::Metadata(metadata) => {
-                metadata.topics.iter().map(|topic| topic.error).map(without_message).collect()
-            }
-            Response::AlterPartition(alter) => std::iter::once(alter.error)
-                .chain(alter.partitions.iter().map(|part| part.error))
-                .map(without_message)
-                .collect(),
-            Response::AssignReplicasToDirs(assigned) => vec![(assigned.error, None)],
-            Response::BrokerRegistration(registration) => vec![(registration.error, None)],
-            Response::BrokerHeartbeat(heartbeat) => vec![(heartbeat.error, None)],
-            Response::InitProducerId(response) => vec![(response.error, None)],
-            Response::AddPartitionsToTxn(added) => {
-                added.partitions.iter().map(|(_, error)| without_message(*error)).collect()
-            }
-            Response::AddOffsetsToTxn(added) => vec![(added.error, None)],
-            Response::EndTxn(ended) => vec![(ended.error, None)],
-            Response::AllocateProducerIds(response) => vec![(response.error, None)],
-            Response::WriteTxnMarkers(written) => {
-                let parts = written.markers.iter().flat_map(|marker| &marker.partitions);
-                parts.map(|(_, error)| *error).map(without_message).collect()
-            }
-            Response::ListPartitionReassignments(_) | Response::MetadataFetch(_) | Response::ApiVersions(_) => {
-                Vec::new()
-            }
-        };
+            Response::ListPartitionReassignments(_) | Response::MetadataFetch(_) | Response::ApiVersions(_) => {}
+        }
         sort_by_key(&mut errors, |(error, _)| !error.is_error());
         errors
     }

@@ -36,8 +36,7 @@ impl Partition {
         let members = leader.remote_replicas.iter().filter(|r| leader.isr_state.isr().contains(&r.broker));
         let candidates = members.filter(in_rack).filter(has_offset);
         // Highest log end offset wins; ties go to the latest catch-up time, then to the highest broker id.
-        candidates
-            .max_by_key(|replica| (replica.log_end_offset, replica.last_caught_up, replica.broker))
-            .map(|best| best.broker)
+        let best = candidates.map(|replica| (replica.log_end_offset, replica.last_caught_up, replica.broker)).max();
+        best.map(|(.., broker)| broker)
     }
 }

@@ -321,25 +321,37 @@ fn diverges(requested: &FetchPartition, last_fetched_epoch: LeaderEpoch, end: Ep
     end.epoch < last_fetched_epoch || end.end_offset < requested.fetch_offset
 }
 
-/// Every record from the log start on.
-fn records(log: &Log) -> impl Iterator<Item = FoundOffset> {
+/// The first record from the log start on that `accepts` is true for.
+fn find_record(log: &Log, accepts: &mut dyn FnMut(FoundOffset) -> bool) -> Option<FoundOffset> {
     let start = log.log_start_offset();
-    log.batches_from(start)
-        .flat_map(|batch| {
-            batch.records.iter().zip(0..).map(|(record, n)| FoundOffset {
+    for batch in log.batches_from(start) {
+        for (record, n) in batch.records.iter().zip(0..) {
+            let found = FoundOffset {
                 offset: batch.base_offset + n,
                 timestamp: record.timestamp(),
                 leader_epoch: batch.leader_epoch,
-            })
-        })
-        .filter(move |found| found.offset >= start)
+            };
+            if found.offset >= start && accepts(found) {
+                return Some(found);
+            }
+        }
+    }
+    None
 }
 
 fn first_record_since(log: &Log, timestamp: i64) -> Option<FoundOffset> {
-    records(log).find(|found| found.timestamp >= timestamp)
+    find_record(log, &mut |found| found.timestamp >= timestamp)
 }
 
 /// The earliest record, if several have that timestamp. Source: LogSegment.maxTimestampSoFar.
 fn record_with_max_timestamp(log: &Log) -> Option<FoundOffset> {
-    records(log).reduce(|best, found| if found.timestamp > best.timestamp { found } else { best })
+    let mut best: Option<FoundOffset> = None;
+    // Accepting none visits them all.
+    find_record(log, &mut |found| {
+        if best.is_none_or(|best| found.timestamp > best.timestamp) {
+            best = Some(found);
+        }
+        false
+    });
+    best
 }

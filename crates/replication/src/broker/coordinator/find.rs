@@ -55,10 +55,13 @@ fn internal_topic(kind: CoordinatorType, config: &BrokerConfig) -> CreatableTopi
             ],
         ),
     };
-    let configs = [("cleanup.policy", "compact"), ("segment.bytes", "104857600")].iter().chain(extra_configs);
+    let mut configs = Vec::new();
+    for &(name, value) in [("cleanup.policy", "compact"), ("segment.bytes", "104857600")].iter().chain(extra_configs) {
+        configs.push((name.into(), value.into()));
+    }
     CreatableTopic {
         name: kind.topic().into(),
         placement: Placement::Automatic { partitions: kind.partition_count(config), replication_factor },
-        configs: configs.map(|&(name, value)| (name.into(), value.into())).collect(),
+        configs,
     }
 }

@@ -114,12 +114,18 @@ impl ClassicGroup {
 
     /// Only the group's leader gets the list of members, because it computes the assignment.
     fn join_response(&self, id: MemberId) -> Response {
-        let members = self.members.iter().filter(|_| self.leader == Some(id));
+        let mut members = Map::new();
+        if self.leader == Some(id) {
+            for (id, member) in &self.members {
+                members.insert(*id, member.subscription.topics.clone());
+            }
+        }
+        let generation = self.generation;
         Response::JoinGroup(Box::new(JoinGroupResponse {
             error: ErrorCode::None,
             member: Some(id),
-            generation: self.generation,
-            members: members.map(|(id, member)| (*id, member.subscription.topics.clone())).collect(),
+            generation,
+            members,
         }))
     }
 
@@ -173,7 +179,7 @@ impl ClassicGroup {
         self.state = GroupState::CompletingRebalance;
         self.unsynced = self.members.keys().copied().collect();
         context.schedule(Deadline::Sync, self.rebalance_timeout());
-        self.answer_parked(context, Self::join_response);
+        self.answer_parked(context, &Self::join_response);
     }
 
     /// Handles SyncGroup. Members are parked until the assignment that the leader sends is replicated.
@@ -248,10 +254,10 @@ impl ClassicGroup {
         }
         self.members = self.members_with(assignments);
         self.state = GroupState::Stable;
-        self.answer_parked(context, Self::sync_response);
+        self.answer_parked(context, &Self::sync_response);
     }
 
-    fn answer_parked(&mut self, context: &mut GroupContext<'_>, response: impl Fn(&Self, MemberId) -> Response) {
+    fn answer_parked(&mut self, context: &mut GroupContext<'_>, response: &dyn Fn(&Self, MemberId) -> Response) {
         for (id, requester) in std::mem::take(&mut self.parked) {
             context.reply(requester, response(self, id));
             self.renew_session(context, id);
@@ -259,7 +265,7 @@ impl ClassicGroup {
     }
 
     pub(super) fn fail_parked(&mut self, context: &mut GroupContext<'_>, error: ErrorCode) {
-        self.answer_parked(context, |group, id| match group.state {
+        self.answer_parked(context, &|group, id| match group.state {
             GroupState::PreparingRebalance => join_error(error, Some(id)),
             _ => sync_error(error),
         });

@@ -10,11 +10,12 @@
 use super::context::{Deadline, GroupContext};
 use super::uniform_assignor;
 use crate::base::error_code::ErrorCode;
-use crate::base::group::{Assignment, GroupState, MemberId, Topics};
+use crate::base::group::{Assignment, GroupState, MemberId};
 use crate::base::group_event::RebalanceCause;
 use crate::base::id::{NamedPartition, TopicPartition};
 use crate::base::map::Map;
 use crate::base::rule::Rule;
+use crate::base::set::Set;
 use crate::base::sort::sort;
 use crate::base::time::SimTime;
 use crate::log::group_record::{CurrentAssignment, GroupEntry, MemberMetadata, SubscribedTopics, TopicLayout};
@@ -172,10 +173,13 @@ impl ConsumerGroup {
 
     /// The current layout of every existing topic that some member subscribes to.
     pub(super) fn subscribed_topics(&self, image: &MetadataImage) -> SubscribedTopics {
-        let names: Topics =
-            self.members.values().flat_map(|member| &member.metadata.subscription.topics).cloned().collect();
-        let layouts = names.into_iter().filter_map(|name| {
-            let id = *image.topic_ids.get(&name)?;
+        let mut names = Set::new();
+        for member in self.members.values() {
+            names.extend(&member.metadata.subscription.topics);
+        }
+        let mut layouts = Map::new();
+        for name in names {
+            let Some(&id) = image.topic_ids.get(name) else { continue };
             let mut layout = TopicLayout { id, partitions: 0, racks: Vec::new() };
             for (partition, record) in
                 image.partitions.range(TopicPartition::new(id, 0)..=TopicPartition::new(id, i32::MAX))
@@ -185,9 +189,11 @@ impl ConsumerGroup {
                 layout.partitions += 1;
             }
             sort(&mut layout.racks);
-            Some((name, layout)).filter(|(_, layout)| layout.partitions > 0)
-        });
-        layouts.collect()
+            if layout.partitions > 0 {
+                layouts.insert(name.clone(), layout);
+            }
+        }
+        layouts
     }
 
     fn bump_epoch(&mut self, context: &mut GroupContext<'_>, cause: RebalanceCause, member: Option<MemberId>) {
@@ -206,7 +212,7 @@ impl ConsumerGroup {
             target: member.target.clone().unwrap_or_default(),
         });
         let targets = uniform_assignor::assign(members.collect(), &self.topics);
-        for (id, target) in Vec::from_iter(self.members.keys().copied().zip(targets)) {
+        for (id, target) in Vec::from_iter(self.members.keys().copied()).into_iter().zip(targets) {
             if self.members[&id].target.as_ref() != Some(&target) {
                 self.write(context, GroupEntry::Target(id, Some(target)));
             }
@@ -226,8 +232,11 @@ impl ConsumerGroup {
         target.retain(|name| {
             metadata.subscription.topics.contains(&name.topic) && context.image.topic_ids.contains_key(&name.topic)
         });
-        let (assigned, revoking): (Map<_, _>, Map<_, _>) =
-            current.assigned.clone().into_iter().partition(|(partition, _)| target.contains(partition));
+        let (mut assigned, mut revoking) = (Map::new(), Map::new());
+        for (partition, since) in &current.assigned {
+            let side = if target.contains(partition) { &mut assigned } else { &mut revoking };
+            side.insert(partition.clone(), *since);
+        }
         let mut next = CurrentAssignment { assigned, previous_epoch: current.epoch, ..CurrentAssignment::default() };
         if revoking.keys().any(|partition| owned.contains(partition)) {
             // The member stays in its epoch, and gains nothing, until it has confirmed the revocation.

@@ -68,12 +68,16 @@ struct PendingOperation {
 impl GroupShard {
     /// The earliest time-out of any group: when it ends, the group's name, and which time-out it is.
     fn next_deadline(&self) -> Option<(SimTime, Arc<str>, Deadline)> {
-        let all = self
-            .latest
-            .groups
-            .iter()
-            .flat_map(|(name, group)| group.deadlines.iter().map(move |(deadline, at)| (*at, name, *deadline)));
-        all.min().map(|(at, name, deadline)| (at, name.clone(), deadline))
+        // Of time-outs that end together, the first in the order of the maps wins.
+        let mut next = None;
+        for (name, group) in &self.latest.groups {
+            for (&deadline, &at) in &group.deadlines {
+                if next.is_none_or(|(earliest, _, _)| at < earliest) {
+                    next = Some((at, name, deadline));
+                }
+            }
+        }
+        next.map(|(at, name, deadline)| (at, name.clone(), deadline))
     }
 }
 
@@ -176,11 +180,13 @@ impl Broker {
         if entries.is_empty() {
             return Ok(None);
         }
-        let partitions = Vec::from_iter(entries.iter().filter_map(|entry| match entry {
-            GroupEntry::Offset(partition, Some(_)) if producer.is_none() => Some(partition.clone()),
-            _ => None,
-        }));
-        let records = entries.into_iter().map(|entry| GroupRecord { group: name.clone(), entry }).collect();
+        let (mut partitions, mut records) = (Vec::new(), Vec::new());
+        for entry in entries {
+            if let (GroupEntry::Offset(partition, Some(_)), None) = (&entry, producer) {
+                partitions.push(partition.clone());
+            }
+            records.push(GroupRecord { group: name.clone(), entry });
+        }
         let batch = RecordBatch::of_coordinator(CoordinatorRecords::Group(records), context.at.as_millis());
         let batch = RecordBatch { producer, is_transactional: producer.is_some(), ..batch };
         let end = self.append_as_coordinator(context, id, &batch, Acks::Leader)?;
@@ -261,7 +267,10 @@ impl Broker {
         }
         // Advance the committed state, and report each offset that this changes.
         let store = &mut Arc::make_mut(shard).committed;
-        let before = Map::from_iter(store.groups.iter().map(|(name, group)| (name.clone(), group.offsets.clone())));
+        let mut before = Map::new();
+        for (name, group) in &store.groups {
+            before.insert(name.clone(), group.offsets.clone());
+        }
         store.replay(log, replica.high_watermark, Replay::All);
         for (name, group) in &store.groups {
             for (partition, stored) in &group.offsets {
@@ -338,7 +347,7 @@ impl Broker {
     #[inline(never)]
     pub(super) fn delete_group_offsets(&mut self, context: &mut Context<'_>, topic: &str) {
         for id in Vec::from_iter(self.coordinators_mut().groups.keys().copied()) {
-            self.operate_on_groups(context, id, &|group, context| group.delete_offsets(context, |name| name == topic));
+            self.operate_on_groups(context, id, &|group, context| group.delete_offsets(context, &|name| name == topic));
         }
     }
 }

@@ -117,7 +117,7 @@ impl Group {
             Request::DeleteGroups(_) if !context.exists => Response::DeleteGroups(ErrorCode::GroupIdNotFound),
             Request::DeleteGroups(_) if !self.is_empty() => Response::DeleteGroups(ErrorCode::NonEmptyGroup),
             Request::DeleteGroups(_) => {
-                self.delete_offsets(context, |_| true);
+                self.delete_offsets(context, &|_| true);
                 context.entries.extend(self.membership.tombstones());
                 context.exists = false;
                 Response::DeleteGroups(ErrorCode::None)
@@ -225,9 +225,9 @@ impl Group {
                 }
             }
         }
-        context
-            .entries
-            .extend(request.offsets.iter().map(|(name, offset)| GroupEntry::Offset(name.clone(), Some(*offset))));
+        for (name, offset) in &request.offsets {
+            context.entries.push(GroupEntry::Offset(name.clone(), Some(*offset)));
+        }
         Ok(OffsetCommitResponse { error })
     }
 
@@ -249,9 +249,15 @@ impl Group {
     }
 
     /// Writes tombstones for the committed and pending offsets of the selected topics.
-    pub(super) fn delete_offsets(&self, context: &mut GroupContext<'_>, is_deleted_topic: impl Fn(&str) -> bool) {
-        let names = self.pending.values().chain([&self.offsets]).flat_map(|offsets| offsets.keys());
-        let names: Assignment = names.filter(|name| is_deleted_topic(&name.topic)).cloned().collect();
-        context.entries.extend(names.into_iter().map(|name| GroupEntry::Offset(name, None)));
+    pub(super) fn delete_offsets(&self, context: &mut GroupContext<'_>, is_deleted_topic: &dyn Fn(&str) -> bool) {
+        let mut names = Assignment::new();
+        for offsets in self.pending.values().chain([&self.offsets]) {
+            for name in offsets.keys().filter(|name| is_deleted_topic(&name.topic)) {
+                names.insert(name.clone());
+            }
+        }
+        for name in names {
+            context.entries.push(GroupEntry::Offset(name, None));
+        }
     }
 }

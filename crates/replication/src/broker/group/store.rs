@@ -83,15 +83,13 @@ impl Membership {
         match self {
             Membership::Classic(_) => vec![GroupEntry::Classic(None)],
             Membership::Consumer(group) => {
-                let ids = || group.members.keys().copied();
-                let assignments =
-                    ids().map(|id| GroupEntry::Current(id, None)).chain(ids().map(|id| GroupEntry::Target(id, None)));
-                let members = ids().map(|id| GroupEntry::Member(id, None));
-                assignments
-                    .chain([GroupEntry::TargetEpoch(None)])
-                    .chain(members)
-                    .chain([GroupEntry::Epoch(None)])
-                    .collect()
+                let (mut tombstones, ids) = (Vec::new(), || group.members.keys());
+                ids().for_each(|id| tombstones.push(GroupEntry::Current(*id, None)));
+                ids().for_each(|id| tombstones.push(GroupEntry::Target(*id, None)));
+                tombstones.push(GroupEntry::TargetEpoch(None));
+                ids().for_each(|id| tombstones.push(GroupEntry::Member(*id, None)));
+                tombstones.push(GroupEntry::Epoch(None));
+                tombstones
             }
         }
     }
@@ -173,7 +171,7 @@ impl Group {
     /// commit made after the transaction's own is kept.
     fn end_transaction(&mut self, producer: i64, result: TransactionResult) {
         let committed = self.pending.remove(&producer).filter(|_| result == TransactionResult::Commit);
-        for (partition, stored) in committed.into_iter().flatten() {
+        for (partition, stored) in committed.unwrap_or_default() {
             if self.offsets.get(&partition).is_none_or(|known| known.record < stored.record) {
                 self.offsets.insert(partition, stored);
             }

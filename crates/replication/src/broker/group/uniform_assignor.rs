@@ -16,18 +16,20 @@ pub(super) struct Member<'a> {
 
 /// The new target of each member, in the order given.
 pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) -> Vec<Assignment> {
-    let all = topics.iter().flat_map(|(topic, layout)| {
-        (0..layout.partitions).map(|partition| NamedPartition { topic: topic.clone(), partition })
-    });
-    let all: Assignment = all.collect();
+    let mut all = Assignment::new();
+    for (topic, layout) in topics {
+        for partition in 0..layout.partitions {
+            all.insert(NamedPartition { topic: topic.clone(), partition });
+        }
+    }
     for Member { subscribed, target } in &mut members {
         target.retain(|partition| subscribed.contains(&partition.topic) && all.contains(partition));
     }
-    let free = Vec::from_iter(
-        all.iter().filter(|partition| !members.iter().any(|member| member.target.contains(*partition))).cloned(),
-    );
+    let partitions = all.len();
+    let mut free = Vec::from_iter(all);
+    free.retain(|partition| !members.iter().any(|member| member.target.contains(partition)));
     if members.iter().all(|member| member.subscribed == members[0].subscribed) {
-        fill_quotas(&mut members, free, all.len());
+        fill_quotas(&mut members, free, partitions);
     } else {
         balance(&mut members, free);
     }
@@ -45,9 +47,13 @@ fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partit
         let extra = usize::from(extras_left > 0 && (target.len() > min_quota || count - index <= extras_left));
         extras_left -= extra;
         quotas.push(min_quota + extra);
-        let mut held = std::mem::take(target).into_iter();
-        target.extend(held.by_ref().take(min_quota + extra));
-        free.extend(held);
+        for partition in std::mem::take(target) {
+            if target.len() < min_quota + extra {
+                target.insert(partition);
+            } else {
+                free.push(partition);
+            }
+        }
     }
     let mut free = free.into_iter();
     for (Member { target, .. }, quota) in members.iter_mut().zip(quotas) {
@@ -59,7 +65,7 @@ fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partit
 /// a time for as long as a subscriber has at least two fewer than the owner.
 fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
     loop {
-        for partition in free.drain(..) {
+        for partition in std::mem::take(&mut free) {
             if let Some(to) = least_loaded(members, &partition) {
                 members[to].target.insert(partition);
             }

@@ -19,6 +19,7 @@ use crate::base::why::Why;
 use crate::input::Input;
 use crate::log::disk::Disk;
 use crate::log::metadata_record::MetadataRecord;
+use crate::log::raft::RaftBatch;
 use crate::message::metadata_fetch::MetadataFetchRequest;
 use crate::message::raft::RaftFetchResponse;
 use crate::message::{Body, Envelope, Purpose, Request, Response};
@@ -123,11 +124,16 @@ impl Broker {
     /// yet, and those in the response.
     #[inline(never)]
     pub(super) fn unapplied_records(&self, disk: &Disk, fetched: &RaftFetchResponse) -> Vec<Arc<MetadataRecord>> {
-        let stored = disk.raft.iter().flat_map(|stored| stored.log.batches_from(self.metadata.image.end_offset));
-        stored
-            .chain(&fetched.batches)
-            .filter(|batch| !batch.is_idle())
-            .flat_map(|batch| batch.records.iter().cloned())
-            .collect()
+        let mut records = Vec::new();
+        let mut add = |batch: &Arc<RaftBatch>| {
+            if !batch.is_idle() {
+                records.extend_from_slice(&batch.records);
+            }
+        };
+        if let Some(stored) = &disk.raft {
+            stored.log.batches_from(self.metadata.image.end_offset).for_each(&mut add);
+        }
+        fetched.batches.iter().for_each(add);
+        records
     }
 }

@@ -137,7 +137,7 @@ impl Broker {
         let Some(leader) = envelope.connection.to.broker().filter(is_awaited) else { return };
         context.out.cancel_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)));
         let mut has_failed = false;
-        for (key, marker) in txn.sent_markers.remove(&leader).into_iter().flat_map(|sent| sent.markers) {
+        for (key, marker) in txn.sent_markers.remove(&leader).map_or(Vec::new(), |sent| sent.markers) {
             let Some(entry) = txn.entries.get_mut(&key).filter(|entry| is_sending_markers(entry)) else { continue };
             let answers = response.markers.iter().filter(|written| written.producer_id == marker.producer.id);
             for (partition, error) in answers.flat_map(|written| &written.partitions) {

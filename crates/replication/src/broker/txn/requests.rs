@@ -198,8 +198,8 @@ impl Broker {
 
     /// The keys of the entries that `wanted` accepts.
     pub(super) fn txn_keys(&self, wanted: &dyn Fn(&Key, &TxnEntry) -> bool) -> Vec<Key> {
-        let entries = self.txn.iter().flat_map(|txn| &txn.entries);
-        entries.filter(|(key, entry)| wanted(key, entry)).map(|(key, _)| key.clone()).collect()
+        let Some(txn) = &self.txn else { return Vec::new() };
+        txn.entries.iter().filter(|(key, entry)| wanted(key, entry)).map(|(key, _)| key.clone()).collect()
     }
 }
 

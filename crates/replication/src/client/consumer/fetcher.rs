@@ -8,7 +8,7 @@
 use super::subscription::{
     AssignedPartition, FetchPosition, FetchState, RequestedPartition, ResetStrategy, reset_strategy,
 };
-use super::{Consumer, SentRequest, reader};
+use super::{Consumer, SentRequest, id_of, reader};
 use crate::base::config::{AutoOffsetReset, ConsumerConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicPartition};
@@ -18,6 +18,7 @@ use crate::base::set::Set;
 use crate::base::sort::sort_by_key;
 use crate::base::time::SimTime;
 use crate::base::why::Why;
+use crate::client::metadata::Metadata;
 use crate::client::settings::ClientSettings;
 use crate::log::record_batch::TransactionResult;
 use crate::message::Request;
@@ -77,7 +78,7 @@ impl Consumer {
             FetchState::AwaitReset(_) | FetchState::Initializing => self.current_leader(name).leader,
             FetchState::Fetching(position) => partition
                 .preferred_read_replica(at)
-                .filter(|replica| self.is_online(name, *replica))
+                .filter(|replica| is_online(&self.client.metadata, name, *replica))
                 .or(position.current_leader.leader),
             FetchState::AwaitValidation(position) | FetchState::Failed(position, _) => position.current_leader.leader,
         }
@@ -90,13 +91,6 @@ impl Consumer {
 
     pub fn fetch_session(&self, node: BrokerId) -> Option<&FetchSessionHandler> {
         self.fetch_sessions.get(&node)
-    }
-
-    fn is_online(&self, name: &NamedPartition, replica: BrokerId) -> bool {
-        let snapshot = self.client.metadata.snapshot();
-        let entry = self.id_of(name).and_then(|id| snapshot.partitions.get(&id));
-        snapshot.nodes.binary_search(&replica).is_ok()
-            && entry.is_none_or(|entry| !entry.offline_replicas.contains(&replica))
     }
 
     /// Sends each broker that has no Fetch in flight one Fetch for all the partitions that are read from it.
@@ -144,14 +138,12 @@ impl Consumer {
 
     /// Drops preferred read replicas that are offline, and requests a metadata update.
     fn give_up_offline_replicas(&mut self, at: SimTime) {
-        let offline = |(name, partition): (&NamedPartition, &AssignedPartition)| {
-            let replica = partition.preferred_read_replica(at)?;
-            (!self.is_online(name, replica)).then(|| name.clone())
-        };
-        let offline: Vec<_> = self.assigned.iter().filter_map(offline).collect();
-        for name in offline {
-            self.client.metadata.request_update(false);
-            if let Some(partition) = self.assigned.get_mut(&name) {
+        for (name, partition) in &mut self.assigned {
+            if partition
+                .preferred_read_replica(at)
+                .is_some_and(|replica| !is_online(&self.client.metadata, name, replica))
+            {
+                self.client.metadata.request_update(false);
                 partition.preferred_read_replica = None;
             }
         }
@@ -246,6 +238,13 @@ impl Consumer {
             }
         }
     }
+}
+
+fn is_online(metadata: &Metadata, name: &NamedPartition, replica: BrokerId) -> bool {
+    let snapshot = metadata.snapshot();
+    let entry = id_of(metadata, name).and_then(|id| snapshot.partitions.get(&id));
+    snapshot.nodes.binary_search(&replica).is_ok()
+        && entry.is_none_or(|entry| !entry.offline_replicas.contains(&replica))
 }
 
 pub(super) fn fetch_partition(id: TopicPartition, position: FetchPosition, config: &ConsumerConfig) -> FetchPartition {

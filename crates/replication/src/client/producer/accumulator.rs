@@ -239,15 +239,15 @@ impl RecordAccumulator {
         let begin = self.drain_index.get(&node).map_or(0, |last| led_partitions.partition_point(|p| p < last));
         let begin = if begin < led_partitions.len() { begin } else { 0 };
         // Kafka visits every partition that the node leads. Only those with a queue can matter.
-        let mut queued =
+        let queued =
             Vec::from_iter(self.queues.keys().filter_map(|partition| led_partitions.binary_search(partition).ok()));
-        let skipped = queued.partition_point(|index| *index < begin);
-        queued.rotate_left(skipped);
+        let (before_begin, from_begin) = queued.split_at(queued.partition_point(|index| *index < begin));
         let mut drained = Vec::new();
         let mut size = 0;
         // Unless draining stops early, it ends on the partition before `begin`, wrapping around.
         let mut stopped_at = led_partitions[..begin].last().or(led_partitions.last());
-        for partition in queued.into_iter().map(|index| &led_partitions[index]) {
+        for &index in from_begin.iter().chain(before_begin) {
+            let partition = &led_partitions[index];
             let Some(batch) = self.drainable(*partition) else {
                 continue;
             };
@@ -325,22 +325,30 @@ impl RecordAccumulator {
 
     /// Gives the batch with this `number` a new producer epoch and sequence, if it is queued.
     pub fn renumber(&mut self, number: u64, state: ProducerState) {
-        let queued = self.queues.values_mut().flat_map(|queue| &mut queue.batches);
-        if let Some(batch) = queued.into_iter().find(|batch| batch.number == number) {
-            batch.reset_producer_state(state);
+        for queue in self.queues.values_mut() {
+            if let Some(batch) = queue.batches.iter_mut().find(|batch| batch.number == number) {
+                return batch.reset_producer_state(state);
+            }
         }
     }
 
     /// Removes and returns all queued batches. Source: RecordAccumulator.abortBatches.
     pub fn abort(&mut self) -> Vec<ProducerBatch> {
-        let queues = self.queues.values_mut();
-        queues.flat_map(|queue| std::mem::take(&mut queue.batches)).collect()
+        self.take_all_after(|_| false)
     }
 
     /// Takes out the batches that were never sent. Source: RecordAccumulator.abortUndrainedBatches.
     pub fn abort_undrained(&mut self) -> Vec<ProducerBatch> {
-        let queues = self.queues.values_mut().map(|queue| &mut queue.batches);
-        queues.flat_map(|batches| batches.split_off(batches.partition_point(ProducerBatch::was_sent))).collect()
+        self.take_all_after(ProducerBatch::was_sent)
+    }
+
+    /// Empties each queue, except for the batches at its front that are kept.
+    fn take_all_after(&mut self, is_kept: fn(&ProducerBatch) -> bool) -> Vec<ProducerBatch> {
+        let mut taken = Vec::new();
+        for Queue { batches, .. } in self.queues.values_mut() {
+            taken.extend(batches.split_off(batches.partition_point(is_kept)));
+        }
+        taken
     }
 
     /// Replaces a batch that the broker finds too large by smaller ones, at the front of the queue.

@@ -421,13 +421,10 @@ impl Producer {
                 _ => RecordState::NotCalledYet,
             });
         }
-        let queued = self.accumulator.queues().values().flat_map(|queue| &queue.batches);
-        if let Some(batch) = queued.into_iter().find(has_record) {
-            return Some(RecordState::Queued {
-                partition: batch.partition,
-                created: batch.created,
-                attempts: batch.attempts,
-            });
+        for queue in self.accumulator.queues().values() {
+            if let Some(&ProducerBatch { partition, created, attempts, .. }) = queue.batches.iter().find(has_record) {
+                return Some(RecordState::Queued { partition, created, attempts });
+            }
         }
         self.in_flight().find_map(|(to, since, batches)| {
             let batch = batches.iter().find(has_record)?;
@@ -472,9 +469,13 @@ impl Producer {
 impl Producer {
     /// Sets `Timer::DeliveryTimeout` for the next batch to expire, queued or in flight, or cancels it if there is none.
     fn set_delivery_timer(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
-        let undone = self.in_flight().flat_map(|(_, _, batches)| batches).filter(|batch| !batch.is_done);
-        let in_flight = undone.map(|batch| batch.created + config.delivery_timeout).min();
-        let wanted = in_flight.into_iter().chain(self.accumulator.next_expiry(config)).min();
+        let mut wanted = self.accumulator.next_expiry(config);
+        for (.., batches) in self.in_flight() {
+            for batch in batches.iter().filter(|batch| !batch.is_done) {
+                let expiry = batch.created + config.delivery_timeout;
+                wanted = Some(wanted.map_or(expiry, |earliest| earliest.min(expiry)));
+            }
+        }
         if wanted == self.delivery_timer {
             return;
         }

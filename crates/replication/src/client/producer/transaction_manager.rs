@@ -440,8 +440,12 @@ pub struct Numbering {
 impl TransactionManager {
     /// Follows a topic that was created again under a new id; `moved` maps a partition's old id to its new one.
     pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
-        self.partitions = self.partitions.iter().map(|(id, entry)| (moved(*id), entry.clone())).collect();
-        self.unresolved = self.unresolved.iter().map(|(id, sequence)| (moved(*id), *sequence)).collect();
+        for (id, entry) in std::mem::take(&mut self.partitions) {
+            self.partitions.insert(moved(id), entry);
+        }
+        for (id, sequence) in std::mem::take(&mut self.unresolved) {
+            self.unresolved.insert(moved(id), sequence);
+        }
         self.to_rewrite = self.to_rewrite.iter().copied().map(moved).collect();
     }
 

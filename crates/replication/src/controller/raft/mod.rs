@@ -181,7 +181,7 @@ impl Controller {
     /// Stops being active: refuses the waiting answers, stops the periodic work and discards the applied state. The
     /// caller then replays the committed records.
     fn renounce(&mut self, context: &mut ControllerContext<'_>) {
-        for answer in self.member().deferred.drain(..) {
+        for answer in std::mem::take(&mut self.member().deferred) {
             refusal::not_controller(&answer.request, context.out);
         }
         for timer in [

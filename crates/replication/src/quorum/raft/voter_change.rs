@@ -124,14 +124,17 @@ impl RaftClient {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(change) = &mut leader.voter_change else { return };
         change.is_written = true;
-        let others = context.stored().voters().iter().copied().filter(|voter| *voter != change.voter);
-        let voters = others.chain(change.adds.then_some(change.voter)).collect();
+        let mut voters = context.stored().voters().to_vec();
+        voters.retain(|voter| *voter != change.voter);
+        if change.adds {
+            voters.push(change.voter);
+        }
         context.report(RaftEvent::VotersChanged {
             controller: context.node,
             voter: change.voter.id,
             added: change.adds,
         });
-        self.append(vec![MetadataRecord::Voters { voters }], Origin::default(), context);
+        self.append(vec![MetadataRecord::Voters { voters: voters.into() }], Origin::default(), context);
         self.flush(context);
     }
 

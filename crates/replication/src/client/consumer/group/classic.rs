@@ -83,9 +83,13 @@ impl Member<'_> {
                 })))
             }
             Phase::Syncing if !self.awaits(Api::SyncGroup) => {
-                let topics = self.group.classic.members.values().flatten();
-                self.group.classic.sizes =
-                    topics.map(|topic| Some((topic.clone(), self.partition_count(topic)?))).collect::<Option<_>>()?;
+                let mut sizes = Map::new();
+                for topics in self.group.classic.members.values() {
+                    for topic in topics {
+                        sizes.insert(topic.clone(), self.partition_count(topic)?);
+                    }
+                }
+                self.group.classic.sizes = sizes;
                 let assignments = assign_ranges(&self.group.classic.members, &self.group.classic.sizes);
                 Some(Request::SyncGroup(Box::new(SyncGroupRequest { from: self.identity()?, assignments })))
             }
@@ -105,7 +109,9 @@ impl Member<'_> {
                 (group.phase, group.member, group.generation) = (Phase::Syncing, joined.member, joined.generation);
                 group.next_heartbeat = self.at + self.config.heartbeat_interval;
                 group.classic.members = joined.members.clone();
-                joined.members.values().flatten().for_each(|topic| self.client.metadata.add_topic(topic, self.at));
+                for topics in joined.members.values() {
+                    topics.iter().for_each(|topic| self.client.metadata.add_topic(topic, self.at));
+                }
             }
             (Response::SyncGroup(synced), Phase::Syncing) => {
                 (group.phase, group.target) = (Phase::Stable, Some(synced.assignment.clone()))

@@ -57,7 +57,8 @@ impl Member<'_> {
             self.send(node, Api::LeaveGroup, request);
         }
         let membership = if self.is_classic() { self.classic_request() } else { self.heartbeat_request() };
-        for request in [self.commit_request(), membership, self.offset_fetch_request()].into_iter().flatten() {
+        for request in [self.commit_request(), membership, self.offset_fetch_request()] {
+            let Some(request) = request else { continue };
             self.send(node, request.api(), request);
         }
     }

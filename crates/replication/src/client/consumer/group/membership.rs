@@ -133,8 +133,9 @@ impl Member<'_> {
         }
         let gained: Assignment = target.difference(&owned).cloned().collect();
         self.assigned.retain(|name, _| target.contains(name));
-        self.assigned
-            .extend(gained.iter().map(|name| (name.clone(), AssignedPartition::new(FetchState::Initializing))));
+        for name in &gained {
+            self.assigned.insert(name.clone(), AssignedPartition::new(FetchState::Initializing));
+        }
         // Partitions count as lost, not revoked, if the membership has already ended.
         let lost = matches!(self.group.phase, Phase::Fenced | Phase::Failed);
         self.report(GroupEvent::Assigned { gained, revoked: owned.difference(&target).cloned().collect(), lost });

@@ -50,13 +50,13 @@ pub(super) struct Commit {
 /// The next offset to read in each partition, except those being validated or reset.
 /// Source: SubscriptionState.allConsumed.
 fn positions(assigned: &Map<NamedPartition, AssignedPartition>) -> Offsets {
-    let valid = assigned.iter().filter_map(|(name, partition)| match partition.state {
-        FetchState::Fetching(position) => {
-            Some((name.clone(), CommittedOffset::new(position.offset, position.offset_epoch)))
+    let mut offsets = Vec::new();
+    for (name, partition) in assigned {
+        if let FetchState::Fetching(position) = partition.state {
+            offsets.push((name.clone(), CommittedOffset::new(position.offset, position.offset_epoch)));
         }
-        _ => None,
-    });
-    valid.collect()
+    }
+    offsets
 }
 
 impl Consumer {

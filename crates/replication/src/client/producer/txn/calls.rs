@@ -25,7 +25,7 @@ impl TxnSession {
             Some(_) => return self.end_call(&call, Some(TxnError::IllegalState), out),
             None => match self.begin_call(&call) {
                 Ok(Some(request)) => {
-                    self.pending.push_back(request);
+                    self.pending.push(request);
                     self.awaited = Some(PendingCall { call, blocks: true, result: None });
                 }
                 Ok(None) => return self.end_call(&call, None, out),
@@ -113,9 +113,9 @@ impl TxnSession {
         }
         self.is_started |= self.bumps_epoch;
         if self.partitions.insert(partition) && !self.bumps_epoch {
-            match self.pending.back_mut() {
+            match self.pending.last_mut() {
                 Some(TxnRequest::AddPartitions(partitions)) if !self.is_in_flight => partitions.push(partition),
-                _ => self.pending.push_back(TxnRequest::AddPartitions(vec![partition])),
+                _ => self.pending.push(TxnRequest::AddPartitions(vec![partition])),
             }
         }
         Ok(())

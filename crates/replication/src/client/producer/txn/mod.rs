@@ -102,7 +102,7 @@ pub struct TxnSession {
     sends: u64,
     awaited: Option<PendingCall>,
     /// Requests to make, one at a time. The first stays here until it is answered.
-    pending: VecDeque<TxnRequest>,
+    pending: Vec<TxnRequest>,
     /// A request to a coordinator, or to find one, is unanswered.
     is_in_flight: bool,
     /// `TxnTimer::RequestRetry` is running.
@@ -133,7 +133,7 @@ impl TxnSession {
             bumps_epoch: false,
             sends: 0,
             awaited: None,
-            pending: VecDeque::new(),
+            pending: Vec::new(),
             is_in_flight: false,
             backs_off: false,
             is_started: false,
@@ -155,7 +155,7 @@ impl TxnSession {
 
     /// Whether a request to a coordinator holds batches back. EndTxn does not, since it waits for them itself.
     pub fn awaits_coordinator(&self) -> bool {
-        self.pending.front().is_some_and(|request| !matches!(request, TxnRequest::End(_)))
+        self.pending.first().is_some_and(|request| !matches!(request, TxnRequest::End(_)))
     }
 
     /// Whether the application has calls that have not returned.

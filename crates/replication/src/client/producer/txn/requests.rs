@@ -41,7 +41,7 @@ pub(super) enum TxnRequest {
 impl TxnSession {
     /// The kind of coordinator to which the next request goes, and the group or `transactional.id` to find it by.
     pub fn next_coordinator_key(&self) -> (CoordinatorType, &Arc<str>) {
-        match self.pending.front() {
+        match self.pending.first() {
             Some(TxnRequest::CommitOffsets(commit)) => (CoordinatorType::Group, &commit.group),
             _ => (CoordinatorType::Transaction, &self.transactional_id),
         }
@@ -57,7 +57,7 @@ impl TxnSession {
     /// The protocol request for the first of `pending`. `timeout` is `transaction.timeout.ms`.
     fn next_request(&self, producer: Option<ProducerIdAndEpoch>, timeout: Millis) -> Option<Request> {
         let transactional_id = self.transactional_id.clone();
-        Some(match self.pending.front()?.clone() {
+        Some(match self.pending.first()?.clone() {
             TxnRequest::Init => {
                 let init = InitTxn { transactional_id, timeout, current: producer };
                 Request::InitProducerId(InitProducerIdRequest { transaction: Some(Box::new(init)) })
@@ -83,7 +83,7 @@ impl TxnSession {
     /// Completes the requests at the front of `pending` that need not be sent: all after an error, and EndTxn if the
     /// coordinator knows of no transaction. Returns whether a request is due.
     fn advance_to_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
-        while let Some(request) = self.pending.front() {
+        while let Some(request) = self.pending.first() {
             match (request, self.state.error()) {
                 // Every record must have its result first, or it could reach the log after the commit or abort marker.
                 (TxnRequest::End(_), _) if has_incomplete_batches => return false,
@@ -97,7 +97,10 @@ impl TxnSession {
 
     /// Removes the first request, and gives its result to the call that made it.
     fn finish(&mut self, result: Result<(), TxnError>) {
-        let (Some(request), Some(awaited)) = (self.pending.pop_front(), &mut self.awaited) else { return };
+        if self.pending.is_empty() {
+            return;
+        }
+        let (request, Some(awaited)) = (self.pending.remove(0), &mut self.awaited) else { return };
         let is_awaited = match request {
             TxnRequest::Init | TxnRequest::End(_) => true,
             TxnRequest::AddOffsets(commit) | TxnRequest::CommitOffsets(commit) => {
@@ -112,7 +115,7 @@ impl TxnSession {
 
     /// Applies the success of the first request. Some requests are replaced by a follow-up instead of finishing.
     fn succeed(&mut self, out: &mut Outbox) {
-        let Some(request) = self.pending.front_mut() else { return };
+        let Some(request) = self.pending.first_mut() else { return };
         match request {
             TxnRequest::Init => self.state = SessionState::Ready,
             TxnRequest::AddPartitions(_) | TxnRequest::CommitOffsets(_) => self.is_started = true,
@@ -147,7 +150,7 @@ impl TxnSession {
             self.next_coordinator_mut().take();
         }
         let adds_first_partition =
-            matches!(self.pending.front(), Some(TxnRequest::AddPartitions(_))) && !self.is_started;
+            matches!(self.pending.first(), Some(TxnRequest::AddPartitions(_))) && !self.is_started;
         let max_backoff = if adds_first_partition && code == ConcurrentTransactions {
             FIRST_PARTITION_BACKOFF
         } else {
@@ -160,7 +163,7 @@ impl TxnSession {
     /// Handles an error that is not retried: it is either abortable or fatal.
     fn fail(&mut self, code: ErrorCode) {
         use ErrorCode::*;
-        let (error, is_fatal) = match (code, self.pending.front()) {
+        let (error, is_fatal) = match (code, self.pending.first()) {
             (InvalidProducerEpoch | ProducerFenced, _) => (TxnError::Broker(ProducerFenced), true),
             (TransactionAbortable, Some(TxnRequest::End(TransactionResult::Abort))) => (TxnError::Wrapped(code), true),
             (TransactionAbortable, _) => (TxnError::Broker(code), false),
@@ -182,7 +185,7 @@ impl Producer {
     /// Sends the request that is due, or looks for its coordinator. Returns whether one is due.
     pub(super) fn make_txn_request(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
         let has_incomplete_batches = self.accumulator.queues().values().any(|queue| !queue.batches.is_empty())
-            || self.in_flight().flat_map(|(.., batches)| batches).any(|batch| !batch.is_done);
+            || self.in_flight().any(|(.., batches)| batches.iter().any(|batch| !batch.is_done));
         let (Some(txn), Some(sequences)) = (&mut self.txn, &self.transactions) else { return false };
         if !txn.advance_to_due_request(has_incomplete_batches, out) {
             return false;
