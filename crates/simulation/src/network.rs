@@ -406,8 +406,13 @@ impl Network {
 
     /// Links that have this process at an end.
     pub(crate) fn links_of(&self, node: NodeId) -> Vec<LinkId> {
-        let has_end = |link: &Link| link.connection.from == node || link.connection.to == node;
-        (0..self.links.len() as u32).map(LinkId).filter(|id| has_end(self.link(*id))).collect()
+        let mut ids = Vec::new();
+        for (n, link) in self.links.iter().enumerate() {
+            if link.connection.from == node || link.connection.to == node {
+                ids.push(LinkId(n as u32));
+            }
+        }
+        ids
     }
 
     /// The link of a connection, created at first use.

@@ -33,7 +33,7 @@ use crate::ground_truth::{Election, GroundTruth, Jump, Loss, LossCause, Outcome,
 use crate::queries::{Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
 
 /// By-products of the last step, and buffers that are reused from step to step.
-#[derive(Clone, Debug, Default)]
+#[derive(Debug, Default)]
 pub struct StepNotes {
     /// Number of replicas changed and metadata records written: a measure of what replaying the step costs.
     pub work: u64,
@@ -51,6 +51,14 @@ pub struct StepNotes {
     effects: Vec<Effect>,
 }
 
+/// Leaves out the buffers, which mean nothing between steps. Cloning effects would take a lot of WebAssembly.
+impl Clone for StepNotes {
+    fn clone(&self) -> Self {
+        let (sent_on, affected) = (self.sent_on.clone(), self.affected.clone());
+        StepNotes { work: self.work, sent_on, broker_inputs: self.broker_inputs, affected, ..StepNotes::default() }
+    }
+}
+
 impl StepNotes {
     /// The only partitions that the acting broker can have changed, if they are known.
     pub(crate) fn affected(&self) -> Option<&[TopicPartition]> {
@@ -65,7 +73,7 @@ pub(crate) struct Recorder<'a> {
 }
 
 /// A replica before an input that can change it.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 struct ReplicaBefore {
     partition: TopicPartition,
     replica: Option<Replica>,

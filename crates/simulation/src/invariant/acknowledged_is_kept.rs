@@ -11,6 +11,7 @@ use replication::log::log::Log;
 
 use super::{Check, Invariant, Report, deleted_below, is_exempt, txn, was_lost_while_exempt};
 use crate::ground_truth::Outcome;
+use crate::ledger::appends;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -53,7 +54,7 @@ pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Repor
         {
             // A retried batch may have been appended more than once. The latest append at the acknowledged offset
             // counts.
-            let append = batch.append.iter().chain(&batch.copies).rfind(|append| append.base_offset == offset);
+            let append = appends(&batch).rfind(|append| append.base_offset == offset);
             let epoch = append.map_or(LeaderEpoch::ZERO, |append| append.epoch);
             acknowledged.push(AcknowledgedBatch { offset, first: batch.first, epoch });
         }

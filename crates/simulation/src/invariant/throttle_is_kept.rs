@@ -28,10 +28,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(config) = world.cluster.slot(NodeId::Broker(broker)).map(|slot| slot.config.broker()) else { return };
     let (samples, window_seconds) = (config.quota_window_num as u64, config.quota_window_seconds as u64);
     let remembered_micros = ((samples - 1) * window_seconds).saturating_mul(1_000_000);
-    let recent = earlier.take_while(|response| latest.at.since(response.at).0 < remembered_micros);
-    // Entries of the same time are left out: Kafka reads all partitions of a response before it counts any of them.
-    let counted = recent.filter(|response| response.leader == latest.leader && response.at < latest.at);
-    let sent: u64 = counted.map(|response| response.bytes).sum();
+    let mut sent = 0;
+    for response in earlier.take_while(|response| latest.at.since(response.at).0 < remembered_micros) {
+        // Entries of the same time are left out: Kafka reads all partitions of a response before it counts any of them.
+        if response.leader == latest.leader && response.at < latest.at {
+            sent += response.bytes;
+        }
+    }
     let allowed = latest.rate.saturating_mul((samples + 1) * window_seconds);
     report.expect(sent <= allowed, &[broker], &[("sent", sent as i64), ("allowed", allowed as i64)]);
 }

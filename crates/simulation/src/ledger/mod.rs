@@ -13,6 +13,7 @@
 pub mod cost;
 pub mod loss;
 
+use replication::base::chunks;
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
@@ -245,7 +246,8 @@ impl<'a> Ledger<'a> {
 
 /// Every append of a batch by a leader, oldest first.
 pub fn appends(batch: &BatchTruth) -> impl DoubleEndedIterator<Item = &Append> + Clone {
-    batch.append.iter().chain(&batch.copies)
+    // Like `chain`, with less code in each caller.
+    chunks::Iter::new(batch.append.as_slice(), &[], &batch.copies)
 }
 
 /// The first append of a batch that this log holds.
