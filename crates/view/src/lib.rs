@@ -23,6 +23,7 @@ pub mod event_rule;
 pub mod group_fact;
 pub mod health;
 mod internal;
+pub mod json;
 pub mod lane;
 pub mod ledger;
 pub mod lesson;

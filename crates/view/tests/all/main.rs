@@ -5,6 +5,7 @@ mod capacity;
 mod completeness;
 mod editing;
 mod event_log;
+mod json;
 mod ledger;
 mod message_trace;
 mod producers;

@@ -82,7 +82,7 @@ fn a_violation_is_an_event_and_disappears_when_the_run_is_changed() {
         "{events:?}"
     );
     session.act(position - 1, "crash b2").unwrap();
-    assert_eq!(violation_positions(&mut session), []);
+    assert_eq!(violation_positions(&mut session), Vec::<u64>::new());
 }
 
 #[test]

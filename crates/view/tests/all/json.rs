@@ -1,0 +1,51 @@
+//! `view::json` writes the same text as `serde_json`.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+use view::session_view::{SessionView, story_text};
+use view::viewport::Viewport;
+use view::why::Question;
+
+#[track_caller]
+fn check(value: &impl Serialize) {
+    assert_eq!(view::json::to_string(value), serde_json::to_string(value).unwrap());
+}
+
+#[test]
+fn numbers_at_their_limits() {
+    check(&[i64::MIN, -10, -1, 0, 9, 10, i64::MAX]);
+    check(&(u64::MAX, u32::MAX, u16::MAX, u8::MAX, i32::MIN, i16::MIN, i8::MIN));
+}
+
+#[test]
+fn texts_with_escapes_and_commas() {
+    check(&String::from_iter('\0'..='\u{100}'));
+    check(&["", ",", "\"", "\\", "a\",", "…\n😀"]);
+    check(&',');
+}
+
+#[test]
+fn empty_and_nested_containers() {
+    check(&(Vec::<u8>::new(), vec![vec![], vec![None, Some(true), Some(false)]], ()));
+    check(&[BTreeMap::new(), BTreeMap::from([("a\",", 1), ("b", 2)])]);
+}
+
+#[test]
+#[should_panic(expected = "does not support")]
+fn a_key_that_is_no_string_is_refused() {
+    view::json::to_string(&BTreeMap::from([(1, 2)]));
+}
+
+#[test]
+fn the_views_of_a_story() {
+    let mut session = SessionView::open(&story_text("the_life_of_a_batch").unwrap()).unwrap();
+    let timeline = session.timeline(0);
+    let end = timeline.end.position;
+    let board = session.board(end, &Viewport { records: 8, max_fields: 8, ..Viewport::default() });
+    check(&timeline);
+    check(&board);
+    check(&session.latest_events(end, 100));
+    check(&session.ledger(10));
+    check(&*session.why(&Question::Leadership { partition: board.partitions[0].name.clone() }));
+}
