@@ -23,7 +23,7 @@ pub use scenario::session::loader::SessionLoader;
 pub use scenario::session::user_actions::OpenOptions;
 use scenario::story::Story;
 use simulation::act::Act;
-use simulation::invariant::Violation;
+
 use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::board::Board;
@@ -153,9 +153,8 @@ impl SessionView {
 
     /// The lanes of partitions, given by their indexes in the time line; see `read_lane::lanes`.
     pub fn lanes(&self, columns: &Columns, full: &[u32], others: &[u32]) -> Lanes {
-        let [full, others] =
-            [full, others].map(|indexes| Vec::from_iter(indexes.iter().map(|index| self.indexes.in_track(*index))));
-        let mut all = lanes(self.session.history().track(), columns, &full, &others, self.clock);
+        let in_track = |indexes: &[u32]| Vec::from_iter(indexes.iter().map(|index| self.indexes.in_track(*index)));
+        let mut all = lanes(self.session.history().track(), columns, &in_track(full), &in_track(others), self.clock);
         let of_clients = all.clients.iter_mut().filter_map(|mark| mark.partition.as_mut());
         for index in all.lanes.iter_mut().map(|lane| &mut lane.partition).chain(of_clients) {
             *index = self.indexes.on_page(*index).unwrap_or(*index);
@@ -224,12 +223,11 @@ impl SessionView {
                 Some(time) if time == next => positions.iter().take_while(|(_, at)| *at == time).count(),
                 Some(_) => break,
             };
-            let chunk = positions.drain(..positions.len().min(wanted));
-            let chunk: Vec<(u64, i64)> = chunk.collect();
-            self.read_events(chunk.iter().map(|(position, _)| *position));
-            for (position, _) in chunk {
-                happened.extend(self.event_cache.get(&position).into_iter().flatten().rev().cloned());
-            }
+            let chunk =
+                Vec::from_iter(positions.drain(..positions.len().min(wanted)).rev().map(|(position, _)| position));
+            let start = happened.len();
+            self.read_events(&chunk, &mut happened);
+            happened[start..].reverse();
         }
         if let Some(time) = cutoff_time(&happened) {
             let simultaneous = happened.iter().skip(count).take_while(|one| one.time == time).count();
@@ -250,26 +248,38 @@ impl SessionView {
             if happened.len() >= count {
                 break;
             }
-            self.read_events(batch.iter().rev().copied());
-            happened.extend(batch.iter().filter_map(|position| self.event_cache.get(position)).flatten().cloned());
+            self.read_events(batch, &mut happened);
         }
         happened.truncate(count);
         happened
     }
 
-    /// Fills the cache with the events of the steps that led to these positions, which are given newest first.
-    fn read_events(&mut self, positions: impl DoubleEndedIterator<Item = u64> + ExactSizeIterator) {
+    /// Appends the events of the steps that led to these ascending positions.
+    fn read_events(&mut self, positions: &[u64], happened: &mut Vec<TimedEvent>) {
+        self.cache_events(positions);
+        for position in positions {
+            if let Some(events) = self.event_cache.get(position) {
+                happened.extend_from_slice(events);
+            }
+        }
+    }
+
+    fn cache_events(&mut self, positions: &[u64]) {
         if self.event_cache.len() + positions.len() > CACHED_STEPS {
             self.event_cache.clear();
         }
-        let unread: Vec<u64> = positions.rev().filter(|position| !self.event_cache.contains_key(position)).collect();
+        let unread: Vec<u64> =
+            positions.iter().copied().filter(|position| !self.event_cache.contains_key(position)).collect();
         let mut read = Vec::with_capacity(unread.len());
         self.session.history_mut().steps_at(&unread, &mut |observed, after| {
             read.push((observed.step.number, self.clock.time(observed.step.at), events(&observed, after)));
         });
         for (position, time, events) in read {
             let happened = |event, rule, records| TimedEvent { position, time, event, rule, records };
-            let mut list = Vec::from_iter(self.act_at(position).map(|act| happened(act, BY_HAND.name, Vec::new())));
+            let mut list = Vec::new();
+            if let Some(act) = self.act_at(position) {
+                list.push(happened(act, BY_HAND.name, Vec::new()));
+            }
             let names = LazyCell::new(|| Names::up_to(self.session.history(), position));
             for (event, rule, mentions) in events {
                 list.push(happened(
@@ -279,16 +289,14 @@ impl SessionView {
                 ));
             }
             drop(names);
-            let found = self.session.history().track().violations().iter();
-            let step_violations: Vec<Violation> =
-                found.filter(|(at, _)| *at == position).map(|(_, violation)| violation.clone()).collect();
-            if !step_violations.is_empty() {
+            let has_violation = self.session.history().track().violations().iter().any(|(at, _)| *at == position);
+            if has_violation {
                 let after = self.session.history_mut().world_at(position);
-                list.extend(
-                    step_violations
-                        .iter()
-                        .map(|violation| happened(violation_event(violation, &after), MUST_HOLD.name, Vec::new())),
-                );
+                for (_, violation) in
+                    self.session.history().track().violations().iter().filter(|(at, _)| *at == position)
+                {
+                    list.push(happened(violation_event(violation, &after), MUST_HOLD.name, Vec::new()));
+                }
             }
             self.event_cache.insert(position, list);
         }
@@ -318,7 +326,7 @@ impl SessionView {
     }
 
     /// Answers a question at the current position.
-    pub fn why(&mut self, question: &Question) -> Vec<Cause> {
+    pub fn why(&mut self, question: &Question) -> Arc<Vec<Cause>> {
         why(self.session.history_mut(), &mut self.lookups, question)
     }
 
@@ -375,21 +383,23 @@ impl SessionView {
     /// Plays what is left of an act that was started at `position`. Its copy then replaces the run.
     pub fn finish_act(&mut self, position: u64, act: SessionLoader) -> Result<Place, StoryError> {
         self.session = act.finish().map_err(|error| story_error(&error))?;
-        self.event_cache.retain(|known, _| *known <= position);
-        self.lookups = LookupCache::default();
-        self.consequences = consequence::Reader::default();
-        self.tool_printer.clear_cache();
+        self.forget_after(position);
         Ok(self.current_place())
     }
 
     /// Discards everything after a position, and returns the run's new end.
     pub fn undo_to(&mut self, position: u64) -> Place {
         let end = self.session.undo_to(position);
-        self.event_cache.retain(|known, _| *known <= end.position);
+        self.forget_after(end.position);
+        mark(end, self.clock)
+    }
+
+    /// Updates the caches when the run has changed after a position.
+    fn forget_after(&mut self, position: u64) {
+        self.event_cache.retain(|known, _| *known <= position);
         self.lookups = LookupCache::default();
         self.consequences = consequence::Reader::default();
         self.tool_printer.clear_cache();
-        mark(end, self.clock)
     }
 
     /// Extends the run by at most this much model time (µs).

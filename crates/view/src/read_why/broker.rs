@@ -10,57 +10,55 @@ use replication::message::{Connection, Purpose};
 use replication::quorum::image::BrokerRegistration;
 use simulation::network::Path;
 
-use super::{Chain, WhyContext, one};
+use super::{Chain, ChainExt, WhyContext, maybe, one};
 use crate::name::numbers;
 use crate::why::Fact;
 
 impl WhyContext<'_> {
     /// A broker's registration and session at the controller, and what will change them.
-    pub(super) fn session(self, id: BrokerId) -> Chain {
+    pub(super) fn session(&self, id: BrokerId) -> Chain {
         let Some(registration) = self.image.brokers.get(&id) else {
-            let mut chain = one(Fact::BrokerNotRegistered { broker: id.0 });
-            chain.extend(self.next_heartbeat(id));
-            return chain;
+            return one(Fact::BrokerNotRegistered { broker: id.0 }).then(self.next_heartbeat(id));
         };
         let last_contact_ago = self.last_contact(id, registration).map(|at| self.time_since(at));
         if registration.fenced {
-            let mut chain = one(Fact::BrokerIsFenced { broker: id.0, last_contact_ago, was_heard: self.was_heard(id) });
-            chain.extend(self.stays_fenced(id, registration));
-            return chain;
+            let head = one(Fact::BrokerIsFenced { broker: id.0, last_contact_ago, was_heard: self.was_heard(id) });
+            return head.then(self.stays_fenced(id, registration));
         }
         if registration.in_controlled_shutdown {
             let mut chain = one(Fact::BrokerIsShuttingDown { broker: id.0 });
             if let Some(Why::ShutdownWaits { leads, behind, .. }) = self.heartbeat_waits(id) {
                 let behind = numbers(behind.iter().map(|(broker, _)| broker));
-                chain.push(Fact::ShutdownWaits { broker: id.0, leads, behind }.into());
+                chain.add(Fact::ShutdownWaits { broker: id.0, leads, behind });
             }
             chain.extend(self.next_heartbeat(id));
             return chain;
         }
         let mut chain = Chain::new();
         if let (Some(last_contact_ago), Some(ends)) = (last_contact_ago, self.session_expiry_time(id)) {
-            chain.push(
-                Fact::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.time_until(ends) }
-                    .into(),
-            );
+            chain.add(Fact::BrokerIsUnfenced {
+                broker: id.0,
+                last_contact_ago,
+                session_ends_in: self.time_until(ends),
+            });
         }
         chain.extend(self.next_heartbeat(id));
         // If no heartbeat can arrive, the session will expire.
         if self.is_cut_off(id) {
-            chain.extend(self.session_end(id).map(Into::into));
+            chain.add_some(self.session_end(id));
         }
         chain
     }
 
     /// Whether the controller has had a heartbeat from the registered incarnation. Until then its metadata offset is
     /// negative.
-    fn was_heard(self, id: BrokerId) -> bool {
+    fn was_heard(&self, id: BrokerId) -> bool {
         let state = self.controller().and_then(|(controller, _)| controller.heartbeat_state(id));
         state.is_some_and(|state| state.metadata_offset >= 0)
     }
 
     /// Why a fenced broker has not been unfenced yet.
-    fn stays_fenced(self, id: BrokerId, registration: &BrokerRegistration) -> Chain {
+    fn stays_fenced(&self, id: BrokerId, registration: &BrokerRegistration) -> Chain {
         // A broker refuses to start if `replica.fetch.wait.max.ms` exceeds certain other settings.
         let down = self.slot(id).filter(|slot| slot.process.is_none());
         if let Some((setting, _)) = down.and_then(|slot| slot.config.broker().exceeded_by_fetch_wait()) {
@@ -78,12 +76,12 @@ impl WhyContext<'_> {
             // The new process cannot register until the old one's session has expired.
             if let Some(ends) = self.session_expiry_time(id).filter(|ends| *ends >= self.now()) {
                 let ends_in = self.time_until(ends);
-                chain.push(Fact::OldSession { broker: id.0, ends_in }.into());
+                chain.add(Fact::OldSession { broker: id.0, ends_in });
             }
         } else if let Some(Why::StaysFenced { metadata_offset, registration_offset, .. }) = self.heartbeat_waits(id)
             && metadata_offset < registration_offset
         {
-            chain.push(Fact::NeedsOwnRegistration { broker: id.0, metadata_offset, registration_offset }.into());
+            chain.add(Fact::NeedsOwnRegistration { broker: id.0, metadata_offset, registration_offset });
             chain.extend(self.metadata(id));
             return chain;
         }
@@ -92,16 +90,16 @@ impl WhyContext<'_> {
     }
 
     /// Why the controller would not grant what the broker's next heartbeat asks for.
-    fn heartbeat_waits(self, id: BrokerId) -> Option<Why> {
+    fn heartbeat_waits(&self, id: BrokerId) -> Option<Why> {
         let heartbeat = self.broker(id)?.0.heartbeat()?;
         self.controller()?.0.why_heartbeat_waits(&heartbeat)
     }
 
     /// A broker's next heartbeat: in flight, blocked or scheduled.
-    pub(super) fn next_heartbeat(self, id: BrokerId) -> Chain {
+    pub(super) fn next_heartbeat(&self, id: BrokerId) -> Chain {
         let node = NodeId::Broker(id);
-        if let Some(obstacle) = self.process_obstacle(node) {
-            return one(obstacle);
+        if let Some(obstacle) = self.down_or_paused(node) {
+            return obstacle;
         }
         if let Some(no_controller) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
             return no_controller;
@@ -112,15 +110,15 @@ impl WhyContext<'_> {
         if let Some(correlation) = self.unanswered(connection) {
             return self.request(connection, correlation);
         }
-        let mut chain: Chain = self.connection_fault(connection).map(Into::into).into_iter().collect();
-        chain.extend(self.process_obstacle(connection.to).map(Into::into));
+        let mut chain = maybe(self.connection_fault(connection));
+        chain.add_some(self.process_obstacle(connection.to));
         let due = self.time_until_timer(node, Timer::BrokerHeartbeat);
-        chain.extend(due.map(|ends_in| Fact::NextHeartbeat { broker: id.0, ends_in }.into()));
+        chain.add_some(due.map(|ends_in| Fact::NextHeartbeat { broker: id.0, ends_in }));
         chain
     }
 
     /// Whether a broker's heartbeats cannot reach the controller.
-    fn is_cut_off(self, id: BrokerId) -> bool {
+    fn is_cut_off(&self, id: BrokerId) -> bool {
         let blocked = self
             .to_controller(id, Purpose::Heartbeat)
             .is_none_or(|connection| self.connection_fault(connection).is_some());
@@ -128,22 +126,22 @@ impl WhyContext<'_> {
     }
 
     /// A broker's connection to the controller for one purpose.
-    pub(super) fn to_controller(self, id: BrokerId, purpose: Purpose) -> Option<Connection> {
+    pub(super) fn to_controller(&self, id: BrokerId, purpose: Purpose) -> Option<Connection> {
         Some(Connection { from: NodeId::Broker(id), to: self.controller_node()?, purpose })
     }
 
     /// The fault that blocks a connection in either direction, if any.
-    pub(super) fn connection_fault(self, Connection { from, to, purpose }: Connection) -> Option<Fact> {
+    pub(super) fn connection_fault(&self, Connection { from, to, purpose }: Connection) -> Option<Fact> {
         let purpose = Some(purpose);
         let outbound = self.link_fault(Path { from, to, purpose });
         outbound.or_else(|| self.link_fault(Path { from: to, to: from, purpose }))
     }
 
-    fn last_contact(self, id: BrokerId, registration: &BrokerRegistration) -> Option<SimTime> {
+    fn last_contact(&self, id: BrokerId, registration: &BrokerRegistration) -> Option<SimTime> {
         self.controller()?.0.sessions().last_contact(id, registration.broker_epoch)
     }
 
-    fn session_expiry_time(self, id: BrokerId) -> Option<SimTime> {
+    fn session_expiry_time(&self, id: BrokerId) -> Option<SimTime> {
         let registration = self.image.brokers.get(&id)?;
         let (_, slot) = self.controller()?;
         Some(self.last_contact(id, registration)? + slot.config.controller().session_timeout)
@@ -151,7 +149,7 @@ impl WhyContext<'_> {
 
     /// When the controller will fence a broker whose heartbeats cannot arrive. `None` if they can, or if it is already
     /// fenced.
-    pub(super) fn session_end(self, id: BrokerId) -> Option<Fact> {
+    pub(super) fn session_end(&self, id: BrokerId) -> Option<Fact> {
         let unfenced = self.image.brokers.get(&id).is_some_and(|registration| !registration.fenced);
         if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
             return (unfenced && self.process_obstacle(NodeId::Broker(id)).is_some()).then_some(obstacle);
@@ -168,10 +166,10 @@ impl WhyContext<'_> {
     }
 
     /// How much of the metadata log a broker has applied, and what delays the rest.
-    pub(super) fn metadata(self, id: BrokerId) -> Chain {
+    pub(super) fn metadata(&self, id: BrokerId) -> Chain {
         let node = NodeId::Broker(id);
         let Some((broker, _)) = self.broker(id) else {
-            return self.process_obstacle(node).map(one).unwrap_or_default();
+            return self.down_or_paused(node).unwrap_or_default();
         };
         // A broker applies its first metadata only after its logs are recovered.
         if let Some(recovery) = self.recovery(id) {
@@ -188,11 +186,11 @@ impl WhyContext<'_> {
             behind: (self.image.end_offset - metadata_offset).max(0),
         });
         if let Some(obstacle) = self.process_obstacle(node) {
-            chain.push(obstacle.into());
+            chain.add(obstacle);
             return chain;
         }
         if let Some(no_controller) = self.with_quorum().and_then(|context| context.missing_controller(id)) {
-            return [chain, no_controller].concat();
+            return chain.then(no_controller);
         }
         let Some(connection) = self.to_controller(id, Purpose::Metadata) else {
             return chain;
@@ -203,9 +201,9 @@ impl WhyContext<'_> {
             chain.extend(self.next_heartbeat(id));
         } else if let Some(correlation) = self.unanswered(connection) {
             chain.extend(self.request(connection, correlation));
-        } else if let Some(ends_in) = self.time_until_timer(node, Timer::MetadataFetchRetry) {
-            chain.extend(self.process_obstacle(connection.to).map(Into::into));
-            chain.push(Fact::TriesAgain { node: self.node_name(node), setting: String::new(), ends_in }.into());
+        } else if let Some(retry) = self.retry(node, Timer::MetadataFetchRetry, "") {
+            chain.add_some(self.process_obstacle(connection.to));
+            chain.extend(retry);
         }
         chain
     }

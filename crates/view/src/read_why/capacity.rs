@@ -13,7 +13,7 @@ use simulation::network::Content;
 use simulation::observe::{Change, MomentKind};
 
 use super::follower::fetch_connection;
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
 use crate::backlog::{self, Follower};
 use crate::board::{Bottleneck, BottleneckKind};
 use crate::capacity_fact::{CapacityFact, ResourceUser};
@@ -61,7 +61,7 @@ pub(super) fn last_deletion(history: &mut History, id: TopicPartition) -> Option
 impl WhyContext<'_> {
     /// A follower's backlog, followed by what limits or prevents its fetching.
     #[inline(never)]
-    pub(super) fn backlog(self, id: TopicPartition, broker: BrokerId) -> Chain {
+    pub(super) fn backlog(&self, id: TopicPartition, broker: BrokerId) -> Chain {
         let (Some(leader), Some(follower)) = (self.leader(id), Follower::of(self.cluster, id, broker)) else {
             return self.membership(id, broker);
         };
@@ -71,12 +71,12 @@ impl WhyContext<'_> {
         let fetching = self.fetching(id, leader, broker);
         let first = fetching.first().map(|cause| &cause.fact);
         let starts_with_backlog = matches!(first, Some(Fact::Capacity { fact: CapacityFact::Backlog { .. } }));
-        if starts_with_backlog { fetching } else { [backlog, fetching].concat() }
+        if starts_with_backlog { fetching } else { backlog.then(fetching) }
     }
 
     /// The fact of a follower's backlog, and its bottleneck if it has one. `None` if the follower is not behind.
     fn backlog_fact(
-        self,
+        &self,
         id: TopicPartition,
         broker: BrokerId,
         follower: Follower<'_>,
@@ -97,7 +97,7 @@ impl WhyContext<'_> {
 
     /// The throttle, network or disk that limits a follower. `None` if there is none, or if a fault comes first.
     #[inline(never)]
-    pub(super) fn limited_follower(self, id: TopicPartition, leader: BrokerId, broker: BrokerId) -> Option<Chain> {
+    pub(super) fn limited_follower(&self, id: TopicPartition, leader: BrokerId, broker: BrokerId) -> Option<Chain> {
         let connection = fetch_connection(broker, leader);
         let fault = self.connection_fault(connection).or_else(|| self.process_obstacle(connection.to));
         if fault.is_some() || !backlog::copying_takes_time(self.cluster) || self.cluster.backlog(broker, id) == 0 {
@@ -109,11 +109,11 @@ impl WhyContext<'_> {
             // The follower needs only one fetch. If that is being transferred, the chain of the request explains it.
             None => (Chain::new(), follower.bottleneck().filter(|limit| limit.kind.is_throttle())?),
         };
-        Some([head, self.bottleneck(bottleneck, connection, Some(id))].concat())
+        Some(head.then(self.bottleneck(bottleneck, connection, Some(id))))
     }
 
     /// The leader's throttle, if it keeps the records of a partition out of a follower's parked fetch.
-    pub(super) fn leader_throttle(self, id: TopicPartition, leader: BrokerId, follower: BrokerId) -> Option<Chain> {
+    pub(super) fn leader_throttle(&self, id: TopicPartition, leader: BrokerId, follower: BrokerId) -> Option<Chain> {
         let limit = self.broker(leader)?.0.leader_throttle(id, follower, self.now())?.limit;
         let throttle = Bottleneck { broker: leader.0, kind: BottleneckKind::LeaderThrottle, limit };
         Some(self.bottleneck(throttle, fetch_connection(follower, leader), Some(id)))
@@ -121,12 +121,12 @@ impl WhyContext<'_> {
 
     /// The transfer of the first message in one direction of a connection, and its bottleneck.
     #[inline(never)]
-    pub(super) fn transfer(self, connection: Connection, direction: Direction, api: &str) -> Option<Chain> {
+    pub(super) fn transfer(&self, connection: Connection, direction: Direction, api: &str) -> Option<Chain> {
         let status = self.cluster.transfer(connection, direction)?;
         let (Some(time_left), Some(bottleneck)) =
             (status.time_left, backlog::transfer_bottleneck(self.cluster, &status))
         else {
-            return self.process_obstacle(status.from).or_else(|| self.process_obstacle(status.to)).map(one);
+            return self.down_or_paused(status.from).or_else(|| self.down_or_paused(status.to));
         };
         let transfer = CapacityFact::Transfer {
             api: api.into(),
@@ -138,11 +138,11 @@ impl WhyContext<'_> {
             ends_in: time_left.0 as i64,
             catching_up: self.catch_up_partitions(&status).unwrap_or_default(),
         };
-        Some([fact(transfer), self.bottleneck(bottleneck, connection, None)].concat())
+        Some(fact(transfer).then(self.bottleneck(bottleneck, connection, None)))
     }
 
     /// The partitions for which a Fetch response has records, and whose ISR its receiver is not in.
-    fn catch_up_partitions(self, status: &TransferStatus) -> Option<Vec<String>> {
+    fn catch_up_partitions(&self, status: &TransferStatus) -> Option<Vec<String>> {
         let (network, follower) = (&self.cluster.network, status.to.broker()?);
         let packet = network.link(network.find(status.connection)?).lane(status.direction).packets.front()?;
         let Content::Message(Envelope { body: Body::Response(Response::Fetch(fetch)), .. }) = &packet.content else {
@@ -155,7 +155,7 @@ impl WhyContext<'_> {
 
     /// A saturated network, disk or throttle, with its other users. The connection that is being explained, `own`, is
     /// left out; for a throttle, only its follower's replica of `partition` is.
-    fn bottleneck(self, limit: Bottleneck, own: Connection, partition: Option<TopicPartition>) -> Chain {
+    fn bottleneck(&self, limit: Bottleneck, own: Connection, partition: Option<TopicPartition>) -> Chain {
         let broker = BrokerId(limit.broker);
         let resource = match limit.kind {
             BottleneckKind::NetworkIn => Resource::NetworkIn,
@@ -165,7 +165,7 @@ impl WhyContext<'_> {
                 return self.throttle(limit, own.from.broker().zip(partition));
             }
         };
-        let user = |transfer: TransferStatus| ResourceUser {
+        let user = |transfer: &TransferStatus| ResourceUser {
             kind: if transfer.is_catch_up && transfer.to.broker().is_some() {
                 "catch-up"
             } else {
@@ -175,14 +175,14 @@ impl WhyContext<'_> {
             to: self.node_name(transfer.to),
             rate: transfer.rate,
         };
-        let others = self.cluster.transfers().into_iter();
-        let others = others.filter(|it| it.connection != own && it.rate > 0 && it.uses(broker, resource));
+        let transfers = self.cluster.transfers();
+        let others = transfers.iter().filter(|it| it.connection != own && it.rate > 0 && it.uses(broker, resource));
         fact(CapacityFact::Saturated { resource: limit, others: others.map(user).collect() })
     }
 
     /// The fact that a throttle is the limit, with the number of replicas besides `own` that use up its quota.
     /// Source: ReplicationQuotaManager; KIP-73.
-    fn throttle(self, throttle: Bottleneck, own: Option<(BrokerId, TopicPartition)>) -> Chain {
+    fn throttle(&self, throttle: Bottleneck, own: Option<(BrokerId, TopicPartition)>) -> Chain {
         let broker = BrokerId(throttle.broker);
         let side = if throttle.kind == BottleneckKind::LeaderThrottle { Side::Leader } else { Side::Follower };
         let (mut in_sync, mut out_of_sync) = (0, 0);
@@ -204,7 +204,7 @@ impl WhyContext<'_> {
     /// The replicas that a reassignment waits for, or the throttles left over if none is under way.
     /// Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
     #[inline(never)]
-    pub(super) fn reassignment(self, id: TopicPartition) -> Option<Chain> {
+    pub(super) fn reassignment(&self, id: TopicPartition) -> Option<Chain> {
         let (registration, partition) = (self.image.partitions.get(&id)?, self.partition_name(id));
         if registration.adding_replicas.is_empty() && registration.removing_replicas.is_empty() {
             let config = self.image.topic_config(id.topic);
@@ -235,18 +235,18 @@ impl WhyContext<'_> {
 
     /// A broker's disk use, followed by its halt or its recovery, if any.
     #[inline(never)]
-    pub(super) fn disk(self, broker: BrokerId) -> Chain {
+    pub(super) fn disk(&self, broker: BrokerId) -> Chain {
         let usage = read_board::disk(self.cluster, broker).map(|disk| CapacityFact::DiskUse { broker: broker.0, disk });
         let state = self.halt(broker).or_else(|| self.recovery(broker));
-        usage.map(|fact| Fact::Capacity { fact }).into_iter().chain(state).map(Into::into).collect()
+        usage.map_or_else(Chain::new, fact).then(maybe(state))
     }
 
-    pub(super) fn halt(self, broker: BrokerId) -> Option<Fact> {
+    pub(super) fn halt(&self, broker: BrokerId) -> Option<Fact> {
         let has_halted = read_board::has_halted(self.cluster, self.truth, broker);
         has_halted.then_some(Fact::Capacity { fact: CapacityFact::Halted { broker: broker.0 } })
     }
 
-    pub(super) fn recovery(self, broker: BrokerId) -> Option<Fact> {
+    pub(super) fn recovery(&self, broker: BrokerId) -> Option<Fact> {
         let recovery = self.cluster.log_recovery(broker)?;
         let (bytes, bytes_left, rate) = (recovery.bytes, recovery.bytes_left, recovery.rate);
         let ends_in = recovery.time_left.0 as i64;
@@ -255,7 +255,7 @@ impl WhyContext<'_> {
 
     /// The topic's retention limits, and the leader's log.
     #[inline(never)]
-    pub(super) fn retention(self, id: TopicPartition) -> Option<Chain> {
+    pub(super) fn retention(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let ((process, slot), config) = (self.broker(leader)?, self.image.topic_config(id.topic));
         let log = slot.disk.log(id)?;

@@ -2,13 +2,13 @@
 //!
 //! A chain is a list of facts in which each explains the one before it.
 
-use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
+use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId, TopicPartition};
 use replication::base::timer::Timer;
 use replication::base::why::NodeNotReady;
 pub(super) use replication::client::network::connection_to as client_connection;
 use replication::client::network::{ConnectionState, NetworkClient, RequestKind};
 
-use super::{Chain, WhyContext, one};
+use super::{Chain, ChainExt, WhyContext, maybe, one};
 use crate::why::Fact;
 
 /// The unanswered requests on a client's connections.
@@ -27,7 +27,7 @@ impl PendingRequests {
         let mut pending_requests =
             PendingRequests { client: id, metadata: None, connecting: Vec::new(), oldest: Vec::new() };
         for (broker, connection) in client.connections() {
-            let Some(first) = connection.in_flight.front() else {
+            let Some(first) = connection.in_flight.first() else {
                 continue;
             };
             let oldest = (*broker, first.correlation);
@@ -47,7 +47,7 @@ impl PendingRequests {
 impl WhyContext<'_> {
     /// Why a client does not send to a broker.
     pub(super) fn not_ready(
-        self,
+        &self,
         pending_requests: &PendingRequests,
         broker: BrokerId,
         because: NodeNotReady,
@@ -60,60 +60,81 @@ impl WhyContext<'_> {
         };
         match because {
             NodeNotReady::MetadataFirst => {
-                let mut chain = one(Fact::MetadataFirst { node });
-                chain.extend(self.metadata_request(pending_requests));
-                chain
+                one(Fact::MetadataFirst { node }).then(self.metadata_request(pending_requests))
             }
             NodeNotReady::Connecting => explain_request_among(&pending_requests.connecting),
             NodeNotReady::InFlightLimit => {
-                let mut chain = one(Fact::InFlightLimit { node, broker: broker.0, limit: max_in_flight });
-                chain.extend(explain_request_among(&pending_requests.oldest));
-                chain
+                let head = one(Fact::InFlightLimit { node, broker: broker.0, limit: max_in_flight });
+                head.then(explain_request_among(&pending_requests.oldest))
             }
             NodeNotReady::ReconnectBackoff | NodeNotReady::NotConnected => self.reconnects(pending_requests, broker),
         }
     }
 
     /// Why a client is not connected to a broker, and when it tries again.
-    fn reconnects(self, pending_requests: &PendingRequests, broker: BrokerId) -> Chain {
+    fn reconnects(&self, pending_requests: &PendingRequests, broker: BrokerId) -> Chain {
         let client = NodeId::Client(pending_requests.client);
         let obstacle = self
             .process_obstacle(client_connection(pending_requests.client, broker).to)
             .or_else(|| self.recovery(broker));
-        let retry = self.time_until_timer(client, Timer::Reconnect(broker)).map(|ends_in| Fact::TriesAgain {
-            node: self.node_name(client),
-            setting: "reconnect.backoff.ms".to_string(),
-            ends_in,
-        });
-        obstacle.into_iter().chain(retry).map(Into::into).collect()
+        maybe(obstacle).then(self.retry(client, Timer::Reconnect(broker), "reconnect.backoff.ms").unwrap_or_default())
     }
 
     /// What a client's metadata update waits for.
-    pub(super) fn metadata_request(self, pending_requests: &PendingRequests) -> Chain {
+    pub(super) fn metadata_request(&self, pending_requests: &PendingRequests) -> Chain {
         let client = NodeId::Client(pending_requests.client);
         if let Some((broker, correlation)) = pending_requests.metadata {
             return self.to_broker(pending_requests.client, broker, correlation);
         }
-        if let Some(ends_in) = self.time_until_timer(client, Timer::MetadataRefresh) {
-            return one(Fact::TriesAgain {
-                node: self.node_name(client),
-                setting: "retry.backoff.ms".to_string(),
-                ends_in,
-            });
+        if let Some(retry) = self.retry(client, Timer::MetadataRefresh, "retry.backoff.ms") {
+            return retry;
         }
         if let Some((broker, correlation)) = pending_requests.connecting.first() {
             return self.to_broker(pending_requests.client, *broker, *correlation);
         }
-        let timers = self.cluster.slot(client).map(|slot| &slot.timers);
-        let reconnect_timers = timers.into_iter().flatten().filter_map(|(timer, alarm)| match timer {
+        let Some(slot) = self.cluster.slot(client) else { return Chain::new() };
+        let reconnect_timers = slot.timers.iter().filter_map(|(timer, alarm)| match timer {
             Timer::Reconnect(broker) => Some((alarm.at, *broker)),
             _ => None,
         });
         reconnect_timers.min().map_or(Chain::new(), |(_, broker)| self.reconnects(pending_requests, broker))
     }
 
+    /// Explains the first of the application's unanswered requests that is `wanted`. `None` if there is none.
+    pub(super) fn request_of_kind<A>(
+        &self,
+        id: ClientId,
+        client: &NetworkClient<A>,
+        wanted: &dyn Fn(&A) -> bool,
+    ) -> Option<Chain> {
+        for (broker, connection) in client.connections() {
+            for request in &connection.in_flight {
+                if matches!(&request.kind, RequestKind::Application(kind) if wanted(kind)) {
+                    return Some(self.to_broker(id, *broker, request.correlation));
+                }
+            }
+        }
+        None
+    }
+
+    /// That a client knows no leader of a partition, and what it waits for.
+    pub(super) fn knows_no_leader(
+        &self,
+        pending_requests: &PendingRequests,
+        partition: String,
+        id: Option<TopicPartition>,
+    ) -> Chain {
+        let node = self.node_name(NodeId::Client(pending_requests.client));
+        // If the partition really has no leader, a metadata update would not help.
+        let leaderless = id.filter(|id| self.image.partitions.get(id).is_some_and(|record| record.leader.is_none()));
+        one(Fact::KnowsNoLeader { node, partition }).then(match leaderless {
+            Some(id) => self.no_leader(id),
+            None => self.metadata_request(pending_requests),
+        })
+    }
+
     /// Explains what delays the response to a client's request.
-    fn to_broker(self, client: ClientId, broker: BrokerId, correlation: CorrelationId) -> Chain {
+    fn to_broker(&self, client: ClientId, broker: BrokerId, correlation: CorrelationId) -> Chain {
         self.request(client_connection(client, broker), correlation)
     }
 }

@@ -12,7 +12,8 @@ use replication::message::admin::NamedPartition;
 use replication::node::Node;
 
 use super::client::{PendingRequests, client_connection};
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, one};
+use crate::json;
 use crate::read_board::hosted_partition;
 use crate::why::Fact;
 
@@ -22,10 +23,10 @@ const MAX_IN_FLIGHT_REQUESTS: i32 = 100;
 
 impl<'a> WhyContext<'a> {
     /// What a consumer waits for, with one branch for each assigned partition.
-    pub(super) fn consumer_waits(self, client: ClientId) -> Option<Chain> {
+    pub(super) fn consumer_waits(&self, client: ClientId) -> Option<Chain> {
         let node = NodeId::Client(client);
-        if let Some(obstacle) = self.process_obstacle(node) {
-            return Some(one(obstacle));
+        if let Some(obstacle) = self.down_or_paused(node) {
+            return Some(obstacle);
         }
         let (consumer, config) = self.consumer(client)?;
         let mut branches: Vec<Chain> = Vec::new();
@@ -33,7 +34,8 @@ impl<'a> WhyContext<'a> {
             branches.push(self.partition_waits(client, consumer, config, name));
         }
         // A group's member often waits for the same thing in all its partitions; that is said once.
-        branches.dedup_by(|a, b| consumer.group().is_some() && a == b);
+        // Comparing the JSON keeps the large `PartialEq` of `Fact` out of the WebAssembly module.
+        branches.dedup_by(|a, b| consumer.group().is_some() && json::to_string(a) == json::to_string(b));
         match branches.len() {
             0 if consumer.is_subscribed() => self.member_waits(client),
             0 => Some(one(Fact::NothingWaits { node: self.node_name(node) })),
@@ -48,7 +50,7 @@ impl<'a> WhyContext<'a> {
         }
     }
 
-    pub(super) fn consumer(self, client: ClientId) -> Option<(&'a Consumer, &'a ConsumerConfig)> {
+    pub(super) fn consumer(&self, client: ClientId) -> Option<(&'a Consumer, &'a ConsumerConfig)> {
         match self.process(client)? {
             (Node::Consumer(consumer), ProcessConfig::Consumer(config)) => Some((consumer, config)),
             _ => None,
@@ -57,17 +59,16 @@ impl<'a> WhyContext<'a> {
 
     /// What a consumer waits for before it gets more records of one partition.
     pub(super) fn partition_waits(
-        self,
+        &self,
         client: ClientId,
         consumer: &Consumer,
         config: &ConsumerConfig,
         name: &NamedPartition,
     ) -> Chain {
-        let node = self.node_name(NodeId::Client(client));
-        let partition = format!("{}-{}", name.topic, name.partition);
+        let node = NodeId::Client(client);
+        let partition = name.to_string();
         let pending_requests = PendingRequests::of(client, consumer.client());
-        let unsettled =
-            |resets| Fact::PositionUnsettled { consumer: node.clone(), partition: partition.clone(), resets };
+
         let id = self.partition_named(&partition);
         match consumer.why_not_read(name, self.now(), config) {
             Some(NotRead::FetchInFlight { broker, since }) => {
@@ -77,78 +78,40 @@ impl<'a> WhyContext<'a> {
                 });
                 let connection = client_connection(client, broker);
                 let waits = request.map_or(Chain::new(), |request| self.request(connection, request.correlation));
-                // The chain of a parked request already begins with when it was sent.
-                if matches!(waits.first().map(|first| &first.fact), Some(Fact::Asked { .. })) {
-                    return waits;
-                }
-                let asked = Fact::Asked {
-                    api: "Fetch".to_string(),
-                    from: node,
-                    to: self.node_name(connection.to),
-                    ago: self.time_since(since),
-                };
-                std::iter::once(asked.into()).chain(waits).collect()
+                self.asked_once("Fetch", connection, since, waits)
             }
-            Some(NotRead::NotInMetadata) => {
-                let knows = Fact::KnowsNoLeader { node, partition };
-                std::iter::once(knows.into()).chain(self.metadata_request(&pending_requests)).collect()
-            }
-            Some(NotRead::NoLeader) => {
-                let record = id.and_then(|id| self.image.partitions.get(&id));
-                let rest = match id.filter(|_| record.is_some_and(|record| record.leader.is_none())) {
-                    Some(id) => self.no_leader(id),
-                    None => self.metadata_request(&pending_requests),
-                };
-                let knows = Fact::KnowsNoLeader { node, partition };
-                std::iter::once(knows.into()).chain(rest).collect()
-            }
+            Some(NotRead::NotInMetadata) => self.knows_no_leader(&pending_requests, partition, None),
+            Some(NotRead::NoLeader) => self.knows_no_leader(&pending_requests, partition, id),
             Some(because @ (NotRead::AwaitsReset | NotRead::AwaitsValidation)) => {
-                let head = unsettled(because == NotRead::AwaitsReset);
-                std::iter::once(head.into()).chain(self.position_request(client, consumer, id)).collect()
+                let resets = matches!(because, NotRead::AwaitsReset);
+                let head = Fact::PositionUnsettled { consumer: self.node_name(node), partition, resets };
+                one(head).then(self.position_request(client, consumer, id))
             }
             Some(NotRead::NodeNotReady { broker, because }) => {
                 self.not_ready(&pending_requests, broker, because, MAX_IN_FLIGHT_REQUESTS)
             }
-            Some(NotRead::Failed) => one(Fact::ReadFailed { consumer: node, partition }),
+            Some(NotRead::Failed) => one(Fact::ReadFailed { consumer: self.node_name(node), partition }),
             Some(NotRead::Group) => self.member_waits(client).unwrap_or_default(),
             None => Chain::new(),
         }
     }
 
     /// The state of the request that resets or validates a position: in flight or backing off.
-    fn position_request(self, client: ClientId, consumer: &Consumer, id: Option<TopicPartition>) -> Chain {
-        let backoff = id.and_then(|id| self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id)));
-        if let Some(ends_in) = backoff {
-            return one(Fact::TriesAgain {
-                node: self.node_name(NodeId::Client(client)),
-                setting: "retry.backoff.ms".to_string(),
-                ends_in,
-            });
-        }
-        let is_about_partition = |asked: &_| {
-            let mut partitions = match asked {
-                RequestKind::Application(ConsumerRequest::ListOffsets(list)) => {
-                    list.iter().map(|one| one.id).collect::<Vec<_>>()
-                }
-                RequestKind::Application(ConsumerRequest::Validation(list)) => list.iter().map(|one| one.id).collect(),
-                _ => Vec::new(),
-            }
-            .into_iter();
-            partitions.any(|asked| Some(asked) == id)
+    fn position_request(&self, client: ClientId, consumer: &Consumer, id: Option<TopicPartition>) -> Chain {
+        let Some(id) = id else { return Chain::new() };
+        let is_about_partition = |request: &_| match request {
+            ConsumerRequest::ListOffsets(list) => list.iter().any(|one| one.id == id),
+            ConsumerRequest::Validation(list) => list.iter().any(|one| one.id == id),
+            _ => false,
         };
-        let mut requests = consumer.client().connections().iter().flat_map(|(broker, connection)| {
-            let of_partition = connection.in_flight.iter().filter(|request| is_about_partition(&request.kind));
-            of_partition.map(|request| (*broker, request.correlation))
-        });
-        requests
-            .next()
-            .map_or(Chain::new(), |(broker, correlation)| self.request(client_connection(client, broker), correlation))
+        let backoff = self.retry(NodeId::Client(client), Timer::RetryBackoff(id), "retry.backoff.ms");
+        backoff.or_else(|| self.request_of_kind(client, consumer.client(), &is_about_partition)).unwrap_or_default()
     }
 
     /// Explains a record that is below the high watermark but not below the last stable offset, for a `read_committed`
     /// consumer. Source: UnifiedLog.lastStableOffset; KIP-98.
     pub(super) fn not_stable(
-        self,
+        &self,
         client: ClientId,
         isolation: Isolation,
         id: TopicPartition,
@@ -162,19 +125,19 @@ impl<'a> WhyContext<'a> {
                 Fact::RecordNotStable { consumer: self.node_name(NodeId::Client(client)), offset, last_stable_offset };
             // Without a transactional producer the scenario writes the markers by hand, so there is no more to say.
             let holder = self.cluster.uses_transactions().then(|| self.stable_offset_held(id, leader));
-            [one(head), holder.unwrap_or_default()].concat()
+            one(head).then(holder.unwrap_or_default())
         })
     }
 
     /// Whether a consumer has read a record or may read it, and otherwise what it waits for.
-    pub(super) fn readable(self, consumer: &str, id: TopicPartition, offset: i64) -> Option<Chain> {
+    pub(super) fn readable(&self, consumer: &str, id: TopicPartition, offset: i64) -> Option<Chain> {
         let client = self.client(consumer)?;
         let consumer = consumer.to_string();
-        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
-            return Some(one(obstacle));
+        if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
+            return Some(obstacle);
         }
         let (process, config) = self.consumer(client)?;
-        let name = process.assigned().keys().find(|name| self.partition_named(&partition_label(name)) == Some(id));
+        let name = process.assigned().keys().find(|name| self.partition_named(&name.to_string()) == Some(id));
         let Some(name) = name else {
             return Some(one(Fact::NotAssigned { consumer, partition: self.partition_name(id) }));
         };
@@ -199,7 +162,7 @@ impl<'a> WhyContext<'a> {
         }
         let Some(leader) = self.leader(id) else {
             let head = Fact::RecordUndecided { partition: self.partition_name(id), offset };
-            return Some(std::iter::once(head.into()).chain(self.no_leader(id)).collect());
+            return Some(one(head).then(self.no_leader(id)));
         };
         if let Some(deleted) = self.deleted(id, leader, offset) {
             return Some(one(deleted));
@@ -207,19 +170,13 @@ impl<'a> WhyContext<'a> {
         if let Some(unstable) = self.not_stable(client, config.isolation, id, leader, offset) {
             return Some(unstable);
         }
-        let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
+        let high_watermark = self.high_watermark_on(leader, id);
         Some(if offset >= high_watermark {
-            let mut chain = one(Fact::RecordNotReadable { consumer, offset, high_watermark });
-            chain.extend(self.not_committed(id, leader, offset));
-            chain
+            let head = one(Fact::RecordNotReadable { consumer, offset, high_watermark });
+            head.then(self.not_committed(id, leader, offset))
         } else {
-            let mut chain = one(Fact::RecordReadable { consumer, offset, high_watermark, position });
-            chain.extend(self.partition_waits(client, process, config, name));
-            chain
+            let head = one(Fact::RecordReadable { consumer, offset, high_watermark, position });
+            head.then(self.partition_waits(client, process, config, name))
         })
     }
-}
-
-fn partition_label(name: &NamedPartition) -> String {
-    format!("{}-{}", name.topic, name.partition)
 }

@@ -11,7 +11,7 @@ use simulation::ground_truth::{Election, GroundTruth, Leadership};
 use simulation::history::History;
 use simulation::queries::Role;
 
-use super::{Chain, LookupCache, WhyContext, branch, one};
+use super::{Chain, ChainExt, LookupCache, WhyContext, branch, maybe, one};
 use crate::name::{self, numbers};
 use crate::read_board::hosted_partition;
 use crate::why::{ElectionReason, Fact, NotElectedReason};
@@ -74,7 +74,7 @@ fn election_reason(history: &mut History, id: TopicPartition, term: &Leadership)
 impl WhyContext<'_> {
     /// Who leads, and why. `first_term` is the result of `first_term_of_leader`, with the reason for that election.
     fn leadership(
-        self,
+        &self,
         id: TopicPartition,
         first_term: Option<((Leadership, Option<BrokerId>), ElectionReason)>,
     ) -> Chain {
@@ -93,52 +93,36 @@ impl WhyContext<'_> {
             preferred: record.preferred_leader() == Some(leader),
         });
         if let Some(((term, before), ground)) = first_term {
-            chain.push(
-                Fact::Elected {
-                    broker: leader.0,
-                    epoch: term.epoch.0,
-                    ground,
-                    ago: self.time_since(term.at),
-                    before: before.map(|before| before.0),
-                }
-                .into(),
-            );
+            chain.add(Fact::Elected {
+                broker: leader.0,
+                epoch: term.epoch.0,
+                ground,
+                ago: self.time_since(term.at),
+                before: before.map(|before| before.0),
+            });
         }
         let mut branches = Vec::new();
         let acting = hosted_partition(self.cluster, leader, id);
         if !acting.is_some_and(|held| held.as_leader().is_some() && held.leader_epoch == record.leader_epoch) {
-            let mut behind = one(Fact::DoesNotActYet { broker: leader.0, partition: partition.clone(), epoch });
-            behind.extend(self.metadata(leader));
-            branches.push(behind);
+            let head = one(Fact::DoesNotActYet { broker: leader.0, partition: partition.clone(), epoch });
+            branches.push(head.then(self.metadata(leader)));
         }
-        branches.extend(self.deposed_leaders(id, leader));
-        branches.extend(self.why_not_elected(id, leader));
+        // Deposed leaders that still act as leader, because their metadata is behind.
+        for (broker, replica) in self.cluster.replicas(id) {
+            if broker != leader && replica.role == Role::Leader {
+                let acts =
+                    Fact::StillActs { broker: broker.0, partition: partition.clone(), epoch: replica.leader_epoch.0 };
+                branches.push(one(acts).then(self.metadata(broker)));
+            }
+        }
+        branches.append(&mut self.why_not_elected(id, leader));
         branches.push(self.leads_until(leader));
         branch(chain, branches)
     }
 
-    /// Deposed leaders that still act as leader, because their metadata is behind.
-    fn deposed_leaders(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
-        let is_deposed_but_acting = |(broker, replica): &(BrokerId, simulation::queries::Replica)| {
-            *broker != leader && replica.role == Role::Leader
-        };
-        let others = self.cluster.replicas(id).into_iter().filter(is_deposed_but_acting);
-        others
-            .map(|(broker, replica)| {
-                let mut chain = one(Fact::StillActs {
-                    broker: broker.0,
-                    partition: self.partition_name(id),
-                    epoch: replica.leader_epoch.0,
-                });
-                chain.extend(self.metadata(broker));
-                chain
-            })
-            .collect()
-    }
-
     /// Why an election now would not choose each of the other replicas. For the preferred leader, the chain goes on to
     /// the check that would give leadership back to it.
-    fn why_not_elected(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
+    fn why_not_elected(&self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
         let record = self.image.partitions.get(&id);
         let preferred = record.and_then(|record| record.preferred_leader());
         let Some(Why::Leadership { others, .. }) = why_leader(self.image, &self.cluster.rules, id) else {
@@ -147,19 +131,18 @@ impl WhyContext<'_> {
         let others = others.into_iter().filter(|(other, _)| *other != leader);
         others
             .map(|(other, because)| {
-                let mut chain = one(self.not_elected(id, other, because));
-                chain.extend(match because {
+                let head = one(self.not_elected(id, other, because));
+                head.then(match because {
                     NotElected::NotRegistered | NotElected::Fenced | NotElected::ShuttingDown => self.session(other),
                     NotElected::NotInIsr => self.membership(id, other),
                     _ if preferred == Some(other) => self.preferred_check(other),
                     _ => Chain::new(),
-                });
-                chain
+                })
             })
             .collect()
     }
 
-    fn not_elected(self, id: TopicPartition, broker: BrokerId, because: NotElected) -> Fact {
+    fn not_elected(&self, id: TopicPartition, broker: BrokerId, because: NotElected) -> Fact {
         Fact::NotElected {
             broker: broker.0,
             partition: self.partition_name(id),
@@ -179,7 +162,7 @@ impl WhyContext<'_> {
     }
 
     /// When the controller next checks whether to move leadership back to the preferred replica, `broker`.
-    fn preferred_check(self, broker: BrokerId) -> Chain {
+    fn preferred_check(&self, broker: BrokerId) -> Chain {
         let Some(controller) = self.controller_node() else {
             return Chain::new();
         };
@@ -193,7 +176,7 @@ impl WhyContext<'_> {
     }
 
     /// How long the leader stays in office, which depends on its broker's session.
-    fn leads_until(self, leader: BrokerId) -> Chain {
+    fn leads_until(&self, leader: BrokerId) -> Chain {
         let mut chain = self.session(leader);
         // While heartbeats arrive normally, one fact replaces the details of the session.
         if let [.., last] = &chain[..]
@@ -206,19 +189,18 @@ impl WhyContext<'_> {
     }
 
     /// Explains a partition without an elected or acting leader: which replicas could lead, and what prevents each.
-    pub(super) fn no_leader(self, id: TopicPartition) -> Chain {
+    pub(super) fn no_leader(&self, id: TopicPartition) -> Chain {
         let Some(record) = self.image.partitions.get(&id) else {
             return Chain::new();
         };
         let partition = self.partition_name(id);
         if let Some(leader) = record.leader {
-            let mut chain = one(Fact::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
-            chain.extend(match self.process_obstacle(NodeId::Broker(leader)) {
+            let head = one(Fact::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
+            return head.then(match self.down_or_paused(NodeId::Broker(leader)) {
                 // The leader is down or paused: nothing changes until its session expires.
-                Some(obstacle) => std::iter::once(obstacle).chain(self.session_end(leader)).map(Into::into).collect(),
+                Some(obstacle) => obstacle.then(maybe(self.session_end(leader))),
                 None => self.metadata(leader),
             });
-            return chain;
         }
         // There is a last known leader only if the last known ELR has exactly one member.
         let last_known = match record.last_known_elr[..] {
@@ -260,7 +242,7 @@ impl WhyContext<'_> {
     }
 
     /// An eligible replica that waits for the next preferred-leader check to elect it.
-    fn awaits_election(self, broker: BrokerId) -> Chain {
+    fn awaits_election(&self, broker: BrokerId) -> Chain {
         let ends_in = self
             .controller_node()
             .and_then(|controller| self.time_until_timer(controller, Timer::PreferredLeaderCheck));
@@ -268,7 +250,7 @@ impl WhyContext<'_> {
     }
 
     /// Whether the topic allows an unclean election, and when the controller next checks for one.
-    fn unclean(self, id: TopicPartition) -> Chain {
+    fn unclean(&self, id: TopicPartition) -> Chain {
         let allowed = self.image.topic_config(id.topic).unclean_leader_election;
         let controller = self.controller_node();
         let ends_in = controller.and_then(|controller| self.time_until_timer(controller, Timer::UncleanElectionCheck));

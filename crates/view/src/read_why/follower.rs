@@ -13,21 +13,20 @@ use replication::broker::Broker;
 use replication::message::{Connection, Purpose};
 use simulation::cluster::Slot;
 
-use super::{Chain, WhyContext, one};
+use super::{Chain, ChainExt, WhyContext, maybe, one};
 use crate::capacity_fact::CapacityFact;
 use crate::why::{Cause, Fact};
 
 impl WhyContext<'_> {
     /// The state of a follower's fetching, down to what will happen next.
-    pub(super) fn fetching(self, id: TopicPartition, leader: BrokerId, follower: BrokerId) -> Chain {
+    pub(super) fn fetching(&self, id: TopicPartition, leader: BrokerId, follower: BrokerId) -> Chain {
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(follower)).or_else(|| self.recovery(follower)) {
             return one(obstacle);
         }
         let Some((broker, slot)) = self.broker(follower) else {
             return Chain::new();
         };
-        let at_leader = self.broker(leader).and_then(|(leader, _)| leader.partitions.get(&id));
-        let epoch = at_leader.map_or(-1, |held| held.leader_epoch.0);
+        let epoch = self.leader_epoch_on(leader, id);
         let partition = self.partition_name(id);
         let at_follower = broker.partitions.get(&id);
         if at_follower.is_none_or(|held| held.leader() != Some(leader) || held.leader_epoch.0 != epoch) {
@@ -39,7 +38,7 @@ impl WhyContext<'_> {
             };
             // The broker with the older epoch, follower or deposed leader, waits for metadata.
             let outdated = if at_follower.is_some_and(|held| held.leader_epoch.0 > epoch) { leader } else { follower };
-            return std::iter::once(acts.into()).chain(self.metadata(outdated)).collect();
+            return one(acts).then(self.metadata(outdated));
         }
         if slot.disk.held_back.contains(&id) {
             return one(Fact::ReplicaHeldBack { broker: follower.0, partition });
@@ -51,7 +50,7 @@ impl WhyContext<'_> {
         let Some((fetcher, state)) = fetcher.and_then(|fetcher| Some((fetcher, fetcher.state(id)?))) else {
             // A stopping broker no longer fetches partitions whose ISR it has left.
             let stops = Fact::BrokerIsShuttingDown { broker: follower.0 };
-            return std::iter::once(stops.into()).chain(self.next_heartbeat(follower)).collect();
+            return one(stops).then(self.next_heartbeat(follower));
         };
         if let Some(limited) = self.limited_follower(id, leader, follower) {
             return limited;
@@ -59,32 +58,27 @@ impl WhyContext<'_> {
         let node = NodeId::Broker(follower);
         let delayed = state.delayed_until.filter(|_| state.is_delayed(self.now()));
         if let Some(ends_in) = delayed.max(fetcher.sleeps_until).map(|until| self.time_until(until)) {
-            return one(Fact::TriesAgain {
-                node: self.node_name(node),
-                setting: "replica.fetch.backoff.ms".to_string(),
-                ends_in,
-            });
+            return self.tries_again(node, "replica.fetch.backoff.ms", ends_in);
         }
         let Some(awaited) = fetcher.in_flight else {
             return Chain::new();
         };
-        let request = self.request(fetch_connection(follower, leader), awaited.correlation);
+        let mut request = self.request(fetch_connection(follower, leader), awaited.correlation);
         let Some(asked_for) = fetcher.in_flight_offset(id) else {
             let without = Fact::FetchWithoutIt { broker: follower.0, leader: leader.0, partition };
-            return std::iter::once(without.into()).chain(request).collect();
+            return one(without).then(request);
         };
         // The fetch covers several partitions, so name the one that the question is about.
-        let name_partition = |mut cause: Cause| {
+        for cause in &mut request {
             if let Fact::FetchParked { partition: of, fetch_offset, .. } = &mut cause.fact {
                 (*of, *fetch_offset) = (partition.clone(), asked_for.0);
             }
-            cause
-        };
-        request.into_iter().map(name_partition).collect()
+        }
+        request
     }
 
     /// Whether a chain ends in normal progress, such as a message in flight, and not in an obstacle.
-    pub(super) fn is_making_progress(self, chain: &[Cause]) -> bool {
+    pub(super) fn is_making_progress(&self, chain: &[Cause]) -> bool {
         matches!(
             chain.last().map(|last| &last.fact),
             Some(
@@ -99,12 +93,12 @@ impl WhyContext<'_> {
     /// Predicts how a member that does not catch up leaves the ISR. The leader checks every half of
     /// `replica.lag.time.max.ms`, but the controller removes it earlier if its session expires.
     pub(super) fn predict_isr_exit(
-        self,
+        &self,
         id: TopicPartition,
         (leader, slot): (&Broker, &Slot),
         follower: BrokerId,
     ) -> Chain {
-        let mut chain: Chain = self.session_end(follower).map(Into::into).into_iter().collect();
+        let mut chain = maybe(self.session_end(follower));
         let Some((lag_ends, check_time)) = self.lag_end(id, (leader, slot), follower) else {
             return chain;
         };
@@ -117,26 +111,22 @@ impl WhyContext<'_> {
             let needs = Fact::IsrNeedsController { leader: leader.id.0, partition };
             // A quorum without a leader may be both why the session does not end and the obstacle. It is told once.
             chain.retain(|cause| discriminant(&cause.fact) != discriminant(&obstacle));
-            chain.extend([needs, obstacle].map(Into::into));
-            return chain;
+            return chain.then(one(needs)).then(one(obstacle));
         }
         let (to, under_min_isr) = self.high_watermark_without(id, (leader, slot), follower, check_time);
-        chain.push(
-            Fact::WillLeaveIsr {
-                broker: follower.0,
-                partition,
-                lag_ends_in: self.time_until(lag_ends),
-                checked_in: self.time_until(check_time),
-                to,
-                under_min_isr,
-            }
-            .into(),
-        );
+        chain.add(Fact::WillLeaveIsr {
+            broker: follower.0,
+            partition,
+            lag_ends_in: self.time_until(lag_ends),
+            checked_in: self.time_until(check_time),
+            to,
+            under_min_isr,
+        });
         chain
     }
 
     /// Whether a broker whose heartbeats cannot arrive will be fenced by `time`.
-    fn is_fenced_by(self, broker: BrokerId, time: SimTime) -> bool {
+    fn is_fenced_by(&self, broker: BrokerId, time: SimTime) -> bool {
         // The controller checks sessions once in `every` µs, so it may notice the expiry that much later.
         let Some(Fact::SessionEnds { ends_in, every, .. }) = self.session_end(broker) else {
             return false;
@@ -145,7 +135,7 @@ impl WhyContext<'_> {
     }
 
     /// What prevents a leader's ISR proposals from being answered, if anything.
-    fn proposal_obstacle(self, leader: BrokerId) -> Option<Fact> {
+    fn proposal_obstacle(&self, leader: BrokerId) -> Option<Fact> {
         let connection = self.to_controller(leader, Purpose::AlterPartition)?;
         let blocked = self.connection_fault(connection);
         self.controller_obstacle().or(blocked)
@@ -154,7 +144,7 @@ impl WhyContext<'_> {
     /// The high watermark after `follower` has left the ISR, along with any other stalled member that leaves before
     /// `deadline`; `None` if it would not advance. Also returns whether the ISR is then under min ISR.
     fn high_watermark_without(
-        self,
+        &self,
         id: TopicPartition,
         (leader, slot): (&Broker, &Slot),
         follower: BrokerId,
@@ -187,7 +177,7 @@ impl WhyContext<'_> {
     /// When a member exceeds `replica.lag.time.max.ms`, and when the leader's next check notices that. `None` if it is
     /// at the leader's log end, or the leader is paused.
     pub(super) fn lag_end(
-        self,
+        &self,
         id: TopicPartition,
         (leader, slot): (&Broker, &Slot),
         follower: BrokerId,

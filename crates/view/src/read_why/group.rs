@@ -13,7 +13,7 @@ use replication::message::Api;
 use simulation::group::{GroupSummary, members_of};
 use simulation::names::Label;
 
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, one};
 use crate::group_fact::GroupFact;
 use crate::why::Fact;
 
@@ -23,13 +23,13 @@ fn fact(fact: GroupFact) -> Chain {
 
 /// A fact, followed by the chain that explains it.
 fn fact_then(first: GroupFact, rest: Option<Chain>) -> Chain {
-    [fact(first), rest.unwrap_or_default()].concat()
+    fact(first).then(rest.unwrap_or_default())
 }
 
 impl WhyContext<'_> {
     /// A group's lag in one partition, and why it remains.
     #[inline(never)]
-    pub(super) fn group_lag(self, group: &str, id: TopicPartition) -> Option<Chain> {
+    pub(super) fn group_lag(&self, group: &str, id: TopicPartition) -> Option<Chain> {
         let summary = self.cluster.group(group)?;
         let name = NamedPartition { topic: self.image.topic_name(id.topic)?.clone(), partition: id.partition };
         let committed = summary.offsets.get(&name).map(|committed| committed.offset);
@@ -62,7 +62,7 @@ impl WhyContext<'_> {
     }
 
     /// Why the lag remains: nobody reads the partition, or its consumer has not committed.
-    fn lag_stays(self, group: &GroupSummary, name: &NamedPartition) -> Option<Chain> {
+    fn lag_stays(&self, group: &GroupSummary, name: &NamedPartition) -> Option<Chain> {
         if let Some(pending) = group.pending.get(name) {
             return Some(fact(GroupFact::PendingInTransaction { offset: pending.offset.0 }));
         }
@@ -99,7 +99,7 @@ impl WhyContext<'_> {
     }
 
     /// The commit that a consumer has under way, or when its next one is due.
-    fn next_commit(self, client: ClientId) -> Option<Chain> {
+    fn next_commit(&self, client: ClientId) -> Option<Chain> {
         let (process, config) = self.consumer(client)?;
         let (group_state, consumer) = (process.group()?, client.label(self.cluster));
         if group_state.is_committing() || (config.enable_auto_commit && group_state.coordinator.is_none()) {
@@ -113,9 +113,9 @@ impl WhyContext<'_> {
 
     /// The result of a consumer's last commit, and what follows from it.
     #[inline(never)]
-    pub(super) fn last_commit(self, client: ClientId) -> Option<Chain> {
-        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
-            return Some(one(obstacle));
+    pub(super) fn last_commit(&self, client: ClientId) -> Option<Chain> {
+        if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
+            return Some(obstacle);
         }
         let (group_state, consumer) = (self.cluster.consumer(client)?.group()?, client.label(self.cluster));
         match group_state.last_commit.filter(|_| !group_state.is_committing()) {
@@ -144,7 +144,7 @@ impl WhyContext<'_> {
 
     /// A group's state and the cause of its last rebalance, with a branch for each member that it waits for.
     #[inline(never)]
-    pub(super) fn rebalance(self, name: &str) -> Option<Chain> {
+    pub(super) fn rebalance(&self, name: &str) -> Option<Chain> {
         self.cluster.group(name)?;
         let Some(group) = self.cluster.coordinated_group(name) else {
             return Some(fact_then(
@@ -183,7 +183,7 @@ impl WhyContext<'_> {
     }
 
     /// The request that a rebalance needs from a member, and what delays it. `None` if it needs none.
-    fn awaited_member(self, name: &str, group: &Group, id: MemberId) -> Option<Chain> {
+    fn awaited_member(&self, name: &str, group: &Group, id: MemberId) -> Option<Chain> {
         let (api, to_give_up) = match &group.membership {
             // A member whose request already waits at the coordinator has done its part.
             Membership::Classic(group) if group.parked.contains_key(&id) => return None,
@@ -211,23 +211,23 @@ impl WhyContext<'_> {
 
     /// Why a member that the coordinator still counts sends no heartbeats, and when its session ends. `None` if its
     /// consumer runs and still is this member.
-    fn absent_member(self, group: &str, id: MemberId) -> Option<Chain> {
+    fn absent_member(&self, group: &str, id: MemberId) -> Option<Chain> {
         let consumer = id.client.label(self.cluster);
         let abandoned =
             self.cluster.group_member(id).is_none().then(|| fact(GroupFact::Abandoned { consumer: consumer.clone() }));
-        let head = self.process_obstacle(NodeId::Client(id.client)).map(one).or(abandoned)?;
+        let head = self.down_or_paused(NodeId::Client(id.client)).or(abandoned)?;
         let rest =
             match self.cluster.coordinated_group(group).and_then(|group| group.deadlines.get(&Deadline::Session(id))) {
                 Some(end) => fact(GroupFact::SessionEnds { consumer, ends_in: self.time_until(*end) }),
                 None => self.offsets_log_obstacle(group).unwrap_or_default(),
             };
-        Some([head, rest].concat())
+        Some(head.then(rest))
     }
 
     /// What keeps a consumer's application from polling, if anything.
-    fn application_obstacle(self, client: ClientId) -> Option<Chain> {
-        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
-            return Some(one(obstacle));
+    fn application_obstacle(&self, client: ClientId) -> Option<Chain> {
+        if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
+            return Some(obstacle);
         }
         let (process, config) = self.consumer(client)?;
         let (group_state, consumer) = (process.group()?, client.label(self.cluster));
@@ -243,7 +243,7 @@ impl WhyContext<'_> {
 
     /// Why a consumer with a group has no partition, or does not fetch one that it has.
     #[inline(never)]
-    pub(super) fn member_waits(self, client: ClientId) -> Option<Chain> {
+    pub(super) fn member_waits(&self, client: ClientId) -> Option<Chain> {
         self.application_obstacle(client).or_else(|| {
             let process = self.cluster.consumer(client)?;
             let (group_state, consumer) = (process.group()?, client.label(self.cluster));
@@ -277,7 +277,7 @@ impl WhyContext<'_> {
     }
 
     /// What delays a consumer's requests to its coordinator, if anything.
-    fn coordinator_connection(self, client: ClientId) -> Option<Chain> {
+    fn coordinator_connection(&self, client: ClientId) -> Option<Chain> {
         let group_state = self.cluster.consumer(client)?.group()?;
         self.offsets_log_obstacle(&group_state.name).or_else(|| {
             let Some(coordinator) = group_state.coordinator else {
@@ -290,7 +290,7 @@ impl WhyContext<'_> {
 
     /// What prevents the group's coordinator from answering, if anything: a problem with its partition of
     /// `__consumer_offsets`.
-    fn offsets_log_obstacle(self, group: &str) -> Option<Chain> {
+    fn offsets_log_obstacle(&self, group: &str) -> Option<Chain> {
         let Some(id) = self.cluster.group_partition(group) else {
             let partitions = self.cluster.brokers().next()?.1.config.broker().offsets_topic_partitions;
             return match self.image.topic_ids.contains_key(OFFSETS_TOPIC) {
@@ -301,7 +301,7 @@ impl WhyContext<'_> {
         let rest = match self.cluster.group_coordinator(group) {
             None => self.no_leader(id),
             Some(broker) if self.cluster.group(group)?.loading => fact(GroupFact::Loading { broker: broker.0 }),
-            Some(broker) => self.process_obstacle(NodeId::Broker(broker)).map(one).or_else(|| {
+            Some(broker) => self.down_or_paused(NodeId::Broker(broker)).or_else(|| {
                 let replica = self.cluster.replica(broker, id)?;
                 (replica.high_watermark < replica.log_end_offset).then(|| self.high_watermark_of(id, broker, None))
             })?,

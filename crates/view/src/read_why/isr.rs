@@ -11,9 +11,9 @@ use replication::message::{Connection, Purpose};
 use replication::partition::Leader;
 use simulation::cluster::Slot;
 
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, maybe, one};
 use crate::name::numbers;
-use crate::why::{Cause, Fact};
+use crate::why::Fact;
 
 /// The broker that acts as a partition's leader, with its leader state.
 struct ActingLeader<'a> {
@@ -25,7 +25,7 @@ struct ActingLeader<'a> {
 impl<'a> WhyContext<'a> {
     /// Why a replica is in or out of the ISR. Here "on record" means in the controller's metadata, from which the
     /// leader's own ISR may differ.
-    pub(super) fn membership(self, id: TopicPartition, replica: BrokerId) -> Chain {
+    pub(super) fn membership(&self, id: TopicPartition, replica: BrokerId) -> Chain {
         let partition = self.partition_name(id);
         let Some(record) = self.image.partitions.get(&id) else {
             return Chain::new();
@@ -35,29 +35,24 @@ impl<'a> WhyContext<'a> {
         }
         let on_record = record.isr.contains(&replica);
         let Some(acting) = self.acting_leader(id) else {
-            return std::iter::once(self.member_on_record(id, replica, on_record).into())
-                .chain(self.no_leader(id))
-                .collect();
+            return one(self.member_on_record(id, replica, on_record)).then(self.no_leader(id));
         };
         if acting.broker.id == replica {
             return self.leader_as_member(id, &acting, on_record);
         }
         let state = &acting.leader.isr_state;
         if state.is_joining(replica) {
-            return std::iter::once(Cause::from(Fact::Joining { broker: replica.0, partition }))
-                .chain(self.proposal(id, acting.broker.id))
-                .collect();
+            return one(Fact::Joining { broker: replica.0, partition }).then(self.proposal(id, acting.broker.id));
         }
         if state.is_leaving(replica) {
             let known = acting.leader.replica(replica);
-            return std::iter::once(Cause::from(Fact::Leaving {
+            return one(Fact::Leaving {
                 broker: replica.0,
                 partition,
                 log_end_offset: known.map_or(-1, |known| known.log_end_offset.0),
                 caught_up_ago: known.and_then(|known| known.last_caught_up).map(|at| self.time_since(at)),
-            }))
-            .chain(self.proposal(id, acting.broker.id))
-            .collect();
+            })
+            .then(self.proposal(id, acting.broker.id));
         }
         let head = self.member_on_record(id, replica, on_record);
         let rest = match (on_record, state.isr().contains(&replica)) {
@@ -65,17 +60,24 @@ impl<'a> WhyContext<'a> {
             (false, false) => self.why_out_of_isr(id, &acting, replica),
             _ => self.leader_has_other_isr(id, &acting),
         };
-        std::iter::once(head.into()).chain(rest).collect()
+        one(head).then(rest)
     }
 
-    fn acting_leader(self, id: TopicPartition) -> Option<ActingLeader<'a>> {
+    /// Why each assigned replica that is not among `isr` is out of it.
+    pub(super) fn replicas_outside(&self, id: TopicPartition, isr: &[BrokerId]) -> Vec<Chain> {
+        let Some(record) = self.image.partitions.get(&id) else { return Vec::new() };
+        let missing = record.replicas.iter().filter(|replica| !isr.contains(replica));
+        missing.map(|replica| self.membership(id, *replica)).collect()
+    }
+
+    fn acting_leader(&self, id: TopicPartition) -> Option<ActingLeader<'a>> {
         let (broker, slot) = self.broker(self.leader(id)?)?;
         let leader = broker.partitions.get(&id)?.as_leader()?;
         Some(ActingLeader { broker, slot, leader })
     }
 
     /// The fact that a replica is in, or not in, the ISR of the controller's metadata.
-    fn member_on_record(self, id: TopicPartition, replica: BrokerId, on_record: bool) -> Fact {
+    fn member_on_record(&self, id: TopicPartition, replica: BrokerId, on_record: bool) -> Fact {
         let partition = self.partition_name(id);
         if !on_record {
             return Fact::NotInIsr { broker: replica.0, partition };
@@ -91,53 +93,43 @@ impl<'a> WhyContext<'a> {
     }
 
     /// An acting leader is always in its own ISR, but the controller may already have removed it.
-    fn leader_as_member(self, id: TopicPartition, acting: &ActingLeader<'_>, on_record: bool) -> Chain {
+    fn leader_as_member(&self, id: TopicPartition, acting: &ActingLeader<'_>, on_record: bool) -> Chain {
         let broker = acting.broker.id;
         if on_record {
             return one(Fact::LeaderIsInIsr { broker: broker.0, partition: self.partition_name(id) });
         }
         let head = self.member_on_record(id, broker, on_record);
-        std::iter::once(head.into()).chain(self.leader_has_other_isr(id, acting)).collect()
+        one(head).then(self.leader_has_other_isr(id, acting))
     }
 
-    fn leader_has_other_isr(self, id: TopicPartition, acting: &ActingLeader<'_>) -> Chain {
+    fn leader_has_other_isr(&self, id: TopicPartition, acting: &ActingLeader<'_>) -> Chain {
         let record = self.image.partitions.get(&id);
         let other = Fact::LeaderHasOtherIsr {
             leader: acting.broker.id.0,
             isr: numbers(acting.leader.isr_state.isr()),
             on_record: record.map_or(Vec::new(), |record| numbers(&record.isr)),
         };
-        let mut chain = one(other);
-        chain.extend(self.metadata(acting.broker.id));
-        chain
+        one(other).then(self.metadata(acting.broker.id))
     }
 
     /// Why a member is still in the ISR, and when it will leave if it makes no progress.
-    fn why_in_isr(self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
+    fn why_in_isr(&self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
         let max_lag = acting.slot.config.broker().replica_lag_time_max.micros();
         let leader = (acting.broker, acting.slot);
         let Some((lag_ends, _)) = self.lag_end(id, leader, replica) else {
-            if let Some(obstacle) = self.process_obstacle(NodeId::Broker(acting.broker.id)) {
+            if let Some(obstacle) = self.down_or_paused(NodeId::Broker(acting.broker.id)) {
                 // A paused leader does not check its followers' lag.
-                return one(obstacle);
+                return obstacle;
             }
             // The member is at the leader's log end, so only the end of its session can remove it.
-            let session = self.session_end(replica);
-            return session.map_or_else(
-                || one(Fact::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),
-                |ends| {
-                    let mut chain: Chain =
-                        self.process_obstacle(NodeId::Broker(replica)).map(Into::into).into_iter().collect();
-                    chain.push(ends.into());
-                    chain
-                },
-            );
+            return match self.session_end(replica) {
+                Some(ends) => maybe(self.process_obstacle(NodeId::Broker(replica))).then(one(ends)),
+                None => one(Fact::AtLeadersEnd { broker: replica.0, limit: max_lag.0 as i64 }),
+            };
         };
         let mut chain = self.fetching(id, acting.broker.id, replica);
         if self.is_making_progress(&chain) {
-            chain.push(
-                Fact::MayLag { broker: replica.0, limit: max_lag.0 as i64, ends_in: self.time_until(lag_ends) }.into(),
-            );
+            chain.add(Fact::MayLag { broker: replica.0, limit: max_lag.0 as i64, ends_in: self.time_until(lag_ends) });
         } else {
             chain.extend(self.predict_isr_exit(id, leader, replica));
         }
@@ -145,13 +137,12 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The condition for joining the ISR that a replica does not meet, according to the leader's own check.
-    fn why_out_of_isr(self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
+    fn why_out_of_isr(&self, id: TopicPartition, acting: &ActingLeader<'_>, replica: BrokerId) -> Chain {
         let leader = acting.broker.id;
         let why = acting.broker.why_not_in_isr(id, replica, self.now(), &acting.slot.config);
         let Some(Why::NotYetInSync { because, .. }) = why else {
             let joins = one(Fact::JoinsWithNextFetch { broker: replica.0, partition: self.partition_name(id) });
-            let fetching = self.fetching(id, leader, replica);
-            return branch(joins, vec![fetching]);
+            return joins.then(self.fetching(id, leader, replica));
         };
         let unmet_condition = match because {
             NotInSync::BelowHighWatermark { log_end_offset, high_watermark } => Fact::NeedsHighWatermark {
@@ -164,10 +155,9 @@ impl<'a> WhyContext<'a> {
                 log_end_offset: log_end_offset.0,
                 epoch_start_offset: epoch_start_offset.0,
             },
-            NotInSync::NeverFetched => Fact::NeverFetchedInEpoch {
-                broker: replica.0,
-                epoch: acting.broker.partitions.get(&id).map_or(-1, |held| held.leader_epoch.0),
-            },
+            NotInSync::NeverFetched => {
+                Fact::NeverFetchedInEpoch { broker: replica.0, epoch: self.leader_epoch_on(leader, id) }
+            }
             NotInSync::StaleBrokerEpoch => Fact::FetchedAsFormer { broker: replica.0 },
             NotInSync::ProposalPending => return self.proposal(id, leader),
             // The leader goes by its metadata, which may be behind.
@@ -175,17 +165,17 @@ impl<'a> WhyContext<'a> {
                 return self.not_active(leader, replica);
             }
         };
-        std::iter::once(unmet_condition.into()).chain(self.fetching(id, leader, replica)).collect()
+        one(unmet_condition).then(self.fetching(id, leader, replica))
     }
 
     /// The leader considers the replica inactive. Either the leader's metadata is behind, or the replica's session
     /// explains it.
-    fn not_active(self, leader: BrokerId, replica: BrokerId) -> Chain {
+    fn not_active(&self, leader: BrokerId, replica: BrokerId) -> Chain {
         if self.image.is_active(replica) { self.metadata(leader) } else { self.session(replica) }
     }
 
     /// The leader's pending ISR proposal, which is either unanswered or was refused.
-    pub(super) fn proposal(self, id: TopicPartition, leader: BrokerId) -> Chain {
+    pub(super) fn proposal(&self, id: TopicPartition, leader: BrokerId) -> Chain {
         let Some((broker, _)) = self.broker(leader) else { return Chain::new() };
         let queued = broker.alter_partition.queued.contains_key(&id);
         let refused = broker.alter_partition.last_answer.get(&id).filter(|error| !queued && error.is_error());
@@ -194,19 +184,17 @@ impl<'a> WhyContext<'a> {
         if let Some(no_controller) =
             self.with_quorum().filter(|_| queued).and_then(|context| context.missing_controller(leader))
         {
-            return [chain, no_controller].concat();
+            return chain.then(no_controller);
         }
         let connection = Connection {
             from: NodeId::Broker(leader),
             to: NodeId::Controller(broker.controller),
             purpose: Purpose::AlterPartition,
         };
-        let retries = self.time_until_timer(NodeId::Broker(leader), Timer::AlterPartitionRetry).map(|ends_in| {
-            Fact::TriesAgain { node: self.node_name(NodeId::Broker(leader)), setting: String::new(), ends_in }
-        });
+        let retries = self.retry(NodeId::Broker(leader), Timer::AlterPartitionRetry, "");
         chain.extend(match (self.unanswered(connection), retries) {
             (Some(correlation), _) if queued => self.request(connection, correlation),
-            (_, Some(retries)) if queued => one(retries),
+            (_, Some(retries)) if queued => retries,
             // The proposal was refused, so the leader waits for newer metadata.
             _ => self.metadata(leader),
         });

@@ -14,17 +14,17 @@ use replication::client::producer::{Producer, SentRequest as ProducerRequest};
 use replication::node::Node;
 
 use super::client::{PendingRequests, client_connection};
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, one};
 use crate::why::Fact;
 
 /// A Produce request without an answer: its broker, its correlation id, when it was sent, and its batches.
 type InFlight<'a> = (BrokerId, CorrelationId, SimTime, &'a [ProducerBatch]);
 
 impl<'a> WhyContext<'a> {
-    pub(super) fn producer_waits(self, client: ClientId) -> Option<Chain> {
+    pub(super) fn producer_waits(&self, client: ClientId) -> Option<Chain> {
         let node = NodeId::Client(client);
-        if let Some(obstacle) = self.process_obstacle(node) {
-            return Some(one(obstacle));
+        if let Some(obstacle) = self.down_or_paused(node) {
+            return Some(obstacle);
         }
         let Some((producer, config)) = self.producer(client) else {
             return self.raw_waits(client);
@@ -35,28 +35,31 @@ impl<'a> WhyContext<'a> {
     }
 
     /// What a producer's records wait for, with a branch for each queue and request. `None` if all have a result.
-    fn records_wait(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Option<Chain> {
+    fn records_wait(&self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Option<Chain> {
         let node = NodeId::Client(client);
-        let queued: Vec<&ProducerBatch> =
-            producer.accumulator().queues().values().flat_map(|queue| &queue.batches).collect();
-        let count = |batches: &[&ProducerBatch]| batches.iter().map(|batch| batch.records().len() as u32).sum::<u32>();
-        let in_flight: Vec<InFlight<'_>> = in_flight(producer).collect();
-        let sent: u32 =
-            in_flight.iter().flat_map(|(.., batches)| batches.iter()).map(|batch| batch.records().len() as u32).sum();
-        let waiting = count(&queued) + producer.calls().len() as u32;
+        let queues = producer.accumulator().queues();
+        let records = |batch: &ProducerBatch| batch.records().len() as u32;
+        let in_flight = in_flight(producer);
+        let sent: u32 = in_flight.iter().map(|(.., batches)| batches.iter().map(records).sum::<u32>()).sum();
+        let queued: u32 = queues.values().map(|queue| queue.batches.iter().map(records).sum::<u32>()).sum();
+        let waiting = queued + producer.calls().len() as u32;
         if waiting + sent == 0 {
             return None;
         }
         let head = one(Fact::ProducerHas { producer: self.node_name(node), waiting, in_flight: sent });
         let mut branches = vec![self.call_waits(client, producer, config)];
-        let queues = producer.accumulator().queues();
-        let partitions = queues.iter().filter(|(_, queue)| !queue.batches.is_empty());
-        branches.extend(partitions.map(|(partition, _)| self.batch_waits(client, producer, config, *partition)));
-        branches.extend(in_flight.iter().map(|request| self.in_flight(client, *request)));
+        for (partition, queue) in queues {
+            if !queue.batches.is_empty() {
+                branches.push(self.batch_waits(client, producer, config, *partition));
+            }
+        }
+        for request in in_flight {
+            branches.push(self.in_flight(client, request));
+        }
         Some(branch(head, branches))
     }
 
-    pub(super) fn producer(self, client: ClientId) -> Option<(&'a Producer, &'a ProducerConfig)> {
+    pub(super) fn producer(&self, client: ClientId) -> Option<(&'a Producer, &'a ProducerConfig)> {
         match self.process(client)? {
             (Node::Producer(producer), ProcessConfig::Producer(config)) => Some((producer, config)),
             _ => None,
@@ -64,16 +67,18 @@ impl<'a> WhyContext<'a> {
     }
 
     /// What each unanswered request waits for, of a client that sends hand-made ("raw") requests without a producer.
-    pub(super) fn raw_waits(self, client: ClientId) -> Option<Chain> {
+    pub(super) fn raw_waits(&self, client: ClientId) -> Option<Chain> {
         let node = NodeId::Client(client);
         let (process, _) = self.process(client)?;
         if !matches!(process, Node::Admin(_)) {
             return None;
         }
-        let links = self.cluster.network.links().filter(|link| link.connection.from == node);
-        let open = links.flat_map(|link| link.unanswered.iter().map(|asked| (link.connection, asked.correlation)));
-        let branches: Vec<Chain> =
-            open.map(|(connection, correlation)| self.request(connection, correlation)).collect();
+        let mut branches = Vec::new();
+        for link in self.cluster.network.links().filter(|link| link.connection.from == node) {
+            for asked in &link.unanswered {
+                branches.push(self.request(link.connection, asked.correlation));
+            }
+        }
         let head = one(if branches.is_empty() {
             Fact::NothingWaits { node: self.node_name(node) }
         } else {
@@ -83,27 +88,26 @@ impl<'a> WhyContext<'a> {
     }
 
     /// Why the application's oldest call has not returned.
-    pub(super) fn call_waits(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Chain {
+    pub(super) fn call_waits(&self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Chain {
         if producer.txn().is_some_and(|txn| txn.blocked_in().is_some() && txn.awaits_coordinator()) {
             return self.transaction_waits(client, producer, None).unwrap_or_default();
         }
         let Some(Why::SendWaitsForMetadata { topic, until }) = producer.why_send_waits(config) else {
             return Chain::new();
         };
-        let mut chain = one(Fact::SendWaitsForMetadata {
+        let head = one(Fact::SendWaitsForMetadata {
             producer: self.node_name(NodeId::Client(client)),
             topic: topic.to_string(),
             ends_in: self.time_until(until),
             // The calls that are queued behind the blocked one.
             behind: producer.calls().len() as u32 - 1,
         });
-        chain.extend(self.metadata_request(&PendingRequests::of(client, producer.client())));
-        chain
+        head.then(self.metadata_request(&PendingRequests::of(client, producer.client())))
     }
 
     /// Why the first batch in a partition's queue has not been sent.
     pub(super) fn batch_waits(
-        self,
+        &self,
         client: ClientId,
         producer: &Producer,
         config: &ProducerConfig,
@@ -113,7 +117,7 @@ impl<'a> WhyContext<'a> {
         let Some(batch) = queue.and_then(|queue| queue.batches.front()) else {
             return Chain::new();
         };
-        let node = self.node_name(NodeId::Client(client));
+        let node = NodeId::Client(client);
         let partition = self.partition_name(id);
         let mut chain = one(Fact::BatchQueued {
             partition: partition.clone(),
@@ -126,39 +130,27 @@ impl<'a> WhyContext<'a> {
         };
         let pending_requests = PendingRequests::of(client, producer.client());
         chain.extend(match because {
-            BatchWaits::NoLeader => {
-                let knows = Fact::KnowsNoLeader { node, partition };
-                let record = self.image.partitions.get(&id);
-                // If the partition really has no leader, a metadata update would not help.
-                let rest = match record.is_some_and(|record| record.leader.is_none()) {
-                    true => self.no_leader(id),
-                    false => self.metadata_request(&pending_requests),
-                };
-                std::iter::once(knows.into()).chain(rest).collect()
-            }
+            BatchWaits::NoLeader => self.knows_no_leader(&pending_requests, partition, Some(id)),
             BatchWaits::Lingers { until } => one(Fact::Lingers { partition, ends_in: self.time_until(until) }),
             BatchWaits::BacksOff { .. } => {
-                let timer = self.time_until_timer(NodeId::Client(client), Timer::RetryBackoff(id));
-                timer.map_or(Chain::new(), |ends_in| {
-                    one(Fact::TriesAgain { node, setting: "retry.backoff.ms".to_string(), ends_in })
-                })
+                self.retry(node, Timer::RetryBackoff(id), "retry.backoff.ms").unwrap_or_default()
             }
             BatchWaits::NoProducerId => {
-                let head = one(Fact::NoProducerId { node });
-                if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
-                    return [head, one(obstacle)].concat();
-                }
-                head.into_iter().chain(self.producer_id_waits(client, producer, &pending_requests)).collect()
+                let head = one(Fact::NoProducerId { node: self.node_name(node) });
+                head.then(match self.with_quorum().and_then(Self::quorum_obstacle) {
+                    Some(obstacle) => one(obstacle),
+                    None => self.producer_id_waits(client, producer, &pending_requests),
+                })
             }
             BatchWaits::Muted
             | BatchWaits::EarlierEpochInFlight
             | BatchWaits::UnresolvedSequence
             | BatchWaits::EarlierSequenceInFlight { .. } => {
                 let of_partition = |(.., batches): &InFlight<'_>| batches.iter().any(|batch| batch.partition == id);
-                let before = in_flight(producer).find(of_partition);
+                let before = in_flight(producer).into_iter().find(of_partition);
                 let behind = Fact::BatchBehindAnother { partition, numbered: because != BatchWaits::Muted };
                 let rest = before.map_or(Chain::new(), |request| self.in_flight(client, request));
-                std::iter::once(behind.into()).chain(rest).collect()
+                one(behind).then(rest)
             }
             BatchWaits::NodeNotReady { leader, because } => {
                 self.not_ready(&pending_requests, leader, because, config.max_in_flight)
@@ -171,7 +163,7 @@ impl<'a> WhyContext<'a> {
     /// number also blocks the other partitions' batches for the same broker.
     /// Source: RecordAccumulator.shouldStopDrainBatchesForPartition.
     fn stopped_by_another(
-        self,
+        &self,
         client: ClientId,
         producer: &Producer,
         config: &ProducerConfig,
@@ -198,61 +190,36 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The state of the InitProducerId request: in flight, backing off, or waiting for metadata.
-    fn producer_id_waits(self, client: ClientId, producer: &Producer, pending_requests: &PendingRequests) -> Chain {
+    fn producer_id_waits(&self, client: ClientId, producer: &Producer, pending_requests: &PendingRequests) -> Chain {
         let node = NodeId::Client(client);
         match producer.transactions().map(|transactions| transactions.id_state()) {
             Some(IdState::BackingOff) => {
-                let timer = self.time_until_timer(node, Timer::ProducerIdRetry);
-                timer.map_or(Chain::new(), |ends_in| {
-                    one(Fact::TriesAgain {
-                        node: self.node_name(node),
-                        setting: "retry.backoff.ms".to_string(),
-                        ends_in,
-                    })
-                })
+                self.retry(node, Timer::ProducerIdRetry, "retry.backoff.ms").unwrap_or_default()
             }
             Some(IdState::Requested) => {
-                let asks = |asked: &RequestKind<ProducerRequest>| {
-                    matches!(asked, RequestKind::Application(ProducerRequest::InitProducerId))
-                };
-                let mut requests = producer.client().connections().iter().filter_map(|(broker, connection)| {
-                    let request = connection.in_flight.iter().find(|request| asks(&request.kind))?;
-                    Some((*broker, request.correlation))
-                });
-                requests.next().map_or(Chain::new(), |(broker, correlation)| {
-                    self.request(client_connection(client, broker), correlation)
-                })
+                let asks = |kind: &_| matches!(kind, ProducerRequest::InitProducerId);
+                self.request_of_kind(client, producer.client(), &asks).unwrap_or_default()
             }
             _ => self.metadata_request(pending_requests),
         }
     }
 
     /// When a Produce request was sent, and what delays its response.
-    pub(super) fn in_flight(self, client: ClientId, (broker, correlation, since, _): InFlight<'_>) -> Chain {
+    pub(super) fn in_flight(&self, client: ClientId, (broker, correlation, since, _): InFlight<'_>) -> Chain {
         let connection = client_connection(client, broker);
-        let waits = self.request(connection, correlation);
-        // The chain of a parked request already begins with when it was sent.
-        if matches!(waits.first().map(|first| &first.fact), Some(Fact::Asked { .. })) {
-            return waits;
-        }
-        let asked = Fact::Asked {
-            api: "Produce".to_string(),
-            from: self.node_name(connection.from),
-            to: self.node_name(connection.to),
-            ago: self.time_since(since),
-        };
-        std::iter::once(asked.into()).chain(waits).collect()
+        self.asked_once("Produce", connection, since, self.request(connection, correlation))
     }
 }
 
 /// Produce requests without an answer, by broker and then in the order sent.
-pub(super) fn in_flight(producer: &Producer) -> impl Iterator<Item = InFlight<'_>> {
-    producer.client().connections().iter().flat_map(|(broker, connection)| {
-        connection.in_flight.iter().filter_map(|request| match &request.kind {
-            RequestKind::Application(ProducerRequest::Produce(batches)) => {
-                Some((*broker, request.correlation, request.sent_at, &batches[..]))
+pub(super) fn in_flight(producer: &Producer) -> Vec<InFlight<'_>> {
+    let mut requests = Vec::new();
+    for (broker, connection) in producer.client().connections() {
+        for request in &connection.in_flight {
+            if let RequestKind::Application(ProducerRequest::Produce(batches)) = &request.kind {
+                requests.push((*broker, request.correlation, request.sent_at, &batches[..]));
             }
-            _ => None,
-        })
-    })
+        }
+    }
+    requests
 }

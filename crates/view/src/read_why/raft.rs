@@ -8,7 +8,7 @@ use replication::base::timer::Timer;
 use replication::message::{Connection, Purpose};
 use replication::quorum::raft::Role;
 
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, one};
 use crate::raft_fact::QuorumFact;
 use crate::why::Fact;
 
@@ -17,7 +17,7 @@ fn fact(fact: QuorumFact) -> Chain {
 }
 
 impl WhyContext<'_> {
-    fn quorum_fact(self) -> QuorumFact {
+    fn quorum_fact(&self) -> QuorumFact {
         let cluster = self.cluster;
         let (voters, needed) = (cluster.voter_keys().len() as u32, majority(cluster.voter_keys().len()) as u32);
         // How many voters a controller can reach.
@@ -38,13 +38,13 @@ impl WhyContext<'_> {
 
     /// Why nothing can be decided now, if that is so.
     #[inline(never)]
-    pub(super) fn quorum_obstacle(self) -> Option<Fact> {
+    pub(super) fn quorum_obstacle(&self) -> Option<Fact> {
         self.cluster.working_controller().is_none().then(|| Fact::Quorum { fact: self.quorum_fact() })
     }
 
     /// The quorum's state, with a branch for each voter.
     #[inline(never)]
-    pub(super) fn quorum(self) -> Chain {
+    pub(super) fn quorum(&self) -> Chain {
         branch(
             fact(self.quorum_fact()),
             self.cluster.voters().into_iter().filter_map(|id| self.quorum_member(id)).collect(),
@@ -54,10 +54,10 @@ impl WhyContext<'_> {
     /// A controller's Raft role. Unless it is in touch with a working active controller, also what blocks it and when
     /// it times out.
     #[inline(never)]
-    pub(super) fn quorum_member(self, id: ControllerId) -> Option<Chain> {
+    pub(super) fn quorum_member(&self, id: ControllerId) -> Option<Chain> {
         let (cluster, member) = (self.cluster, NodeId::Controller(id));
-        if let Some(obstacle) = self.process_obstacle(member) {
-            return Some(one(obstacle));
+        if let Some(obstacle) = self.down_or_paused(member) {
+            return Some(obstacle);
         }
         let (client, stored, role) = (cluster.raft(member)?, cluster.raft_disk(member)?, cluster.raft_role(id)?);
         let (node, epoch, leader) = (id.to_string(), stored.election.epoch.0, stored.election.leader);
@@ -95,7 +95,7 @@ impl WhyContext<'_> {
             if matches!(client.role, Role::Follower { .. }) { Vec::from_iter(leader) } else { cluster.voters() };
         for to in peers.into_iter().map(NodeId::Controller) {
             let blocked = self.connection_fault(Connection { from: member, to, purpose: Purpose::Metadata });
-            chain.extend(self.process_obstacle(to).or(blocked).map(Into::into));
+            chain.add_some(self.process_obstacle(to).or(blocked));
         }
         if let Some(ends_in) =
             self.time_until_timer(member, Timer::Raft(RaftTimer::Role)).filter(|_| is_voter && !client.is_stopping)
@@ -107,7 +107,7 @@ impl WhyContext<'_> {
 
     /// Why a broker's requests do not go to a controller that can answer them, if they do not.
     #[inline(never)]
-    pub(super) fn missing_controller(self, broker: BrokerId) -> Option<Chain> {
+    pub(super) fn missing_controller(&self, broker: BrokerId) -> Option<Chain> {
         let Some(active) = self.cluster.working_controller() else { return self.quorum_obstacle().map(one) };
         let (from, node) = (NodeId::Broker(broker), broker.to_string());
         let mut chain = fact(match self.cluster.believed_leader(from) {
@@ -115,17 +115,18 @@ impl WhyContext<'_> {
             Some(leader) => QuorumFact::KnowsOldLeader { node, leader: leader.to_string() },
             None => QuorumFact::KnowsNoLeader { node },
         });
-        chain.extend(
-            self.connection_fault(Connection { from, to: NodeId::Controller(active), purpose: Purpose::Metadata })
-                .map(Into::into),
-        );
+        chain.add_some(self.connection_fault(Connection {
+            from,
+            to: NodeId::Controller(active),
+            purpose: Purpose::Metadata,
+        }));
         Some(chain)
     }
 
     /// Explains a request that the active controller has carried out, and whose answer waits for the quorum's commit.
     /// `None` for any other request.
     #[inline(never)]
-    pub(super) fn deferred_answer(self, connection: Connection, correlation: CorrelationId) -> Option<Chain> {
+    pub(super) fn deferred_answer(&self, connection: Connection, correlation: CorrelationId) -> Option<Chain> {
         let member = self.cluster.member(connection.to.controller()?)?;
         let answer = member
             .deferred
@@ -138,7 +139,7 @@ impl WhyContext<'_> {
             offset: answer.offset,
             high_watermark: member.client.high_watermark,
         });
-        chain.extend(self.quorum_obstacle().map(Into::into));
+        chain.add_some(self.quorum_obstacle());
         Some(chain)
     }
 }

@@ -13,32 +13,32 @@ use simulation::history::History;
 use simulation::ledger::{self, Fate, Ledger};
 
 use super::producer::in_flight;
-use super::{Chain, WhyContext, branch, one};
-use crate::read_board::{self, hosted_partition};
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
+use crate::read_board;
 use crate::read_ledger;
 use crate::why::{Fact, LossKind};
 
 impl<'a> WhyContext<'a> {
     /// Whether the record at an offset is committed, according to the acting leader.
-    pub(super) fn record(self, id: TopicPartition, offset: i64) -> Chain {
+    pub(super) fn record(&self, id: TopicPartition, offset: i64) -> Chain {
         let partition = self.partition_name(id);
         let Some(leader) = self.leader(id) else {
             let head = Fact::RecordUndecided { partition, offset };
             return branch(one(head), vec![self.no_leader(id), one(self.stored_on(id, offset))]);
         };
         if let Some(deleted) = self.deleted(id, leader, offset) {
-            return vec![deleted.into(), self.stored_on(id, offset).into()];
+            return one(deleted).then(one(self.stored_on(id, offset)));
         }
-        let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
+        let high_watermark = self.high_watermark_on(leader, id);
         if offset < high_watermark {
             let committed = Fact::RecordCommitted { partition, offset, high_watermark };
-            return vec![committed.into(), self.stored_on(id, offset).into()];
+            return one(committed).then(one(self.stored_on(id, offset)));
         }
         self.not_committed(id, leader, offset)
     }
 
     /// The fact that an offset is below the leader's log start offset, if it is.
-    pub(super) fn deleted(self, id: TopicPartition, leader: BrokerId, offset: i64) -> Option<Fact> {
+    pub(super) fn deleted(&self, id: TopicPartition, leader: BrokerId, offset: i64) -> Option<Fact> {
         let log_start_offset = self.cluster.log(leader, id)?.log_start_offset().0;
         (offset < log_start_offset).then(|| Fact::RecordDeleted {
             partition: self.partition_name(id),
@@ -48,21 +48,20 @@ impl<'a> WhyContext<'a> {
     }
 
     /// Explains an offset at or above the leader's high watermark: either no record is there, or followers lack it.
-    pub(super) fn not_committed(self, id: TopicPartition, leader: BrokerId, offset: i64) -> Chain {
+    pub(super) fn not_committed(&self, id: TopicPartition, leader: BrokerId, offset: i64) -> Chain {
         let partition = self.partition_name(id);
-        let high_watermark = hosted_partition(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
+        let high_watermark = self.high_watermark_on(leader, id);
         let log_end_offset = self.cluster.log(leader, id).map_or(0, |log| log.log_end_offset().0);
         if offset >= log_end_offset {
             let head = Fact::RecordNotThere { partition, offset, log_end_offset };
-            return vec![head.into(), self.stored_on(id, offset).into()];
+            return one(head).then(one(self.stored_on(id, offset)));
         }
-        let mut chain = one(Fact::RecordNotCommitted { partition, offset, high_watermark });
-        chain.extend(self.high_watermark(id, Some(offset)));
-        chain
+        let head = one(Fact::RecordNotCommitted { partition, offset, high_watermark });
+        head.then(self.high_watermark(id, Some(offset)))
     }
 
     /// The replicas that have the leader's record at this offset. Without a leader, those that have any record there.
-    fn stored_on(self, id: TopicPartition, offset: i64) -> Fact {
+    fn stored_on(&self, id: TopicPartition, offset: i64) -> Fact {
         let epoch_in = |log: &Log| log.batch_at(Offset(offset)).map(|batch| batch.leader_epoch);
         let leaders_epoch = self.leader(id).and_then(|leader| self.cluster.log(leader, id)).and_then(epoch_in);
         let logs = self.cluster.logs(id);
@@ -77,21 +76,23 @@ impl<'a> WhyContext<'a> {
     }
 
     /// `holders` are the brokers that have the record, each with whether it is flushed there.
-    fn holders_fact(self, id: TopicPartition, offset: i64, holders: &[(BrokerId, bool)]) -> Fact {
+    fn holders_fact(&self, id: TopicPartition, offset: i64, holders: &[(BrokerId, bool)]) -> Fact {
         if holders.is_empty() {
             return Fact::LiesNowhere { partition: self.partition_name(id), offset };
         }
-        let flushed = holders.iter().filter(|(_, flushed)| *flushed);
-        Fact::LiesOn {
-            brokers: holders.iter().map(|(broker, _)| broker.0).collect(),
-            flushed: flushed.map(|(broker, _)| broker.0).collect(),
-            all_flushed: holders.iter().all(|(_, flushed)| *flushed),
+        let (mut brokers, mut flushed) = (Vec::new(), Vec::new());
+        for (broker, is_flushed) in holders {
+            brokers.push(broker.0);
+            if *is_flushed {
+                flushed.push(broker.0);
+            }
         }
+        Fact::LiesOn { all_flushed: flushed.len() == brokers.len(), brokers, flushed }
     }
 
     /// A producer's `n`th record: its id, what is known of it, and its batch if it is in one.
     fn sent_record(
-        self,
+        &self,
         producer: &str,
         n: u32,
     ) -> Option<(RecordId, RecordTruth, Option<std::borrow::Cow<'a, BatchTruth>>)> {
@@ -101,7 +102,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// The result of a producer's `n`th record, or why there is none yet.
-    pub(super) fn acknowledgement(self, ledger: &Ledger<'_>, producer: &str, n: u32) -> Option<Chain> {
+    pub(super) fn acknowledgement(&self, ledger: &Ledger<'_>, producer: &str, n: u32) -> Option<Chain> {
         let (id, record, batch) = self.sent_record(producer, n)?;
         let batch = batch.as_deref();
         let producer = producer.to_string();
@@ -109,53 +110,39 @@ impl<'a> WhyContext<'a> {
         let Some(result) = batch.and_then(|batch| batch.result) else {
             // A record that is in no batch yet gets the producer's configured acks.
             let acks = ledger::acks(ledger.world, id.producer, batch);
-            let mut chain = one(Fact::NotToldYet {
+            let head = one(Fact::NotToldYet {
                 producer,
                 acks: acks.map(read_board::acks).unwrap_or_default(),
                 sent_ago: self.time_since(record.sent_at),
             });
-            chain.extend(self.pending_result(id)?);
-            return Some(chain);
+            return Some(head.then(self.pending_result(id)?));
         };
         let after = result.at.since(record.sent_at).0 as i64;
-        let partition = batch.and_then(|batch| batch.partition).map(|id| self.partition_name(id));
-        Some(match result.outcome {
+
+        let (error, ever_sent) = match result.outcome {
             Outcome::Acknowledged { base_offset } => {
                 let first = batch.map_or(id.n, |batch| batch.first.n);
-                one(Fact::Acknowledged {
+                return Some(one(Fact::Acknowledged {
                     producer,
                     acks: acks.map(read_board::acks).unwrap_or_default(),
-                    partition,
+                    partition: batch.and_then(|batch| batch.partition).map(|id| self.partition_name(id)),
                     base_offset: base_offset.map(|base| base.0 + i64::from(id.n - first)),
                     after,
-                })
+                }));
             }
-            Outcome::Failed(error) => {
-                let failed = Fact::ToldFailed {
-                    producer,
-                    error: simulation::names::send_error(error).to_string(),
-                    ever_sent: error.may_have_been_sent(),
-                    after,
-                };
-                std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()
-            }
-            Outcome::Refused(code) => {
-                let failed = Fact::ToldFailed { producer, error: code.name().to_string(), ever_sent: true, after };
-                std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()
-            }
-            Outcome::Unknown => std::iter::once(
-                Fact::ToldFailed { producer, error: "disconnected".to_string(), ever_sent: true, after }.into(),
-            )
-            .chain(self.stored(ledger, id, batch))
-            .collect(),
-        })
+            Outcome::Failed(error) => (simulation::names::send_error(error), error.may_have_been_sent()),
+            Outcome::Refused(code) => (code.name(), true),
+            Outcome::Unknown => ("disconnected", true),
+        };
+        let failed = Fact::ToldFailed { producer, error: error.into(), ever_sent, after };
+        Some(one(failed).then(self.stored(ledger, id, batch)))
     }
 
     /// Why a record has no result yet, by where it is in its producer.
-    fn pending_result(self, id: RecordId) -> Option<Chain> {
+    fn pending_result(&self, id: RecordId) -> Option<Chain> {
         let client = id.producer;
-        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
-            return Some(one(obstacle));
+        if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
+            return Some(obstacle);
         }
         let Some((producer, config)) = self.producer(client) else {
             return self.raw_waits(client);
@@ -167,7 +154,7 @@ impl<'a> WhyContext<'a> {
             Some(RecordState::Queued { partition, .. }) => self.batch_waits(client, producer, config, partition),
             Some(RecordState::InFlight { to, .. }) => {
                 let has = |batch: &ProducerBatch| batch.records().iter().any(|record| record.id == id);
-                let mut requests = in_flight(producer);
+                let mut requests = in_flight(producer).into_iter();
                 let request = requests.find(|(broker, .., batches)| *broker == to && batches.iter().any(has));
                 request.map_or(Chain::new(), |request| self.in_flight(client, request))
             }
@@ -177,7 +164,7 @@ impl<'a> WhyContext<'a> {
     }
 
     /// Two facts: which leader appended a record, and which logs have it now. Or one: that no leader appended it.
-    fn stored(self, ledger: &Ledger<'_>, id: RecordId, batch: Option<&'a BatchTruth>) -> Chain {
+    fn stored(&self, ledger: &Ledger<'_>, id: RecordId, batch: Option<&'a BatchTruth>) -> Chain {
         let appended = batch.and_then(|batch| Some((batch, batch.append?, batch.partition?)));
         let Some((batch, append, partition)) = appended else {
             return one(Fact::NeverStored { producer: self.node_name(NodeId::Client(id.producer)) });
@@ -196,7 +183,7 @@ impl<'a> WhyContext<'a> {
             .map(|(broker, log, place)| (broker, log.recovery_point() > place.base_offset))
             .collect();
         let location = self.holders_fact(partition, offset, &holders);
-        vec![stored.into(), location.into()]
+        one(stored).then(one(location))
     }
 }
 
@@ -227,24 +214,21 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     let Some(batch) = batch.filter(|_| fate == Fate::Lost) else {
         if let (Fate::Undecided, Some(partition)) = (fate, batch.and_then(|batch| batch.partition)) {
             // The last fact says which logs have the record. It becomes a branch beside why nobody leads.
-            let location = chain.pop();
-            return Some(branch(chain, vec![location.into_iter().collect(), context.no_leader(partition)]));
+            let location = maybe(chain.pop().map(|last| last.fact));
+            return Some(branch(chain, vec![location, context.no_leader(partition)]));
         }
         return Some(chain);
     };
     // Keep only the append: copies that remain of a lost record do not matter.
     chain.truncate(1);
     let lost = ledger.explain_loss(batch);
-    chain.push(
-        Fact::Lost {
-            cause: read_ledger::cause(lost.cause),
-            committed: batch.committed.is_some(),
-            ago: context.time_since(lost.at),
-        }
-        .into(),
-    );
-    chain.extend(ledger.removals(batch).into_iter().map(|removal| {
-        Fact::LostFrom {
+    chain.add(Fact::Lost {
+        cause: read_ledger::cause(lost.cause),
+        committed: batch.committed.is_some(),
+        ago: context.time_since(lost.at),
+    });
+    for removal in ledger.removals(batch) {
+        chain.add(Fact::LostFrom {
             broker: removal.broker.0,
             cause: match removal.cause {
                 LossCause::Truncation => LossKind::Truncation,
@@ -252,11 +236,10 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
                 LossCause::DiskLoss => LossKind::DiskLoss,
             },
             ago: context.time_since(removal.at),
-        }
-        .into()
-    }));
+        });
+    }
     let acks = ledger::acks(world, id.producer, Some(batch)).map(read_board::acks);
-    chain.push(Fact::Promised { acks: acks.unwrap_or_default() }.into());
-    chain.push(Fact::KeptWith { ways: read_ledger::alternatives(&lost.kept_with), promised: lost.promised }.into());
+    chain.add(Fact::Promised { acks: acks.unwrap_or_default() });
+    chain.add(Fact::KeptWith { ways: read_ledger::alternatives(&lost.kept_with), promised: lost.promised });
     Some(chain)
 }

@@ -2,6 +2,8 @@
 //! time. The answer is a chain: a list of facts in which each explains the one before it.
 //! A position is a number of simulation steps.
 
+use std::sync::Arc;
+
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::why::{ProducerFault, Why};
@@ -13,41 +15,48 @@ use simulation::act::Direction;
 use simulation::cluster::Cluster;
 use simulation::history::{History, ObservedStep, Position};
 use simulation::ledger::Ledger;
-use simulation::network::Content;
+use simulation::network::{Content, Packet};
 use simulation::observe::Change;
 use simulation::track::MomentKind;
 
-use super::{Chain, LookupCache, WhyContext, branch, one};
+use super::{Chain, ChainExt, LookupCache, WhyContext, branch, one};
 use crate::name::{self, numbers};
 use crate::read_board::hosted_partition;
-use crate::why::{Fact, ProducerFaultView, Question};
+use crate::why::{Fact, ProducerFaultView};
 
 /// How many of the newest refusals are searched for the last one of a process.
 const SEARCHED_REFUSALS: usize = 32;
 
-/// Explains the refusal in one step, or a process's last refusal up to the current position.
-pub(super) fn refusal(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
-    let newest = match question {
-        Question::Refusal { position } => *position,
-        _ => refusals(history).next().unwrap_or(0),
-    };
-    if let Some((asked, cached_newest, chain)) = &cache.refusal
-        && asked == question
-        && *cached_newest == newest
+/// Explains the refusal in the step that led to `position`. With `node`, it explains that process's last refusal, and
+/// `position` is that of the newest refusal of any process.
+pub(super) fn refusal(
+    history: &mut History,
+    cache: &mut LookupCache,
+    position: Position,
+    node: Option<&str>,
+) -> Arc<Chain> {
+    if let Some((cached_position, cached_node, chain)) = &cache.refusal
+        && *cached_position == position
+        && cached_node.as_deref() == node
     {
-        return Some(chain.clone());
+        return Arc::clone(chain);
     }
-    let chain = match question {
-        Question::Refusal { position } => refusal_at(history, *position, None),
-        Question::LastRefusal { node } => last_refusal(history, node),
-        _ => None,
-    }?;
-    cache.refusal = Some((question.clone(), newest, chain.clone()));
-    Some(chain)
+    let chain = match node {
+        None => refusal_at(history, position, None),
+        Some(node) => last_refusal(history, node),
+    };
+    let Some(chain) = chain.map(Arc::new) else { return Arc::default() };
+    cache.refusal = Some((position, node.map(String::from), Arc::clone(&chain)));
+    chain
 }
 
-/// The positions of refusals up to the current position, newest first.
-fn refusals(history: &History) -> impl Iterator<Item = Position> {
+/// The position of the newest refusal up to the current position, or 0.
+pub(super) fn newest(history: &History) -> Position {
+    refusals(history, 1).pop().unwrap_or(0)
+}
+
+/// The positions of the newest `count` refusals up to the current position, newest first.
+fn refusals(history: &History, count: usize) -> Vec<Position> {
     let current_position = history.position();
     let is_refusal = |kind| {
         matches!(
@@ -56,21 +65,21 @@ fn refusals(history: &History) -> impl Iterator<Item = Position> {
         )
     };
     let moments = history.track().moments().rev();
-    let refusals = moments.filter(move |moment| moment.position <= current_position && is_refusal(moment.kind));
-    refusals.map(|moment| moment.position)
+    let refusals = moments.filter(|moment| moment.position <= current_position && is_refusal(moment.kind));
+    refusals.map(|moment| moment.position).take(count).collect()
 }
 
 /// Explains the newest refusal of a request from the process named `node`, or says that none was found.
 fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
-    let positions: Vec<Position> = refusals(history).take(SEARCHED_REFUSALS).collect();
-    for position in positions {
+    let positions = refusals(history, SEARCHED_REFUSALS + 1);
+    for &position in positions.iter().take(SEARCHED_REFUSALS) {
         let chain = refusal_at(history, position, Some(node));
         if chain.is_some() {
             return chain;
         }
     }
     // Present only if there are older refusals that were not searched.
-    let among_last = refusals(history).nth(SEARCHED_REFUSALS).map(|_| SEARCHED_REFUSALS as u32);
+    let among_last = (positions.len() > SEARCHED_REFUSALS).then_some(SEARCHED_REFUSALS as u32);
     let cluster = &history.world().cluster;
     let exists = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
     exists.then(|| one(Fact::NoneRefused { node: node.to_string(), among_last }))
@@ -100,14 +109,15 @@ fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
     let epoch = |asked: &[FetchPartition]| asked.iter().find(|one| one.partition == *partition)?.current_leader_epoch;
     let Node::Broker(process) = before.node(to)? else { return None };
     let mut parked = process.fetches.iter().filter(|(_, fetch)| is_from_fetcher(fetch.requester.connection));
-    let links = before.network.links().filter(|link| is_from_fetcher(link.connection));
-    let arriving = links.flat_map(|link| &link.lane(Direction::Request).packets).find_map(|packet| {
+    let mut links = before.network.links().filter(|link| is_from_fetcher(link.connection));
+    let epoch_in_packet = |packet: &Packet| {
         let Content::Message(Envelope { connection, body: Body::Request(Request::Fetch(fetch)), .. }) = &packet.content
         else {
             return None;
         };
         epoch(&before.fetched_partitions(*connection, fetch))
-    });
+    };
+    let arriving = links.find_map(|link| link.lane(Direction::Request).packets.iter().find_map(epoch_in_packet));
     parked.find_map(|(_, fetch)| epoch(&process.awaited_by(fetch))).or(arriving).map(|epoch| epoch.0)
 }
 
@@ -125,7 +135,7 @@ fn fault_view(fault: ProducerFault) -> ProducerFaultView {
 
 impl WhyContext<'_> {
     /// The sender of the refused request, if the change is a refusal.
-    fn refused_sender(self, change: &Change) -> Option<NodeId> {
+    fn refused_sender(&self, change: &Change) -> Option<NodeId> {
         match change {
             Change::ProduceAnswered { client, error, .. } if error.is_error() => Some(NodeId::Client(*client)),
             Change::FetchAnswered { reader, error, .. } if error.is_error() => Some(*reader),
@@ -141,7 +151,7 @@ impl WhyContext<'_> {
     /// The refusal that `change` reports, followed by the cause of its error. `sent_epoch` is the leader epoch in a
     /// refused Fetch.
     fn refused(
-        self,
+        &self,
         ledger: &Ledger<'_>,
         observed: &ObservedStep,
         change: &Change,
@@ -157,7 +167,7 @@ impl WhyContext<'_> {
                     _ => None,
                 });
                 if let Some(unverified) = unverified {
-                    return Some([chain, unverified].concat());
+                    return Some(chain.then(unverified));
                 }
                 chain.extend(match error {
                     ErrorCode::NotEnoughReplicas => self.not_enough_replicas(observed, *partition),
@@ -170,18 +180,16 @@ impl WhyContext<'_> {
                 Some(chain)
             }
             Change::FetchAnswered { broker, partition, error, .. } => {
-                let mut chain = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
-                chain.extend(self.cause_of_error(*error, from, *broker, *partition, sent_epoch));
-                Some(chain)
+                let head = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
+                Some(head.then(self.cause_of_error(*error, from, *broker, *partition, sent_epoch)))
             }
             Change::ProposalRefused { broker, partition, error } => {
-                let mut chain = one(Fact::ProposalRefused {
+                let head = one(Fact::ProposalRefused {
                     leader: broker.0,
                     partition: self.partition_name(*partition),
                     error: error.name().into(),
                 });
-                chain.extend(self.metadata(*broker));
-                Some(chain)
+                Some(head.then(self.metadata(*broker)))
             }
             Change::Completed { completion: Completion::Sent { records, .. }, .. } => {
                 let record = records.first()?;
@@ -191,7 +199,7 @@ impl WhyContext<'_> {
         }
     }
 
-    fn refusal_of(self, api: &str, from: NodeId, broker: BrokerId, id: TopicPartition, error: ErrorCode) -> Fact {
+    fn refusal_of(&self, api: &str, from: NodeId, broker: BrokerId, id: TopicPartition, error: ErrorCode) -> Fact {
         Fact::Refused {
             broker: broker.0,
             api: api.to_string(),
@@ -201,7 +209,14 @@ impl WhyContext<'_> {
         }
     }
 
-    fn not_enough_replicas(self, observed: &ObservedStep, id: TopicPartition) -> Chain {
+    /// The fact that an ISR is too small, with a branch for each replica outside it.
+    pub(super) fn too_few_replicas(&self, id: TopicPartition, isr: &[BrokerId], min_insync_replicas: i32) -> Chain {
+        let head =
+            Fact::NotEnoughReplicas { partition: self.partition_name(id), isr: numbers(isr), min_insync_replicas };
+        branch(one(head), self.replicas_outside(id, isr))
+    }
+
+    fn not_enough_replicas(&self, observed: &ObservedStep, id: TopicPartition) -> Chain {
         let recorded = observed.step.explained.iter().find_map(|why| match why {
             Why::NotEnoughReplicas { partition, isr, min_insync_replicas } if *partition == id => {
                 Some((isr, *min_insync_replicas))
@@ -211,14 +226,10 @@ impl WhyContext<'_> {
         let Some((isr, min_insync_replicas)) = recorded else {
             return Chain::new();
         };
-        let head =
-            one(Fact::NotEnoughReplicas { partition: self.partition_name(id), isr: numbers(isr), min_insync_replicas });
-        let replicas = self.image.partitions.get(&id).into_iter().flat_map(|record| &record.replicas);
-        let missing = replicas.filter(|replica| !isr.contains(replica));
-        branch(head, missing.map(|replica| self.membership(id, *replica)).collect())
+        self.too_few_replicas(id, isr, min_insync_replicas)
     }
 
-    fn producer_fault(self, observed: &ObservedStep, id: TopicPartition) -> Chain {
+    fn producer_fault(&self, observed: &ObservedStep, id: TopicPartition) -> Chain {
         let recorded = observed.step.explained.iter().find_map(|why| match why {
             Why::ProducerRefused { partition, producer, base_sequence, because } if *partition == id => {
                 Some((producer, *base_sequence, *because))
@@ -237,16 +248,15 @@ impl WhyContext<'_> {
     }
 
     /// Explains a produce that timed out, by the high watermark of the broker that gave up on it.
-    fn produce_timed_out(self, broker: BrokerId, id: TopicPartition, offset: i64) -> Chain {
-        let high_watermark = hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.high_watermark.0);
-        let mut chain = one(Fact::HighWatermarkTooLate { partition: self.partition_name(id), offset, high_watermark });
-        chain.extend(self.high_watermark_of(id, broker, Some(offset)));
-        chain
+    fn produce_timed_out(&self, broker: BrokerId, id: TopicPartition, offset: i64) -> Chain {
+        let high_watermark = self.high_watermark_on(broker, id);
+        let head = one(Fact::HighWatermarkTooLate { partition: self.partition_name(id), offset, high_watermark });
+        head.then(self.high_watermark_of(id, broker, Some(offset)))
     }
 
     /// Why `broker` answered `from` with this error. `sent` is the leader epoch in a refused Fetch.
     fn cause_of_error(
-        self,
+        &self,
         error: ErrorCode,
         from: NodeId,
         broker: BrokerId,
@@ -261,53 +271,38 @@ impl WhyContext<'_> {
         }
     }
 
-    fn does_not_lead(self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
+    fn does_not_lead(&self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
         let replica = hosted_partition(self.cluster, broker, id);
-        let mut chain = one(Fact::DoesNotLead {
+        let head = one(Fact::DoesNotLead {
             broker: broker.0,
             partition: self.partition_name(id),
             leader: replica.and_then(|held| held.leader()).map(|leader| leader.0),
-            epoch: replica.map_or(-1, |held| held.leader_epoch.0),
+            epoch: self.leader_epoch_on(broker, id),
             leads: replica.is_some_and(|held| held.as_leader().is_some()),
         });
-        chain.extend(match from.broker() {
-            // Either the follower's or the other broker's metadata is behind.
-            Some(follower) => self.outdated_metadata(follower, broker, id),
-            None => {
-                let record = self.image.partitions.get(&id);
-                one(Fact::AsksForMetadata {
-                    node: self.node_name(from),
-                    leader: record.and_then(|record| record.leader).map(|leader| leader.0),
-                })
-            }
-        });
-        chain
+        head.then(self.who_is_outdated(from, broker, id))
     }
 
     /// Explains a refusal for a wrong leader epoch, and who has to catch up. `sent` is the epoch in the request.
-    fn epochs_differ(self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
-        let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
+    fn epochs_differ(&self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
         // The refusing broker's leader epoch.
-        let brokers = epoch_of(broker);
-        let caught_up = from.broker().is_some_and(|follower| epoch_of(follower) == brokers);
-        let mut chain = sent.map_or_else(Chain::new, |epoch| {
+        let brokers = self.leader_epoch_on(broker, id);
+        let caught_up = from.broker().is_some_and(|follower| self.leader_epoch_on(follower, id) == brokers);
+        let chain = sent.map_or_else(Chain::new, |epoch| {
             let (node, partition) = (self.node_name(from), self.partition_name(id));
             one(Fact::SpokeOfEpoch { node, partition, epoch, broker: broker.0, brokers, caught_up })
         });
-        match from.broker() {
-            Some(_) if caught_up => {}
-            Some(follower) => chain.extend(self.outdated_metadata(follower, broker, id)),
-            None => {
-                let leader = self.image.partitions.get(&id).and_then(|record| record.leader).map(|leader| leader.0);
-                chain.extend(one(Fact::AsksForMetadata { node: self.node_name(from), leader }));
-            }
-        }
-        chain
+        if caught_up { chain } else { chain.then(self.who_is_outdated(from, broker, id)) }
     }
 
-    /// Explains the metadata of whichever broker has the older leader epoch.
-    fn outdated_metadata(self, follower: BrokerId, leader: BrokerId, id: TopicPartition) -> Chain {
-        let epoch_of = |broker| hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
-        self.metadata(if epoch_of(follower) > epoch_of(leader) { leader } else { follower })
+    /// Explains who has to catch up after `broker` has refused `from`: a client, or else the broker with the older
+    /// leader epoch.
+    fn who_is_outdated(&self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
+        let Some(follower) = from.broker() else {
+            let leader = self.image.partitions.get(&id).and_then(|record| record.leader).map(|leader| leader.0);
+            return one(Fact::AsksForMetadata { node: self.node_name(from), leader });
+        };
+        let is_broker_behind = self.leader_epoch_on(follower, id) > self.leader_epoch_on(broker, id);
+        self.metadata(if is_broker_behind { broker } else { follower })
     }
 }

@@ -15,20 +15,20 @@ use replication::node::Node;
 use simulation::act::Direction;
 use simulation::network::{Condition, Content, Link, Path};
 
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
 use crate::board::LinkState;
 use crate::read_message;
 use crate::why::Fact;
 
 impl WhyContext<'_> {
     /// Explains a message by its key on the board, such as `b2>b1:fetch:17`.
-    pub(super) fn message(self, key: &str) -> Option<Chain> {
+    pub(super) fn message(&self, key: &str) -> Option<Chain> {
         let (link, direction, correlation) = read_message::find(self.cluster, key)?;
         self.message_in_flight(link, direction, correlation)
     }
 
     /// Explains what delays the response to a request.
-    pub(super) fn request(self, connection: Connection, correlation: CorrelationId) -> Chain {
+    pub(super) fn request(&self, connection: Connection, correlation: CorrelationId) -> Chain {
         let link = self.cluster.network.find(connection).map(|id| self.cluster.network.link(id));
         let in_flight = link.and_then(|link| {
             let answer = self.message_in_flight(link, Direction::Response, correlation);
@@ -38,7 +38,7 @@ impl WhyContext<'_> {
     }
 
     /// The oldest request of a connection whose answer has not arrived.
-    pub(super) fn unanswered(self, connection: Connection) -> Option<CorrelationId> {
+    pub(super) fn unanswered(&self, connection: Connection) -> Option<CorrelationId> {
         let link = self.cluster.network.link(self.cluster.network.find(connection)?);
         let answer = link.responses.packets.iter().find_map(|packet| match &packet.content {
             Content::Message(envelope) => Some(envelope.correlation),
@@ -48,77 +48,70 @@ impl WhyContext<'_> {
     }
 
     /// Explains a message that is in flight in this direction. `None` if it is not.
-    fn message_in_flight(self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
+    fn message_in_flight(&self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
         let lane = link.lane(direction);
-        let packets = || lane.packets.iter();
+
         let sought =
             |content: &Content| matches!(content, Content::Message(envelope) if envelope.correlation == correlation);
-        let queue_index = packets().position(|packet| sought(&packet.content))?;
-        let Content::Message(envelope) = &lane.packets[queue_index].content else {
+        let queue_index = lane.packets.iter().position(|packet| sought(&packet.content))?;
+        let packet = &lane.packets[queue_index];
+        let Content::Message(envelope) = &packet.content else {
             return None;
         };
         let api = envelope.body.api().name().to_string();
         let path = link.path(direction);
         let mut chain = Chain::new();
         if queue_index > 0 && !lane.is_blocked() {
-            chain.push(Fact::Behind { api: api.clone(), before: queue_index as u32 }.into());
+            chain.add(Fact::Behind { api: api.clone(), before: queue_index as u32 });
         }
         let receiver = link.receiver(direction);
         if lane.is_blocked() {
-            chain.push(
-                Fact::NotArrived {
-                    api,
-                    answer: direction == Direction::Response,
-                    from: self.node_name(path.from),
-                    to: self.node_name(path.to),
-                    ago: self.time_since(lane.packets[queue_index].sent_at),
-                }
-                .into(),
-            );
-            chain.push(self.link_fault(path)?.into());
-            chain.extend(self.request_timeout(link.connection, correlation).map(Into::into));
+            chain.add(Fact::NotArrived {
+                api,
+                answer: direction == Direction::Response,
+                from: self.node_name(path.from),
+                to: self.node_name(path.to),
+                ago: self.time_since(packet.sent_at),
+            });
+            chain.add(self.link_fault(path)?);
+            chain.add_some(self.request_timeout(link.connection, correlation));
         } else if lane.in_socket {
-            chain.push(Fact::WaitsInSocket { api, node: self.node_name(receiver) }.into());
-            chain.extend(self.process_obstacle(receiver).map(Into::into));
+            chain.add(Fact::WaitsInSocket { api, node: self.node_name(receiver) });
+            chain.add_some(self.process_obstacle(receiver));
         } else if let Some(busy_with) = blocking_request(link, direction) {
-            chain.push(
-                Fact::AnswersOneAtATime {
-                    node: self.node_name(receiver),
-                    api,
-                    answers_first: self.api_at(link.connection, busy_with),
-                }
-                .into(),
-            );
+            chain.add(Fact::AnswersOneAtATime {
+                node: self.node_name(receiver),
+                api,
+                answers_first: self.api_at(link.connection, busy_with),
+            });
             chain.extend(self.at_server(link.connection, busy_with));
         } else if let Some(transfer) = self.transfer(link.connection, direction, &api) {
             chain.extend(transfer);
         } else {
             if let Condition { slow: Some(by), .. } = self.cluster.network.condition_of(path) {
-                chain.push(
-                    Fact::LinkSlow { from: self.node_name(path.from), to: self.node_name(path.to), by: by.0 as i64 }
-                        .into(),
-                );
-            }
-            // A message to a process that is down still travels. Its connection is refused when it arrives.
-            chain.push(
-                Fact::OnItsWay {
-                    api,
+                chain.add(Fact::LinkSlow {
                     from: self.node_name(path.from),
                     to: self.node_name(path.to),
-                    arrives_in: self.time_until(lane.packets[queue_index].arrives_at),
-                }
-                .into(),
-            );
-            chain.extend(self.process_obstacle(receiver).map(Into::into));
+                    by: by.0 as i64,
+                });
+            }
+            // A message to a process that is down still travels. Its connection is refused when it arrives.
+            chain.add(Fact::OnItsWay {
+                api,
+                from: self.node_name(path.from),
+                to: self.node_name(path.to),
+                arrives_in: self.time_until(packet.arrives_at),
+            });
+            chain.add_some(self.process_obstacle(receiver));
         }
         Some(chain)
     }
 
     /// Explains a request that the receiver has read and not answered yet.
-    fn at_server(self, connection: Connection, correlation: CorrelationId) -> Chain {
+    fn at_server(&self, connection: Connection, correlation: CorrelationId) -> Chain {
         if let Some(obstacle) = self.process_obstacle(connection.to) {
             let gives_up = self.request_timeout(connection, correlation);
-            return std::iter::once(obstacle).chain(gives_up).map(Into::into).collect();
+            return one(obstacle).then(maybe(gives_up));
         }
         if let Some(waits) = self.with_quorum().and_then(|context| context.deferred_answer(connection, correlation)) {
             return waits;
@@ -139,11 +132,11 @@ impl WhyContext<'_> {
                 return self.parked_fetch(broker.id, key);
             }
         }
-        self.request_timeout(connection, correlation).map(one).unwrap_or_default()
+        maybe(self.request_timeout(connection, correlation))
     }
 
     /// Explains a parked request by its key on the board, such as `b1:produce:7`.
-    pub(super) fn parked(self, key: &str) -> Option<Chain> {
+    pub(super) fn parked(&self, key: &str) -> Option<Chain> {
         let mut parts = key.split(':');
         let broker = self.existing_broker(parts.next()?.strip_prefix('b')?.parse().ok()?)?;
         let kind = parts.next()?;
@@ -156,20 +149,19 @@ impl WhyContext<'_> {
     }
 
     /// What a Produce in the purgatory waits for, with a branch for each partition.
-    fn parked_produce(self, broker: BrokerId, key: u64) -> Chain {
+    fn parked_produce(&self, broker: BrokerId, key: u64) -> Chain {
         let Some((process, _)) = self.broker(broker) else {
             return Chain::new();
         };
         let waits = process.why_produce_waits(key).into_iter().filter_map(|why| match why {
             Why::ProduceWaits { partition, required_offset, high_watermark, until, .. } => {
-                let mut chain = one(Fact::ProduceWaits {
+                let head = one(Fact::ProduceWaits {
                     partition: self.partition_name(partition),
                     required_offset: required_offset.0,
                     high_watermark: high_watermark.0,
                     ends_in: self.time_until(until),
                 });
-                chain.extend(self.high_watermark_of(partition, broker, Some(required_offset.0 - 1)));
-                Some(chain)
+                Some(head.then(self.high_watermark_of(partition, broker, Some(required_offset.0 - 1))))
             }
             _ => None,
         });
@@ -182,12 +174,12 @@ impl WhyContext<'_> {
             None => waits.collect(),
         };
         let api = if parked.reply == Reply::Produce { "Produce" } else { "WriteTxnMarkers" };
-        self.asked(api, parked.requester, parked.since, waits)
+        self.asked(api, parked.requester.connection, parked.since, waits)
     }
 
     /// What a Fetch in the purgatory waits for. A follower's fetch gets one reason, and a consumer's a branch for each
     /// partition.
-    fn parked_fetch(self, broker: BrokerId, key: u64) -> Chain {
+    fn parked_fetch(&self, broker: BrokerId, key: u64) -> Chain {
         let Some((process, slot)) = self.broker(broker) else {
             return Chain::new();
         };
@@ -195,7 +187,7 @@ impl WhyContext<'_> {
             return Chain::new();
         };
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(broker)) {
-            return self.asked("Fetch", parked.requester, parked.since, vec![one(obstacle)]);
+            return self.asked("Fetch", parked.requester.connection, parked.since, vec![one(obstacle)]);
         }
         if parked.requester.connection.purpose == Purpose::Fetch
             && let Some(follower) = parked.requester.connection.from.broker()
@@ -241,23 +233,22 @@ impl WhyContext<'_> {
                 Some(if log_end_offset <= fetch_offset {
                     one(waits)
                 } else if fetch_offset >= high_watermark {
-                    let mut chain = one(Fact::RecordNotReadable {
+                    let head = one(Fact::RecordNotReadable {
                         consumer: self.node_name(from),
                         offset: fetch_offset.0,
                         high_watermark: high_watermark.0,
                     });
-                    chain.extend(self.high_watermark_of(partition, broker, Some(fetch_offset.0)));
-                    chain
+                    head.then(self.high_watermark_of(partition, broker, Some(fetch_offset.0)))
                 } else {
                     unstable().unwrap_or_else(|| one(self.too_few_bytes(parked, "fetch.min.bytes")))
                 })
             }
             _ => None,
         });
-        self.asked("Fetch", parked.requester, parked.since, waits.collect())
+        self.asked("Fetch", parked.requester.connection, parked.since, waits.collect())
     }
 
-    fn too_few_bytes(self, parked: &ParkedFetch, setting: &str) -> Fact {
+    fn too_few_bytes(&self, parked: &ParkedFetch, setting: &str) -> Fact {
         Fact::FetchWaitsForBytes {
             node: self.node_name(parked.requester.connection.from),
             setting: setting.to_string(),
@@ -267,18 +258,26 @@ impl WhyContext<'_> {
     }
 
     /// The fact that a request was sent, followed by what it waits for.
-    fn asked(self, api: &str, requester: Requester, since: SimTime, waits: Vec<Chain>) -> Chain {
+    fn asked(&self, api: &str, connection: Connection, since: SimTime, waits: Vec<Chain>) -> Chain {
         let head = one(Fact::Asked {
             api: api.to_string(),
-            from: self.node_name(requester.connection.from),
-            to: self.node_name(requester.connection.to),
+            from: self.node_name(connection.from),
+            to: self.node_name(connection.to),
             ago: self.time_since(since),
         });
         branch(head, waits)
     }
 
+    /// Like `asked` with one branch, except that the chain of a parked request already begins with when it was sent.
+    pub(super) fn asked_once(&self, api: &str, connection: Connection, since: SimTime, waits: Chain) -> Chain {
+        if matches!(waits.first().map(|first| &first.fact), Some(Fact::Asked { .. })) {
+            return waits;
+        }
+        self.asked(api, connection, since, vec![waits])
+    }
+
     /// The fault that blocks a link, if any.
-    pub(super) fn link_fault(self, path: Path) -> Option<Fact> {
+    pub(super) fn link_fault(&self, path: Path) -> Option<Fact> {
         let state = match self.cluster.network.condition_of(path) {
             Condition { cut: true, .. } => LinkState::Cut,
             Condition { held: true, .. } => LinkState::Held,
@@ -288,7 +287,7 @@ impl WhyContext<'_> {
     }
 
     /// The fact of when, and by which setting, a request times out. If its sender is down or paused, that fact instead.
-    fn request_timeout(self, connection: Connection, correlation: CorrelationId) -> Option<Fact> {
+    fn request_timeout(&self, connection: Connection, correlation: CorrelationId) -> Option<Fact> {
         if let Some(obstacle) = self.process_obstacle(connection.from) {
             return Some(obstacle);
         }
@@ -317,7 +316,7 @@ impl WhyContext<'_> {
     }
 
     /// Whether a client's TCP connection is still being set up.
-    fn is_connecting(self, Connection { from, to, .. }: Connection) -> bool {
+    fn is_connecting(&self, Connection { from, to, .. }: Connection) -> bool {
         let state = to.broker().and_then(|broker| match self.cluster.node(from)? {
             Node::Producer(producer) => Some(producer.client().connections().get(&broker)?.state),
             Node::Consumer(consumer) => Some(consumer.client().connections().get(&broker)?.state),
@@ -327,7 +326,7 @@ impl WhyContext<'_> {
     }
 
     /// The API of the request that the receiver is processing.
-    fn api_at(self, connection: Connection, correlation: CorrelationId) -> String {
+    fn api_at(&self, connection: Connection, correlation: CorrelationId) -> String {
         let broker = connection.to.broker().and_then(|id| self.broker(id));
         if let Some(api) = broker.and_then(|(broker, _)| broker.txn.as_ref()?.held_api(connection)) {
             return api.name().into();

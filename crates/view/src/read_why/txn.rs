@@ -9,7 +9,7 @@ use replication::base::timer::Timer;
 use replication::base::txn::{TxnError, TxnEvent, TxnTimer};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
-use replication::client::network::RequestKind;
+
 use replication::client::producer::txn::{SessionState, TxnSession};
 use replication::client::producer::{Producer, SentRequest as ProducerRequest};
 use replication::log::record_batch::TransactionResult;
@@ -17,9 +17,9 @@ use replication::message::{Connection, Purpose};
 use simulation::names::Label;
 use simulation::txn::{self, Hold, TxnDescription};
 
-use super::client::{PendingRequests, client_connection};
-use super::{Chain, WhyContext, branch, one};
-use crate::name::numbers;
+use super::client::PendingRequests;
+use super::{Chain, ChainExt, WhyContext, maybe, one};
+
 use crate::txn_fact::TxnFact;
 use crate::why::Fact;
 
@@ -29,7 +29,7 @@ fn fact(fact: TxnFact) -> Chain {
 
 /// A fact, followed by the chain that explains it.
 fn fact_then(first: TxnFact, rest: Chain) -> Chain {
-    [fact(first), rest].concat()
+    fact(first).then(rest)
 }
 
 /// The fact that the leader refused a Produce to partition `id` because the coordinator did not confirm its
@@ -46,7 +46,7 @@ pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain
 
 impl WhyContext<'_> {
     #[inline(never)]
-    pub(super) fn last_stable_offset(self, id: TopicPartition) -> Option<Chain> {
+    pub(super) fn last_stable_offset(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let replica = self.broker(leader)?.0.partitions.get(&id)?;
         let last_stable_offset = replica.last_stable_offset(self.cluster.log(leader, id)?).0;
@@ -58,7 +58,7 @@ impl WhyContext<'_> {
 
     /// The coordinator's state of a transaction, followed by what the coordinator or the producer does next.
     #[inline(never)]
-    pub(super) fn transaction(self, client: ClientId) -> Option<Chain> {
+    pub(super) fn transaction(&self, client: ClientId) -> Option<Chain> {
         let id = txn::transactional_id(self.cluster, client)?;
         let Some(known) = txn::describe(self.cluster, id) else {
             return self.coordinator_obstacle(CoordinatorType::Transaction, id).or_else(|| self.producer_waits(client));
@@ -79,20 +79,14 @@ impl WhyContext<'_> {
 
     /// The transaction that holds back a replica's last stable offset, and what will end it.
     #[inline(never)]
-    pub(super) fn stable_offset_held(self, id: TopicPartition, broker: BrokerId) -> Chain {
+    pub(super) fn stable_offset_held(&self, id: TopicPartition, broker: BrokerId) -> Chain {
         let Some(holder) = txn::holder(self.cluster, broker, id) else { return Chain::new() };
         let (first_offset, producer_id) = (holder.first_offset.0, holder.producer_id);
         let transactional_id = holder.transactional_id.as_deref();
         let rest = match holder.hold {
             Hold::Open { times_out } => {
                 let obstacle = holder.client.and_then(|client| self.process_obstacle(NodeId::Client(client)));
-                Some(
-                    [
-                        obstacle.map(one).unwrap_or_default(),
-                        fact(TxnFact::Ongoing { times_out_in: self.time_until(times_out) }),
-                    ]
-                    .concat(),
-                )
+                Some(maybe(obstacle).then(fact(TxnFact::Ongoing { times_out_in: self.time_until(times_out) })))
             }
             Hold::MarkerPending(_) => {
                 txn::owing_marker(self.cluster, producer_id, id).map(|known| self.marker_waits(known, id))
@@ -114,7 +108,7 @@ impl WhyContext<'_> {
     }
 
     /// Why a decided transaction's marker is not in a partition yet.
-    fn marker_waits(self, known: TxnDescription<'_>, id: TopicPartition) -> Chain {
+    fn marker_waits(&self, known: TxnDescription<'_>, id: TopicPartition) -> Chain {
         let under_way = || {
             let (broker, _) = self.broker(known.coordinator)?;
             let leader = self.leader(id)?;
@@ -128,21 +122,14 @@ impl WhyContext<'_> {
     }
 
     /// Why a partition takes no acks=all write; `None` if it does.
-    fn write_obstacle(self, id: TopicPartition) -> Option<Chain> {
+    fn write_obstacle(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let isr = self.cluster.leading(leader, id).filter(|leading| leading.under_min_isr)?.isr;
-        let min_insync_replicas = self.image.effective_min_insync_replicas(id);
-        let head = one(Fact::NotEnoughReplicas {
-            partition: self.partition_name(id),
-            isr: numbers(&isr),
-            min_insync_replicas,
-        });
-        let missing = self.image.partitions.get(&id)?.replicas.iter().filter(|replica| !isr.contains(replica));
-        Some(branch(head, missing.map(|replica| self.membership(id, *replica)).collect()))
+        Some(self.too_few_replicas(id, isr.iter().as_slice(), self.image.effective_min_insync_replicas(id)))
     }
 
     /// Why no coordinator can record anything for this key (a group id or a transactional id); `None` if it can.
-    pub(super) fn coordinator_obstacle(self, kind: CoordinatorType, key: &str) -> Option<Chain> {
+    pub(super) fn coordinator_obstacle(&self, kind: CoordinatorType, key: &str) -> Option<Chain> {
         let Some(id) = txn::internal_partition(self.cluster, kind, key) else {
             let config = self.cluster.brokers().next()?.1.config.broker();
             let replication_factor = match kind {
@@ -161,17 +148,17 @@ impl WhyContext<'_> {
     /// What a transactional producer waits for. `records` explains its pending records, if it has any.
     #[inline(never)]
     pub(super) fn transaction_waits(
-        self,
+        &self,
         client: ClientId,
         process: &Producer,
         records: Option<Chain>,
     ) -> Option<Chain> {
         let (session, node) = (process.txn()?, NodeId::Client(client));
         let producer = self.node_name(node);
-        let rest = if session.awaits_coordinator() || records.is_none() {
-            self.coordinator_request(client, process, session)
-        } else {
-            records.clone()?
+        let has_records = records.is_some();
+        let rest = match records {
+            Some(records) if !session.awaits_coordinator() => records,
+            _ => self.coordinator_request(client, process, session),
         };
         if let Some(call) = session.blocked_in() {
             let ends_in = self.time_until_timer(node, Timer::Txn(TxnTimer::MaxBlock))?;
@@ -183,31 +170,20 @@ impl WhyContext<'_> {
         }
         match session.to_repeat() {
             Some(call) => Some(fact_then(TxnFact::MustRepeat { producer, method: call.method().into() }, rest)),
-            None => records.map(|_| rest),
+            None => has_records.then_some(rest),
         }
     }
 
     /// What delays a transactional producer's next request to a coordinator.
-    fn coordinator_request(self, client: ClientId, process: &Producer, session: &TxnSession) -> Chain {
+    fn coordinator_request(&self, client: ClientId, process: &Producer, session: &TxnSession) -> Chain {
         let (node, (kind, key)) = (NodeId::Client(client), session.next_coordinator_key());
         let earlier_markers = || {
             let known = txn::describe(self.cluster, &session.transactional_id)
                 .filter(|known| known.metadata.prepared().is_some())?;
             Some(self.marker_waits(known, *known.metadata.partitions.iter().next()?))
         };
-        let in_flight = || {
-            process.client().connections().iter().find_map(|(broker, connection)| {
-                let request = connection
-                    .in_flight
-                    .iter()
-                    .find(|sent| sent.kind == RequestKind::Application(ProducerRequest::Txn))?;
-                Some(self.request(client_connection(client, *broker), request.correlation))
-            })
-        };
-        let backs_off = || {
-            let ends_in = self.time_until_timer(node, Timer::Txn(TxnTimer::RequestRetry))?;
-            Some(one(Fact::TriesAgain { node: self.node_name(node), setting: "retry.backoff.ms".into(), ends_in }))
-        };
+        let in_flight = || self.request_of_kind(client, process.client(), &|kind| matches!(kind, ProducerRequest::Txn));
+        let backs_off = || self.retry(node, Timer::Txn(TxnTimer::RequestRetry), "retry.backoff.ms");
         let found = self.coordinator_obstacle(kind, key).or_else(in_flight).or_else(earlier_markers).or_else(backs_off);
         found.unwrap_or_else(|| self.metadata_request(&PendingRequests::of(client, process.client())))
     }
@@ -216,7 +192,7 @@ impl WhyContext<'_> {
     /// `__transaction_state` is committed. `None` for any other request.
     #[inline(never)]
     pub(super) fn held_for_transaction(
-        self,
+        &self,
         broker: &Broker,
         is_this_request: &dyn Fn(&Requester) -> bool,
     ) -> Option<Chain> {
@@ -240,7 +216,7 @@ impl WhyContext<'_> {
 
     /// The µs until a broker's request for markers or for a verification times out.
     #[inline(never)]
-    pub(super) fn txn_request_ends_in(self, connection: Connection, correlation: CorrelationId) -> Option<i64> {
+    pub(super) fn txn_request_ends_in(&self, connection: Connection, correlation: CorrelationId) -> Option<i64> {
         let (to, (broker, _)) = (connection.to.broker()?, self.broker(connection.from.broker()?)?);
         let verification =
             broker.txn.as_ref()?.unverified.iter().find(|(_, held)| held.sent == Some((to, correlation)));
@@ -251,7 +227,7 @@ impl WhyContext<'_> {
     /// The fact that a consumer did not give its application this offset, if it has a marker or an aborted record that
     /// the consumer skipped.
     #[inline(never)]
-    pub(super) fn left_out(self, client: ClientId, id: TopicPartition, offset: i64) -> Option<Chain> {
+    pub(super) fn left_out(&self, client: ClientId, id: TopicPartition, offset: i64) -> Option<Chain> {
         let batch = self.cluster.log(self.leader(id)?, id)?.batch_at(Offset(offset))?;
         let (consumer, is_marker) = (self.node_name(NodeId::Client(client)), batch.control.is_some());
         (is_marker || self.truth.has_skipped(client, id, batch.base_offset))

@@ -10,7 +10,7 @@ use replication::broker::Broker;
 use replication::partition::isr::IsrState;
 use simulation::cluster::Slot;
 
-use super::{Chain, WhyContext, branch, one};
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
 use crate::name::numbers;
 use crate::read_board::hosted_partition;
 use crate::why::{CountedAs, Fact, ReplicaPosition};
@@ -21,7 +21,7 @@ type Counted = Vec<(BrokerId, Offset)>;
 impl WhyContext<'_> {
     /// Explains the acting leader's high watermark. With `offset`, it names every follower that lacks the record at that
     /// offset; without it, only the followers with the lowest log end offset.
-    pub(super) fn high_watermark(self, id: TopicPartition, offset: Option<i64>) -> Chain {
+    pub(super) fn high_watermark(&self, id: TopicPartition, offset: Option<i64>) -> Chain {
         match self.leader(id) {
             Some(leader) => self.high_watermark_of(id, leader, offset),
             None => self.no_leader(id),
@@ -29,19 +29,19 @@ impl WhyContext<'_> {
     }
 
     /// Like `high_watermark`, for a given broker that acts as leader, even if it has been deposed.
-    pub(super) fn high_watermark_of(self, id: TopicPartition, leader: BrokerId, offset: Option<i64>) -> Chain {
+    pub(super) fn high_watermark_of(&self, id: TopicPartition, leader: BrokerId, offset: Option<i64>) -> Chain {
         let Some((broker, slot)) = self.broker(leader) else {
             return Chain::new();
         };
         let partition = self.partition_name(id);
         match broker.why_high_watermark(&slot.disk, id, self.now(), &slot.config) {
             Some(Why::HighWatermarkAtLogEnd { high_watermark, .. }) => {
-                let at_end = Fact::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 };
+                let at_end = one(Fact::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 });
                 // A paused leader appends nothing, which is worth adding.
-                let obstacle = self.process_obstacle(NodeId::Broker(leader));
-                let ends = obstacle.as_ref().and_then(|_| self.session_end(leader));
-                let all = std::iter::once(at_end).chain(obstacle).chain(ends);
-                all.map(Into::into).collect()
+                match self.down_or_paused(NodeId::Broker(leader)) {
+                    Some(obstacle) => at_end.then(obstacle).then(maybe(self.session_end(leader))),
+                    None => at_end,
+                }
             }
             Some(Why::HighWatermarkFrozen { high_watermark, isr, min_insync_replicas, .. }) => {
                 let frozen = one(Fact::HighWatermarkFrozen {
@@ -50,10 +50,7 @@ impl WhyContext<'_> {
                     isr: numbers(&isr),
                     min_insync_replicas,
                 });
-                let record = self.image.partitions.get(&id);
-                let missing = record.into_iter().flat_map(|record| &record.replicas);
-                let missing = missing.filter(|replica| !isr.contains(replica));
-                branch(frozen, missing.map(|replica| self.membership(id, *replica)).collect())
+                branch(frozen, self.replicas_outside(id, &isr))
             }
             Some(Why::HighWatermarkHeldBack { high_watermark, by, counted, .. }) => {
                 let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
@@ -72,7 +69,7 @@ impl WhyContext<'_> {
     /// Explains a high watermark below the log end, `end`. `counted` are the followers that it waits for, and each of
     /// the `blockers` among them gets a branch.
     fn held_back(
-        self,
+        &self,
         id: TopicPartition,
         (leader, slot): (&Broker, &Slot),
         high_watermark: Offset,
@@ -80,10 +77,12 @@ impl WhyContext<'_> {
         end: Offset,
     ) -> Chain {
         let partition = self.partition_name(id);
-        let position = |(broker, at): &(BrokerId, Offset)| ReplicaPosition { broker: broker.0, log_end_offset: at.0 };
-        let leaders_end = (leader.id, end);
-        let positions = std::iter::once(&leaders_end).chain(&counted).map(position).collect();
-        let smallest_end = counted.iter().map(|(_, at)| *at).min().unwrap_or(end).min(end);
+        let mut positions = vec![ReplicaPosition { broker: leader.id.0, log_end_offset: end.0 }];
+        let mut smallest_end = end;
+        for (broker, at) in counted {
+            positions.push(ReplicaPosition { broker: broker.0, log_end_offset: at.0 });
+            smallest_end = smallest_end.min(at);
+        }
         if smallest_end > high_watermark {
             return one(Fact::HighWatermarkMayMove { partition, to: smallest_end.0 });
         }
@@ -98,7 +97,7 @@ impl WhyContext<'_> {
     }
 
     /// Explains a follower that holds back the high watermark: its offset as the leader knows it, and what delays it.
-    fn held_back_by(self, id: TopicPartition, (leader, slot): (&Broker, &Slot), follower: BrokerId) -> Chain {
+    fn held_back_by(&self, id: TopicPartition, (leader, slot): (&Broker, &Slot), follower: BrokerId) -> Chain {
         let leading = leader.partitions.get(&id).and_then(|held| held.as_leader());
         let Some((leading, known)) = leading.and_then(|leading| Some((leading, leading.replica(follower)?))) else {
             return Chain::new();
@@ -118,7 +117,7 @@ impl WhyContext<'_> {
             }
         };
         if let Some(because) = counted_as {
-            chain.push(Fact::CountedThough { broker: follower.0, because }.into());
+            chain.add(Fact::CountedThough { broker: follower.0, because });
         }
         if counted_as == Some(CountedAs::Leaving) {
             chain.extend(self.proposal(id, leader.id));
@@ -126,15 +125,12 @@ impl WhyContext<'_> {
         }
         let log_end_offset = self.cluster.log(follower, id).map_or(0, |log| log.log_end_offset().0);
         if log_end_offset > known.log_end_offset.0 {
-            chain.push(
-                Fact::HasMoreThanLeaderKnows {
-                    broker: follower.0,
-                    partition,
-                    log_end_offset,
-                    leader_knows: known.log_end_offset.0,
-                }
-                .into(),
-            );
+            chain.add(Fact::HasMoreThanLeaderKnows {
+                broker: follower.0,
+                partition,
+                log_end_offset,
+                leader_knows: known.log_end_offset.0,
+            });
         }
         chain.extend(self.fetching(id, leader.id, follower));
         if leading.isr_state.isr().contains(&follower) && !self.is_making_progress(&chain) {
@@ -144,7 +140,7 @@ impl WhyContext<'_> {
     }
 
     /// Explains one replica's own high watermark, and how a follower will learn a newer one.
-    pub(super) fn replica_high_watermark(self, id: TopicPartition, broker: BrokerId) -> Chain {
+    pub(super) fn replica_high_watermark(&self, id: TopicPartition, broker: BrokerId) -> Chain {
         let leader = self.leader(id);
         let (Some(replica), Some(leader)) = (hosted_partition(self.cluster, broker, id), leader) else {
             return match (self.process_obstacle(NodeId::Broker(broker)), leader) {
@@ -173,12 +169,12 @@ impl WhyContext<'_> {
         if self.cluster.log(broker, id).is_some_and(|log| log.log_end_offset() >= leaders)
             && self.cluster.session_omits_watermarks(leader, broker, id)
         {
-            chain.extend(one(Fact::ToldWithDivergence {
+            chain.add(Fact::ToldWithDivergence {
                 broker: broker.0,
                 partition: self.partition_name(id),
                 leader: leader.0,
                 high_watermark: leaders.0,
-            }));
+            });
             return chain;
         }
         chain.extend(self.fetching(id, leader, broker));

@@ -51,7 +51,7 @@ fn capacity_facts(chain: Vec<Cause>) -> Vec<CapacityFact> {
 
 fn why_at(session: &mut SessionView, time: i64, question: Question) -> Vec<CapacityFact> {
     session.position_at(time);
-    capacity_facts(session.why(&question))
+    capacity_facts(session.why(&question).to_vec())
 }
 
 fn reassignment() -> Question {

@@ -18,7 +18,7 @@ fn at_end(lines: &str) -> SessionView {
 }
 
 fn why(session: &mut SessionView, question: &Question) -> Vec<Fact> {
-    let chain = session.why(question);
+    let chain = session.why(question).to_vec();
     chain.into_iter().map(|cause| cause.fact).collect()
 }
 
@@ -273,7 +273,7 @@ fn a_refused_proposal_is_named_with_its_error_and_waits_for_metadata() {
 fn an_unclean_election_is_offered_only_if_it_would_find_a_replica() {
     for (then, is_offered) in [("", false), ("start b3\nrun 5s\n", true)] {
         let mut session = at_end(&format!("begin\nstop b3\nrun 12s\ncrash b1 b2\nrun 12s\n{then}"));
-        let facts = all_facts(session.why(&Question::Leadership { partition: "t-0".into() }));
+        let facts = all_facts(session.why(&Question::Leadership { partition: "t-0".into() }).to_vec());
         assert!(matches!(facts[0], Fact::NoLeader { .. }), "{facts:?}");
         assert_eq!(facts.iter().any(|fact| matches!(fact, Fact::UncleanElection { .. })), is_offered, "{facts:?}");
     }

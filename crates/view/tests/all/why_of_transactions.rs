@@ -31,7 +31,7 @@ fn after(lines: &str) -> SessionView {
 
 /// The facts about transactions in the answer, and whether it goes on: its last fact is not about transactions.
 fn why(lines: &str, question: &Question) -> (Vec<TxnFact>, bool) {
-    let chain = after(lines).why(question);
+    let chain = after(lines).why(question).to_vec();
     let goes_on = !matches!(chain.last().expect("there is an answer").fact, Fact::Transaction { .. });
     let facts = chain.into_iter().filter_map(|cause| match cause.fact {
         Fact::Transaction { fact } => Some(fact),
