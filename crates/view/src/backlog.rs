@@ -176,11 +176,12 @@ impl Episode {
     /// Records what was copied and appended since the last sample. `backlog` is `None` once the follower has caught up.
     fn sample(&mut self, follower: Follower<'_>, at: SimTime, backlog: Option<u64>) {
         let is_first = at == self.start;
-        let [copied, written] = [(0, follower.broker), (1, follower.leader)].map(|(side, broker)| {
+        let mut appended = |side: usize, broker| {
             let Some(log) = follower.cluster.log(broker, follower.partition) else { return 0 };
             let before = std::mem::replace(&mut self.log_ends[side], log.log_end_offset());
             if is_first { 0 } else { log.bytes_from(before) }
-        });
+        };
+        let (copied, written) = (appended(0, follower.broker), appended(1, follower.leader));
         let Sample { copied: copied_before, written: written_before, .. } = self.latest;
         self.latest = Sample {
             at,
@@ -278,8 +279,9 @@ impl Forecast {
                 episode.has_caught_up |= leads && episode.latest.at + Micros(SAMPLE_INTERVAL) == at;
             }
         }
+        let Some(image) = cluster.metadata() else { return false };
         let mut is_any_behind = false;
-        for (partition, registration) in cluster.metadata().into_iter().flat_map(|image| &image.partitions) {
+        for (partition, registration) in &image.partitions {
             for follower in registration.replicas.iter().filter_map(|id| Follower::of(cluster, *partition, *id)) {
                 let (key, backlog) = ((*partition, follower.broker), follower.backlog_bytes());
                 let is_open = self.episodes.get(&key).and_then(|all| all.last()).is_some_and(|last| !last.is_over);
@@ -287,7 +289,9 @@ impl Forecast {
                     continue;
                 }
                 let episodes = self.episodes.entry(key).or_default();
-                episodes.extend((!is_open).then(|| Episode { start: at, ..Episode::default() }));
+                if !is_open {
+                    episodes.push(Episode { start: at, ..Episode::default() });
+                }
                 episodes.last_mut().expect("an episode is open").sample(follower, at, backlog);
                 is_any_behind |= backlog.is_some() && cluster.node(NodeId::Broker(follower.broker)).is_some();
             }

@@ -140,7 +140,10 @@ impl Reader {
             self.steps.insert(observed.step.number, of_step(&observed, world));
         });
         let world = history.world();
-        let mut all = Vec::from_iter(self.steps.values().flatten().cloned());
+        let mut all = Vec::new();
+        for consequences in self.steps.values() {
+            all.extend_from_slice(consequences);
+        }
         for loss in world.truth.losses.iter().rev().take_while(|loss| loss.step > after) {
             // The log's end fell from `loss.from` to `loss.to`. The count begins at the first removed batch if that is
             // later, because offsets below the start of the log were deleted before.
@@ -226,12 +229,15 @@ fn notable_steps(history: &History, after: Position) -> Set<Position> {
             _ => false,
         };
     }
-    let sorts = [elections, isr_changes, deletions, others];
-    sorts
-        .iter()
-        .flat_map(|all| all.iter().take(FIRST_STEPS).chain(all.iter().rev().take(NEWEST_STEPS)))
-        .copied()
-        .collect()
+    let mut positions = Set::new();
+    for sort in [&elections, &isr_changes, &deletions, &others] {
+        for (index, position) in sort.iter().enumerate() {
+            if index < FIRST_STEPS || index + NEWEST_STEPS >= sort.len() {
+                positions.insert(*position);
+            }
+        }
+    }
+    positions
 }
 
 /// The consequences of one step. `world` is the state after it.
@@ -272,7 +278,7 @@ fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
             // A follower that completes a reassignment is elected in the step in which it joins, but has caught up first.
             let election = step.leaders.get(partition).filter(|(_, leader)| *leader == Some(*id));
             let has_caught_up =
-                election.is_none_or(|(previous, _)| step.election(*partition, *previous) == Reason::Moved);
+                election.is_none_or(|(previous, _)| matches!(step.election(*partition, *previous), Reason::Moved));
             add(
                 Kind::JoinedIsr,
                 Some(partition),

@@ -62,17 +62,28 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
 
 /// The records' names. Empty if one has no name, as with a transaction marker.
 pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
-    let name = |(id, key): &Mention| match key {
-        Some(key) => names.with_key(*id, Some(key)),
-        None => Some(names.of(*id)).filter(|name| !name.is_empty()),
-    };
-    mentions.iter().map(name).collect::<Option<_>>().unwrap_or_default()
+    let mut all = Vec::new();
+    for (id, key) in mentions {
+        let name = match key {
+            Some(key) => names.with_key(*id, Some(key)).unwrap_or_default(),
+            None => names.of(*id),
+        };
+        if name.is_empty() {
+            return Vec::new();
+        }
+        all.push(name);
+    }
+    all
 }
 
 /// The mentions of `count` consecutive records: all of them, or only the first and the last.
 fn sample_mentions(count: i64, mention_at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
     let stride = if count > MOST_NAMED { count - 1 } else { 1 };
-    (0..count).step_by(stride as usize).map(mention_at).collect()
+    let mut mentions = Vec::new();
+    for index in (0..count).step_by(stride as usize) {
+        mentions.push(mention_at(index)?);
+    }
+    Some(mentions)
 }
 
 fn mentions_between<'a>(
@@ -86,7 +97,7 @@ fn mentions_between<'a>(
     })
 }
 
-fn batch_at(batches: &[Arc<RecordBatch>], offset: Offset) -> Option<&RecordBatch> {
+pub fn batch_at(batches: &[Arc<RecordBatch>], offset: Offset) -> Option<&RecordBatch> {
     batches.get(batches.partition_point(|batch| batch.next_offset() <= offset)).map(|batch| &**batch)
 }
 

@@ -84,16 +84,14 @@ impl Interval {
                 continue;
             }
             let messages_before = old.map_or_else(Vec::new, |old| messages_on(before, old));
-            let messages_after = messages_on(after, link);
+            let mut messages_after = messages_on(after, link);
             for message in &messages_before {
                 if messages_after.iter().all(|other| other.key != message.key) {
                     self.end(message, before, after, clock);
                 }
             }
-            let sent = messages_after
-                .into_iter()
-                .filter(|message| messages_before.iter().all(|other| other.key != message.key));
-            self.begin(sent.collect(), wanted, max_messages);
+            messages_after.retain(|message| messages_before.iter().all(|other| other.key != message.key));
+            self.begin(messages_after, wanted, max_messages);
         }
     }
 

@@ -1,10 +1,11 @@
 //! What a broker or controller reports to JMX, by Kafka's own names.
 
 use replication::base::id::BrokerId;
+use replication::broker::Broker;
 use replication::broker::lifecycle::BrokerState;
 use replication::broker::quota::Side;
 use serde::Serialize;
-use simulation::cluster::{Cluster, Slot};
+use simulation::cluster::Cluster;
 
 use crate::name;
 use crate::read_board::as_broker;
@@ -26,22 +27,25 @@ pub fn metrics(cluster: &Cluster, process: &str) -> Vec<MetricView> {
     };
     let mut all =
         Vec::from_iter(slot.metrics().iter().map(|it| MetricView { mbean: it.mbean, name: it.name, value: it.value }));
-    all.extend(id.broker().and_then(|broker| capacity_metrics(cluster, broker, slot)).into_iter().flatten());
+    if let (Some(id), Some(broker)) = (id.broker(), as_broker(slot)) {
+        add_capacity_metrics(&mut all, cluster, id, broker);
+    }
     all
 }
 
-/// The measured rates of a broker's throttles, if it has any, and its `BrokerState`. The state is reported only if
+/// Adds the measured rates of a broker's throttles, if it has any, and its `BrokerState`. The state is reported only if
 /// the disk has a rate, because only then does log recovery take time.
 /// Source: ReplicationQuotaManager.rateMetricName; KafkaBroker; BrokerState.
-fn capacity_metrics(cluster: &Cluster, id: BrokerId, slot: &Slot) -> Option<Vec<MetricView>> {
-    let broker = as_broker(slot)?;
+fn add_capacity_metrics(all: &mut Vec<MetricView>, cluster: &Cluster, id: BrokerId, broker: &Broker) {
     let sides = [
         (Side::Leader, "kafka.server:type=LeaderReplication"),
         (Side::Follower, "kafka.server:type=FollowerReplication"),
     ];
-    let mut all = Vec::from_iter(sides.into_iter().filter_map(|(side, mbean)| {
-        Some(MetricView { mbean, name: "byte-rate", value: broker.quota(side, cluster.now)?.measured as i64 })
-    }));
+    for (side, mbean) in sides {
+        if let Some(quota) = broker.quota(side, cluster.now) {
+            all.push(MetricView { mbean, name: "byte-rate", value: quota.measured as i64 });
+        }
+    }
     // The numbers by which Kafka's `BrokerState` reports these states.
     let value = match broker.lifecycle.state {
         BrokerState::Starting => 1,
@@ -50,10 +54,7 @@ fn capacity_metrics(cluster: &Cluster, id: BrokerId, slot: &Slot) -> Option<Vec<
         BrokerState::PendingControlledShutdown => 6,
         BrokerState::ShuttingDown => 7,
     };
-    all.extend(cluster.limits(id).disk.map(|_| MetricView {
-        mbean: "kafka.server:type=KafkaServer",
-        name: "BrokerState",
-        value,
-    }));
-    Some(all)
+    if cluster.limits(id).disk.is_some() {
+        all.push(MetricView { mbean: "kafka.server:type=KafkaServer", name: "BrokerState", value });
+    }
 }

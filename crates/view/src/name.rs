@@ -27,3 +27,8 @@ pub fn find_partition(image: &MetadataImage, name: &str) -> Option<TopicPartitio
 pub fn numbers<'a>(brokers: impl IntoIterator<Item = &'a BrokerId>) -> Vec<i32> {
     brokers.into_iter().map(|broker| broker.0).collect()
 }
+
+/// Ids as Kafka's tools list them: `1,2,3`.
+pub(crate) fn id_list(ids: &[i32]) -> String {
+    Vec::from_iter(ids.iter().map(ToString::to_string)).join(",")
+}

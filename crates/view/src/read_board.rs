@@ -15,7 +15,7 @@ use replication::base::config::{Acks, Isolation, ProcessConfig};
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
-use replication::base::sort::sort;
+
 use replication::base::time::{Millis, SimTime};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
@@ -132,7 +132,8 @@ impl BoardReader<'_> {
         let applied = process.map_or(0, |broker| broker.metadata.image.end_offset);
         let newest = self.image.map_or(0, |image| image.end_offset);
         let session = self.session(id);
-        let all_partitions = self.image.into_iter().flat_map(|image| &image.partitions);
+        let leads =
+            |image: &MetadataImage| image.partitions.values().filter(|record| record.leader == Some(id)).count();
         BrokerView {
             node: name::node(self.cluster, NodeId::Broker(id)),
             id: id.0,
@@ -146,7 +147,7 @@ impl BoardReader<'_> {
             metadata_offset: applied,
             // An idle quorum keeps appending records that change nothing. Lacking only those does not count as behind.
             metadata_behind: if applied < self.cluster.metadata_changed_at() { newest - applied } else { 0 },
-            leads: all_partitions.filter(|(_, record)| record.leader == Some(id)).count() as u32,
+            leads: self.image.map_or(0, leads) as u32,
             slow_disk: slot.slow_disk.0 as i64,
             last_heartbeat: session.map(|(last_heartbeat, _)| self.clock.time(last_heartbeat)),
             session_ends: session.map(|(last_heartbeat, length)| self.clock.time(last_heartbeat + length)),
@@ -340,32 +341,30 @@ impl BoardReader<'_> {
         count: usize,
     ) -> Vec<RecordView> {
         let from = Offset((log.log_end_offset().0 - count as i64).max(log.log_start_offset().0));
-        let of_batch = |batch: &std::sync::Arc<RecordBatch>| {
-            let batch = batch.clone();
-            let count = batch.records.len();
-            (0..count).map(move |n| (batch.clone(), n))
-        };
-        log.batches_from(from)
-            .flat_map(of_batch)
-            .map(|(batch, n)| self.record(log, &batch, n))
-            .filter(|record| record.offset >= from.0)
-            .map(|record| RecordView {
-                committed: hosted.map(|hosted| record.offset < hosted.high_watermark.0),
-                flushed: record.offset < log.recovery_point().0,
-                diverges: diverges_at.is_some_and(|first| record.offset >= first),
-                ..record
-            })
-            .collect()
+        let mut views = Vec::new();
+        for batch in log.batches_from(from) {
+            for n in (from.0 - batch.base_offset.0).max(0) as usize..batch.records.len() {
+                views.push(self.record(log, batch, n, hosted, diverges_at));
+            }
+        }
+        views
     }
 
-    /// The record at index `n` of a batch. `newest_records` sets `committed`, `flushed` and `diverges`.
-    fn record(&self, log: &Log, batch: &RecordBatch, n: usize) -> RecordView {
-        let record = &batch.records[n];
+    /// The record at index `n` of a batch.
+    fn record(
+        &self,
+        log: &Log,
+        batch: &RecordBatch,
+        n: usize,
+        hosted: Option<&Partition>,
+        diverges_at: Option<i64>,
+    ) -> RecordView {
+        let (record, offset) = (&batch.records[n], batch.base_offset.0 + n as i64);
         RecordView {
-            offset: batch.base_offset.0 + n as i64,
-            committed: None,
-            flushed: false,
-            diverges: false,
+            offset,
+            committed: hosted.map(|hosted| offset < hosted.high_watermark.0),
+            flushed: offset < log.recovery_point().0,
+            diverges: diverges_at.is_some_and(|first| offset >= first),
             name: None,
             mark: None,
             size: record.payload.value_size(),
@@ -398,10 +397,7 @@ impl BoardReader<'_> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
             let (Some(client), ProcessConfig::Producer(config)) = (id.client(), &slot.config.process) else { continue };
-            let producer = match slot.node() {
-                Some(Node::Producer(producer)) => Some(producer),
-                _ => None,
-            };
+
             let mut view = ProducerView {
                 node: name::node(self.cluster, *id),
                 acks: acks(config.acks),
@@ -413,13 +409,13 @@ impl BoardReader<'_> {
                 latency: None,
                 state: client_state(slot),
                 transaction: config.transactional_id.as_deref().map(|id| txn::transaction(self.cluster, client, id)),
-                in_flight: producer
-                    .into_iter()
-                    .flat_map(|producer| producer.in_flight())
-                    .flat_map(|(_, _, batches)| batches)
-                    .map(|batch| batch.records().len() as u32)
-                    .sum(),
+                in_flight: 0,
             };
+            if let Some(Node::Producer(producer)) = slot.node() {
+                for (_, _, batches) in producer.in_flight() {
+                    view.in_flight += batches.iter().map(|batch| batch.records().len() as u32).sum::<u32>();
+                }
+            }
             if let Some(sender) = truth.senders.get(&client) {
                 view.sent = sender.records.len() as u32;
                 view.acknowledged = sender.acknowledged;
@@ -435,26 +431,25 @@ impl BoardReader<'_> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
             let ProcessConfig::Consumer(config) = &slot.config.process else { continue };
-            let consumer = match slot.node() {
-                Some(Node::Consumer(consumer)) => Some(consumer),
-                _ => None,
-            };
-            let assigned =
-                consumer.into_iter().flat_map(|consumer| consumer.assigned().iter().map(move |one| (consumer, one)));
-            let partitions = assigned.map(|(consumer, (partition, assigned))| ConsumerPositionView {
-                partition: format!("{}-{}", partition.topic, partition.partition),
-                position: assigned.position().map(|position| position.offset.0),
-                saved: consumer.saved().get(partition).map(|saved| saved.offset.0),
-                lag: consumer.records_lag(partition, config.isolation),
-                reads_from: self.reads_from(consumer, partition),
-            });
+            let mut partitions = Vec::new();
+            if let Some(Node::Consumer(consumer)) = slot.node() {
+                for (partition, assigned) in consumer.assigned() {
+                    partitions.push(ConsumerPositionView {
+                        partition: partition.to_string(),
+                        position: assigned.position().map(|position| position.offset.0),
+                        saved: consumer.saved().get(partition).map(|saved| saved.offset.0),
+                        lag: consumer.records_lag(partition, config.isolation),
+                        reads_from: self.reads_from(consumer, partition),
+                    });
+                }
+            }
             views.push(ConsumerView {
                 node: name::node(self.cluster, *id),
                 isolation: match config.isolation {
                     Isolation::ReadUncommitted => "read_uncommitted".into(),
                     Isolation::ReadCommitted => "read_committed".into(),
                 },
-                partitions: partitions.collect(),
+                partitions,
                 read: None,
                 state: client_state(slot),
             });
@@ -465,8 +460,7 @@ impl BoardReader<'_> {
     /// The broker that the consumer has chosen to fetch from, or else the leader in the controller's metadata.
     fn reads_from(&self, consumer: &Consumer, partition: &NamedPartition) -> Option<i32> {
         let elected_leader = || {
-            let name = format!("{}-{}", partition.topic, partition.partition);
-            let id = name::find_partition(self.image?, &name)?;
+            let id = name::find_partition(self.image?, &partition.to_string())?;
             self.image?.partitions.get(&id)?.leader
         };
         let chosen_by_consumer = consumer.reads_from(partition, self.cluster.now);
@@ -551,14 +545,14 @@ fn diverges_at(log: &Log, other: &Log) -> Option<Offset> {
     let (end, common_end) = (log.log_end_offset(), log.log_end_offset().min(other.log_end_offset()));
     let start = log.log_start_offset().max(other.log_start_offset());
     // Records at one offset are the same if their leader epochs are, so compare only where an epoch begins.
-    let begins = |log: &Log| log.epochs.entries().iter().map(|entry| entry.start_offset).collect::<Vec<_>>();
-    let mut changes: Vec<Offset> = begins(log).into_iter().chain(begins(other)).collect();
-    changes.push(start);
-    sort(&mut changes);
-    let mut compared = changes.into_iter().filter(|offset| (start..common_end).contains(offset));
-    compared
-        .find(|offset| epoch_at(log, *offset) != epoch_at(other, *offset))
-        .or_else(|| (end > common_end).then_some(common_end))
+    let entries = log.epochs.entries().iter().chain(other.epochs.entries());
+    let mut first = (end > common_end).then_some(common_end);
+    for offset in entries.map(|entry| entry.start_offset).chain([start]) {
+        if (start..first.unwrap_or(common_end)).contains(&offset) && epoch_at(log, offset) != epoch_at(other, offset) {
+            first = Some(offset);
+        }
+    }
+    first
 }
 
 fn epoch_at(log: &Log, offset: Offset) -> Option<LeaderEpoch> {

@@ -32,12 +32,16 @@ use crate::read_message::{error_name, response_fields};
 pub fn events(observed: &ObservedStep, after: &World) -> Vec<(Event, &'static str, Vec<Mention>)> {
     let reader = EventReader { observed, after: &after.cluster, truth: &after.truth };
     let unused = internal::unused(&after.cluster);
-    observed
-        .changes
-        .iter()
-        .filter(|change| !matches!(change.moment(), Some((_, Some(partition))) if unused.contains(&partition)))
-        .filter_map(|change| Some((reader.event(change)?, change.rule(&after.cluster)?.name, mentioned(change, after))))
-        .collect()
+    let mut events = Vec::new();
+    for change in &observed.changes {
+        if !matches!(change.moment(), Some((_, Some(partition))) if unused.contains(&partition))
+            && let Some(event) = reader.event(change)
+            && let Some(rule) = change.rule(&after.cluster)
+        {
+            events.push((event, rule.name, mentioned(change, after)));
+        }
+    }
+    events
 }
 
 /// The event for a violated invariant: its statement, the brokers involved, and the evidence.
@@ -45,8 +49,8 @@ pub fn violation_event(violation: &Violation, after: &World) -> Event {
     let brokers: Vec<String> =
         violation.brokers.iter().map(|broker| name::node(&after.cluster, NodeId::Broker(*broker))).collect();
     let facts: Vec<String> = violation.facts.iter().map(|(name, value)| format!("{name} {value}")).collect();
-    let parts = [violation.statement().to_string(), brokers.join(", "), facts.join(", ")];
-    let parts: Vec<String> = parts.into_iter().filter(|part| !part.is_empty()).collect();
+    let mut parts = vec![violation.statement().to_string(), brokers.join(", "), facts.join(", ")];
+    parts.retain(|part| !part.is_empty());
     Event::Finding {
         invariant: violation.invariant.to_string(),
         partition: Some(name::partition(after.cluster.metadata(), violation.partition)),

@@ -111,43 +111,37 @@ impl<'a> LedgerReader<'a> {
     fn entries(&self, batches: &'a [Vec<Cow<'_, BatchTruth>>]) -> Vec<Entry<'a>> {
         let senders = self.facts.world.truth.senders.iter().zip(batches);
         let mut senders: Vec<Vec<Entry<'a>>> =
-            senders.map(|((client, sender), batches)| self.entries_of(*client, sender, batches).collect()).collect();
+            senders.map(|((client, sender), batches)| self.entries_of(*client, sender, batches)).collect();
         let mut entries = Vec::new();
         // Merges the senders' lists, each of which is already sorted.
-        let newest = |senders: &mut Vec<Vec<Entry<'a>>>| {
-            let last = |entries: &&mut Vec<Entry<'a>>| entries.last().map(|entry| (entry.sent_at, entry.id));
-            senders.iter_mut().max_by_key(last)?.pop()
-        };
-        while let Some(entry) = newest(&mut senders) {
+        let newest = |entries: &&mut Vec<Entry<'a>>| entries.last().map(|entry| (entry.sent_at, entry.id));
+        while let Some(entry) = senders.iter_mut().max_by_key(newest).and_then(Vec::pop) {
             entries.push(entry);
         }
         entries
     }
 
     /// The entries of one sender's records, oldest first.
-    fn entries_of(
-        &self,
-        client: ClientId,
-        sender: &'a Sender,
-        batches: &'a [Cow<'_, BatchTruth>],
-    ) -> impl Iterator<Item = Entry<'a>> {
+    fn entries_of(&self, client: ClientId, sender: &'a Sender, batches: &'a [Cow<'_, BatchTruth>]) -> Vec<Entry<'a>> {
         let of_batch = |batch: &'a BatchTruth| {
             let is_repeated = !batch.copies.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
             (batch, self.facts.fate(batch), is_repeated)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
         let unbatched_fate = self.facts.fate_outside_a_batch(client);
-        sender.records.iter().zip(0..).map(move |(record, n)| {
+        let mut entries = Vec::with_capacity(sender.records.len());
+        for record in sender.records.iter() {
             let known = record.batch.and_then(|place| batches.get(place as usize));
-            Entry {
-                id: RecordId { producer: client, n },
+            entries.push(Entry {
+                id: RecordId { producer: client, n: entries.len() as u32 },
                 sent_at: record.sent_at,
                 batch: known.map(|(batch, ..)| *batch),
                 fate: known.map_or(unbatched_fate, |(_, fate, _)| *fate),
                 transaction: known.and_then(|(batch, ..)| self.facts.transaction(batch)),
                 is_duplicated: known.is_some_and(|(.., is_repeated)| *is_repeated),
-            }
-        })
+            });
+        }
+        entries
     }
 
     fn row(&self, entry: &Entry<'a>, text: Option<&SendArguments>) -> LedgerRow {
@@ -392,8 +386,11 @@ fn send_arguments(history: &History, ids: Set<RecordId>) -> Map<RecordId, SendAr
             }
             Command::Request { request, .. } => {
                 if let Request::Produce(produce) = &**request {
-                    let records = produce.batches.iter().flat_map(|(_, batch)| batch.records.iter());
-                    records.for_each(|record| add(record.id, None, &record.payload));
+                    for (_, batch) in &produce.batches {
+                        for record in batch.records.iter() {
+                            add(record.id, None, &record.payload);
+                        }
+                    }
                 }
             }
             Command::Txn(_) | Command::Group(_) | Command::Assign { .. } | Command::Save { .. } => {}

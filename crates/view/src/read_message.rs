@@ -8,7 +8,7 @@ mod raft;
 mod txn;
 
 use replication::base::config::Acks;
-use replication::base::epoch::LeaderEpoch;
+use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, CorrelationId, TopicPartition};
 use replication::base::offset::Offset;
@@ -24,7 +24,7 @@ use simulation::network::{Content, Lane, Link, Packet};
 
 use crate::backlog::transfer_bottleneck;
 use crate::board::{FieldView, MessageKind, MessagePartView, MessageView, TransferView};
-use crate::name;
+use crate::name::{self, numbers};
 use crate::read_board::hosted_partition;
 use crate::time::Clock;
 use crate::viewport::{Viewport, VisiblePartitions};
@@ -39,8 +39,11 @@ pub fn messages(
     viewport: &Viewport,
     visible: &VisiblePartitions<'_>,
 ) -> Vec<MessageView> {
-    let links = cluster.network.links();
-    links.flat_map(|link| messages_on(cluster, clock, link, viewport, visible)).collect()
+    let mut views = Vec::new();
+    for link in cluster.network.links() {
+        views.append(&mut messages_on(cluster, clock, link, viewport, visible));
+    }
+    views
 }
 
 /// The messages in flight on one connection.
@@ -55,7 +58,9 @@ pub fn messages_on(
     for direction in [Direction::Request, Direction::Response] {
         let lane = link.lane(direction);
         for packet in &lane.packets {
-            views.extend(message(cluster, clock, link, lane, packet, viewport, visible));
+            if let Some(view) = message(cluster, clock, link, lane, packet, viewport, visible) {
+                views.push(view);
+            }
         }
     }
     views
@@ -155,7 +160,7 @@ fn has_sized_record(body: &Body) -> bool {
     match body {
         Body::Request(Request::Produce(produce)) => produce.batches.iter().any(|(_, batch)| is_sized(batch)),
         Body::Response(Response::Fetch(fetch)) => {
-            fetch.partitions.iter().flat_map(|it| &it.records).any(|batch| is_sized(batch))
+            fetch.partitions.iter().any(|it| it.records.iter().any(|batch| is_sized(batch)))
         }
         _ => false,
     }
@@ -163,16 +168,18 @@ fn has_sized_record(body: &Body) -> bool {
 
 /// The message with this key, if it is still in flight.
 pub fn find<'a>(cluster: &'a Cluster, sought_key: &str) -> Option<(&'a Link, Direction, CorrelationId)> {
-    cluster.network.links().find_map(|link| {
-        [Direction::Request, Direction::Response].into_iter().find_map(|direction| {
-            link.lane(direction).packets.iter().find_map(|packet| match &packet.content {
-                Content::Message(envelope) if key(cluster, link, envelope) == sought_key => {
-                    Some((link, direction, envelope.correlation))
+    for link in cluster.network.links() {
+        for direction in [Direction::Request, Direction::Response] {
+            for packet in &link.lane(direction).packets {
+                if let Content::Message(envelope) = &packet.content
+                    && key(cluster, link, envelope) == sought_key
+                {
+                    return Some((link, direction, envelope.correlation));
                 }
-                _ => None,
-            })
-        })
-    })
+            }
+        }
+    }
+    None
 }
 
 /// Identifies a message in flight, as in `b2>b1:fetch:17`. A response has `<` in place of `>`.
@@ -238,24 +245,24 @@ struct PartCollector<'a> {
 }
 
 impl PartCollector<'_> {
-    fn add(&mut self, partition: TopicPartition, fill: impl FnOnce(&mut MessagePartView)) {
+    /// Adds a part with this error, for the caller to fill in. `None` if the partition is hidden.
+    fn add(&mut self, partition: TopicPartition, error: ErrorCode) -> Option<&mut MessagePartView> {
         if !self.visible.has(partition) {
             self.has_hidden_parts = true;
-            return;
+            return None;
         }
-        let mut part = MessagePartView {
+        self.list.push(MessagePartView {
             partition: name::partition(self.image, partition),
             fetch_offset: None,
             base_offset: None,
             records: 0,
             leader_epoch: None,
             high_watermark: None,
-            error: None,
+            error: error_name(error),
             names: None,
             first_records: Vec::new(),
-        };
-        fill(&mut part);
-        self.list.push(part);
+        });
+        self.list.last_mut()
     }
 
     fn collect_parts(&mut self, cluster: &Cluster, envelope: &Envelope) {
@@ -263,88 +270,85 @@ impl PartCollector<'_> {
         match &envelope.body {
             Body::Request(Request::Produce(produce)) => {
                 for (partition, batch) in &produce.batches {
-                    self.add(*partition, |part| {
-                        part.records = batch.records.len() as u32;
-                        part.first_records = batch.records.iter().take(MAX_NAMED_RECORDS).cloned().collect();
-                    });
+                    let Some(part) = self.add(*partition, ErrorCode::None) else { continue };
+                    add_records(part, batch);
                 }
             }
             Body::Response(Response::Produce(produce)) => {
                 for answer in &produce.partitions {
-                    self.add(answer.partition, |part| {
-                        part.base_offset = known(answer.base_offset);
-                        part.error = error_name(answer.error);
-                    });
+                    let Some(part) = self.add(answer.partition, answer.error) else { continue };
+                    part.base_offset = known(answer.base_offset);
                 }
             }
             Body::Request(Request::Fetch(fetch)) => {
                 for asked in cluster.fetched_partitions(envelope.connection, fetch) {
-                    self.add(asked.partition, |part| {
-                        part.fetch_offset = Some(asked.fetch_offset.0);
-                        part.leader_epoch = asked.current_leader_epoch.map(|epoch| epoch.0);
-                    });
+                    let Some(part) = self.add(asked.partition, ErrorCode::None) else { continue };
+                    part.fetch_offset = Some(asked.fetch_offset.0);
+                    part.leader_epoch = asked.current_leader_epoch.map(|epoch| epoch.0);
                 }
             }
             Body::Response(Response::Fetch(fetch)) => {
+                let mut named = Set::new();
                 for answer in &fetch.partitions {
-                    self.add(answer.partition, |part| {
-                        part.base_offset = answer.records.first().map(|batch| batch.base_offset.0);
-                        part.records = answer.records.iter().map(|batch| batch.records.len() as u32).sum();
-                        let carried = answer.records.iter().flat_map(|batch| batch.records.iter());
-                        part.first_records = carried.take(MAX_NAMED_RECORDS).cloned().collect();
-                        part.leader_epoch = answer.records.last().map(|batch| batch.leader_epoch.0);
-                        part.high_watermark = known(answer.high_watermark);
-                        part.error = error_name(answer.error);
-                    });
+                    named.insert(answer.partition);
+                    let Some(part) = self.add(answer.partition, answer.error) else { continue };
+                    part.base_offset = answer.records.first().map(|batch| batch.base_offset.0);
+                    part.leader_epoch = answer.records.last().map(|batch| batch.leader_epoch.0);
+                    part.high_watermark = known(answer.high_watermark);
+                    for batch in &answer.records {
+                        add_records(part, batch);
+                    }
                 }
                 // An incremental response omits the unchanged partitions of its fetch session, but answers for them
                 // too.
-                let named: Set<_> = fetch.partitions.iter().map(|answer| answer.partition).collect();
-                let session = cluster.fetch_session(envelope.connection).into_iter();
-                for partition in
-                    session.flat_map(|session| session.partitions().keys()).filter(|id| !named.contains(*id))
-                {
-                    self.add(*partition, |part| part.error = error_name(fetch.error));
+                let Some(session) = cluster.fetch_session(envelope.connection) else { return };
+                for partition in session.partitions().keys().filter(|id| !named.contains(*id)) {
+                    self.add(*partition, fetch.error);
                 }
             }
             Body::Request(Request::AlterPartition(alter)) => {
                 for asked in &alter.partitions {
-                    self.add(asked.partition, |part| part.leader_epoch = Some(asked.leader_epoch.0));
+                    let Some(part) = self.add(asked.partition, ErrorCode::None) else { continue };
+                    part.leader_epoch = Some(asked.leader_epoch.0);
                 }
             }
             Body::Response(Response::AlterPartition(alter)) => {
                 for answer in &alter.partitions {
-                    self.add(answer.partition, |part| {
-                        part.leader_epoch = Some(answer.leader_epoch.0);
-                        part.error = error_name(answer.error);
-                    });
+                    let Some(part) = self.add(answer.partition, answer.error) else { continue };
+                    part.leader_epoch = Some(answer.leader_epoch.0);
                 }
             }
             Body::Request(Request::DeleteRecords(delete)) => {
                 for (partition, _) in &delete.partitions {
-                    self.add(*partition, |_| {});
+                    self.add(*partition, ErrorCode::None);
                 }
             }
             Body::Response(Response::DeleteRecords(delete)) => {
                 for answer in &delete.partitions {
-                    self.add(answer.partition, |part| part.error = error_name(answer.error));
+                    self.add(answer.partition, answer.error);
                 }
             }
             Body::Request(Request::ListOffsets(list)) => {
                 for asked in &list.partitions {
-                    self.add(asked.partition, |_| {});
+                    self.add(asked.partition, ErrorCode::None);
                 }
             }
             Body::Response(Response::ListOffsets(list)) => {
                 for answer in &list.partitions {
-                    self.add(answer.partition, |part| {
-                        part.base_offset = known(answer.offset);
-                        part.error = error_name(answer.error);
-                    });
+                    let Some(part) = self.add(answer.partition, answer.error) else { continue };
+                    part.base_offset = known(answer.offset);
                 }
             }
             Body::Request(_) | Body::Response(_) => {}
         }
+    }
+}
+
+/// Counts a batch's records, and keeps those that are among the first of the part.
+fn add_records(part: &mut MessagePartView, batch: &RecordBatch) {
+    part.records += batch.records.len() as u32;
+    for record in batch.records.iter().take(MAX_NAMED_RECORDS - part.first_records.len()) {
+        part.first_records.push(record.clone());
     }
 }
 
@@ -410,10 +414,28 @@ struct Fields<'a> {
 
 impl Fields<'_> {
     fn add(&mut self, name: &str, value: impl ToString) {
-        if self.list.len() >= self.max_fields {
-            return;
+        if self.list.len() < self.max_fields {
+            self.push(name, value.to_string());
         }
-        self.list.push(FieldView { name: name.to_string(), value: value.to_string() });
+    }
+
+    /// The part of `add` that is not generic, and so is compiled only once.
+    fn push(&mut self, name: &str, value: String) {
+        self.list.push(FieldView { name: name.to_string(), value });
+    }
+
+    fn error(&mut self, error: ErrorCode) {
+        self.add("errorCode", error.name());
+    }
+
+    fn partition_and_error(&mut self, partition: TopicPartition, error: ErrorCode) {
+        self.partition(partition);
+        self.error(error);
+    }
+
+    fn broker_and_epoch(&mut self, broker: BrokerId, epoch: BrokerEpoch) {
+        self.add("brokerId", broker.0);
+        self.add("brokerEpoch", epoch.0);
     }
 
     fn partition(&mut self, partition: TopicPartition) {
@@ -455,8 +477,7 @@ impl Fields<'_> {
                     self.add("records", batch.records.len());
                     self.add("sizeInBytes", batch.size_in_bytes());
                     if let Some(producer) = batch.producer {
-                        self.add("producerId", producer.id);
-                        self.add("producerEpoch", producer.epoch);
+                        self.producer_and_epoch(Some(producer));
                         self.add("baseSequence", batch.base_sequence);
                     }
                     if batch.is_transactional {
@@ -497,18 +518,16 @@ impl Fields<'_> {
                 }
             }
             Request::AlterPartition(alter) => {
-                self.add("brokerId", alter.broker.0);
-                self.add("brokerEpoch", alter.broker_epoch.0);
+                self.broker_and_epoch(alter.broker, alter.broker_epoch);
                 for part in &alter.partitions {
                     self.partition(part.partition);
                     self.add("leaderEpoch", part.leader_epoch);
-                    self.add("newIsr", list(part.new_isr.iter().map(|(broker, _)| broker)));
+                    self.add("newIsr", name::id_list(&numbers(part.new_isr.iter().map(|(broker, _)| broker))));
                     self.add("partitionEpoch", part.partition_epoch.0);
                 }
             }
             Request::BrokerHeartbeat(heartbeat) => {
-                self.add("brokerId", heartbeat.broker.0);
-                self.add("brokerEpoch", heartbeat.broker_epoch.0);
+                self.broker_and_epoch(heartbeat.broker, heartbeat.broker_epoch);
                 self.add("currentMetadataOffset", heartbeat.current_metadata_offset);
                 self.add("wantFence", heartbeat.want_fence);
                 self.add("wantShutDown", heartbeat.want_shut_down);
@@ -533,13 +552,11 @@ impl Fields<'_> {
                 }
             }
             Request::AssignReplicasToDirs(assign) => {
-                self.add("brokerId", assign.broker.0);
-                self.add("brokerEpoch", assign.broker_epoch.0);
+                self.broker_and_epoch(assign.broker, assign.broker_epoch);
                 self.add("partitions", assign.partitions.len());
             }
             Request::AllocateProducerIds(allocate) => {
-                self.add("brokerId", allocate.broker.0);
-                self.add("brokerEpoch", allocate.broker_epoch.0);
+                self.broker_and_epoch(allocate.broker, allocate.broker_epoch);
             }
             Request::InitProducerId(init) if init.transaction.is_some() => self.of_txn_request(request),
             Request::AddPartitionsToTxn(_) | Request::AddOffsetsToTxn(_) | Request::EndTxn(_) => {
@@ -549,8 +566,7 @@ impl Fields<'_> {
             _ if request.api().is_for_groups() => self.of_group_request(request),
             Request::WriteTxnMarkers(write) => {
                 for marker in &write.markers {
-                    self.add("producerId", marker.producer.id);
-                    self.add("producerEpoch", marker.producer.epoch);
+                    self.producer_and_epoch(Some(marker.producer));
                     self.add("transactionResult", marker.marker.result == TransactionResult::Commit);
                     self.add("coordinatorEpoch", marker.marker.coordinator_epoch);
                     marker.partitions.iter().for_each(|part| self.partition(*part));
@@ -564,8 +580,7 @@ impl Fields<'_> {
         match response {
             Response::Produce(produce) => {
                 for part in &produce.partitions {
-                    self.partition(part.partition);
-                    self.add("errorCode", part.error.name());
+                    self.partition_and_error(part.partition, part.error);
                     self.add("baseOffset", part.base_offset);
                     self.add("logStartOffset", part.log_start_offset);
                     if let Some(hint) = &part.current_leader {
@@ -575,12 +590,11 @@ impl Fields<'_> {
             }
             Response::Fetch(fetch) => {
                 if fetch.error.is_error() {
-                    self.add("errorCode", fetch.error.name());
+                    self.error(fetch.error);
                 }
                 self.add("sessionId", fetch.session_id.0);
                 for part in &fetch.partitions {
-                    self.partition(part.partition);
-                    self.add("errorCode", part.error.name());
+                    self.partition_and_error(part.partition, part.error);
                     self.add("highWatermark", part.high_watermark);
                     self.add("lastStableOffset", part.last_stable_offset);
                     self.add("logStartOffset", part.log_start_offset);
@@ -601,38 +615,35 @@ impl Fields<'_> {
             }
             Response::DeleteRecords(delete) => {
                 for part in &delete.partitions {
-                    self.partition(part.partition);
-                    self.add("errorCode", part.error.name());
+                    self.partition_and_error(part.partition, part.error);
                     self.add("lowWatermark", part.low_watermark);
                 }
             }
             Response::ListOffsets(list) => {
                 for part in &list.partitions {
-                    self.partition(part.partition);
-                    self.add("errorCode", part.error.name());
+                    self.partition_and_error(part.partition, part.error);
                     self.add("offset", part.offset);
                     self.add("leaderEpoch", part.leader_epoch);
                 }
             }
             Response::AlterPartition(alter) => {
-                self.add("errorCode", alter.error.name());
+                self.error(alter.error);
                 for part in &alter.partitions {
-                    self.partition(part.partition);
-                    self.add("errorCode", part.error.name());
+                    self.partition_and_error(part.partition, part.error);
                     self.add("leaderId", leader(part.leader));
                     self.add("leaderEpoch", part.leader_epoch);
-                    self.add("isr", list(&part.isr));
+                    self.add("isr", name::id_list(&numbers(&part.isr)));
                     self.add("partitionEpoch", part.partition_epoch.0);
                 }
             }
             Response::BrokerHeartbeat(heartbeat) => {
-                self.add("errorCode", heartbeat.error.name());
+                self.error(heartbeat.error);
                 self.add("isCaughtUp", heartbeat.is_caught_up);
                 self.add("isFenced", heartbeat.is_fenced);
                 self.add("shouldShutDown", heartbeat.should_shut_down);
             }
             Response::BrokerRegistration(registration) => {
-                self.add("errorCode", registration.error.name());
+                self.error(registration.error);
                 self.add("brokerEpoch", registration.broker_epoch.0);
             }
             Response::Vote(_)
@@ -645,35 +656,33 @@ impl Fields<'_> {
                 self.add("highWatermark", fetch.high_watermark);
             }
             Response::Metadata(metadata) => {
-                self.add("brokers", list(&metadata.brokers));
+                self.add("brokers", name::id_list(&numbers(&metadata.brokers)));
                 for topic in &metadata.topics {
                     self.add("topic", &topic.name);
                     for part in &topic.partitions {
                         self.add("partitionIndex", part.partition);
                         self.add("leaderId", leader(part.leader));
                         self.add("leaderEpoch", part.leader_epoch);
-                        self.add("isrNodes", list(&part.isr));
+                        self.add("isrNodes", name::id_list(&numbers(&part.isr)));
                     }
                 }
             }
             Response::OffsetForLeaderEpoch(epochs) => {
                 for part in &epochs.partitions {
-                    self.partition(part.partition);
-                    self.add("errorCode", part.error.name());
+                    self.partition_and_error(part.partition, part.error);
                     self.add("leaderEpoch", part.leader_epoch);
                     self.add("endOffset", part.end_offset);
                 }
             }
             Response::InitProducerId(given) => {
-                self.add("errorCode", given.error.name());
-                if let Some(producer) = given.producer {
-                    self.add("producerId", producer.id);
-                    self.add("producerEpoch", producer.epoch);
+                self.error(given.error);
+                if given.producer.is_some() {
+                    self.producer_and_epoch(given.producer);
                 }
             }
-            Response::AssignReplicasToDirs(assigned) => self.add("errorCode", assigned.error.name()),
+            Response::AssignReplicasToDirs(assigned) => self.error(assigned.error),
             Response::AllocateProducerIds(given) => {
-                self.add("errorCode", given.error.name());
+                self.error(given.error);
                 if let Some(block) = given.block {
                     self.add("producerIdStart", block.first_producer_id);
                     self.add("producerIdLen", block.size);
@@ -688,8 +697,7 @@ impl Fields<'_> {
                 for marker in &written.markers {
                     self.add("producerId", marker.producer_id);
                     for (part, error) in &marker.partitions {
-                        self.partition(*part);
-                        self.add("errorCode", error.name());
+                        self.partition_and_error(*part, *error);
                     }
                 }
             }
@@ -710,8 +718,4 @@ fn acks_number(acks: Acks) -> i16 {
 /// A broker id as in the protocol, where -1 means none.
 fn leader(broker: Option<BrokerId>) -> i32 {
     broker.map_or(-1, |broker| broker.0)
-}
-
-fn list<'a>(brokers: impl IntoIterator<Item = &'a BrokerId>) -> String {
-    brokers.into_iter().map(|broker| broker.0.to_string()).collect::<Vec<_>>().join(",")
 }

@@ -94,15 +94,13 @@ fn without_aliases(line: &str, quorum: &Quorum) -> String {
 
 /// Four numbers for each moment: its position, its time, the index of its kind, and the index of its partition or -1.
 fn moments(session: &Session, from: u64, clock: Clock, indexes: &LaneIndexes) -> Vec<i64> {
-    let moments = session.history().track().moments_from(from);
-    moments
-        .filter_map(|moment| {
-            let index =
-                moment.partition_index.map_or(Some(-1), |index| indexes.on_page(index.into()).map(i64::from))?;
-            Some([moment.position as i64, clock.time(moment.at), moment.kind as i64, index])
-        })
-        .flatten()
-        .collect()
+    let mut numbers = Vec::new();
+    for moment in session.history().track().moments_from(from) {
+        let index = moment.partition_index.map_or(Some(-1), |index| indexes.on_page(index.into()).map(i64::from));
+        let Some(index) = index else { continue };
+        numbers.extend_from_slice(&[moment.position as i64, clock.time(moment.at), moment.kind as i64, index]);
+    }
+    numbers
 }
 
 fn violations(session: &Session, from: u64, image: Option<&MetadataImage>, clock: Clock) -> Vec<FindingMark> {

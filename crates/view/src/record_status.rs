@@ -9,10 +9,12 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::sort::sort_by_key;
+use replication::client::producer::batch::ProducerBatch;
 use replication::log::log::Log;
 use replication::log::record::Record;
 use replication::log::record_batch::RecordBatch;
 use replication::node::Node;
+use simulation::cluster::Slot;
 use simulation::ground_truth::{Append, BatchTruth, Outcome, Sender};
 use simulation::history::History;
 use simulation::ledger::{Fate, Ledger, appends};
@@ -20,6 +22,7 @@ use simulation::names::send_error;
 use simulation::world::World;
 
 use crate::board::*;
+use crate::event_records::{batch_at, record_in};
 use crate::name;
 use crate::record_name::Names;
 use crate::time::Clock;
@@ -51,11 +54,21 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
             let told = reader.sent_records(*client, sender, &marked);
             board.raw_clients.get_or_insert_default().push(RawClientView { node, told, outdated: false });
         }
-        lost.extend(marked.into_iter().filter(|(_, mark)| *mark == RecordMark::Lost).map(|(batch, _)| batch));
+        for (batch, mark) in marked {
+            if mark == RecordMark::Lost {
+                lost.push(batch);
+            }
+        }
     }
-    let results = board.producers.iter().flat_map(|producer| producer.told.iter().flatten());
-    let newest_written = results.filter(|it| it.result == SendResult::Written).map(|it| it.sent_at).max();
-    for client in board.raw_clients.iter_mut().flatten() {
+    let mut newest_written = None;
+    for producer in &board.producers {
+        for told in producer.told.as_deref().unwrap_or_default() {
+            if told.result == SendResult::Written {
+                newest_written = newest_written.max(Some(told.sent_at));
+            }
+        }
+    }
+    for client in board.raw_clients.as_deref_mut().unwrap_or_default() {
         client.outdated = newest_written > client.told.last().map(|it| it.sent_at);
     }
     for partition in &mut board.partitions {
@@ -75,29 +88,35 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
         partition.lost = Some(lost.iter().map(view).collect());
         for consumer in &mut board.consumers {
             let Some(client) = cluster.client_named(&consumer.node) else { continue };
-            consumer.read.get_or_insert_default().extend(reader.read(client, id, &partition.name, &lost));
+            consumer.read.get_or_insert_default().append(&mut reader.read(client, id, &partition.name, &lost));
         }
     }
-    for part in board.messages.iter_mut().flat_map(|message| &mut message.parts).filter(|part| part.records > 0) {
-        part.names = Some(part.first_records.iter().map(|it| reader.names.of_record(it).unwrap_or_default()).collect());
+    for message in &mut board.messages {
+        for part in message.parts.iter_mut().filter(|part| part.records > 0) {
+            let name = |record| reader.names.of_record(record).unwrap_or_default();
+            part.names = Some(part.first_records.iter().map(name).collect());
+        }
     }
 }
 
 /// A record that a log holds or once held, with its batch.
-pub fn record_at(
-    world: &World,
+pub fn record_at<'a>(
+    world: &'a World,
     partition: TopicPartition,
     offset: Offset,
     epoch: LeaderEpoch,
-) -> Option<(&RecordBatch, &Record)> {
-    let held = world.cluster.brokers().filter_map(|(_, slot)| slot.disk.log(partition)?.batch_at(offset));
-    let losses = world.truth.losses.iter().filter(|loss| loss.partition == partition);
-    let removed =
-        losses.filter_map(|loss| loss.batches.get(loss.batches.partition_point(|it| it.next_offset() <= offset)));
-    held.chain(removed).filter(|batch| batch.leader_epoch == epoch).find_map(|batch| {
-        let index = usize::try_from(offset.0 - batch.base_offset.0).ok()?;
-        Some((&**batch, batch.records.get(index)?))
-    })
+) -> Option<(&'a RecordBatch, &'a Record)> {
+    let with_record = |batch: Option<&'a RecordBatch>| {
+        let batch = batch.filter(|batch| batch.leader_epoch == epoch)?;
+        Some((batch, record_in(batch, offset)?))
+    };
+    let held = |(_, slot): (_, &'a Slot)| with_record(slot.disk.log(partition)?.batch_at(offset).map(AsRef::as_ref));
+    let mut losses = world.truth.losses.iter().filter(|loss| loss.partition == partition);
+    world
+        .cluster
+        .brokers()
+        .find_map(held)
+        .or_else(|| losses.find_map(|loss| with_record(batch_at(&loss.batches, offset))))
 }
 
 /// A record with an offset and an epoch: those of its last append if it is lost, or those at which it was read.
@@ -155,11 +174,19 @@ impl<'a> StatusReader<'a> {
     /// The first records that a log's last truncation removed, unless something has been appended since.
     fn truncated_records(&self, broker: BrokerId, partition: TopicPartition, log: &Log) -> Option<Vec<LostRecordView>> {
         let loss = self.world.truth.losses.iter().rev().find(|it| (it.broker, it.partition) == (broker, partition))?;
-        let records = loss.batches.iter().flat_map(|batch| batch.records.iter().zip(batch.base_offset.0..));
-        let views = records
-            .take(LISTED_RECORDS)
-            .map(|(record, offset)| LostRecordView { name: self.names.of_record(record).unwrap_or_default(), offset });
-        (loss.to == log.log_end_offset()).then(|| views.collect())
+        if loss.to != log.log_end_offset() {
+            return None;
+        }
+        let mut views = Vec::new();
+        for batch in &loss.batches {
+            if views.len() == LISTED_RECORDS {
+                break;
+            }
+            for (record, offset) in batch.records.iter().zip(batch.base_offset.0..).take(LISTED_RECORDS - views.len()) {
+                views.push(LostRecordView { name: self.names.of_record(record).unwrap_or_default(), offset });
+            }
+        }
+        Some(views)
     }
 
     /// The mark of a record in one replica's log. Whether it is lost is looked up only if it `may_be_lost`.
@@ -189,11 +216,12 @@ impl<'a> StatusReader<'a> {
     /// Whether a batch without a result has been sent again, or is back in the producer's queue after its first
     /// attempt.
     fn is_retried(&self, batch: &BatchTruth) -> bool {
+        let is_this_batch =
+            |sent: &ProducerBatch| sent.records().first().is_some_and(|record| record.id == batch.first);
         match self.world.cluster.node(NodeId::Client(batch.first.producer)) {
-            Some(Node::Producer(producer)) if batch.attempts == 1 => !producer
-                .in_flight()
-                .flat_map(|(_, _, batches)| batches)
-                .any(|sent| sent.records().first().is_some_and(|record| record.id == batch.first)),
+            Some(Node::Producer(producer)) if batch.attempts == 1 => {
+                !producer.in_flight().any(|(_, _, batches)| batches.iter().any(is_this_batch))
+            }
             _ => batch.attempts > 1,
         }
     }
@@ -207,7 +235,13 @@ impl<'a> StatusReader<'a> {
     ) -> Vec<SentRecordView> {
         let count = sender.records.len() as u32;
         let first = count.saturating_sub(LISTED_RECORDS as u32);
-        let older = marked.iter().rev().flat_map(|(it, _)| (it.first.n..first.min(it.first.n + it.records)).rev());
+        // The numbers of the listed records, newest first.
+        let mut numbers = Vec::from_iter((first..count).rev());
+        let most = numbers.len() + LISTED_RECORDS;
+        for (batch, _) in marked.iter().rev() {
+            let older = batch.first.n..first.min(batch.first.n + batch.records);
+            numbers.extend(older.rev().take(most - numbers.len()));
+        }
         let view = |n| {
             let id = RecordId { producer, n };
             let (record, batch) = self.world.truth.record(id)?;
@@ -243,20 +277,27 @@ impl<'a> StatusReader<'a> {
                 mark: batch.and_then(|batch| self.mark(batch)),
             })
         };
-        let mut all = Vec::from_iter((first..count).rev().chain(older.take(LISTED_RECORDS)).filter_map(view));
-        all.reverse();
-        all
+        numbers.into_iter().rev().filter_map(view).collect()
     }
 
     /// The records of one partition that a consumer has read, in that order, and the lost records that it missed.
     fn read(&self, consumer: ClientId, partition: TopicPartition, name: &str, lost: &[LostRecord]) -> Vec<ReadView> {
         let Some(runs) = self.world.truth.reads.get(&(consumer, partition)) else { return Vec::new() };
-        let newest = runs.iter().rev().flat_map(|run| (run.from.0..run.next.0).rev().map(|at| (Offset(at), run.epoch)));
-        let mut delivered = Vec::from_iter(newest.take(SEARCHED_READS).filter_map(|(offset, epoch)| {
-            let (batch, record) = record_at(self.world, partition, offset, epoch)?;
-            let is_skipped = self.world.truth.has_skipped(consumer, partition, batch.base_offset);
-            (record.id != RecordId::CONTROL && !is_skipped).then_some((record.id, offset, epoch))
-        }));
+        let (mut delivered, mut searched) = (Vec::new(), 0);
+        'runs: for run in runs.iter().rev() {
+            for offset in (run.from.0..run.next.0).rev().map(Offset) {
+                if searched == SEARCHED_READS {
+                    break 'runs;
+                }
+                searched += 1;
+                let Some((batch, record)) = record_at(self.world, partition, offset, run.epoch) else { continue };
+                if record.id != RecordId::CONTROL
+                    && !self.world.truth.has_skipped(consumer, partition, batch.base_offset)
+                {
+                    delivered.push((record.id, offset, run.epoch));
+                }
+            }
+        }
         delivered.reverse();
         let view = |(id, offset, epoch): LostRecord, mark| ReadView {
             name: self.names.of(id),

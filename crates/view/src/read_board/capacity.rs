@@ -87,12 +87,18 @@ fn bandwidth(cluster: &Cluster, broker: BrokerId, transfers: &[TransferStatus]) 
     let view = |resource| {
         let rate =
             |kind| transfers.iter().filter(|it| it.kind == kind && it.uses(broker, resource)).map(|it| it.rate).sum();
-        let [produce, replication, consume] =
-            [TransferKind::Produce, TransferKind::Replication, TransferKind::Consume].map(rate);
-        Some(ResourceView { limit: limits.of(resource)?, produce, replication, consume })
+        Some(ResourceView {
+            limit: limits.of(resource)?,
+            produce: rate(TransferKind::Produce),
+            replication: rate(TransferKind::Replication),
+            consume: rate(TransferKind::Consume),
+        })
     };
     // A broker with neither limit has no bandwidth view.
     limits.network.or(limits.disk)?;
-    let [network_in, network_out, disk] = [Resource::NetworkIn, Resource::NetworkOut, Resource::Disk].map(view);
-    Some(BandwidthView { network_in, network_out, disk })
+    Some(BandwidthView {
+        network_in: view(Resource::NetworkIn),
+        network_out: view(Resource::NetworkOut),
+        disk: view(Resource::Disk),
+    })
 }

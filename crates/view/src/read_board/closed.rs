@@ -11,15 +11,17 @@ use crate::name;
 /// ended, so this looks at the acts (what was done to the cluster) before the board's position.
 pub fn remove_closed_clients(board: &mut Board, history: &History) {
     let was_closed = |node: &str, state| {
-        let acts = history.choices().iter().rev().filter(|(at, _)| **at < board.position);
-        // Each end of a process, newest first: the process, and whether it was closed rather than crashed.
-        let mut ends = acts.filter_map(|(_, choice)| match choice.act {
-            Act::Operate(Operation::Stop(id)) => Some((id, true)),
-            Act::Operate(Operation::Crash(id)) => Some((id, false)),
-            _ => None,
-        });
-        state == Some(ProcessState::Down)
-            && ends.find(|(id, _)| name::node(&history.world().cluster, *id) == node).is_none_or(|(_, closed)| closed)
+        if state != Some(ProcessState::Down) {
+            return false;
+        }
+        for (_, choice) in history.choices().range(..board.position).rev() {
+            if let Act::Operate(end @ (Operation::Stop(id) | Operation::Crash(id))) = &choice.act
+                && name::node(&history.world().cluster, *id) == node
+            {
+                return matches!(end, Operation::Stop(_));
+            }
+        }
+        true
     };
     board.producers.retain(|producer| !was_closed(&producer.node, producer.state));
     board.consumers.retain(|consumer| !was_closed(&consumer.node, consumer.state));

@@ -5,7 +5,7 @@ use replication::base::set::Set;
 use replication::client::consumer::Consumer;
 use replication::log::group_record::{GroupEntry, GroupRecord};
 use replication::message::admin::NamedPartition;
-use replication::node::Node;
+
 use simulation::cluster::Cluster;
 use simulation::group::GroupSummary;
 
@@ -28,20 +28,20 @@ pub(super) fn add_groups(cluster: &Cluster, board: &mut Board) {
     board.groups = (!groups.is_empty()).then_some(groups);
 }
 
-fn consumer(cluster: &Cluster, client: ClientId) -> Option<&Consumer> {
-    match cluster.node(NodeId::Client(client))? {
-        Node::Consumer(consumer) => Some(consumer),
-        _ => None,
-    }
-}
-
 fn group(cluster: &Cluster, summary: &GroupSummary) -> GroupView {
-    let owned = summary.members.iter().flat_map(|member| &member.assigned);
-    let running = summary.consumers.iter().filter_map(|client| consumer(cluster, *client));
-    let read = running.flat_map(|consumer| consumer.assigned().keys());
     // Every partition that has a committed or pending offset, is assigned to a member, or is being read.
-    let partitions: Set<_> =
-        summary.offsets.keys().chain(summary.pending.keys()).chain(owned).chain(read).cloned().collect();
+    let mut partitions = Set::new();
+    let mut add = |more: &mut dyn Iterator<Item = &NamedPartition>| partitions.extend(more.cloned());
+    add(&mut summary.offsets.keys());
+    add(&mut summary.pending.keys());
+    for member in &summary.members {
+        add(&mut member.assigned.iter());
+    }
+    for client in &summary.consumers {
+        if let Some(consumer) = cluster.consumer(*client) {
+            add(&mut consumer.assigned().keys());
+        }
+    }
     let offsets: Vec<_> = partitions.iter().map(|partition| offset(cluster, summary, partition)).collect();
     GroupView {
         name: summary.name.to_string(),
@@ -65,7 +65,7 @@ fn member(cluster: &Cluster, summary: &GroupSummary, client: ClientId) -> Member
         node: name::node(cluster, NodeId::Client(client)),
         listed: listed().next().is_some(),
         owns: listed().flat_map(|member| &member.assigned).map(ToString::to_string).collect(),
-        polling: consumer(cluster, client).and_then(Consumer::group).is_some_and(|group| group.polling),
+        polling: cluster.consumer(client).and_then(Consumer::group).is_some_and(|group| group.polling),
     }
 }
 

@@ -9,7 +9,7 @@ use scenario::language::token::in_quotes;
 use scenario::session::Session;
 
 use crate::act;
-use crate::board::{Board, BrokerView, LinkState, ProcessState, RackControl, RackState, RackView, SplitView};
+use crate::board::{Board, LinkState, ProcessState, RackControl, RackState, RackView, SplitView};
 
 #[inline(never)]
 pub fn add_racks(board: &mut Board) {
@@ -22,9 +22,8 @@ pub fn add_racks(board: &mut Board) {
     let ends = ends_of_other_cuts(board, &racks);
     for rack in &mut racks {
         let mut members = board.brokers.iter().filter(|broker| rack.brokers.contains(&broker.id));
-        if rack.isolated || members.any(|broker| ends.contains(&broker.node.as_str())) {
-            rack.controls.push(RackControl { command: "heal", line: format!("heal {}", rack.target) });
-        }
+        let has_cut = rack.isolated || members.any(|broker| ends.contains(&broker.node.as_str()));
+        offer(rack, "heal", has_cut);
     }
     board.racks = (!racks.is_empty()).then_some(racks);
 }
@@ -49,29 +48,36 @@ fn ends_of_other_cuts<'a>(board: &'a Board, racks: &[RackView]) -> Set<&'a str> 
 }
 
 fn rack(board: &Board, name: &String) -> RackView {
-    let (inside, outside): (Vec<&BrokerView>, _) = board.brokers.iter().partition(|it| it.rack.as_ref() == Some(name));
-    let state = match inside.iter().filter(|broker| broker.state == ProcessState::Down).count() {
+    let (mut brokers, mut down, mut sides) = (Vec::new(), 0, [Vec::new(), Vec::new()]);
+    let [inside, outside] = &mut sides;
+    for broker in &board.brokers {
+        if broker.rack.as_ref() == Some(name) {
+            brokers.push(broker.id);
+            down += usize::from(broker.state == ProcessState::Down);
+            inside.push(broker.node.clone());
+        } else {
+            outside.push(broker.node.clone());
+        }
+    }
+    let state = match down {
         0 => RackState::Up,
-        down if down == inside.len() => RackState::Down,
+        _ if down == brokers.len() => RackState::Down,
         _ => RackState::PartlyDown,
     };
-    let sides = [&inside, &outside].map(|side| Vec::from_iter(side.iter().map(|broker| broker.node.clone())));
-    let isolated = !outside.is_empty() && is_split(board, &sides);
+    let has_others = !outside.is_empty();
+    let isolated = has_others && is_split(board, &sides);
     let needs_no_quotes = name.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
     let target = format!("rack={}", if needs_no_quotes { name.clone() } else { in_quotes(name) });
-    let controls = [
-        ("crash", state != RackState::Down),
-        ("start", state != RackState::Up),
-        ("isolate", !isolated && !outside.is_empty()),
-    ];
-    let controls = controls.into_iter().filter(|(_, is_possible)| *is_possible);
-    RackView {
-        name: name.clone(),
-        brokers: inside.iter().map(|broker| broker.id).collect(),
-        state,
-        isolated,
-        controls: controls.map(|(command, _)| RackControl { command, line: format!("{command} {target}") }).collect(),
-        target,
+    let mut rack = RackView { name: name.clone(), brokers, state, isolated, controls: Vec::new(), target };
+    offer(&mut rack, "crash", state != RackState::Down);
+    offer(&mut rack, "start", state != RackState::Up);
+    offer(&mut rack, "isolate", !isolated && has_others);
+    rack
+}
+
+fn offer(rack: &mut RackView, command: &'static str, is_possible: bool) {
+    if is_possible {
+        rack.controls.push(RackControl { command, line: format!("{command} {}", rack.target) });
     }
 }
 
@@ -85,7 +91,9 @@ pub fn add_splits(board: &mut Board, session: &Session) {
     for executed in session.acts().filter(|executed| executed.from.position < board.position) {
         let Command::Split(names) = &executed.line.command else { continue };
         let sides = names.each_ref().map(|side| act::resolve(side, executed, session.history()));
-        if is_split(board, &sides) && board.splits.iter().flatten().all(|known| known.sides != sides) {
+        if is_split(board, &sides)
+            && board.splits.as_deref().unwrap_or_default().iter().all(|known| known.sides != sides)
+        {
             let crosses = |from: &String, to: &String| sides[0].contains(from) && sides[1].contains(to);
             for link in board.links.iter_mut().filter(|link| link.purpose.is_none()) {
                 if crosses(&link.from, &link.to) || crosses(&link.to, &link.from) {

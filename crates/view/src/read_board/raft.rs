@@ -38,10 +38,11 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
     // Idle batches hold only NoOp records, and are not shown. From `idle_from` on, the log has no others.
     let up_to_idle = disk.log.batches_from(0).take_while(|batch| batch.base_offset < disk.log.idle_from);
     let changes: Vec<_> = up_to_idle.filter(|batch| !batch.is_idle()).collect();
-    let batches = changes.iter().zip(0..).skip(changes.len().saturating_sub(NEWEST_BATCHES)).map(|(batch, index)| {
+    let batches = (changes.len().saturating_sub(NEWEST_BATCHES)..changes.len()).map(|index| {
+        let batch = changes[index];
         let (change, subject) = main_change(cluster, batch);
         MetadataBatchView {
-            index,
+            index: index as u32,
             offset: batch.base_offset,
             records: batch.records.len() as u32,
             epoch: batch.epoch.0,
@@ -73,9 +74,15 @@ fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<Qu
 /// The change that describes a batch best. A batch holds a cause and its effects, such as a fencing and the resulting
 /// elections; the cause is chosen. A batch for which `change` finds nothing counts as `Config`.
 fn main_change(cluster: &Cluster, batch: &RaftBatch) -> (MetadataChange, String) {
-    let changes = batch.records.iter().filter_map(|record| change(cluster, record));
-    // `MetadataChange` declares causes before their effects.
-    changes.min_by_key(|(change, _)| *change as u8).unwrap_or((MetadataChange::Config, String::new()))
+    let mut main: Option<(MetadataChange, String)> = None;
+    for record in batch.records.iter() {
+        let Some(found) = change(cluster, record) else { continue };
+        // `MetadataChange` declares causes before their effects.
+        if main.as_ref().is_none_or(|(kind, _)| (found.0 as u8) < *kind as u8) {
+            main = Some(found);
+        }
+    }
+    main.unwrap_or((MetadataChange::Config, String::new()))
 }
 
 /// The kind of a metadata record, and the topic, process or ISR that it names.
@@ -85,10 +92,12 @@ fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange,
     let label = |id: TopicId| {
         cluster.metadata().and_then(|image| image.topic_label(id)).map(ToString::to_string).unwrap_or_default()
     };
-    let list = |ids: &mut dyn Iterator<Item = i32>| Vec::from_iter(ids.map(|id| id.to_string())).join(",");
+
     Some(match record {
         MetadataRecord::LeaderChange { leader } => (Elected, name::node(cluster, NodeId::Controller(*leader))),
-        MetadataRecord::Voters { voters } => (Voters, list(&mut voters.iter().map(|voter| voter.id.0))),
+        MetadataRecord::Voters { voters } => {
+            (Voters, name::id_list(&Vec::from_iter(voters.iter().map(|voter| voter.id.0))))
+        }
         MetadataRecord::RegisterBroker { broker, .. } => (Registered, node_name(broker)),
         MetadataRecord::UnregisterBroker { broker, .. } => (Unregistered, node_name(broker)),
         MetadataRecord::BrokerRegistrationChange { broker, fenced, .. } => {
@@ -100,7 +109,7 @@ fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange,
             (Leader, leader.as_ref().map_or("none".into(), node_name))
         }
         MetadataRecord::PartitionChange { change: PartitionChange { isr: Some(isr), .. }, .. } => {
-            (Isr, list(&mut isr.iter().map(|id| id.0)))
+            (Isr, name::id_list(&name::numbers(isr)))
         }
         MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
             (Replicas, label(partition.topic))

@@ -40,8 +40,7 @@ impl Fields<'_> {
             Request::OffsetCommit(commit) => self.commit(commit),
             Request::TxnOffsetCommit(request) => {
                 self.add("transactionalId", &request.transactional_id);
-                self.add("producerId", request.producer.id);
-                self.add("producerEpoch", request.producer.epoch);
+                self.producer_and_epoch(Some(request.producer));
                 self.commit(&request.commit);
             }
             Request::OffsetFetch(fetch) => {
@@ -54,7 +53,7 @@ impl Fields<'_> {
 
     #[inline(never)]
     pub(super) fn of_group_response(&mut self, response: &Response) {
-        self.add("errorCode", response.first_error().name());
+        self.error(response.first_error());
         match response {
             _ if response.first_error().is_error() => {}
             Response::FindCoordinator(found) => self.add("nodeId", leader(found.coordinator)),

@@ -74,7 +74,7 @@ impl Fields<'_> {
     }
 
     fn raft_status(&mut self, status: RaftStatus) {
-        self.add("errorCode", status.error.name());
+        self.error(status.error);
         self.add("leaderId", status.leader.map_or(-1, |leader| leader.0));
         self.add("leaderEpoch", status.epoch);
     }

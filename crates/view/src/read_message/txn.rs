@@ -9,7 +9,7 @@ use replication::message::{Request, Response};
 use super::Fields;
 
 impl Fields<'_> {
-    fn producer_and_epoch(&mut self, producer: Option<ProducerIdAndEpoch>) {
+    pub(super) fn producer_and_epoch(&mut self, producer: Option<ProducerIdAndEpoch>) {
         self.add("producerId", producer.map_or(-1, |producer| producer.id));
         self.add("producerEpoch", producer.map_or(-1, |producer| producer.epoch));
     }
@@ -44,7 +44,7 @@ impl Fields<'_> {
 
     #[inline(never)]
     pub(super) fn of_txn_response(&mut self, response: &Response) {
-        self.add("errorCode", response.first_error().name());
+        self.error(response.first_error());
         if let Response::EndTxn(ended) = response {
             self.producer_and_epoch(ended.producer);
         }
