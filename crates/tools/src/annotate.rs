@@ -1,6 +1,7 @@
 //! Finds the parts of a tool's output that the page explains: the fields of `kafka-topics --describe`, and whole lines.
 //! The crate `explain` turns them into messages.
 
+use crate::collect::collect;
 use crate::text::{is_digits, is_name_char};
 
 /// A piece of output. The spans of an output concatenate to exactly that output.
@@ -62,7 +63,7 @@ const LINES: [(&str, &str, &str); 25] = [
 
 /// Everything that `Span::meaning` can be.
 pub fn meanings() -> Vec<&'static str> {
-    let mut all = Vec::from_iter(FIELDS.into_iter().chain(["offset"]).chain(LINES.map(|(id, ..)| id)));
+    let mut all = collect(FIELDS.into_iter().chain(["offset"]).chain(LINES.map(|(id, ..)| id)));
     all.dedup();
     all
 }
@@ -74,12 +75,12 @@ pub fn annotate(output: &str) -> Vec<Span> {
     let mut add = |text: &str, meaning: Option<&'static str>, values: &[&str]| match spans.last_mut() {
         Some(last) if last.meaning.is_none() && meaning.is_none() => last.text += text,
         _ if text.is_empty() => {}
-        _ => spans.push(Span { text: text.into(), meaning, values: values.iter().map(ToString::to_string).collect() }),
+        _ => spans.push(Span { text: text.into(), meaning, values: collect(values.iter().map(ToString::to_string)) }),
     };
     for terminated in output.split_inclusive('\n') {
         let line = terminated.trim_end_matches('\n');
         // A line is `topic:partition:offset`, or one of `LINES`, or else tab-separated `Name: value` cells.
-        let parts = Vec::from_iter(line.splitn(3, ':'));
+        let parts = collect(line.splitn(3, ':'));
         if matches!(parts[..], [topic, partition, offset] if topic.chars().all(is_name_char) && is_digits(partition) && is_digits(offset))
         {
             add(line, Some("offset"), &parts);
@@ -91,7 +92,7 @@ pub fn annotate(output: &str) -> Vec<Span> {
             for cell in line.split_inclusive('\t') {
                 let text = cell.trim_end_matches('\t');
                 let (name, value) = text.split_once(':').unwrap_or_default();
-                match FIELDS.into_iter().find(|field| *field == name) {
+                match FIELDS.iter().copied().find(|field| *field == name) {
                     Some(field) => add(text, Some(field), &[value.trim_start()]),
                     None => add(text, None, &[]),
                 }

@@ -7,13 +7,14 @@ use replication::base::set::Set;
 use simulation::cluster::Cluster;
 use simulation::txn;
 
+use crate::collect::collect;
 use crate::host::{ConsoleHost, FirstArgument};
-use crate::kafka::{self, TOOLS};
+use crate::kafka::{self, TOOLS, metadata};
 use crate::options::{Flag, KafkaTool};
 use crate::properties::choices;
 use crate::shell::builtins::{self, BUILTINS};
 use crate::shell::{Shell, paste};
-use crate::text::split_while;
+use crate::text::{after_last, split_while};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Candidate {
@@ -38,15 +39,21 @@ impl Candidates {
     }
 
     fn add_all<'a>(&mut self, texts: impl IntoIterator<Item = &'a str>) {
-        texts.into_iter().filter(|text| !text.is_empty()).for_each(|text| self.add(text, ""));
+        for text in texts {
+            if !text.is_empty() {
+                self.add(text, "");
+            }
+        }
     }
 
     fn add_topics(&mut self, cluster: &Cluster) {
-        self.add_all(cluster.metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| &**name));
+        self.add_all(metadata::topic_names(cluster));
     }
 
     fn add_brokers(&mut self, cluster: &Cluster, prefix: &str) {
-        cluster.brokers().for_each(|(id, _)| self.add(&format!("{prefix}{}", id.0), ""));
+        for (id, _) in cluster.brokers() {
+            self.add(&format!("{prefix}{}", id.0), "");
+        }
     }
 
     fn add_files(&mut self, shell: &Shell) {
@@ -68,15 +75,16 @@ pub fn starters(cluster: &Cluster) -> Completion {
 /// contain it.
 pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> Completion {
     let text = before_cursor.replace("\\\n", " ");
-    let command = paste::strip_prompt(text.rsplit(['|', ';', '&', '\n']).next().unwrap_or_default());
+    let command = paste::strip_prompt(after_last(&text, &['|', ';', '&', '\n']));
     let (earlier, last) = command.rsplit_once(char::is_whitespace).unwrap_or(("", command));
-    let mut words = Vec::from_iter(earlier.split_whitespace());
+    let mut words = collect(earlier.split_whitespace());
     // `--flag=value` counts as two words.
     let attached = last.split_once('=').filter(|_| last.starts_with("--"));
-    words.extend(attached.map(|(flag, _)| flag));
+    if let Some((flag, _)) = attached {
+        words.push(flag);
+    }
     // Only the last item of a list, the last part of a path, or the text after a quote is completed.
-    let typed =
-        attached.map_or(last, |(_, value)| value).rsplit([',', '/', '\\', '\'', '"']).next().unwrap_or_default();
+    let typed = after_last(attached.map_or(last, |(_, value)| value), &[',', '/', '\\', '\'', '"']);
 
     let mut offered = Candidates::default();
     match words.iter().rev().find_map(|word| kafka::find(&paste::program_name(word))) {
@@ -96,8 +104,9 @@ fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, offered: 
     let commands = host.story_commands();
     // A story command's name may have two words. This gives the first word and the rest.
     let split = |name: &'static str| split_while(name, |c| c != ' ');
-    // The commands whose first word has been typed.
-    let variants = Vec::from_iter(commands.iter().filter(|command| words.first() == Some(&split(command.name).0)));
+    // The commands whose first word has been typed: the second word of each, and its first argument.
+    let variants = commands.iter().filter(|command| words.first() == Some(&split(command.name).0));
+    let variants = collect(variants.map(|command| (split(command.name).1.trim_start(), command.first_argument)));
     if variants.is_empty() && words.first().is_some_and(|program| builtins::find(program).is_some()) {
         return offered.add_files(shell);
     }
@@ -105,16 +114,16 @@ fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, offered: 
         TOOLS.iter().for_each(|tool| offered.add(tool.name, tool.summary));
     }
     if words.is_empty() {
-        offered.add_all(["help", "clear", "history"].into_iter().chain(BUILTINS.iter().map(|(name, _)| *name)));
+        offered.add_all(["help", "clear", "history"]);
+        offered.add_all(BUILTINS.iter().map(|(name, _)| *name));
         offered.add_all(commands.iter().map(|command| split(command.name).0));
     }
-    let second_words = variants.iter().map(|command| split(command.name).1.trim_start());
-    offered.add_all(second_words.clone().filter(|_| words.len() == 1));
-    let chosen =
-        variants.iter().zip(second_words).find(|(_, second)| second.is_empty() || words.get(1) == Some(second));
-    match chosen.map(|(command, _)| command.first_argument) {
-        Some(FirstArgument::Broker) => offered.add_brokers(host.cluster(), "b"),
-        Some(FirstArgument::Topic) => offered.add_topics(host.cluster()),
+    if words.len() == 1 {
+        offered.add_all(variants.iter().map(|(second, _)| *second));
+    }
+    match variants.iter().find(|(second, _)| second.is_empty() || words.get(1) == Some(second)) {
+        Some((_, FirstArgument::Broker)) => offered.add_brokers(host.cluster(), "b"),
+        Some((_, FirstArgument::Topic)) => offered.add_topics(host.cluster()),
         _ => {}
     }
 }
@@ -157,13 +166,12 @@ fn add_flag_values(
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
     // For brokers, offer the topic settings that have a cluster-wide default, by their broker names, and the rates.
-    let throttle_rates = DynamicBrokerConfig::SETTINGS.iter().filter(|_| is_about_brokers && !flag.settings.is_empty());
-    for setting in flag
-        .settings
-        .iter()
-        .filter(|setting| !is_about_brokers || has_cluster_default(setting.name))
-        .chain(throttle_rates)
-    {
+    let mut settings =
+        collect(flag.settings.iter().filter(|setting| !is_about_brokers || has_cluster_default(setting.name)));
+    if is_about_brokers && !flag.settings.is_empty() {
+        settings.extend(DynamicBrokerConfig::SETTINGS);
+    }
+    for setting in settings {
         let name = if is_about_brokers { broker_setting_name(setting.name) } else { setting.name };
         let text = [name, if flag.value.contains('=') { "=" } else { "" }].concat();
         match typed.contains('=') {

@@ -6,6 +6,7 @@ use replication::base::map::Map;
 use simulation::cluster::Cluster;
 
 use crate::annotate::{Span, annotate};
+use crate::collect::collect;
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};
 use crate::kafka::{Job, metadata};
@@ -68,7 +69,7 @@ impl Output {
     }
 
     fn texts(&self, streams: &[Stream]) -> Vec<&str> {
-        self.chunks.iter().filter(|chunk| streams.contains(&chunk.stream)).map(|chunk| &*chunk.text).collect()
+        collect(self.chunks.iter().filter(|chunk| streams.contains(&chunk.stream)).map(|chunk| &*chunk.text))
     }
 
     pub(crate) fn push(&mut self, stream: Stream, text: &str) {
@@ -210,8 +211,7 @@ impl<'a> Context<'a> {
 
     /// Runs a read-only tool that also exists as a story command.
     pub fn query(&mut self, tool: Tool) -> Outcome {
-        self.announce(Effect::Query(Some(tool.clone())))?;
-        self.print(&tool)
+        if self.mode == Mode::Check { self.announce(Effect::Query(Some(tool))) } else { self.print(&tool) }
     }
 
     /// Prints what this story command prints, or fails with it.

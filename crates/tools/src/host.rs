@@ -5,6 +5,7 @@
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
+use crate::collect::collect;
 use crate::kafka::metadata;
 use crate::printed::{Printout, Tool};
 
@@ -40,7 +41,7 @@ pub trait Host {
     }
 
     fn topic_names(&self) -> Vec<String> {
-        metadata::topic_names(self.cluster()).into_iter().map(String::from).collect()
+        collect(metadata::topic_names(self.cluster()).into_iter().map(String::from))
     }
 
     fn partition_count(&self, topic: &str) -> usize {

@@ -5,6 +5,7 @@
 
 use std::fmt;
 
+use crate::collect::join;
 use crate::failure::{Failure, Outcome};
 use crate::text::split_while;
 
@@ -93,10 +94,10 @@ impl fmt::Display for Json {
         match self {
             Json::Literal(text) => f.write_str(text),
             Json::String(text) => f.write_str(&string(text)),
-            Json::Array(items) => write!(f, "[{}]", Vec::from_iter(items.iter().map(Json::to_string)).join(",")),
+            Json::Array(items) => write!(f, "[{}]", join(items.iter().map(Json::to_string), ",")),
             Json::Object(fields) => {
                 let fields = fields.iter().map(|(name, value)| format!("{}:{value}", string(name)));
-                write!(f, "{{{}}}", Vec::from_iter(fields).join(","))
+                write!(f, "{{{}}}", join(fields, ","))
             }
         }
     }

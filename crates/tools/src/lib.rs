@@ -6,6 +6,7 @@
 //! the next word.
 
 pub mod annotate;
+mod collect;
 pub mod complete;
 mod context;
 mod failure;

@@ -7,6 +7,7 @@
 
 use replication::base::config::Setting;
 
+use crate::collect::collect;
 use crate::context::{Context, ignored};
 use crate::failure::{Failure, Outcome};
 use crate::text::nearest;
@@ -117,7 +118,9 @@ impl KafkaTool {
     };
 
     pub fn flag(&self, name: &str) -> Option<&'static Flag> {
-        self.flags.iter().find(|flag| flag.name == name || flag.short.is_some_and(|short| name.chars().eq([short])))
+        self.flags
+            .iter()
+            .find(|flag| flag.name == name || flag.short.is_some_and(|short| name.strip_prefix(short) == Some("")))
     }
 
     pub fn execute(&'static self, args: &[String], context: &mut Context<'_>) -> Outcome {
@@ -149,7 +152,7 @@ impl KafkaTool {
 
     fn unmodelled_flags(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
         let flags = self.flags.iter().filter(|flag| flag.is_unmodelled() && is_wanted(flag.name));
-        flags.map(Flag::written).collect()
+        collect(flags.map(Flag::written))
     }
 
     fn help(&self) -> String {
@@ -163,10 +166,11 @@ impl KafkaTool {
     }
 
     fn unknown_flag(&self, written: &str) -> Failure {
-        let removed = self.removed.iter().chain(&[("zookeeper", "bootstrap-server")]).find(|(old, _)| *old == written);
-        let names = Vec::from_iter(self.flags.iter().map(|flag| flag.name).filter(|name| name.len() > 1));
+        let removed = self.removed.iter().find(|(old, _)| *old == written).map(|(_, instead)| *instead);
+        let removed = removed.or((written == "zookeeper").then_some("bootstrap-server"));
+        let names = collect(self.flags.iter().map(|flag| flag.name).filter(|name| name.len() > 1));
         let note = match (removed, nearest(written, &names)) {
-            (Some((_, instead)), _) => format!("This tool no longer has --{written}. Use --{instead}."),
+            (Some(instead), _) => format!("This tool no longer has --{written}. Use --{instead}."),
             (None, Some(near)) => format!("Did you mean --{near}?"),
             (None, None) => self.see_help(),
         };
@@ -256,12 +260,12 @@ impl<'a> Options<'a> {
     }
 
     pub fn all(&self, name: &str) -> Vec<&'a str> {
-        self.given.iter().filter(|(given, _)| *given == name).map(|(_, value)| *value).collect()
+        collect(self.given.iter().filter(|(given, _)| *given == name).map(|(_, value)| *value))
     }
 
     /// Those of these blank-separated flags that are given.
     pub fn among(&self, names: &'static str) -> Vec<&'static str> {
-        names.split(' ').filter(|name| self.has(name)).collect()
+        collect(names.split(' ').filter(|name| self.has(name)))
     }
 
     pub fn integer(&self, name: &str) -> Outcome<Option<i32>> {
@@ -339,7 +343,7 @@ impl<'a> Options<'a> {
         let message = match (word, chosen, self.operands.get(1), foreign) {
             (_, Some((name, _)), None, None) => return Ok(name),
             (Some(word), None, ..) => {
-                let names = Vec::from_iter(subcommands.iter().map(|(name, _)| *name));
+                let names = collect(subcommands.iter().map(|(name, _)| *name));
                 format!("invalid choice: '{word}' (choose from '{}')", names.join("', '"))
             }
             (_, _, Some(extra), _) => format!("unrecognized arguments: '{extra}'"),

@@ -2,6 +2,7 @@
 
 use replication::base::config::{Kind, MigrationPolicy, Setting};
 
+use crate::collect::concat;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{MAX_ITEMS, Options};
@@ -103,13 +104,19 @@ impl Properties {
 
     /// Keeps the settings that are modelled, and names the others in a note.
     pub fn modelled(&self, is_modelled: &dyn Fn(&str) -> bool, context: &mut Context<'_>) -> Properties {
-        let names = self.0.iter().map(|(name, _)| name);
-        context.note_ignored(&Vec::from_iter(names.filter(|name| !is_modelled(name)).cloned()));
-        Properties(self.0.iter().filter(|(name, _)| is_modelled(name)).cloned().collect())
+        let (mut modelled, mut ignored) = (Vec::new(), Vec::new());
+        for (name, value) in &self.0 {
+            match is_modelled(name) {
+                true => modelled.push((name.clone(), value.clone())),
+                false => ignored.push(name.clone()),
+            }
+        }
+        context.note_ignored(&ignored);
+        Properties(modelled)
     }
 
     /// The settings as ` name=value` words, to append to a command of a story (a scenario as text).
     pub fn story_words(&self) -> String {
-        self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))).collect()
+        concat(self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))))
     }
 }

@@ -5,6 +5,7 @@ use replication::base::map::Map;
 use simulation::cluster::Cluster;
 use simulation::history::History;
 
+use crate::collect::collect;
 use crate::context::{Context, Effect, Files, Mode, Output};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Action, Host};
@@ -62,7 +63,7 @@ impl CommandLine {
     /// without prompt and comment.
     pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), CommandError>> {
         let text = paste::strip_prompt(line.trim_start_matches(['\u{feff}', '\u{200b}'])).trim();
-        let words = Vec::from_iter(text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()));
+        let words = collect(text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()));
         // A rough split is enough to tell whether the line calls a tool at all.
         CommandLine::from_words(&words)?;
         Some(CommandLine::parse_strictly(text).map_err(CommandError::from))

@@ -1,19 +1,26 @@
 //! Small functions on lines, lists and names.
 
-use replication::base::sort::sort;
+use replication::base::sort::sort_by_key;
+
+use crate::collect::collect;
 
 /// Splits at line feeds only. A final line feed does not begin another line.
 pub fn lines(text: &str) -> Vec<&str> {
-    text.split_terminator('\n').collect()
+    collect(text.split_terminator('\n'))
 }
 
 pub fn join_lines(lines: &[&str]) -> String {
-    lines.iter().flat_map(|line| [line, "\n"]).collect()
+    if lines.is_empty() { String::new() } else { lines.join("\n") + "\n" }
+}
+
+/// The text after the last of these separators; all of it if it has none.
+pub fn after_last<'a>(text: &'a str, separators: &[char]) -> &'a str {
+    text.rsplit(separators).next().unwrap_or(text)
 }
 
 /// The last part of a path. The console has no folders, so `plans/plan.json` and `./plan.json` are the same file.
 pub fn base_name(path: &str) -> &str {
-    path.rsplit(['/', '\\']).next().unwrap_or(path)
+    after_last(path, &['/', '\\'])
 }
 
 /// What `\w` matches.
@@ -35,18 +42,24 @@ pub fn split_while(text: &str, passes: fn(char) -> bool) -> (&str, &str) {
     text.split_at(text.find(|c| !passes(c)).unwrap_or(text.len()))
 }
 
-/// The items that occur more than once, each once. Source: ToolsUtils.duplicates.
-pub fn duplicates(items: &[String]) -> Vec<&str> {
-    let mut sorted = Vec::from_iter(items.iter().zip(0usize..));
-    sort(&mut sorted);
+/// The items that occur more than once, each once and joined by `separator`; `None` if there are none.
+/// Source: ToolsUtils.duplicates.
+pub fn duplicates(items: &[String], separator: &str) -> Option<String> {
+    let mut indexes = collect(0..items.len());
+    sort_by_key(&mut indexes, |index| &items[*index]);
     // Report each item in the order of its second occurrence.
-    let mut second_indexes = Vec::from_iter(sorted.chunk_by(|a, b| a.0 == b.0).filter_map(|same| Some(same.get(1)?.1)));
-    sort(&mut second_indexes);
-    second_indexes.into_iter().map(|index| &*items[index]).collect()
+    let mut is_second = vec![false; items.len()];
+    for same in indexes.chunk_by(|a, b| items[*a] == items[*b]) {
+        if let [_, second, ..] = same {
+            is_second[*second] = true;
+        }
+    }
+    let repeated = collect((0..items.len()).filter(|index| is_second[*index]).map(|index| &*items[index]));
+    (!repeated.is_empty()).then(|| repeated.join(separator))
 }
 
 pub fn to_strings(numbers: &[i32]) -> Vec<String> {
-    numbers.iter().map(ToString::to_string).collect()
+    collect(numbers.iter().map(ToString::to_string))
 }
 
 /// A value as one word of a command in a story (a scenario as text), in double quotes only if it needs them.
@@ -61,8 +74,13 @@ pub fn quoted(text: &str) -> String {
 pub fn nearest<'a>(word: &str, names: &[&'a str]) -> Option<&'a str> {
     let typed = word.to_ascii_lowercase();
     let max_edits = if typed.len() > 4 { 2 } else { 1 };
-    let comparable = names.iter().filter(|name| name.len().abs_diff(typed.len()) <= max_edits);
-    let closest = comparable.map(|name| (strsim::osa_distance(&typed, &name.to_ascii_lowercase()), *name)).min();
-    let closest = closest.filter(|(edits, _)| *edits <= max_edits).map(|(_, name)| name);
-    closest.or_else(|| names.iter().copied().find(|name| typed.len() > 2 && name.starts_with(&typed)))
+    let mut closest = None;
+    for name in names.iter().filter(|name| name.len().abs_diff(typed.len()) <= max_edits) {
+        let edits = strsim::osa_distance(&typed, &name.to_ascii_lowercase());
+        if edits <= max_edits && closest.is_none_or(|closest| (edits, *name) < closest) {
+            closest = Some((edits, *name));
+        }
+    }
+    let begun = || names.iter().copied().find(|name| typed.len() > 2 && name.starts_with(&typed));
+    closest.map(|(_, name)| name).or_else(begun)
 }

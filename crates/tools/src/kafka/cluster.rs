@@ -5,6 +5,7 @@ use replication::base::id::BrokerId;
 use simulation::cluster::Cluster;
 
 use super::metadata;
+use crate::collect::collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -55,11 +56,15 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn endpoints(cluster: &Cluster, includes_fenced: bool) -> String {
     let Some(image) = cluster.metadata() else { return String::new() };
     let listed = image.brokers.iter().filter(|(_, broker)| includes_fenced || !broker.fenced).map(|(id, _)| *id);
-    let listed = hash_order::broker_set(listed);
+    let listed = hash_order::broker_set(collect(listed));
     let rack = |id: &BrokerId| image.brokers.get(id)?.rack.as_deref();
     // A broker's host is its name, such as `b1`. The widths 100 and 10 apply only if the column has no values.
-    let host_width = listed.iter().map(|id| id.to_string().len()).max().unwrap_or(100);
-    let rack_width = listed.iter().filter_map(rack).map(|rack| rack.chars().count()).max().unwrap_or(10);
+    let (mut host_width, mut rack_width) = (None, None);
+    for id in &listed {
+        host_width = host_width.max(Some(id.to_string().len()));
+        rack_width = rack_width.max(rack(id).map(|rack| rack.chars().count()));
+    }
+    let (host_width, rack_width) = (host_width.unwrap_or(100), rack_width.unwrap_or(10));
     let row = |[id, host, port, rack, state, kind]: [&str; 6]| {
         format!("{id:10} {host:host_width$} {port:10} {rack:rack_width$} {state:10} {kind:15}\n")
     };

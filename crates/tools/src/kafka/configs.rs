@@ -6,6 +6,7 @@ use replication::base::config::{
 };
 use replication::base::error_code::ErrorCode;
 
+use crate::collect::collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -70,7 +71,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         return alter(&entities, options, context);
     }
     // `--entity-default` is parsed as an empty name.
-    if entities == Entities::Topics(Some(String::new())) {
+    if matches!(&entities, Entities::Topics(Some(name)) if name.is_empty()) {
         return invalid("--entity-default must not be specified with --describe of topics");
     }
     context.announce(Effect::Query(None))?;
@@ -83,13 +84,13 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 /// The topics or brokers that the flags name. Kafka's other entity types are refused as not modelled.
 fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     let shorthands = options.among(SHORTHANDS);
-    let mut types = Vec::from_iter(options.all("entity-type").into_iter().map(String::from));
+    let mut types = collect(options.all("entity-type").into_iter().map(String::from));
     // Turn each shorthand into its type: `topic` into `topics`, `broker-defaults` into `brokers`.
-    types
-        .extend(shorthands.iter().map(|flag| format!("{}s", flag.trim_end_matches("-defaults").trim_end_matches('s'))));
-    let repeated = duplicates(&types);
-    if !repeated.is_empty() {
-        return invalid(&format!("Duplicate entity type(s) specified: {}", repeated.join(",")));
+    for flag in &shorthands {
+        types.push(format!("{}s", flag.strip_suffix("-defaults").unwrap_or(flag).trim_end_matches('s')));
+    }
+    if let Some(repeated) = duplicates(&types, ",") {
+        return invalid(&format!("Duplicate entity type(s) specified: {repeated}"));
     }
     if let Some(unknown) = types.iter().find(|kind| !is_listed(ENTITY_TYPES, kind)) {
         return invalid(&format!(
@@ -109,8 +110,10 @@ fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
         return Err(Failure::not_modelled(&format!("settings of {kind}")));
     }
     // The name of the default entity is empty.
-    let flags = ["entity-name", "entity-default"].into_iter().chain(shorthands);
-    let names = Vec::from_iter(flags.flat_map(|flag| options.all(flag)));
+    let mut names = options.all("entity-name");
+    for flag in [&["entity-default"], &shorthands[..]].concat() {
+        names.append(&mut options.all(flag));
+    }
     let entities = match names.first() {
         name if kind == "topics" => Entities::Topics(name.map(ToString::to_string)),
         Some(&"") => Entities::BrokerDefaults,
@@ -194,8 +197,10 @@ fn parse_changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Proper
     if let Some((name, _)) = settings.0.iter().find(|(_, value)| value.is_empty()) {
         return Err(Failure::not_modelled(&format!("an empty value for {name} (--delete-config removes a setting)")));
     }
-    for name in options.all("delete-config").into_iter().flat_map(|names| names.split(',')) {
-        settings.set(name.trim(), "");
+    for names in options.all("delete-config") {
+        for name in names.split(',') {
+            settings.set(name.trim(), "");
+        }
     }
     match settings.0.iter().find(|(name, _)| name.is_empty() || !name.chars().all(|c| is_name_char(c) || c == '$')) {
         Some((name, _)) => invalid(&format!("Invalid character found for config key: {name}")),
@@ -210,7 +215,7 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
         is_inside = c == '[' || (is_inside && c != ']');
         c == separator && !is_inside
     };
-    text.split(is_separator).collect()
+    collect(text.split(is_separator))
 }
 
 /// The modelled ones among the given broker settings. A default for topics, such as `log.retention.ms`, gets the name
@@ -218,7 +223,7 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
 fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let is_static = |name: &str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
     let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
-    let read_only = Vec::from_iter(read_only.map(|(name, _)| &**name));
+    let read_only = collect(read_only.map(|(name, _)| &**name));
     if !read_only.is_empty() {
         context.announce(Effect::Query(None))?;
         let message = format!("Cannot update these configs dynamically: [{}]", read_only.join(", "));
@@ -231,6 +236,9 @@ fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Con
         let is_topic_default = is_among(TopicConfig::SETTINGS, topic_name) && has_cluster_default(topic_name);
         (is_topic_default && broker_setting_name(topic_name) == name) || is_among(DynamicBrokerConfig::SETTINGS, name)
     };
-    let modelled = given.modelled(&is_modelled, context).0.into_iter();
-    Ok(Properties(modelled.map(|(name, value)| (topic_setting_name(&name).into(), value)).collect()))
+    let mut modelled = given.modelled(&is_modelled, context);
+    for (name, _) in &mut modelled.0 {
+        *name = topic_setting_name(name).into();
+    }
+    Ok(modelled)
 }

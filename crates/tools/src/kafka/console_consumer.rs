@@ -12,6 +12,7 @@ use simulation::names::partition_name;
 use super::Job;
 use super::console_producer::report;
 use super::metadata::{self, TopicFilter};
+use crate::collect::{collect, concat};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};
@@ -168,8 +169,10 @@ fn partitions_to_read(
         Some(topic) => metadata::auto_create(topic, context).map(|()| vec![topic])?,
         None => filter.select(metadata::topic_names(context.cluster()))?,
     };
-    let mut partitions = Vec::from_iter(metadata::partitions(context.cluster()).into_iter().map(|(name, _)| name));
-    partitions.retain(|name| topics.contains(&&*name.topic) && number.is_none_or(|number| number == name.partition));
+    let is_wanted =
+        |name: &PartitionName| topics.contains(&&*name.topic) && number.is_none_or(|number| number == name.partition);
+    let partitions =
+        collect(metadata::partitions(context.cluster()).into_iter().map(|(name, _)| name).filter(is_wanted));
     match (partitions.is_empty(), topic) {
         (false, _) => Ok(partitions),
         (true, Some(topic)) => {
@@ -218,13 +221,13 @@ impl Consumer {
         let from = options.get("offset").unwrap_or(if from_start { "earliest" } else { "latest" }).to_ascii_lowercase();
         let lines =
             partitions.iter().map(|partition| format!("consume {partition} from={from} by={}\n", consumer.name));
-        context.act(&String::from_iter(lines))?;
+        context.act(&concat(lines))?;
         Ok(consumer)
     }
 
     /// Subscribes and waits for an assignment. A member that gets no partition waits for the whole `JOIN_TIMEOUT`.
     fn join(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
-        let mut topics = Vec::from_iter(partitions.iter().map(|name| &*name.topic));
+        let mut topics = collect(partitions.iter().map(|name| &*name.topic));
         topics.dedup();
         context.act(&format!("subscribe {} by={}", topics.join(" "), self.name))?;
         let mut has_partitions = |host: &mut dyn Host| {
@@ -278,7 +281,7 @@ impl Consumer {
         context.act(&format!("close {}", self.name))?;
         let mut has_left = |host: &mut dyn Host| {
             let (id, groups) = (host.cluster().client_named(&self.name), host.cluster().groups());
-            !groups.iter().flat_map(|group| &group.members).any(|member| Some(member.id.client) == id)
+            !groups.iter().any(|group| group.members.iter().any(|member| Some(member.id.client) == id))
         };
         context.wait_until(JOIN_TIMEOUT, &mut has_left).map(drop)
     }

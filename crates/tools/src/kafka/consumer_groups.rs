@@ -4,6 +4,7 @@
 
 use replication::base::set::Set;
 
+use crate::collect::{collect, concat, join, try_collect};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -83,7 +84,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
     let message = format!("Option [{action}] takes one of these options: [all-groups], [group]");
     options.check(options.among("all-groups group").is_empty(), &message)?;
-    Ok(Set::from_iter(options.all("group")).into_iter().map(String::from).collect())
+    Ok(collect(Set::from_iter(options.all("group")).into_iter().map(String::from)))
 }
 
 /// Announces the command's effect (see `Context::announce`), and returns the groups to work on: those named, or else
@@ -99,7 +100,7 @@ fn announce(
         context.stdout(&timeout);
         return Ok(Vec::new());
     }
-    let all = || groups::existing(context.cluster()).iter().map(|group| group.name.to_string()).collect();
+    let all = || collect(groups::existing(context.cluster()).iter().map(|group| group.name.to_string()));
     Ok(if groups.is_empty() { all() } else { groups })
 }
 
@@ -111,11 +112,10 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         return context.query(Tool::Groups(GroupsTool::List { state, protocol }));
     }
     context.announce(Effect::Query(None))?;
-    let mut listed = groups::existing(context.cluster());
-    listed.retain(|group| {
+    let listed = collect(groups::existing(context.cluster()).into_iter().filter(|group| {
         (types.is_empty() || types.contains(&groups::type_name(group)))
             && (states.is_empty() || states.contains(&group.state.unwrap_or_default().name()))
-    });
+    }));
     let output = groups::without_brokers(context.cluster()).unwrap_or_else(|| groups::list(&listed, state, protocol));
     context.finish(Ok(output))
 }
@@ -125,9 +125,10 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn parse_filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static str) -> Outcome<Vec<&'static str>> {
     let Some(given) = options.get(flag).filter(|given| !given.is_empty()) else { return Ok(Vec::new()) };
     let known = given.split(',').map(|word| valid.split(' ').find(|name| name.eq_ignore_ascii_case(word.trim())));
-    known.collect::<Option<_>>().ok_or_else(|| {
+    let invalid = || {
         options.usage_error(&format!("Invalid {what} list '{given}'. Valid {flag}s are: {}", valid.replace(' ', ", ")))
-    })
+    };
+    try_collect(known.map(|name| name.ok_or_else(invalid)))
 }
 
 fn describe(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -183,9 +184,11 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let named = named_groups("reset-offsets", options)?;
     let (scope, to, execute) = (parse_scope(options)?, parse_target(options)?, options.has("execute"));
     // A story line writes partition 1 of topic `t` as `t-1`. If a topic has that name, the line would reset the topic.
-    let mut partitions = scope.iter().filter_map(|(topic, number)| Some(format!("{topic}-{}", (*number)?)));
-    if let Some(name) = partitions.find(|name| execute && context.host.partition_count(name) > 0) {
-        return Err(Failure::not_modelled(&format!("resetting the partition {name} while a topic has that name")));
+    for (topic, number) in &scope {
+        let name = scope_name(topic, *number);
+        if execute && number.is_some() && context.host.partition_count(&name) > 0 {
+            return Err(Failure::not_modelled(&format!("resetting the partition {name} while a topic has that name")));
+        }
     }
     let reset_of = |group: &str| Reset { group: group.into(), scope: scope.clone(), to, execute };
     let effect = |group: Option<&str>| match group.map(reset_of) {
@@ -208,17 +211,21 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
             let group = if options.all("group").len() == 1 { String::new() } else { group + "," };
             let rows =
                 offsets.iter().map(|(name, offset)| format!("{group}{},{},{offset}\n", name.topic, name.partition));
-            printed = String::from_iter(rows) + "\n";
+            printed = concat(rows) + "\n";
         }
         context.stdout(&printed);
     }
     Ok(())
 }
 
+/// A topic, or one of its partitions, as a story line names it.
+fn scope_name(topic: &str, partition: Option<i32>) -> String {
+    partition.map_or_else(|| topic.into(), |number| format!("{topic}-{number}"))
+}
+
 fn story_line(reset: &Reset) -> String {
-    let names =
-        reset.scope.iter().map(|(topic, number)| number.map_or(topic.clone(), |number| format!("{topic}-{number}")));
-    let scope = if reset.scope.is_empty() { String::new() } else { quoted(&Vec::from_iter(names).join(",")) + " " };
+    let names = reset.scope.iter().map(|(topic, number)| scope_name(topic, *number));
+    let scope = if reset.scope.is_empty() { String::new() } else { quoted(&join(names, ",")) + " " };
     let to = match reset.to {
         ResetTo::Earliest => "to=earliest".into(),
         ResetTo::Latest => "to=latest".into(),

@@ -2,6 +2,7 @@
 
 use super::json_file::{self, Format};
 use super::metadata;
+use crate::collect::collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag};
@@ -41,8 +42,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     for item in items {
         wanted.push((json_file::partition(item)?, item.field("offset")?.long()?));
     }
-    let repeated = duplicates(&Vec::from_iter(wanted.iter().map(|(name, _)| name.to_string()))).join(",");
-    if !repeated.is_empty() {
+    if let Some(repeated) = duplicates(&collect(wanted.iter().map(|(name, _)| name.to_string())), ",") {
         return Err(Failure::command_failed(&format!(
             "Offset json file contains duplicate topic partitions: {repeated}"
         )));
@@ -51,12 +51,12 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 
     // Look up every leader before the first request, so that a refusal deletes nothing.
     let (cluster, mut lines) = (context.cluster(), Vec::new());
-    for (name, offset) in wanted {
-        let registration = metadata::registration(cluster, &name).ok_or_else(|| metadata::no_partition(&name))?;
+    for (name, offset) in &wanted {
+        let registration = metadata::registration(cluster, name).ok_or_else(|| metadata::no_partition(name))?;
         let leader = cluster.metadata().and_then(|image| topics::leader(image, registration)).ok_or_else(|| {
             Failure::refusal(format!("{name} has no leader. Kafka’s tool would time out. Nothing was deleted."))
         })?;
-        let before = if offset == ALL_COMMITTED { String::new() } else { format!(" before={offset}") };
+        let before = if *offset == ALL_COMMITTED { String::new() } else { format!(" before={offset}") };
         lines.push(format!("request delete-records {leader} {name}{before}"));
     }
     for (index, line) in lines.iter().enumerate() {

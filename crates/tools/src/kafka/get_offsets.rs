@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::metadata::{self, TopicFilter};
+use crate::collect::try_collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};
@@ -90,14 +91,14 @@ fn parse_rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
                 "--topic-partitions cannot be used with --topic or --partitions",
             ));
         }
-        return written.split(',').map(parse_rule).collect();
+        return try_collect(written.split(',').map(parse_rule));
     }
     let filter = TopicFilter::new(options.get("topic"))?;
     let Some(numbers) = options.get("partitions") else { return Ok(vec![(filter, vec![ALL_PARTITIONS])]) };
-    let ranges = numbers.split(',').map(|number| number.parse().ok().map(range_of_one)).collect::<Option<_>>();
+    let ranges = numbers.split(',').map(|number| number.parse().map(range_of_one));
     let message =
         format!("--partitions expects a comma separated list of numeric partition ids, but received: {numbers}");
-    Ok(vec![(filter, ranges.ok_or_else(|| Failure::exception(TERSE_EXCEPTION, &message))?)])
+    Ok(vec![(filter, try_collect(ranges).map_err(|_| Failure::exception(TERSE_EXCEPTION, &message))?)])
 }
 
 fn range_of_one(partition: i32) -> Range<i32> {

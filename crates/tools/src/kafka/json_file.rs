@@ -3,6 +3,7 @@
 use replication::log::metadata_record::PartitionRegistration;
 
 use super::metadata;
+use crate::collect::collect;
 use crate::context::{Context, Draft, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::json::Json;
@@ -53,7 +54,7 @@ fn offer_draft(path: &str, format: &Format, context: &mut Context<'_>) -> Failur
             (format.more_fields)(registration)
         ),
     });
-    let mut rows = Vec::from_iter(rows);
+    let mut rows = collect(rows);
     // In a list of topics, the partitions of one topic give equal rows.
     rows.dedup();
     let text = format!("{{\"version\":1,\"{}\":[\n{}\n]}}", format.list, rows.join(",\n"));

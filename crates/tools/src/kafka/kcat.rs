@@ -45,7 +45,9 @@ pub fn separate_flags(args: &[String]) -> Vec<String> {
         }
         let (letter, value) = letters.split_at_checked(1).unwrap_or((letters, ""));
         separate.push(format!("-{letter}"));
-        separate.extend((!value.is_empty()).then(|| value.to_string()));
+        if !value.is_empty() {
+            separate.push(value.into());
+        }
     }
     separate
 }
@@ -71,7 +73,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
              increasing the metadata timeout with -m <timeout>?)",
         ));
     };
-    let brokers = Vec::from_iter(image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id));
+    let brokers = topics::live_brokers(image);
     let (topic, id) = (options.get("t"), asked.0);
     let mut text = format!(
         "Metadata for {} (from broker {id}: {}/{id}):\n {} brokers:\n",
@@ -83,18 +85,16 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         let role = if index == 0 { " (controller)" } else { "" };
         text += &format!("  broker {} at {}{role}\n", broker.0, metadata::address(*broker));
     }
-    let names = topic.map_or_else(|| image.topic_ids.keys().map(|name| &**name).collect(), |topic| vec![topic]);
+    let names = topic.map_or_else(|| topics::names(image), |topic| vec![topic]);
     text += &format!(" {} topics:\n", names.len());
     for name in names {
-        let id = image.topic_ids.get(name);
-        let partitions = Vec::from_iter(image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id));
-        let error = if id.is_none() { " Broker: Unknown topic or partition" } else { "" };
+        let partitions = topics::partitions_of(image, name);
+        let error = if image.topic_ids.contains_key(name) { "" } else { " Broker: Unknown topic or partition" };
         text += &format!("  topic \"{name}\" with {} partitions:{error}\n", partitions.len());
         for (partition, registration) in partitions {
             let leader = topics::leader(image, registration);
             text += &format!(
-                "    partition {}, leader {}, replicas: {}, isrs: {}{}\n",
-                partition.partition,
+                "    partition {partition}, leader {}, replicas: {}, isrs: {}{}\n",
                 leader.map_or(-1, |leader| leader.0),
                 topics::ids(&registration.replicas),
                 topics::ids(&registration.isr),

@@ -1,6 +1,7 @@
 //! kafka-leader-election. Source: LeaderElectionCommand.
 
 use super::json_file::{self, Format};
+use crate::collect::concat;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -61,7 +62,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let names = parse_partitions(options, context)?;
     // The request is made by a line of the story, the run's script. There, a list of partitions needs `elect each`.
     let command = if names.len() > 1 { "elect each" } else { "elect" };
-    let names = String::from_iter(names.iter().map(|name| format!(" {}", quoted(name))));
+    let names = concat(names.iter().map(|name| format!(" {}", quoted(name))));
     context.finish_with_request(&format!("{command} {election}{names}"))
 }
 
@@ -77,8 +78,7 @@ fn parse_partitions(options: &Options<'_>, context: &mut Context<'_>) -> Outcome
     for item in file.list("partitions")?.ok_or_else(missing)? {
         names.push(json_file::partition(item)?.to_string());
     }
-    let repeated = duplicates(&names).join(", ");
-    if !repeated.is_empty() {
+    if let Some(repeated) = duplicates(&names, ", ") {
         return Err(Failure::operation_failed(&format!(
             "Replica election data contains duplicate partitions: [{repeated}]"
         )));

@@ -30,7 +30,8 @@ impl Series<'_> {
         while !rest.is_empty() {
             let (other, after) = split_while(rest, |c| !c.is_ascii_digit());
             let (digits, after) = split_while(after, |c| c.is_ascii_digit());
-            text.extend([other, if digits == first { replacement } else { digits }]);
+            text += other;
+            text += if digits == first { replacement } else { digits };
             rest = after;
         }
         text

@@ -2,6 +2,7 @@
 
 use replication::base::id::BrokerId;
 
+use crate::collect::{collect, try_collect};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};
@@ -26,13 +27,11 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     options.required("describe")?;
-    let items_of =
-        |flag| Vec::from_iter(options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()));
-    let wanted_brokers =
-        items_of("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Outcome<Vec<_>>>()?;
+    let items_of = |flag| collect(options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()));
+    let wanted_brokers = try_collect(items_of("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)))?;
     context.announce_broker_query(None)?;
     let mut brokers = log_dirs::brokers(context.cluster());
-    let missing = Vec::from_iter(wanted_brokers.iter().copied().filter(|id| !brokers.contains(id)));
+    let missing = collect(wanted_brokers.iter().copied().filter(|id| !brokers.contains(id)));
     if !missing.is_empty() {
         return Err(Failure::line(&format!(
             "ERROR: The given brokers do not exist from --broker-list: {}. Current existent brokers: {}",

@@ -38,7 +38,7 @@ pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
 
 /// The names of all topics, sorted.
 pub fn topic_names(cluster: &Cluster) -> Vec<&str> {
-    cluster.metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| &**name).collect()
+    cluster.metadata().map(topics::names).unwrap_or_default()
 }
 
 /// All partitions with their metadata, sorted by topic and number.

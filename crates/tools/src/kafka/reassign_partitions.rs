@@ -2,12 +2,12 @@
 
 use replication::base::config::ConfigResource;
 use replication::base::error_code::ErrorCode;
-use replication::base::id::BrokerId;
 use replication::message::admin::AlterConfigsRequest;
 use simulation::cluster::Cluster;
 
 use super::json_file::{self, Format};
 use super::metadata;
+use crate::collect::{collect, concat, join, try_collect};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::host::SECOND;
@@ -101,7 +101,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
             let clears_throttles = !options.has("preserve-throttles");
             match action {
                 _ if plan.is_empty() => Err(json_file::empty()),
-                "verify" => verify(plan, clears_throttles, context),
+                "verify" => verify(&plan, clears_throttles, context),
                 _ => cancel(&plan, clears_throttles, context),
             }
         }
@@ -110,15 +110,15 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 
 /// Fails if a list has duplicates; `{}` in the message stands for them.
 fn check_distinct(items: &[String], separator: &str, message: &str) -> Outcome {
-    match &duplicates(items)[..] {
-        [] => Ok(()),
-        repeated => Err(Failure::command_failed(&message.replace("{}", &repeated.join(separator)))),
+    match duplicates(items, separator) {
+        None => Ok(()),
+        Some(repeated) => Err(Failure::command_failed(&message.replace("{}", &repeated))),
     }
 }
 
 fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let path = options.required(TOPICS_FILE)?;
-    let brokers = options.required("broker-list")?.split(',').map(parse_int).collect::<Outcome<Vec<_>>>()?;
+    let brokers = try_collect(options.required("broker-list")?.split(',').map(parse_int))?;
     check_distinct(&to_strings(&brokers), ", ", "Broker list contains duplicate entries: [{}]")?;
     let file = json_file::read(path, &Format { list: "topics", ..PLAN_FORMAT }, context)?;
     json_file::check_version(&file)?;
@@ -152,9 +152,9 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
     let (mut plan, mut has_log_dirs) = (Vec::new(), false);
     for item in file.list("partitions")?.unwrap_or_default() {
         let name = json_file::partition(item)?;
-        let brokers = item.field("replicas")?.items()?.iter().map(Json::int).collect::<Outcome<Vec<_>>>()?;
+        let brokers = try_collect(item.field("replicas")?.items()?.iter().map(Json::int))?;
         if let Some(directories) = item.list("log_dirs")? {
-            let directories = directories.iter().map(Json::string).collect::<Outcome<Vec<_>>>()?;
+            let directories = try_collect(directories.iter().map(Json::string))?;
             if directories.len() != brokers.len() {
                 return Err(Failure::command_failed(&format!(
                     "Size of replicas list [{}] is different from size of log dirs list [{}] for partition {name}",
@@ -183,13 +183,12 @@ fn check_plan(plan: &Plan) -> Outcome {
     if plan.iter().any(|(_, brokers)| brokers.is_empty()) {
         return Err(Failure::command_failed("Partition replica list cannot be empty"));
     }
-    let names = Vec::from_iter(plan.iter().map(|(name, _)| name.to_string()));
+    let names = collect(plan.iter().map(|(name, _)| name.to_string()));
     check_distinct(&names, ",", "Partition reassignment contains duplicate topic partitions: {}")?;
     let complaints = plan.iter().filter_map(|(name, brokers)| {
-        let repeated = duplicates(&to_strings(brokers)).join(",");
-        (!repeated.is_empty()).then(|| format!("{name} contains multiple entries for {repeated}"))
+        Some(format!("{name} contains multiple entries for {}", duplicates(&to_strings(brokers), ",")?))
     });
-    match &*Vec::from_iter(complaints).join(". ") {
+    match &*join(complaints, ". ") {
         "" => Ok(()),
         all => {
             Err(Failure::command_failed(&format!("Partition replica lists may not contain duplicate entries: {all}")))
@@ -211,8 +210,7 @@ fn throttle_rate(options: &Options<'_>) -> Outcome<Option<u64>> {
 fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let rate = throttle_rate(options)?;
     check_plan(plan)?;
-    let moves =
-        String::from_iter(plan.iter().map(|(name, brokers)| format!(" {name}={}", to_strings(brokers).join(","))));
+    let moves = concat(plan.iter().map(|(name, brokers)| format!(" {name}={}", to_strings(brokers).join(","))));
     let additional = options.has("additional");
     let mut line = format!("reassign plan{moves} additional={additional}");
     if options.has("disallow-replication-factor-change") {
@@ -223,7 +221,7 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     let cluster = context.cluster();
     plan.iter().try_for_each(|(name, _)| check_topic(cluster, &name.topic))?;
     let missing = plan.iter().filter(|(name, _)| metadata::registration(cluster, name).is_none());
-    let missing = Vec::from_iter(missing.map(|(name, _)| name.to_string())).join(", ");
+    let missing = join(missing.map(|(name, _)| name.to_string()), ", ");
     if !missing.is_empty() {
         return Err(Failure::execution(
             ErrorCode::UnknownTopicOrPartition,
@@ -232,15 +230,14 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     }
     // If the tool would refuse the plan without sending it, fail before a story line is added. That line would take no
     // step of the simulation, so there would be nothing to undo.
-    let targets = plan.iter().flat_map(|(_, brokers)| brokers).copied().map(BrokerId);
-    if let Some(refusal) = reassignment::refused(cluster, targets, additional) {
+    if let Some(refusal) = reassignment::refused(cluster, reassignment::targets(plan), additional) {
         return Err(refusal.into());
     }
     // Without a controller the tool times out before it gets to the throttle.
     let Some(rate) = rate.filter(|_| forwarding::reaches_controller(cluster, None)) else {
         return context.finish_with_request(&line);
     };
-    let heading = admin::current_assignment(plan.iter().map(|(name, _)| name.named()), cluster);
+    let heading = admin::current_assignment(collect(plan.iter().map(|(name, _)| name.named())), cluster);
     context.stdout(&(heading + throttle::VERIFY_WARNING));
     set_throttle(plan, rate, context)?;
     // The request's output begins with the current assignment, which is printed already.
@@ -266,7 +263,7 @@ fn set_throttle(plan: &Plan, rate: u64, context: &mut Context<'_>) -> Outcome {
 /// Sends the config changes that can be delivered, and returns whether all were delivered and succeeded.
 fn alter_reachable(requests: Vec<AlterConfigsRequest>, context: &mut Context<'_>) -> Outcome<bool> {
     let mut is_complete = true;
-    for request in requests {
+    for request in &requests {
         let mut line = match &request.resource {
             ConfigResource::Topic(topic) => format!("config topic {}", quoted(topic)),
             ConfigResource::Broker(id) => format!("config broker {id}"),
@@ -275,7 +272,7 @@ fn alter_reachable(requests: Vec<AlterConfigsRequest>, context: &mut Context<'_>
         for (name, value) in &request.configs {
             line += &format!(" {name}={}", quoted(value.as_deref().unwrap_or_default()));
         }
-        is_complete &= throttle::is_reachable(context.cluster(), &request) && context.request(&line)?.is_ok();
+        is_complete &= throttle::is_reachable(context.cluster(), request) && context.request(&line)?.is_ok();
     }
     Ok(is_complete)
 }
@@ -289,28 +286,28 @@ fn clear_throttles(plan: &Plan, context: &mut Context<'_>) -> Outcome {
     context.finish(match output {
         Ok(text) if !is_complete => {
             // Keep only the first line, which is about the brokers, and add the time-out.
-            Err(text.split_inclusive('\n').take(1).chain([reassignment::UNREACHABLE]).collect())
+            Err([text.split_inclusive('\n').next().unwrap_or_default(), reassignment::UNREACHABLE].concat())
         }
         output => output,
     })
 }
 
-fn verify(plan: Vec<(PartitionName, Vec<i32>)>, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
-    let tool = Tool::ReassignmentVerify(plan.clone());
-    context.announce(Effect::Query(clears_throttles.then(|| tool.clone())))?;
+fn verify(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
+    let tool = || Tool::ReassignmentVerify(plan.to_vec());
+    context.announce(Effect::Query(clears_throttles.then(tool)))?;
     if !forwarding::reaches_controller(context.cluster(), None) {
-        return context.print(&tool);
+        return context.print(&tool());
     }
-    context.stdout(&reassignment::status(context.cluster(), &plan));
+    context.stdout(&reassignment::status(context.cluster(), plan));
     if clears_throttles && !reassignment::any_in_progress(context.cluster()) {
-        clear_throttles(&plan, context)?;
+        clear_throttles(plan, context)?;
     }
     Ok(())
 }
 
 /// Cancels the plan's moves. Unlike `--verify`, it clears the throttles even while other moves are in progress.
 fn cancel(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
-    let names = String::from_iter(plan.iter().map(|(name, _)| format!(" {name}")));
+    let names = concat(plan.iter().map(|(name, _)| format!(" {name}")));
     context.finish_with_request(&format!("reassign cancel{names}"))?;
     if clears_throttles { clear_throttles(plan, context) } else { Ok(()) }
 }

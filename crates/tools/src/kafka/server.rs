@@ -6,6 +6,7 @@ use replication::broker::lifecycle::BrokerState;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 
+use crate::collect::{collect, join};
 use crate::context::{Context, Effect, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::host::SECOND;
@@ -51,7 +52,7 @@ fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let id = overridden.or_else(|| options.operands.iter().find_map(|path| id_in_file_name(path)));
     let broker = choose_broker("start", id, context)?;
     let others = overrides.iter().filter(|pair| !pair.starts_with("node.id="));
-    context.note_ignored(&Vec::from_iter(others.map(ToString::to_string)));
+    context.note_ignored(&collect(others.map(ToString::to_string)));
     let line = format!("start {broker}");
     context.announce(Effect::Change(Some(line.clone())))?;
     context.wait_until(SHUTDOWN_TIMEOUT, &mut |host| !is_stopping(host.cluster(), broker))?;
@@ -60,7 +61,9 @@ fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 
 /// The node id in a file name, such as 2 for `config/server-2.properties`.
 pub fn id_in_file_name(path: &str) -> Option<i32> {
-    path.strip_suffix(".properties")?.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+    let stem = path.strip_suffix(".properties")?;
+    let digits = stem.bytes().rev().take_while(u8::is_ascii_digit).count();
+    stem[stem.len() - digits..].parse().ok()
 }
 
 fn is_stopping(cluster: &Cluster, id: BrokerId) -> bool {
@@ -75,13 +78,13 @@ fn choose_broker(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcom
     let candidates = cluster
         .brokers()
         .filter(|(id, slot)| (slot.node().is_none() || is_stopping(cluster, *id)) == (action == "start"));
-    let choices = match (id, &Vec::from_iter(candidates.map(|(id, _)| id))[..]) {
+    let choices = match (id, &collect(candidates.map(|(id, _)| id))[..]) {
         (Some(id), _) => return Ok(BrokerId(id)),
         (None, [only]) => return Ok(*only),
         // A command line that is only being checked has no real cluster, so the hint can only give an example.
         (None, _) if context.mode == Mode::Check => format!("{action} b1"),
         (None, []) => return Err(Failure::refusal(format!("There is no broker to {action}."))),
-        (None, several) => Vec::from_iter(several.iter().map(|broker| format!("{action} {broker}"))).join(", "),
+        (None, several) => join(several.iter().map(|broker| format!("{action} {broker}")), ", "),
     };
     Err(Failure::refusal(format!("This script acts on the machine it runs on. Say which broker: {choices}.")))
 }

@@ -4,6 +4,7 @@ use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 
 use super::metadata::{self, TopicFilter};
+use crate::collect::{collect, join, try_collect};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled};
@@ -110,9 +111,9 @@ fn check_flags(action: &'static str, options: &Options<'_>) -> Outcome {
 
 fn matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
     context.require_broker()?;
-    let mut names = filter.select(metadata::topic_names(context.cluster()))?;
-    names.retain(|name| !(options.has("exclude-internal") && topics::is_internal(name)));
-    Ok(names.into_iter().map(String::from).collect())
+    let names = filter.select(metadata::topic_names(context.cluster()))?;
+    let is_wanted = |name: &&str| !(options.has("exclude-internal") && topics::is_internal(name));
+    Ok(collect(names.into_iter().filter(is_wanted).map(String::from)))
 }
 
 /// Like `matching_topics`, but fails if `--topic` matches nothing, unless `--if-exists` is given.
@@ -130,12 +131,11 @@ fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) 
     let exclude_internal = options.has("exclude-internal");
     context.announce(Effect::Query((!options.has("topic")).then_some(Tool::ListTopics { exclude_internal })))?;
     let names = matching_topics(filter, options, context)?;
-    context.finish(Ok(join_lines(&Vec::from_iter(names.iter().map(String::as_str)))))
+    context.finish(Ok(join_lines(&collect(names.iter().map(String::as_str)))))
 }
 
 fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
-    let filters =
-        Vec::from_iter(DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
+    let filters = collect(DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
     let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
     // The command that does this in a story (a scenario as text) takes one filter at most, and no pattern or topic id.
     let has_story_equivalent =
@@ -156,11 +156,11 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
             if found.is_none() && !options.has("if-exists") {
                 return Err(Failure::illegal_argument(&format!("TopicId '{id}' does not exist as expected")));
             }
-            Vec::from_iter(found.map(|(name, _)| name.to_string()))
+            collect(found.map(|(name, _)| name.to_string()))
         }
     };
     let from = address.and_then(|address| metadata::named_broker(cluster, address)).map(|broker| broker.0);
-    let text = topics::describe_named(cluster, from, names.iter().map(String::as_str).collect(), &filters);
+    let text = topics::describe_named(cluster, from, collect(names.iter().map(String::as_str)), &filters);
     let advice = metadata::running_broker(cluster).map_or(String::new(), |broker| {
         format!("Here, --bootstrap-server {broker} prints what that broker believes, without the controller.")
     });
@@ -183,7 +183,9 @@ fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         return Err(Failure::illegal_argument("The partitions must be greater than 0"));
     }
     for (key, number) in [("partitions", partitions), ("replication-factor", factor)] {
-        line.extend(number.map(|number| format!(" {key}={number}")));
+        if let Some(number) = number {
+            line += &format!(" {key}={number}");
+        }
     }
     context.announce_request(&line)?;
     let cluster = context.cluster();
@@ -220,16 +222,16 @@ fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Out
     };
     let mut lists = Vec::new();
     for list in written.split(',') {
-        lists.push(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)).collect::<Outcome<Vec<_>>>()?);
+        lists.push(try_collect(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)))?);
     }
-    if let Some(mistake) = admin::assignment_error(&Vec::from_iter(&lists)) {
+    if let Some(mistake) = admin::assignment_error(&lists) {
         return Err(Failure::illegal_argument(&mistake));
     }
     if lists.len() <= existing_partitions {
         return Err(Failure::not_modelled("a --replica-assignment that lists no new partition"));
     }
-    let added = lists.iter().skip(existing_partitions).map(|replicas| topics::ids(replicas));
-    Ok(format!(" assignment={}", Vec::from_iter(added).join("/")))
+    let added = lists[existing_partitions..].iter().map(|replicas| topics::ids(replicas));
+    Ok(format!(" assignment={}", join(added, "/")))
 }
 
 /// Sends a request for each matching topic, and reports the first that fails. It goes on after a failure, because
@@ -243,7 +245,7 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
         Ok(format!("create-partitions {} {count}{assignment}", quoted(topic)))
     };
     let (written, known) = (options.required("topic")?, context.host.topic_names());
-    match filter.select(known.iter().map(String::as_str).collect())?[..] {
+    match filter.select(collect(known.iter().map(String::as_str)))?[..] {
         [] => context.announce_request(&line(written, context)?)?,
         [only] => context.announce_request(&line(only, context)?)?,
         _ => context.announce(Effect::Change(None))?,

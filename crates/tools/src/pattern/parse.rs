@@ -1,6 +1,7 @@
 //! Compiles the text of a pattern. Source: java.util.regex.Pattern; POSIX.1-2017, chapter 9; the manual of GNU grep.
 
 use super::{Assertion, Class, Inner, Op, Pattern, PatternError, Slot, Syntax};
+use crate::collect::collect;
 use crate::text::{is_word_char, split_while};
 
 const MAX_LENGTH: usize = 60_000;
@@ -214,7 +215,7 @@ impl<'a> Parser<'a> {
             '\\' if self.syntax == Syntax::Java && self.eat("Q") => {
                 let (text, rest) = self.rest.split_once("\\E").unwrap_or((self.rest, ""));
                 self.rest = rest;
-                return Ok(text.chars().map(|c| self.class(vec![c, c], false)).collect());
+                return Ok(collect(text.chars().map(|c| self.class(vec![c, c], false))));
             }
             '\\' => self.escape()?,
             '*' | '+' | '?' | '{' if self.syntax == Syntax::Java => return Err(PatternError::Invalid),
@@ -339,7 +340,7 @@ impl<'a> Parser<'a> {
             }
             _ => return self.escaped_char(c).map(|c| vec![c, c]),
         };
-        Ok(if c.is_ascii_uppercase() { complement(ranges) } else { ranges.chars().collect() })
+        Ok(if c.is_ascii_uppercase() { complement(ranges) } else { collect(ranges.chars()) })
     }
 
     fn escaped_char(&mut self, c: char) -> Compiled<char> {
@@ -398,7 +399,7 @@ impl<'a> Parser<'a> {
         if self.syntax == Syntax::Java && self.eat("\\") {
             self.escaped_ranges()
         } else if let Some(named) = self.named_class("[:", ":]") {
-            Ok(named.chars().collect())
+            Ok(collect(named.chars()))
         } else {
             self.next().map(|c| vec![c, c])
         }

@@ -23,24 +23,27 @@ use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
-use super::reassignment::{any_in_progress, json, json_with_log_dirs, plural};
-use super::topics::ids;
+use super::reassignment::{any_in_progress, json, json_entry, json_of_entries, plural};
+use super::topics::{ids, partitions_of};
 use super::{Printout, Text};
+use crate::collect::{collect, join};
 
 /// All admin commands up to a position with their output, oldest first. A reassignment is preceded by its JSON file.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
     let requests = history.choices().iter().filter(|(_, choice)| asks_controller(&choice.act));
-    let tags: Vec<u32> = requests.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to).collect();
+    let tags = collect(requests.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to));
     let mut printed = Vec::new();
     for tag in tags {
         if let Some(Request::AlterPartitionReassignments(moved)) = request_at(history, tag) {
             let plan = moved.partitions.iter().filter_map(|entry| Some((entry, entry.replicas.as_deref()?)));
             let plan = plan.map(|(entry, replicas)| (&*entry.partition.topic, entry.partition.partition, replicas));
-            if moved.partitions.iter().any(|entry| entry.replicas.is_some()) {
+            if is_execute(&moved) {
                 printed.push(Printout::of("cat plan.json".into(), Ok(json(plan) + "\n")));
             }
         }
-        printed.extend(printout(history, tag, to));
+        if let Some(printout) = printout(history, tag, to) {
+            printed.push(printout);
+        }
     }
     printed
 }
@@ -107,7 +110,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             let text = "Timed out waiting for a node assignment. Call: incrementalAlterConfigs";
             Some((ErrorCode::RequestTimedOut, text.into()))
         }
-        Some(_) => Some((ErrorCode::RequestTimedOut, timed_out(request))),
+        Some(_) => Some((ErrorCode::RequestTimedOut, timed_out_call(call_name(request)))),
         None => None,
     };
     let response = match answer {
@@ -116,15 +119,15 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
     };
     // The `Caused by:` line of a request that was sent and got no response.
     let cause = match (answer, response) {
-        (Some(_), None) if !is_for_fenced_broker => cancelled(request),
+        (Some(_), None) if !is_for_fenced_broker => cancelled_call(call_name(request)),
         _ => String::new(),
     };
     let mut failed = failure.is_some();
     let output = match request {
         // Some tools print before they send their request, or never send it.
-        Request::CreateTopics(request) if topic_argument_error(request.topics.first()?).is_some() => {
+        Request::CreateTopics(request) if let Some(mistake) = topic_argument_error(request.topics.first()?) => {
             failed = true;
-            topic_failure(&topic_argument_error(request.topics.first()?)?)
+            topic_failure(&mistake)
         }
         Request::CreateTopics(request) => {
             let name = &request.topics.first()?.name;
@@ -146,7 +149,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
                 format!(
                     "{failure}\n{failure}\norg.apache.kafka.tools.AdminCommandFailedException: {failure}\nCaused by: \
                      {exception}: {}\n{}\n",
-                    timed_out(request),
+                    timed_out_call(call_name(request)),
                     cause
                 )
             }
@@ -154,7 +157,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         },
         Request::AlterPartitionReassignments(request) => {
             let is_execute = is_execute(request);
-            let partitions = request.partitions.iter().map(|entry| entry.partition.clone());
+            let partitions = collect(request.partitions.iter().map(|entry| entry.partition.clone()));
             let mut output = if is_execute { current_assignment(partitions, before) } else { String::new() };
             match (answer, response) {
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
@@ -177,8 +180,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ if answer.is_none() => String::new(),
         Request::DeleteTopics(_) => failure.map_or(String::new(), |(_, text)| topic_failure(&text)),
         Request::CreatePartitions(request) => {
-            let all: Vec<_> = assigned.iter().chain(request.assignments.iter().flatten()).collect();
-            let mistake = request.assignments.as_ref().and_then(|_| assignment_error(&all));
+            let mistake = whole_assignment(request, &assigned).and_then(|all| assignment_error(&all));
             let text = mistake.or(failure.map(|(_, text)| text));
             failed = text.is_some();
             text.map_or(String::new(), |text| topic_failure(&text))
@@ -194,10 +196,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             (None, ConfigResource::Cluster) => "Completed updating default config for brokers in the cluster.\n".into(),
         },
         Request::UnregisterBroker(request) => match failure {
-            Some((error, text)) => {
-                let trace = execution_failure(error, &text) + &cause;
-                format!("{}: {text}\n{trace}\n", error.exception())
-            }
+            Some((error, text)) => uncaught(error, &text, &cause),
             None => format!("Broker {} is no longer registered.\n", request.broker.0),
         },
         _ => return None,
@@ -207,11 +206,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
 
 /// What `kafka-reassign-partitions` prints when the controller does not answer ListPartitionReassignments.
 pub(super) fn listing_timed_out() -> String {
-    let exception = ErrorCode::RequestTimedOut.exception();
-    let text = timed_out_call("listPartitionReassignments");
-    let trace = execution_failure(ErrorCode::RequestTimedOut, &text);
-    let cause = cancelled_call("listPartitionReassignments");
-    format!("Error: {exception}: {text}\n{trace}{cause}\n")
+    format!("Error: {}", uncaught_timeout("listPartitionReassignments"))
 }
 
 /// What `kafka-topics --describe` prints when the controller does not answer ListPartitionReassignments.
@@ -226,7 +221,7 @@ pub(super) fn describe_timed_out() -> String {
 /// Source: TopicCommandOptions.checkArgs; observed on 4.3.1.
 fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
     match &topic.placement {
-        Placement::Assignment(assignment) => assignment_error(&assignment.iter().collect::<Vec<_>>()),
+        Placement::Assignment(assignment) => assignment_error(assignment),
         // -1 stands for the cluster's default.
         Placement::Automatic { partitions, .. } if *partitions != -1 && *partitions < 1 => {
             Some("The partitions must be greater than 0".into())
@@ -237,7 +232,7 @@ fn topic_argument_error(topic: &CreatableTopic) -> Option<String> {
 
 /// The tool's complaint if a partition lists a broker twice, or has another number of replicas than the first.
 /// Source: TopicCommand.parseReplicaAssignment; observed on 4.3.1.
-pub(crate) fn assignment_error(assignment: &[&Vec<BrokerId>]) -> Option<String> {
+pub(crate) fn assignment_error(assignment: &[Vec<BrokerId>]) -> Option<String> {
     for (n, replicas) in assignment.iter().enumerate() {
         let duplicate = (1..replicas.len()).find(|at| replicas[..*at].contains(&replicas[*at]));
         if let Some(at) = duplicate {
@@ -275,12 +270,13 @@ pub(super) fn cancelled_call(name: &str) -> String {
     )
 }
 
-fn timed_out(request: &Request) -> String {
-    timed_out_call(call_name(request))
+/// What a tool prints for an exception that it does not catch: the error, its trace and the `cause` lines.
+pub(super) fn uncaught(error: ErrorCode, text: &str, cause: &str) -> String {
+    format!("{}: {text}\n{}{cause}\n", error.exception(), execution_failure(error, text))
 }
 
-fn cancelled(request: &Request) -> String {
-    cancelled_call(call_name(request))
+pub(super) fn uncaught_timeout(call: &str) -> String {
+    uncaught(ErrorCode::RequestTimedOut, &timed_out_call(call), &cancelled_call(call))
 }
 
 /// The name of the request's call in KafkaAdminClient.
@@ -337,27 +333,28 @@ fn create_command(topic: &CreatableTopic) -> String {
 /// `1:2:3,2:3:1`
 fn assignment_text(assignment: &[Vec<BrokerId>]) -> String {
     let one = |replicas: &Vec<BrokerId>| ids(replicas).replace(',', ":");
-    assignment.iter().map(one).collect::<Vec<_>>().join(",")
+    join(assignment.iter().map(one), ",")
 }
 
 /// The `--alter` command. Its `--replica-assignment` must begin with the existing partitions, which are `assigned`.
 fn partitions_command(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> String {
-    let CreatePartitionsRequest { topic, count, assignments } = request;
+    let CreatePartitionsRequest { topic, count, .. } = request;
     let mut command = format!("kafka-topics.sh --alter --topic {topic} --partitions {count}");
-    if let Some(new) = assignments {
-        let all: Vec<Vec<BrokerId>> = assigned.iter().chain(new).cloned().collect();
+    if let Some(all) = whole_assignment(request, assigned) {
         let _ = write!(command, " --replica-assignment {}", assignment_text(&all));
     }
     command
 }
 
+/// The replicas of the existing partitions and then of the new ones, if the request gives them.
+fn whole_assignment(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> Option<Vec<Vec<BrokerId>>> {
+    Some(collect(assigned.iter().chain(request.assignments.as_ref()?).cloned()))
+}
+
 /// Replicas of each partition of a topic.
 fn assignment(cluster: &Cluster, topic: &str) -> Vec<Vec<BrokerId>> {
-    let image = cluster.metadata();
-    let id = image.and_then(|image| image.topic_ids.get(topic)).copied();
-    let known = image.into_iter().flat_map(|image| &image.partitions);
-    let known = known.filter(|(partition, _)| Some(partition.topic) == id);
-    known.map(|(_, partition)| partition.replicas.clone()).collect()
+    let Some(image) = cluster.metadata() else { return Vec::new() };
+    collect(partitions_of(image, topic).iter().map(|(_, partition)| partition.replicas.clone()))
 }
 
 fn configs_command(request: &AlterConfigsRequest) -> String {
@@ -371,20 +368,17 @@ fn configs_command(request: &AlterConfigsRequest) -> String {
         }
         ConfigResource::Cluster => command += " --entity-type brokers --entity-default",
     }
-    let joined = |items: &mut dyn Iterator<Item = String>| items.collect::<Vec<_>>().join(",");
-    let named = |name: &str| match request.resource {
-        ConfigResource::Topic(_) | ConfigResource::Broker(_) => name.to_string(),
-        ConfigResource::Cluster => broker_setting_name(name).to_string(),
-    };
-    let bracketed = |value: &str| if value.contains(',') { format!("[{value}]") } else { value.into() };
-    let set = request
-        .configs
-        .iter()
-        .filter_map(|(name, value)| Some(format!("{}={}", named(name), bracketed(value.as_ref()?))));
-    let set = joined(&mut { set });
-    let deleted = request.configs.iter().filter(|(_, value)| value.is_none());
-    let deleted = joined(&mut deleted.map(|(name, _)| named(name)));
-    for (option, list) in [("add-config", set), ("delete-config", deleted)] {
+    let (mut set, mut deleted) = (Vec::new(), Vec::new());
+    for (name, value) in &request.configs {
+        let name = if matches!(request.resource, ConfigResource::Cluster) { broker_setting_name(name) } else { name };
+        match value {
+            Some(value) if value.contains(',') => set.push(format!("{name}=[{value}]")),
+            Some(value) => set.push(format!("{name}={value}")),
+            None => deleted.push(name.to_string()),
+        }
+    }
+    for (option, list) in [("add-config", &set), ("delete-config", &deleted)] {
+        let list = list.join(",");
         if !list.is_empty() {
             let _ = write!(command, " --{option} {list}");
         }
@@ -418,16 +412,15 @@ fn election_output(request: &ElectLeadersRequest, response: &ElectLeadersRespons
     let (_, election) = election_name(request.election);
     let named = |wanted: ErrorCode| {
         let partitions = response.partitions.iter().filter(move |(_, error, _)| *error == wanted);
-        partitions.map(|(name, ..)| partition_text(name)).collect::<Vec<_>>()
+        join(partitions.map(|(name, ..)| name.to_string()), ", ")
     };
     let (succeeded, not_needed) = (named(ErrorCode::None), named(ErrorCode::ElectionNotNeeded));
     let mut out = String::new();
     if !succeeded.is_empty() {
-        let names = succeeded.join(", ");
-        let _ = writeln!(out, "Successfully completed leader election ({election}) for partitions {names}");
+        let _ = writeln!(out, "Successfully completed leader election ({election}) for partitions {succeeded}");
     }
     if !not_needed.is_empty() {
-        let _ = writeln!(out, "Valid replica already elected for partitions {}", not_needed.join(", "));
+        let _ = writeln!(out, "Valid replica already elected for partitions {not_needed}");
     }
     let mut suppressed = Vec::new();
     for (name, error, message) in &response.partitions {
@@ -435,17 +428,13 @@ fn election_output(request: &ElectLeadersRequest, response: &ElectLeadersRespons
             continue;
         }
         let exception = format!("{}: {}", error.exception(), message.as_deref().unwrap_or(error.message()));
-        let _ = writeln!(
-            out,
-            "Error completing leader election ({election}) for partition: {}: {exception}",
-            partition_text(name),
-        );
+        let _ = writeln!(out, "Error completing leader election ({election}) for partition: {name}: {exception}");
         suppressed.push(exception);
     }
     if !suppressed.is_empty() {
         let failure = format!("{} replica(s) could not be elected", suppressed.len());
         let _ = writeln!(out, "{failure}\norg.apache.kafka.tools.AdminCommandFailedException: {failure}");
-        for exception in suppressed {
+        for exception in &suppressed {
             let _ = writeln!(out, "\tSuppressed: {exception}");
         }
         out.push('\n');
@@ -455,10 +444,6 @@ fn election_output(request: &ElectLeadersRequest, response: &ElectLeadersRespons
 
 fn is_failed_election(error: ErrorCode) -> bool {
     !matches!(error, ErrorCode::None | ErrorCode::ElectionNotNeeded)
-}
-
-fn partition_text(name: &NamedPartition) -> String {
-    format!("{}-{}", name.topic, name.partition)
 }
 
 fn reassign_command(request: &AlterPartitionReassignmentsRequest, is_in_progress: bool) -> String {
@@ -476,17 +461,15 @@ fn reassign_command(request: &AlterPartitionReassignmentsRequest, is_in_progress
 }
 
 /// What `--execute` prints before it changes anything.
-pub fn current_assignment(partitions: impl Iterator<Item = NamedPartition>, before: &Cluster) -> String {
-    let current = |NamedPartition { topic, partition }| {
-        let id = before.partition_named(&topic, partition)?;
-        Some((topic, partition, before.registration(id)?.replicas.clone()))
-    };
-    let mut current: Vec<_> = partitions.filter_map(current).collect();
-    sort(&mut current);
-    let current = current.iter().map(|(topic, partition, replicas)| (&**topic, *partition, &**replicas));
+pub fn current_assignment(mut partitions: Vec<NamedPartition>, before: &Cluster) -> String {
+    sort(&mut partitions);
+    let entries = partitions.iter().filter_map(|NamedPartition { topic, partition }| {
+        let replicas = &before.registration(before.partition_named(topic, *partition)?)?.replicas;
+        Some(json_entry(topic, *partition, replicas, Some(before)))
+    });
     format!(
         "Current partition replica assignment\n\n{}\n\nSave this to use as the --reassignment-json-file option during rollback\n",
-        json_with_log_dirs(before, current)
+        json_of_entries(&collect(entries))
     )
 }
 
@@ -496,33 +479,32 @@ const NO_MOVES: &str = "None of the specified partition moves are active.";
 
 /// Source: ReassignPartitionsCommand.executeAssignment, cancelAssignment.
 fn reassignment_output(is_execute: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> Text {
-    let names = |results: &[&(NamedPartition, ErrorCode, Option<String>)]| {
-        let mut names: Vec<&NamedPartition> = results.iter().map(|(name, ..)| name).collect();
-        sort(&mut names);
-        names.into_iter().map(partition_text).collect::<Vec<_>>().join(",")
-    };
     // The tool lists reassignments first and does not cancel partitions that have none.
     let has_nothing_to_cancel = |error: ErrorCode| {
         !is_execute && matches!(error, ErrorCode::NoReassignmentInProgress | ErrorCode::UnknownTopicOrPartition)
     };
-    let (done, refused): (Vec<_>, Vec<_>) = partitions.iter().partition(|(_, error, _)| !error.is_error());
-    let refused: Vec<_> = refused.into_iter().filter(|(_, error, _)| !has_nothing_to_cancel(*error)).collect();
-    if !refused.is_empty() {
-        let mut out = match is_execute {
-            true => "Error reassigning partition(s):\n".to_string(),
-            false => format!("Error cancelling partition reassignment{} for:\n", plural(refused.len())),
-        };
-        for (name, error, message) in refused {
-            let text = message.as_deref().unwrap_or(error.message());
-            let _ = writeln!(out, "{}: {text}", partition_text(name));
+    let (mut done, mut refused) = (Vec::new(), Vec::new());
+    for (name, error, message) in partitions {
+        if !error.is_error() {
+            done.push(name.clone());
+        } else if !has_nothing_to_cancel(*error) {
+            refused.push(format!("{name}: {}\n", message.as_deref().unwrap_or(error.message())));
         }
-        return Err(out);
     }
+    if !refused.is_empty() {
+        let lines = refused.concat();
+        return Err(match is_execute {
+            true => format!("Error reassigning partition(s):\n{lines}"),
+            false => format!("Error cancelling partition reassignment{} for:\n{lines}", plural(refused.len())),
+        });
+    }
+    sort(&mut done);
+    let names = join(done.iter().map(ToString::to_string), ",");
     Ok(match (is_execute, done.len()) {
-        (true, count) => format!("Successfully started partition reassignment{} for {}\n", plural(count), names(&done)),
+        (true, count) => format!("Successfully started partition reassignment{} for {names}\n", plural(count)),
         (false, 0) => format!("None of the specified partition reassignments are active.\n{NO_MOVES}"),
         (false, count) => {
-            format!("Successfully cancelled partition reassignment{} for: {}\n{NO_MOVES}", plural(count), names(&done))
+            format!("Successfully cancelled partition reassignment{} for: {names}\n{NO_MOVES}", plural(count))
         }
     })
 }

@@ -16,7 +16,8 @@ use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
 
 use super::admin::execution_failure;
-use super::{Text, hash_order};
+use super::{Text, hash_order, topics};
+use crate::collect::{concat, join};
 
 // The levels at which a setting can have a value, from the strongest to the weakest.
 const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";
@@ -62,7 +63,7 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &s
     };
     let missing =
         |kind: &str, name: &str| format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n");
-    let mut brokers = image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id);
+    let mut brokers = topics::live_brokers(image).into_iter();
     Ok(match entities {
         Entities::Topics(Some(name)) if image.topic_ids.contains_key(name.as_str()) => describe_topic(image, name, all),
         Entities::Topics(Some(name)) if all => {
@@ -71,15 +72,15 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &s
         }
         Entities::Topics(Some(name)) => missing("topic", name),
         Entities::Topics(None) => {
-            let names = hash_order::string_set(image.topic_ids.keys().map(|name| &**name));
-            names.into_iter().map(|name| describe_topic(image, name, all)).collect()
+            let names = hash_order::string_set(topics::names(image));
+            concat(names.iter().map(|name| describe_topic(image, name, all)))
         }
         Entities::Brokers(Some(name)) => match brokers.find(|id| id.0.to_string() == *name) {
             Some(id) => describe_broker(cluster, image, id, all),
             None => missing("broker", name),
         },
         Entities::Brokers(None) => {
-            brokers.map(|id| describe_broker(cluster, image, id, all)).chain([describe_defaults(image)]).collect()
+            concat(brokers.map(|id| describe_broker(cluster, image, id, all))) + &describe_defaults(image)
         }
         Entities::BrokerDefaults => describe_defaults(image),
     })
@@ -94,8 +95,8 @@ fn describe_topic(image: &MetadataImage, name: &str, all: bool) -> String {
     for setting in TopicConfig::SETTINGS {
         let own = stored(image, ConfigResource::Topic(name.into()), setting.name);
         if all || own.is_some() {
-            let inherited = broker_levels(image, setting);
-            section.add_or(&[&[(TOPIC, setting.name, own)], &inherited[..]].concat(), setting.default);
+            let [cluster_default, built_in] = broker_levels(image, setting);
+            section.add_or(&[(TOPIC, setting.name, own), cluster_default, built_in], setting.default);
         }
     }
     for (setting, synonym, default) in INTERNAL_TOPIC_SETTINGS {
@@ -132,11 +133,11 @@ fn describe_broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: 
 
 fn describe_defaults(image: &MetadataImage) -> String {
     let mut section = Section::default();
-    let synonyms = TopicConfig::SETTINGS
-        .iter()
-        .chain(DynamicBrokerConfig::SETTINGS)
-        .map(|setting| cluster_wide(image, setting.name));
-    synonyms.filter(|(.., value)| value.is_some()).for_each(|synonym| section.add(&[synonym]));
+    for setting in TopicConfig::SETTINGS.iter().chain(DynamicBrokerConfig::SETTINGS) {
+        if let synonym @ (.., Some(_)) = cluster_wide(image, setting.name) {
+            section.add(&[synonym]);
+        }
+    }
     section.with_heading("Default configs for brokers in the cluster are:\n".into())
 }
 
@@ -160,7 +161,7 @@ fn cluster_wide<'a>(image: &'a MetadataImage, name: &'a str) -> Synonym<'a> {
 }
 
 /// The value that is set explicitly on this resource.
-fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, name: &str) -> Option<&'a str> {
+pub(super) fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, name: &str) -> Option<&'a str> {
     image.configs.get(&(resource, name.into())).map(|value| &**value)
 }
 
@@ -179,11 +180,11 @@ impl Section {
         let (_, name, _) = levels[0];
         let value = levels.iter().find_map(|(.., value)| *value).unwrap_or(fallback);
         let set = levels.iter().filter_map(|(level, name, value)| Some(format!("{level}:{name}={}", (*value)?)));
-        let synonyms = set.collect::<Vec<_>>().join(", ");
+        let synonyms = join(set, ", ");
         self.0.insert(name.into(), format!("  {name}={value} sensitive=false synonyms={{{synonyms}}}\n"));
     }
 
     fn with_heading(self, heading: String) -> String {
-        self.0.values().fold(heading, |text, line| text + line)
+        heading + &concat(self.0.values())
     }
 }

@@ -16,6 +16,7 @@ use simulation::event::Step;
 use simulation::world::World;
 
 use super::console_producer::acting_node;
+use crate::collect::join;
 
 /// The `--formatter-property` values and `--max-messages`. Each flag says whether that part of a record is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -157,10 +158,9 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
     }
     if formatter.headers {
         let headers = record.headers().iter().map(|header| format!("{}:{}", header.key, header.value));
-        let headers: Vec<String> = headers.collect();
-        fields.push(match headers.is_empty() {
+        fields.push(match record.headers().is_empty() {
             true => "NO_HEADERS".into(),
-            false => headers.join(","),
+            false => join(headers, ","),
         });
     }
     let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().unwrap_or("null").to_string();

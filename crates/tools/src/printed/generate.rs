@@ -7,16 +7,14 @@
 //!
 //! Source: ReassignPartitionsCommand.generateAssignment, calculateAssignment; StripedReplicaPlacer. Observed on 4.3.1.
 
-use std::fmt::Write;
-
-use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use replication::controller::placement::{UsableBroker, place};
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
 use super::Text;
-use super::reassignment::{json, json_with_log_dirs};
+use super::reassignment::{broker_ids, json_entry, json_of_entries};
+use super::topics::partitions_of;
 
 /// What `--generate` prints for these topics and brokers.
 pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> Text {
@@ -24,24 +22,22 @@ pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> Text {
         return Ok(String::new());
     };
     let mut usable: Vec<UsableBroker> = Vec::new();
-    for id in brokers.iter().copied().map(BrokerId).collect::<Set<_>>() {
+    for id in Set::from_iter(broker_ids(brokers)) {
         if let Some(registered) = image.brokers.get(&id).filter(|registered| !registered.fenced) {
             usable.push(UsableBroker { id, rack: registered.rack.as_deref().map(Into::into), fenced: false });
         }
     }
     let (mut current, mut proposed) = (Vec::new(), Vec::new());
-    for topic in topics.iter().collect::<Set<_>>() {
-        let id = image.topic_ids.get(topic.as_str());
-        let of_topic = image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id);
-        let replicas: Vec<&Vec<BrokerId>> = of_topic.map(|(_, partition)| &partition.replicas).collect();
-        let replication_factor = replicas.first().map_or(0, |first| first.len());
+    for topic in Set::from_iter(topics.iter().map(String::as_str)) {
+        let partitions = partitions_of(image, topic);
+        let replication_factor = partitions.first().map_or(0, |(_, first)| first.replicas.len());
         let mut draws = 0;
         // A pseudo-random number below `bound`.
         let mut draw = |bound: u32| {
             draws += 1;
             (Digest::of(&("generate", cluster.seed, topic, draws)) % u64::from(bound.max(1))) as u32
         };
-        let assigned = match place(replicas.len() as i32, replication_factor as i32, &usable, &mut draw) {
+        let assigned = match place(partitions.len() as i32, replication_factor as i32, &usable, &mut draw) {
             Ok(assigned) => assigned,
             Err(text) => {
                 return Err(format!(
@@ -49,13 +45,13 @@ pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> Text {
                 ));
             }
         };
-        current.extend((0..).zip(&replicas).map(|(n, replicas)| (topic.as_str(), n, (*replicas).clone())));
-        proposed.extend((0..).zip(assigned).map(|(n, replicas)| (topic.as_str(), n, replicas)));
+        for (n, ((_, partition), replicas)) in partitions.iter().zip(&assigned).enumerate() {
+            current.push(json_entry(topic, n as i32, &partition.replicas, Some(cluster)));
+            proposed.push(json_entry(topic, n as i32, replicas, None));
+        }
     }
-    let mut out = String::new();
-    let current = json_with_log_dirs(cluster, current.iter().map(|(topic, n, ids)| (&**topic, *n, &**ids)));
-    let proposed = json(proposed.iter().map(|(topic, n, ids)| (&**topic, *n, &**ids)));
-    let _ = writeln!(out, "Current partition replica assignment\n{current}");
-    let _ = writeln!(out, "\nProposed partition reassignment configuration\n{proposed}");
-    Ok(out)
+    let (current, proposed) = (json_of_entries(&current), json_of_entries(&proposed));
+    Ok(format!(
+        "Current partition replica assignment\n{current}\n\nProposed partition reassignment configuration\n{proposed}\n"
+    ))
 }

@@ -5,6 +5,8 @@
 use replication::base::id::{BrokerId, java_hash};
 use replication::base::sort::sort_by_key;
 
+use crate::collect::collect;
+
 /// Buckets of a set that was made without a size.
 const DEFAULT_BUCKETS: usize = 16;
 
@@ -13,7 +15,7 @@ const DEFAULT_BUCKETS: usize = 16;
 /// Source: KafkaAdminClient.describeTopics, DescribeTopicsResult.all.
 pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
     for size in [names.len() + 1, names.len()] {
-        sort_by_key(&mut names, |name| bucket(string_hash(name), buckets(size)));
+        sort_by_bucket(&mut names, string_hash, buckets(size));
     }
     names
 }
@@ -26,21 +28,25 @@ pub fn topic_setting_rank(name: &str) -> (usize, bool) {
 }
 
 /// The iteration order of a `HashSet<String>`.
-pub fn string_set<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
+pub fn string_set(names: Vec<&str>) -> Vec<&str> {
     in_set_order(names, string_hash)
 }
 
 /// The iteration order of a `HashSet<Integer>`: ascending while all ids are small.
-pub fn broker_set(ids: impl IntoIterator<Item = BrokerId>) -> Vec<BrokerId> {
+pub fn broker_set(ids: Vec<BrokerId>) -> Vec<BrokerId> {
     in_set_order(ids, |id| id.0 as u32)
 }
 
-fn in_set_order<T: Copy + Ord>(items: impl IntoIterator<Item = T>, hash: fn(T) -> u32) -> Vec<T> {
+fn in_set_order<T: Copy + Ord>(items: Vec<T>, hash: fn(T) -> u32) -> Vec<T> {
     let mut seen = replication::base::set::Set::new();
-    let mut items: Vec<T> = items.into_iter().filter(|item| seen.insert(*item)).collect();
+    let mut items = collect(items.into_iter().filter(|item| seen.insert(*item)));
     let buckets = buckets(items.len()).max(DEFAULT_BUCKETS);
-    sort_by_key(&mut items, |item| bucket(hash(*item), buckets));
+    sort_by_bucket(&mut items, hash, buckets);
     items
+}
+
+fn sort_by_bucket<T: Copy>(items: &mut [T], hash: fn(T) -> u32, buckets: usize) {
+    sort_by_key(items, |item| bucket(hash(*item), buckets));
 }
 
 /// The number of buckets for `size` entries. A table doubles when it is more than three quarters full.

@@ -11,22 +11,23 @@ use simulation::cluster::Cluster;
 use super::hash_order;
 use super::reassignment::is_alive;
 use super::topics::ids;
+use crate::collect::{collect, join};
 use simulation::names::{Label, partition_name};
 
 /// The brokers that the tool can ask.
 pub fn brokers(cluster: &Cluster) -> Vec<BrokerId> {
     let running = cluster.brokers().filter(|(_, slot)| slot.process.is_some()).map(|(id, _)| id);
-    hash_order::broker_set(running.filter(|id| is_alive(cluster, *id)))
+    hash_order::broker_set(collect(running.filter(|id| is_alive(cluster, *id))))
 }
 
 /// The tool's output for these brokers. An empty list of topics stands for all.
 pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> String {
-    let described: Vec<String> = brokers.iter().map(|id| broker(cluster, *id, topics)).collect();
+    let described = brokers.iter().map(|id| broker(cluster, *id, topics));
     format!(
         "Querying brokers for log directories information\nReceived log directory information from brokers {}\n\
          {{\"brokers\":[{}],\"version\":1}}\n",
         ids(brokers),
-        described.join(",")
+        join(described, ",")
     )
 }
 
@@ -39,7 +40,7 @@ fn broker(cluster: &Cluster, id: BrokerId, topics: &[&str]) -> String {
         let name = partition_name(cluster, partition);
         Some(format!(r#"{{"partition":"{name}","size":{size},"offsetLag":0,"isFuture":false}}"#))
     });
-    let replicas = replicas.collect::<Vec<_>>().join(",");
+    let replicas = join(replicas, ",");
     format!(
         r#"{{"broker":{},"logDirs":[{{"partitions":[{replicas}],"error":null,"logDir":"/tmp/kafka-logs"}}]}}"#,
         id.0

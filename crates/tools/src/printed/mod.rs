@@ -15,6 +15,9 @@ use replication::base::id::NamedPartition;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
+use crate::collect::concat;
+use crate::text::to_strings;
+
 pub mod admin;
 pub mod configs;
 pub mod console_consumer;
@@ -29,6 +32,7 @@ mod log_line;
 pub mod offsets;
 pub mod raft;
 pub mod reassignment;
+mod table;
 pub mod throttle;
 pub mod topics;
 pub mod txn;
@@ -134,10 +138,9 @@ impl Tool {
                 "kafka-reassign-partitions.sh --verify --reassignment-json-file plan.json".into()
             }
             Tool::ReassignmentGenerate { brokers, .. } => {
-                let brokers: Vec<String> = brokers.iter().map(ToString::to_string).collect();
                 let command =
                     "kafka-reassign-partitions.sh --generate --topics-to-move-json-file topics.json --broker-list ";
-                command.to_string() + &brokers.join(",")
+                command.to_string() + &to_strings(brokers).join(",")
             }
             Tool::RequestOutput(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
         })
@@ -183,14 +186,12 @@ pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u3
     if let Some(printout) = query(&history.world().cluster, tool) {
         return printout;
     }
-    match tool {
-        Tool::RequestOutput(name) => {
-            let position = history.position();
-            let asked = tag(name).and_then(|tag| admin::printout(history, tag, position));
-            asked.unwrap_or_else(|| Printout::of(String::new(), Ok(String::new())))
-        }
-        _ => Console::new(tool.clone()).print(history),
-    }
+    let position = history.position();
+    let printout = match tool {
+        Tool::RequestOutput(name) => tag(name).and_then(|tag| admin::printout(history, tag, position)),
+        _ => ConsoleCache::default().print(history, tool),
+    };
+    printout.unwrap_or_else(|| Printout::of(String::new(), Ok(String::new())))
 }
 
 /// The output of the console clients that were printed most recently, the latest first.
@@ -203,11 +204,14 @@ impl ConsoleCache {
 
     /// A console client's output at the history's current position; `None` for any other tool.
     pub fn print(&mut self, history: &mut History, tool: &Tool) -> Option<Printout> {
-        if !matches!(tool, Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) {
-            return None;
-        }
-        let cached = self.0.iter().position(|console| console.tool == *tool);
-        let console = cached.map_or_else(|| Console::new(tool.clone()), |index| self.0.remove(index));
+        let (name, formatter) = match tool {
+            Tool::ConsoleProducer(name) => (name, None),
+            Tool::ConsoleConsumer { name, formatter } => (name, Some(formatter)),
+            _ => return None,
+        };
+        let cached = self.0.iter().position(|console| console.name == *name && console.formatter.as_ref() == formatter);
+        let new = || Console { name: name.clone(), formatter: formatter.cloned(), ..Console::default() };
+        let console = cached.map_or_else(new, |index| self.0.remove(index));
         self.0.insert(0, console);
         self.0.truncate(Self::CAPACITY);
         Some(self.0[0].print(history))
@@ -215,9 +219,11 @@ impl ConsoleCache {
 }
 
 /// Caches a console client's output by step, so that printing it again costs only the new steps.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct Console {
-    tool: Tool,
+    name: String,
+    /// A consumer has one; a producer has none.
+    formatter: Option<console_consumer::Formatter>,
     /// The position up to which steps have been scanned.
     scanned_to: Position,
     /// Each piece of output, with the position after the step that printed it.
@@ -226,22 +232,15 @@ struct Console {
 }
 
 impl Console {
-    fn new(tool: Tool) -> Self {
-        Console { tool, scanned_to: 0, printed: Vec::new(), count: console_consumer::MessageCount::default() }
-    }
-
     /// The output at the history's current position. Always pass the same history.
     fn print(&mut self, history: &mut History) -> Printout {
         let position = history.position();
         if position > self.scanned_to {
-            let Console { tool, scanned_to, printed, count } = self;
+            let Console { name, formatter, scanned_to, printed, count } = self;
             history.each_step(*scanned_to, position, &mut |step, world| {
-                let lines = match tool {
-                    Tool::ConsoleProducer(name) => console_producer::lines(step, world, name),
-                    Tool::ConsoleConsumer { name, formatter } => {
-                        console_consumer::lines(step, world, name, formatter, count)
-                    }
-                    _ => return,
+                let lines = match formatter {
+                    None => console_producer::lines(step, world, name),
+                    Some(formatter) => console_consumer::lines(step, world, name, formatter, count),
                 };
                 if !lines.is_empty() {
                     printed.push((step.number, lines));
@@ -253,14 +252,11 @@ impl Console {
         // The consumer exits in the step that prints its last line, which may lie ahead after a seek.
         let has_printed_all = self.printed.last().is_some_and(|(at, _)| *at <= position);
         Printout {
-            command: match &self.tool {
-                Tool::ConsoleProducer(name) => console_producer::command(history.world(), name),
-                Tool::ConsoleConsumer { name, formatter } => {
-                    console_consumer::command(&history.world().cluster, name, formatter)
-                }
-                _ => String::new(),
+            command: match &self.formatter {
+                None => console_producer::command(history.world(), &self.name),
+                Some(formatter) => console_consumer::command(&history.world().cluster, &self.name, formatter),
             },
-            output: so_far.map(|(_, lines)| lines.as_str()).collect(),
+            output: concat(so_far.map(|(_, lines)| lines)),
             done: self.count.has_exited && has_printed_all,
             failed: false,
         }

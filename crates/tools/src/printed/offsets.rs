@@ -137,11 +137,11 @@ pub(crate) fn select(
         return Err(NO_BROKER.into());
     }
     let mut found = Vec::new();
-    let image = cluster.metadata();
-    for id in image.iter().flat_map(|image| image.partitions.keys()) {
-        let topic = image.and_then(|image| image.topic_name(id.topic));
-        if let Some(topic) = topic.filter(|topic| is_wanted(topic, id.partition)) {
-            found.push((format!("{topic}-{}", id.partition), topic, *id));
+    if let Some(image) = cluster.metadata() {
+        for id in image.partitions.keys() {
+            if let Some(topic) = image.topic_name(id.topic).filter(|topic| is_wanted(topic, id.partition)) {
+                found.push((format!("{topic}-{}", id.partition), topic, *id));
+            }
         }
     }
     if found.is_empty() {
@@ -150,8 +150,8 @@ pub(crate) fn select(
     sort(&mut found);
     // Skipped partitions are reported while the offsets are collected, so before all of them.
     let (mut skipped, mut out) = (String::new(), String::new());
-    for (name, topic, id) in found {
-        match offset(cluster, id, time) {
+    for (name, topic, id) in &found {
+        match offset(cluster, *id, time) {
             Ok(Some(offset)) => {
                 let _ = writeln!(out, "{topic}:{}:{offset}", id.partition);
             }

@@ -5,9 +5,8 @@
 //!
 //! Source: MetadataQuorumCommand, ToolsUtils.prettyPrintTable.
 
-use std::fmt::Write;
+use std::fmt::Display;
 
-use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, ControllerId, DirectoryId, NodeId};
 use replication::base::raft::Voter;
 use replication::base::sort::sort_by_key;
@@ -23,9 +22,11 @@ use simulation::digest::Digest;
 use simulation::queries::image_of;
 use simulation::world::World;
 
-use super::admin::{cancelled_call, execution_failure, timed_out_call};
+use super::admin::{uncaught, uncaught_timeout};
+use super::table::{pretty_table, row};
 use super::topics::uuid_text;
 use super::{Printout, Text, forwarding, hash_order};
+use crate::collect::{collect, concat, join};
 
 /// Source: LeaderState.OBSERVER_SESSION_TIMEOUT_MS.
 const OBSERVER_SESSION: Millis = Millis(300_000);
@@ -99,13 +100,12 @@ pub(super) fn describe_after_election(world: &World, report: Report) -> Printout
 
 #[inline(never)]
 pub(super) fn describe(cluster: &Cluster, report: Report) -> Text {
-    let description = if cluster.quorum.is_some() { of_quorum(cluster) } else { of_single_controller(cluster) };
-    match (description.filter(|_| forwarding::reaches_controller(cluster, None)), report) {
+    match (description(cluster).filter(|_| forwarding::reaches_controller(cluster, None)), report) {
         (Some(description), Report::Status) => Ok(status(cluster, &description)),
         (Some(description), Report::Replication { human_readable }) => {
             Ok(replication(cluster, &description, human_readable))
         }
-        (None, _) => Err(timed_out("describeMetadataQuorum")),
+        (None, _) => Err(uncaught_timeout("describeMetadataQuorum")),
     }
 }
 
@@ -127,17 +127,21 @@ pub(super) fn answers_reads(cluster: &Cluster, through: Option<i32>) -> bool {
     answering.any(|id| cluster.can_talk(asked, NodeId::Controller(id), Purpose::Forwarding))
 }
 
+fn description(cluster: &Cluster) -> Option<Description> {
+    if cluster.quorum.is_some() { of_quorum(cluster) } else { of_single_controller(cluster) }
+}
+
 fn of_quorum(cluster: &Cluster) -> Option<Description> {
     let node = NodeId::Controller(cluster.latest_leader()?);
     let (state, stored) = (cluster.raft(node)?.as_leader()?, cluster.raft_disk(node)?);
     let directory = cluster.quorum.as_ref()?.setup.dynamic.then_some(cluster.slot(node)?.disk.directory);
     let leader = Replica::current(node, directory, stored.log.end_offset(), cluster.now);
-    let mut voters = Vec::from_iter(stored.voters().iter().map(|voter| match NodeId::Controller(voter.id) {
+    let mut voters = collect(stored.voters().iter().map(|voter| match NodeId::Controller(voter.id) {
         other if other != node => Replica::of(other, voter.directory, state.progress_of(voter)),
         _ => leader,
     }));
     let node_number = |replica: &Replica| BrokerId(node_id(cluster, replica.node));
-    let order = hash_order::broker_set(voters.iter().map(node_number));
+    let order = hash_order::broker_set(collect(voters.iter().map(node_number)));
     sort_by_key(&mut voters, |voter| order.iter().position(|id| *id == node_number(voter)));
     let is_observer = |known: &&Progress| {
         cluster.now < known.last_fetch + OBSERVER_SESSION
@@ -148,7 +152,7 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
         .iter()
         .filter(is_observer)
         .map(|known| Replica::of(known.node, Some(known.directory), Some(known)));
-    let mut observers = Vec::from_iter(observers);
+    let mut observers = collect(observers);
     sort_by_key(&mut observers, node_number);
     Some(Description {
         leader,
@@ -174,7 +178,7 @@ fn of_single_controller(cluster: &Cluster) -> Option<Description> {
         ))
     });
     let epoch = cluster.slot(node)?.incarnation as i32;
-    Some(Description { leader, epoch, high_watermark, voters: vec![leader], observers: observers.collect() })
+    Some(Description { leader, epoch, high_watermark, voters: vec![leader], observers: collect(observers) })
 }
 
 fn status(cluster: &Cluster, description: &Description) -> String {
@@ -195,20 +199,20 @@ fn status(cluster: &Cluster, description: &Description) -> String {
                 endpoints.unwrap_or_default()
             )
         });
-        format!("[{}]", Vec::from_iter(entries).join(", "))
+        format!("[{}]", join(entries, ", "))
     };
     let lag_time = slowest.last_caught_up.map_or(-1, |at| cluster.now.as_millis() - at.as_millis());
-    let rows = [
-        ("ClusterId:", cluster_id(cluster)),
-        ("LeaderId:", node_id(cluster, leader.node).to_string()),
-        ("LeaderEpoch:", epoch.to_string()),
-        ("HighWatermark:", high_watermark.to_string()),
-        ("MaxFollowerLag:", (leader.end_offset - slowest.end_offset).to_string()),
-        ("MaxFollowerLagTimeMs:", lag_time.to_string()),
-        ("CurrentVoters:", list(voters)),
-        ("CurrentObservers:", list(observers)),
+    let rows: [(&str, &dyn Display); 8] = [
+        ("ClusterId:", &cluster_id(cluster)),
+        ("LeaderId:", &node_id(cluster, leader.node)),
+        ("LeaderEpoch:", epoch),
+        ("HighWatermark:", high_watermark),
+        ("MaxFollowerLag:", &(leader.end_offset - slowest.end_offset)),
+        ("MaxFollowerLagTimeMs:", &lag_time),
+        ("CurrentVoters:", &list(voters)),
+        ("CurrentObservers:", &list(observers)),
     ];
-    rows.map(|(label, value)| format!("{label:<24}{value}\n")).concat()
+    concat(rows.iter().map(|(label, value)| format!("{label:<24}{value}\n")))
 }
 
 fn replication(cluster: &Cluster, description: &Description, human_readable: bool) -> String {
@@ -217,31 +221,22 @@ fn replication(cluster: &Cluster, description: &Description, human_readable: boo
         Some(at) if human_readable => format!("{} ms ago", cluster.now.as_millis() - at.as_millis()),
         _ => at.map_or(-1, SimTime::as_millis).to_string(),
     };
-    let row = |replica: &Replica, status: &str| {
-        [
-            node_id(cluster, replica.node).to_string(),
-            directory_id(replica.node, replica.directory),
-            replica.end_offset.to_string(),
-            (leader.end_offset - replica.end_offset).to_string(),
-            time(replica.last_fetch),
-            time(replica.last_caught_up),
-            status.into(),
-        ]
+    let mut rows = Vec::new();
+    let mut add = |replica: &Replica, status: &str| {
+        rows.push(row(&[
+            &node_id(cluster, replica.node),
+            &directory_id(replica.node, replica.directory),
+            &replica.end_offset,
+            &(leader.end_offset - replica.end_offset),
+            &time(replica.last_fetch),
+            &time(replica.last_caught_up),
+            &status,
+        ]));
     };
-    let head =
-        ["NodeId", "DirectoryId", "LogEndOffset", "Lag", "LastFetchTimestamp", "LastCaughtUpTimestamp", "Status"];
-    let mut rows = vec![head.map(String::from), row(leader, "Leader")];
-    rows.extend(voters.iter().filter(|voter| voter.node != leader.node).map(|voter| row(voter, "Follower")));
-    rows.extend(observers.iter().map(|observer| row(observer, "Observer")));
-    let mut table = String::new();
-    for row in &rows {
-        for (column, cell) in row.iter().enumerate() {
-            let width = rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-            let _ = write!(table, "{cell:<width$}\t");
-        }
-        table.push('\n');
-    }
-    table
+    add(leader, "Leader");
+    voters.iter().filter(|voter| voter.node != leader.node).for_each(|voter| add(voter, "Follower"));
+    observers.iter().for_each(|observer| add(observer, "Observer"));
+    pretty_table("NodeId DirectoryId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status", rows)
 }
 
 /// The output of add-controller or remove-controller, given the response if there is one yet.
@@ -264,21 +259,13 @@ pub(super) fn voter_change(request: &Request, voter: &Voter, cluster: &Cluster, 
     };
     let output = match answer {
         Some(Answer::Response(response)) => match response.errors().first() {
-            Some((error, message)) if error.is_error() => Err(failure(*error, message.unwrap_or(error.message()), "")),
+            Some((error, message)) if error.is_error() => Err(uncaught(*error, message.unwrap_or(error.message()), "")),
             _ => Ok(success),
         },
-        Some(_) => Err(timed_out(call)),
+        Some(_) => Err(uncaught_timeout(call)),
         None => Ok(String::new()),
     };
     Printout { done: answer.is_some(), ..Printout::of(format!("kafka-metadata-quorum.sh {arguments}"), output) }
-}
-
-fn timed_out(call: &str) -> String {
-    failure(ErrorCode::RequestTimedOut, &timed_out_call(call), &cancelled_call(call))
-}
-
-fn failure(error: ErrorCode, text: &str, cause: &str) -> String {
-    format!("{}: {text}\n{}{cause}\n", error.exception(), execution_failure(error, text))
 }
 
 /// The id that tools print for a node. Kafka's ids are unique across brokers and controllers, while here broker b1 and
@@ -302,9 +289,9 @@ pub(crate) fn cluster_id(cluster: &Cluster) -> String {
 
 /// Whether `describe --replication` lists a voter with these ids.
 pub(crate) fn is_voter(cluster: &Cluster, id: i32, directory: &str) -> bool {
-    let description = if cluster.quorum.is_some() { of_quorum(cluster) } else { of_single_controller(cluster) };
-    let mut voters = description.iter().flat_map(|description| &description.voters);
-    voters.any(|voter| node_id(cluster, voter.node) == id && directory_id(voter.node, voter.directory) == directory)
+    let has_ids =
+        |voter: &Replica| node_id(cluster, voter.node) == id && directory_id(voter.node, voter.directory) == directory;
+    description(cluster).is_some_and(|description| description.voters.iter().any(has_ids))
 }
 
 fn endpoint(id: ControllerId) -> String {

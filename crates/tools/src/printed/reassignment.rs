@@ -12,8 +12,10 @@ use replication::base::sort::sort;
 use replication::log::metadata_record::PartitionRegistration;
 use simulation::cluster::Cluster;
 
-use super::topics::ids;
+use super::topics::{self, ids};
 use super::{Text, forwarding, hash_order};
+use crate::collect::collect;
+use crate::kafka::metadata;
 use crate::printed::PartitionName;
 
 /// Printed if a reassignment is in progress and `--additional` is missing.
@@ -33,17 +35,23 @@ pub const UNREACHABLE: &str = "Error: org.apache.kafka.common.errors.TimeoutExce
 /// A plan as JSON, from each partition's topic, number and replicas:
 /// `{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1,2,3],"log_dirs":["any","any","any"]}]}`
 pub fn json<'a>(partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>) -> String {
-    json_with(partitions, |_| "any")
+    json_of_entries(&collect(
+        partitions.into_iter().map(|(topic, partition, replicas)| json_entry(topic, partition, replicas, None)),
+    ))
 }
 
-/// The current assignment as JSON, with each replica's log directory where known. All brokers use Kafka's default
-/// `log.dirs`.
+pub(super) fn json_of_entries(entries: &[String]) -> String {
+    format!(r#"{{"version":1,"partitions":[{}]}}"#, entries.join(","))
+}
+
+/// One partition of a plan. For a current assignment, `cluster` tells whose log directory is known: that of each live
+/// broker, which is Kafka's default `log.dirs`.
 /// Source: ReassignPartitionsCommand.getReplicaToLogDir; observed on 4.3.1.
-pub(super) fn json_with_log_dirs<'a>(
-    cluster: &Cluster,
-    partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>,
-) -> String {
-    json_with(partitions, |id| if is_alive(cluster, id) { "/tmp/kafka-logs" } else { "any" })
+pub(super) fn json_entry(topic: &str, partition: i32, replicas: &[BrokerId], cluster: Option<&Cluster>) -> String {
+    let is_known = |id| cluster.is_some_and(|cluster| is_alive(cluster, id));
+    let directories = replicas.iter().map(|id| if is_known(*id) { r#""/tmp/kafka-logs""# } else { r#""any""# });
+    let (replicas, directories) = (ids(replicas), collect(directories).join(","));
+    format!(r#"{{"topic":"{topic}","partition":{partition},"replicas":[{replicas}],"log_dirs":[{directories}]}}"#)
 }
 
 /// Whether Metadata responses list the broker.
@@ -62,27 +70,9 @@ pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, a
     if !additional && any_in_progress(cluster) {
         return Some(format!("{EXISTING_ASSIGNMENT_ERROR}\n"));
     }
-    let unknown = hash_order::broker_set(targets).into_iter().find(|id| !is_alive(cluster, *id))?;
+    let unknown = hash_order::broker_set(collect(targets)).into_iter().find(|id| !is_alive(cluster, *id))?;
     let text = format!("Unknown broker id {}", unknown.0);
     Some(format!("Error: {text}\norg.apache.kafka.tools.AdminCommandFailedException: {text}\n\n"))
-}
-
-/// A plan as JSON, in which `directory` gives each replica's entry of `log_dirs`.
-fn json_with<'a>(
-    partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>,
-    directory: impl Fn(BrokerId) -> &'static str,
-) -> String {
-    let mut out = String::from("{\"version\":1,\"partitions\":[");
-    for (n, (topic, partition, replicas)) in partitions.into_iter().enumerate() {
-        let comma = if n == 0 { "" } else { "," };
-        let directories: Vec<String> = replicas.iter().map(|id| format!("\"{}\"", directory(*id))).collect();
-        let (directories, replicas) = (directories.join(","), ids(replicas));
-        let _ = write!(
-            out,
-            "{comma}{{\"topic\":\"{topic}\",\"partition\":{partition},\"replicas\":[{replicas}],\"log_dirs\":[{directories}]}}"
-        );
-    }
-    out + "]}"
 }
 
 /// Whether any partition of the cluster is being reassigned.
@@ -98,19 +88,14 @@ pub(super) fn is_reassigning(partition: &PartitionRegistration) -> bool {
 /// The output of `--list`.
 pub fn list(cluster: &Cluster) -> String {
     let mut out = String::new();
-    for (topic, id) in cluster.metadata().iter().flat_map(|image| &image.topic_ids) {
-        let partitions = cluster.metadata().map(|image| image.partitions.iter());
-        let of_topic = partitions.into_iter().flatten().filter(|(known, _)| known.topic == *id);
-        for (id, partition) in of_topic.filter(|(_, partition)| is_reassigning(partition)) {
-            let _ = write!(out, "{topic}-{}: replicas: {}.", id.partition, ids(&partition.replicas));
-            for (what, brokers) in [("adding", &partition.adding_replicas), ("removing", &partition.removing_replicas)]
-            {
-                if !brokers.is_empty() {
-                    let _ = write!(out, " {what}: {}.", ids(brokers));
-                }
+    for (name, partition) in metadata::partitions(cluster).iter().filter(|(_, partition)| is_reassigning(partition)) {
+        let _ = write!(out, "{name}: replicas: {}.", ids(&partition.replicas));
+        for (what, brokers) in [("adding", &partition.adding_replicas), ("removing", &partition.removing_replicas)] {
+            if !brokers.is_empty() {
+                let _ = write!(out, " {what}: {}.", ids(brokers));
             }
-            out.push('\n');
         }
+        out.push('\n');
     }
     match out.is_empty() {
         true => "No partition reassignments found.\n".into(),
@@ -120,6 +105,24 @@ pub fn list(cluster: &Cluster) -> String {
 
 /// Partitions with their target replicas.
 pub type Plan = [(PartitionName, Vec<i32>)];
+
+pub(super) fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
+    collect(ids.iter().copied().map(BrokerId))
+}
+
+/// The target replicas of all partitions of a plan.
+pub(crate) fn targets(plan: &Plan) -> Vec<BrokerId> {
+    let mut all = Vec::new();
+    for (_, target) in plan {
+        all.append(&mut broker_ids(target));
+    }
+    all
+}
+
+/// The topics of a plan, sorted.
+pub(super) fn topics_of(plan: &Plan) -> Vec<&str> {
+    collect(Set::from_iter(plan.iter().map(|(name, _)| name.topic.as_str())))
+}
 
 /// The output of `--verify`. Throttles are cleared only when no reassignment is in progress, of this plan or any other.
 pub fn verify(cluster: &Cluster, plan: &Plan) -> Text {
@@ -135,12 +138,12 @@ pub fn verify(cluster: &Cluster, plan: &Plan) -> Text {
 
 /// The first part of `--verify`.
 pub fn status(cluster: &Cluster, plan: &Plan) -> String {
-    let mut plan: Vec<&(PartitionName, Vec<i32>)> = plan.iter().collect();
+    let mut plan = collect(plan);
     sort(&mut plan);
     let mut out = String::from("Status of partition reassignment:\n");
     for (name, target) in &plan {
-        let found = cluster.partition_named(&name.topic, name.partition).and_then(|id| cluster.registration(id));
-        let target: Vec<BrokerId> = target.iter().copied().map(BrokerId).collect();
+        let found = metadata::registration(cluster, name);
+        let target = broker_ids(target);
         let empty: &[BrokerId] = &[];
         let current = found.map_or(empty, |partition| &partition.replicas);
         let _ = match found.is_some_and(is_reassigning) {
@@ -162,10 +165,9 @@ pub fn status(cluster: &Cluster, plan: &Plan) -> String {
 /// The brokers whose throttles the tool clears: all live ones and those of the plan, because it does not know which
 /// brokers the replicas were moved from.
 pub(super) fn brokers_to_clear(cluster: &Cluster, plan: &Plan) -> Vec<BrokerId> {
-    let mut brokers = Set::from_iter(plan.iter().flat_map(|(_, target)| target).copied().map(BrokerId));
-    let registered = cluster.metadata().into_iter().flat_map(|image| &image.brokers);
-    brokers.extend(registered.filter(|(_, registered)| !registered.fenced).map(|(id, _)| *id));
-    hash_order::broker_set(brokers)
+    let mut brokers = Set::from_iter(targets(plan));
+    brokers.extend(cluster.metadata().map(topics::live_brokers).unwrap_or_default());
+    hash_order::broker_set(collect(brokers))
 }
 
 /// What `--verify` and `--cancel` print while they clear throttles.
@@ -177,7 +179,7 @@ pub fn clearing_output(cluster: &Cluster, plan: &Plan) -> Text {
     if brokers.iter().any(|id| !is_alive(cluster, *id)) {
         return Err(out + UNREACHABLE);
     }
-    let topics = hash_order::string_set(Set::from_iter(plan.iter().map(|(name, _)| name.topic.as_str())));
+    let topics = hash_order::string_set(topics_of(plan));
     Ok(format!("{out}Clearing topic-level throttles on topic{} {}\n", plural(topics.len()), topics.join(",")))
 }
 

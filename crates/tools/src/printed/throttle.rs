@@ -14,10 +14,13 @@ use replication::base::config::{
 use replication::base::id::BrokerId;
 use replication::base::map::Map;
 use replication::base::set::Set;
+use replication::base::sort::sort;
 use replication::message::admin::AlterConfigsRequest;
 use simulation::cluster::Cluster;
 
-use super::reassignment::{Plan, brokers_to_clear, is_alive, is_reassigning};
+use super::configs::stored;
+use super::reassignment::{Plan, broker_ids, brokers_to_clear, is_alive, is_reassigning, topics_of};
+use crate::collect::collect;
 use crate::kafka::metadata;
 
 const RATES: [&str; 2] = [LEADER_THROTTLED_RATE, FOLLOWER_THROTTLED_RATE];
@@ -60,32 +63,51 @@ pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfi
     let mut scope = ThrottleScope::default();
     for (name, partition) in metadata::partitions(cluster) {
         let target = match targets.get(&name) {
-            Some(target) => target.iter().copied().map(BrokerId).collect(),
+            Some(target) => broker_ids(target),
             None if is_reassigning(partition) => partition.adding_replicas.clone(),
             None => continue,
         };
-        let mut sources = partition.replicas.clone();
-        sources.retain(|id| !partition.adding_replicas.contains(id));
+        let sources = collect(partition.replicas.iter().copied().filter(|id| !partition.adding_replicas.contains(id)));
         scope.add_move(name.topic, name.partition, &sources, &target);
     }
-    // The tool sorts the entries as text.
-    let joined = |entries: Vec<String>| Set::from_iter(entries).into_iter().reduce(|all, entry| all + "," + &entry);
-    let lists = scope.lists_by_topic.into_iter();
-    let topics = lists.map(|(topic, lists)| request(topic_resource(&topic), REPLICA_LISTS, lists.map(joined)));
-    let rates = || RATES.map(|_| Some(rate.to_string()));
-    topics.chain(scope.brokers.into_iter().map(|id| request(ConfigResource::Broker(id), RATES, rates()))).collect()
+    let (mut requests, rate) = (Vec::new(), rate.to_string());
+    for (topic, [sources, destinations]) in &mut scope.lists_by_topic {
+        requests.push(request(
+            topic_resource(topic),
+            REPLICA_LISTS,
+            [list(sources).as_deref(), list(destinations).as_deref()],
+        ));
+    }
+    for id in &scope.brokers {
+        requests.push(request(ConfigResource::Broker(*id), RATES, [Some(&rate); 2]));
+    }
+    requests
+}
+
+/// The value of one of the `REPLICA_LISTS`, in which the tool sorts the entries as text.
+fn list(entries: &mut Vec<String>) -> Option<String> {
+    sort(entries);
+    entries.dedup();
+    (!entries.is_empty()).then(|| entries.join(","))
 }
 
 /// The deletions of `--verify` and `--cancel`, brokers first. A broker that is down and not in the plan keeps its rates.
 pub fn clear_requests(cluster: &Cluster, plan: &Plan) -> Vec<AlterConfigsRequest> {
-    let brokers = brokers_to_clear(cluster, plan).into_iter().map(|id| (ConfigResource::Broker(id), RATES));
-    let topics = Set::from_iter(plan.iter().map(|(name, _)| name.topic.as_str()));
-    let resources = brokers.chain(topics.into_iter().map(|topic| (topic_resource(topic), REPLICA_LISTS)));
-    let is_set = |resource: &ConfigResource, name: &str| {
-        cluster.metadata().is_some_and(|image| image.configs.contains_key(&(resource.clone(), name.into())))
+    let mut requests = Vec::new();
+    let mut clear = |resource: ConfigResource, names: [&str; 2]| {
+        let is_set =
+            |name: &&str| cluster.metadata().is_some_and(|image| stored(image, resource.clone(), name).is_some());
+        if names.iter().any(is_set) {
+            requests.push(request(resource, names, [None, None]));
+        }
     };
-    let throttled = resources.filter(|(resource, names)| names.iter().any(|name| is_set(resource, name)));
-    throttled.map(|(resource, names)| request(resource, names, [None, None])).collect()
+    for id in brokers_to_clear(cluster, plan) {
+        clear(ConfigResource::Broker(id), RATES);
+    }
+    for topic in topics_of(plan) {
+        clear(topic_resource(topic), REPLICA_LISTS);
+    }
+    requests
 }
 
 /// Whether the request can be delivered. The Admin client sends the settings of a single broker to that broker, and
@@ -99,7 +121,7 @@ fn topic_resource(name: &str) -> ConfigResource {
 }
 
 /// A request that gives each of two settings its value, or deletes it for `None`.
-fn request(resource: ConfigResource, names: [&str; 2], values: [Option<String>; 2]) -> AlterConfigsRequest {
-    let configs = names.into_iter().zip(values).map(|(name, value)| (name.into(), value.map(Into::into)));
-    AlterConfigsRequest { resource, configs: configs.collect() }
+fn request(resource: ConfigResource, names: [&str; 2], values: [Option<&str>; 2]) -> AlterConfigsRequest {
+    let configs = names.iter().zip(&values).map(|(&name, value)| (name.into(), value.map(Into::into)));
+    AlterConfigsRequest { resource, configs: collect(configs) }
 }

@@ -10,7 +10,6 @@ use std::fmt::Write;
 
 use replication::base::config::{ConfigResource, DynamicBrokerConfig};
 use replication::base::id::{BrokerId, NodeId, TopicId};
-use replication::base::map::Map;
 use replication::base::sort::sort_by_key;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
@@ -19,6 +18,7 @@ use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
 use super::{Text, admin, forwarding, hash_order};
+use crate::collect::{collect, join};
 use crate::properties::is_among;
 
 /// The arguments of `--describe`.
@@ -111,10 +111,27 @@ pub(crate) fn metadata(cluster: &Cluster, from: Option<i32>) -> Result<&Metadata
     image(cluster, from).ok_or_else(|| NO_BROKER.into())
 }
 
+/// The names of all topics, sorted.
+pub(crate) fn names(image: &MetadataImage) -> Vec<&str> {
+    collect(image.topic_ids.keys().map(|name| &**name))
+}
+
+/// The partitions of a topic, each with its number.
+pub(crate) fn partitions_of<'a>(image: &'a MetadataImage, topic: &str) -> Vec<(i32, &'a PartitionRegistration)> {
+    let id = image.topic_ids.get(topic);
+    let of_topic = image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id);
+    collect(of_topic.map(|(partition, registration)| (partition.partition, &**registration)))
+}
+
+/// The brokers that a Metadata response lists: those that are not fenced.
+pub(crate) fn live_brokers(image: &MetadataImage) -> Vec<BrokerId> {
+    collect(image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id))
+}
+
 /// `--list`: sorted names, and an empty line if there are none. Source: TopicCommand.listTopics.
 pub fn list(cluster: &Cluster, exclude_internal: bool) -> Text {
-    let names = metadata(cluster, None)?.topic_ids.keys().map(|name| &**name);
-    Ok(Vec::from_iter(names.filter(|name| !(exclude_internal && is_internal(name)))).join("\n") + "\n")
+    let names = names(metadata(cluster, None)?).into_iter();
+    Ok(collect(names.filter(|name| !(exclude_internal && is_internal(name)))).join("\n") + "\n")
 }
 
 /// The output of `--describe`, or its error message.
@@ -131,7 +148,7 @@ pub(super) fn try_describe(cluster: &Cluster, options: &DescribeOptions) -> Text
     let is_wanted = |name: &&str| {
         options.topic.as_deref().is_none_or(|topic| topic == *name) && !(options.exclude_internal && is_internal(name))
     };
-    let names = image.topic_ids.keys().map(|name| &**name).filter(is_wanted).collect();
+    let names = collect(names(image).into_iter().filter(is_wanted));
     describe_named(cluster, options.from, names, options.only.as_slice())
 }
 
@@ -156,12 +173,7 @@ pub(crate) fn describe_named(
 }
 
 fn describe_topic(image: &MetadataImage, name: &str, id: TopicId, filters: &[DescribeFilter], out: &mut String) {
-    let partitions: Vec<(i32, &PartitionRegistration)> = image
-        .partitions
-        .iter()
-        .filter(|(partition, _)| partition.topic == id)
-        .map(|(partition, registration)| (partition.partition, &**registration))
-        .collect();
+    let partitions = partitions_of(image, name);
     let configs = configs(image, name);
     if filters.is_empty() || (filters.contains(&DescribeFilter::WithOverrides) && !configs.is_empty()) {
         let factor = partitions.first().map_or(0, |(_, first)| replication_factor(first));
@@ -227,21 +239,18 @@ fn describe_partition(
 
 /// The `Configs:` field: the topic's own settings, and the cluster-wide defaults that it inherits.
 fn configs(image: &MetadataImage, name: &str) -> String {
-    let settings_of = |resource: ConfigResource| {
-        image.configs.iter().filter(move |((owner, _), _)| *owner == resource).map(|((_, name), value)| (name, value))
-    };
-    let defaults = settings_of(ConfigResource::Cluster);
-    let mut configs: Map<_, _> = defaults.filter(|(name, _)| !is_among(DynamicBrokerConfig::SETTINGS, name)).collect();
-    configs.extend(settings_of(ConfigResource::Topic(name.into())));
-    let mut configs: Vec<_> = configs.into_iter().collect();
-    sort_by_key(&mut configs, |(name, _)| hash_order::topic_setting_rank(name));
-    let printed: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
-    printed.join(",")
+    let mut configs = collect(image.settings_of(ConfigResource::Topic(name.into())));
+    for (name, value) in image.settings_of(ConfigResource::Cluster) {
+        if !is_among(DynamicBrokerConfig::SETTINGS, name) && configs.iter().all(|(own, _)| *own != name) {
+            configs.push((name, value));
+        }
+    }
+    sort_by_key(&mut configs, |(name, _)| (hash_order::topic_setting_rank(name), *name));
+    join(configs.iter().map(|(name, value)| format!("{name}={value}")), ",")
 }
 
 pub(crate) fn ids(brokers: &[BrokerId]) -> String {
-    let ids: Vec<String> = brokers.iter().map(|id| id.0.to_string()).collect();
-    ids.join(",")
+    join(brokers.iter().map(|id| id.0.to_string()), ",")
 }
 
 /// A topic's id as Kafka would print it, made up from hashes of the model's number for the topic.
@@ -249,7 +258,10 @@ pub(crate) fn uuid(id: TopicId) -> String {
     let bits = (u128::from(Digest::of(&("topic", id))) << 64) | u128::from(Digest::of(&("id", id)));
     // Kafka's ids never begin with a dash, so a leading one is replaced.
     let text = uuid_text(bits);
-    text.replacen('-', "_", usize::from(text.starts_with('-')))
+    match text.strip_prefix('-') {
+        Some(rest) => format!("_{rest}"),
+        None => text,
+    }
 }
 
 /// 16 bytes in base 64, as Kafka prints a `Uuid`: 22 letters.

@@ -2,6 +2,7 @@
 
 use super::expand::{check_size, unescape};
 use super::filters;
+use crate::collect::{collect, concat};
 use crate::context::{Context, Draft};
 use crate::failure::{Failure, Outcome};
 use crate::host::SECOND;
@@ -14,7 +15,7 @@ const MAX_SEQ_NUMBERS: u64 = 100_000;
 const MAX_SLEEP_SECONDS: u64 = 600;
 
 pub static BUILTINS: [(&str, Builtin); 19] = [
-    ("cat", |paths, context| filters::input(&Vec::from_iter(paths.iter().map(String::as_str)), context)),
+    ("cat", |paths, context| filters::input(&collect(paths.iter().map(String::as_str)), context)),
     ("echo", echo),
     ("printf", printf),
     ("seq", seq),
@@ -31,7 +32,7 @@ pub static BUILTINS: [(&str, Builtin); 19] = [
     ("vi", edit),
     ("vim", edit),
     ("nano", edit),
-    ("ls", |_, context| Ok(join_lines(&Vec::from_iter(context.files.keys().map(String::as_str))))),
+    ("ls", |_, context| Ok(join_lines(&collect(context.files.keys().map(String::as_str))))),
     // The console has no folders, so `cd` does nothing.
     ("cd", |_, _| Ok(String::new())),
 ];
@@ -71,7 +72,7 @@ fn printf(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
 }
 
 fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
-    let (first, last) = match Vec::from_iter(args.iter().map(|arg| arg.parse::<u64>().ok()))[..] {
+    let (first, last) = match collect(args.iter().map(|arg| arg.parse::<u64>().ok()))[..] {
         [Some(last)] => (1, last),
         [Some(first), Some(last)] => (first, last),
         _ => return Err(Failure::usage("seq [FIRST] LAST")),
@@ -79,7 +80,7 @@ fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
     if last.saturating_sub(first) >= MAX_SEQ_NUMBERS {
         return Err(Failure::too_large("numbers", MAX_SEQ_NUMBERS as usize));
     }
-    Ok((first..=last).map(|number| format!("{number}\n")).collect())
+    Ok(concat((first..=last).map(|number| format!("{number}\n"))))
 }
 
 /// Parses the argument of `sleep`, such as `1.5`, `10s` or `2m`, into µs.

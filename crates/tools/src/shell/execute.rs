@@ -6,6 +6,7 @@ use super::expand::{self, Variables, check_size};
 use super::parse::{self, SimpleCommand};
 use super::paste::{Unwrapped, program_name, unwrap};
 use super::{Deferred, MAX_BYTES};
+use crate::collect::{collect, concat};
 use crate::context::{Context, Draft, Files, Mode, Output, Stream};
 use crate::failure::{Failure, Outcome};
 use crate::host::{ConsoleHost, wait_for_last_change};
@@ -96,7 +97,7 @@ impl Execution<'_> {
             self.jobs[earlier_jobs..].iter_mut().for_each(|(_, stderr)| stderr.clone_from(&sinks[1]));
             size += printed.chunks.iter().map(|chunk| chunk.text.len()).sum::<usize>();
             output.status = printed.status;
-            let routed = route(printed, &sinks, self.files, &mut pipe, &mut output);
+            let routed = route(&printed, &sinks, self.files, &mut pipe, &mut output);
             // `size` adds up the output of all commands. It may reach eight times the usual limit, because the same
             // text may pass through several pipes.
             if let Err(failure) = routed.and(check_size(size / 8)) {
@@ -186,7 +187,9 @@ impl Execution<'_> {
     fn capture(&mut self, script: &str, environment: &Environment, output: &mut Output) -> Outcome<String> {
         let inner = self.run_script(script, Environment { is_piped: true, ..environment.clone() })?;
         let (captured, status) = (inner.stdout(), inner.status);
-        output.chunks.extend(inner.chunks.into_iter().filter(|chunk| chunk.stream != Stream::Stdout));
+        for chunk in inner.chunks.iter().filter(|chunk| chunk.stream != Stream::Stdout) {
+            output.push(chunk.stream, &chunk.text);
+        }
         if status == 0 { Ok(captured) } else { Err(Failure::default()) }
     }
 
@@ -230,7 +233,9 @@ impl Execution<'_> {
             None => kafka::execute(&name, args, &mut context),
         };
         output.chunks.extend(context.output.chunks);
-        self.jobs.extend(context.job.map(|job| (job, Sink::Inherit(Stream::Stderr))));
+        if let Some(job) = context.job {
+            self.jobs.push((job, Sink::Inherit(Stream::Stderr)));
+        }
         self.draft = context.draft.or(self.draft.take());
         outcome
     }
@@ -238,18 +243,21 @@ impl Execution<'_> {
     /// Runs what is neither a builtin nor a tool: `help` or a story line. Refuses anything else. Returns the output.
     fn run_other(&mut self, program: &str, name: &str, args: &[String], is_last: bool) -> Outcome<String> {
         if name == "help" {
-            let tools = String::from_iter(TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)));
+            let tools = concat(TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)));
             return Ok(format!("Kafka's tools (each has --help):\n{tools}{HELP}"));
         }
         let commands = self.host.story_commands();
-        let mut names = Vec::from_iter(commands.iter().map(|command| split_while(command.name, |c| c != ' ').0));
+        let mut names = collect(commands.iter().map(|command| split_while(command.name, |c| c != ' ').0));
         if names.contains(&name) {
-            return self
-                .run_story_line(args.iter().fold(name.into(), |line, arg| line + " " + &story_word(arg)), is_last);
+            return self.run_story_line(
+                name.to_string() + &concat(args.iter().map(|arg| format!(" {}", story_word(arg)))),
+                is_last,
+            );
         }
         if name.starts_with("docker") || is_listed("podman kubectl sudo systemctl kill pkill", name) {
-            let start = args.iter().take(2).fold(name.to_string(), |line, arg| line + " " + arg);
-            let note = format!("{start} is not modelled. Brokers go down and up by stop b1, crash b1 and start b1.");
+            let start = concat(args.iter().take(2).map(|arg| format!(" {arg}")));
+            let note =
+                format!("{name}{start} is not modelled. Brokers go down and up by stop b1, crash b1 and start b1.");
             return Err(Failure::refusal(note));
         }
         names.extend(TOOLS.iter().map(|tool| tool.name));
@@ -271,13 +279,13 @@ impl Execution<'_> {
 
 /// Sends a command's standard output and standard error to their sinks, and everything else to `output`.
 pub fn route(
-    printed: Output,
+    printed: &Output,
     [stdout, stderr]: &[Sink; 2],
     files: &mut Files,
     pipe: &mut String,
     output: &mut Output,
 ) -> Outcome {
-    for chunk in printed.chunks {
+    for chunk in &printed.chunks {
         let unchanged = Sink::Inherit(chunk.stream);
         let sink = match chunk.stream {
             Stream::Stdout => stdout,

@@ -7,6 +7,7 @@ use std::ops::RangeInclusive;
 use replication::base::sort::sort_by_key;
 
 use super::expand::check_size;
+use crate::collect::{collect, concat, try_collect};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
@@ -100,7 +101,9 @@ pub fn grep(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
             // An empty match is not printed, and the search goes on one character later.
             let skipped = line[range.end..].chars().next().map(|c| if range.is_empty() { c.len_utf8() } else { 0 });
             found = skipped.map(|skipped| pattern.find(line, range.end + skipped, &mut fuel)).transpose()?.flatten();
-            printed.extend(Some(&line[range]).filter(|part| !part.is_empty()));
+            if !range.is_empty() {
+                printed.push(&line[range]);
+            }
         }
     }
     if !args.has('q') {
@@ -114,9 +117,8 @@ pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "nru", "", "sort [-nru] [FILE]")?;
     let text = input(&args.operands, context)?;
     // Each line with its number, which is the first sort key. Without `-n` all numbers are 0.
-    let mut keyed = Vec::from_iter(
-        lines(&text).into_iter().map(|line| (if args.has('n') { leading_number(line) } else { 0 }, line)),
-    );
+    let mut keyed =
+        collect(lines(&text).into_iter().map(|line| (if args.has('n') { leading_number(line) } else { 0 }, line)));
     sort_by_key(&mut keyed, |keyed| *keyed);
     if args.has('u') {
         keyed.dedup_by(|a, b| if args.has('n') { a.0 == b.0 } else { a == b });
@@ -124,7 +126,7 @@ pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     if args.has('r') {
         keyed.reverse();
     }
-    Ok(join_lines(&Vec::from_iter(keyed.into_iter().map(|(_, line)| line))))
+    Ok(join_lines(&collect(keyed.iter().map(|(_, line)| *line))))
 }
 
 /// The decimal number that a line begins with, in thousandths; 0 if there is none.
@@ -142,7 +144,7 @@ pub fn uniq(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     // `-d` drops the lines that occur once, and `-u` those that are repeated.
     for run in lines(&text).chunk_by(|a, b| a == b).filter(|run| !args.has(if run.len() == 1 { 'd' } else { 'u' })) {
         let count = if args.has('c') { format!("{:7} ", run.len()) } else { String::new() };
-        output.extend([&count, run[0], "\n"]);
+        output += &[&count, run[0], "\n"].concat();
     }
     Ok(output)
 }
@@ -155,13 +157,13 @@ pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "s", "cdf", USAGE)?;
     let delimiter = args.value('d').unwrap_or("\t");
     let list = args.value('f').xor(args.value('c')).filter(|_| delimiter.chars().count() == 1);
-    let ranges = list.and_then(|list| list.split(',').map(parse_range).collect::<Option<Vec<_>>>());
+    let ranges = list.and_then(|list| try_collect(list.split(',').map(|item| parse_range(item).ok_or(()))).ok());
     let ranges = ranges.filter(|ranges| ranges.len() <= MAX_CUT_RANGES).ok_or_else(|| Failure::usage(USAGE))?;
     let (text, mut output) = (input(&args.operands, context)?, String::new());
     for line in lines(&text) {
         let (mut parts, separator) = match args.has('f') {
-            true => (Vec::from_iter(line.split(delimiter)), delimiter),
-            false => (Vec::from_iter(line.split_inclusive(|_| true)), ""),
+            true => (collect(line.split(delimiter)), delimiter),
+            false => (collect(line.split_inclusive(|_| true)), ""),
         };
         // A line without the delimiter is printed whole, or with -s not at all.
         if args.has('c') || parts.len() > 1 {
@@ -170,7 +172,8 @@ pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
         } else if args.has('s') {
             continue;
         }
-        output.extend([&parts.join(separator), "\n"]);
+        output += &parts.join(separator);
+        output.push('\n');
     }
     Ok(output)
 }
@@ -193,13 +196,13 @@ pub fn wc(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 
 pub fn head(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let (count, _, text) = counted_input(args, "head [-n LINES] [FILE]", context)?;
-    Ok(text.split_inclusive('\n').take(count).collect())
+    Ok(concat(text.split_inclusive('\n').take(count)))
 }
 
 pub fn tail(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let (count, is_from_start, text) = counted_input(args, "tail [-n LINES] [FILE]", context)?;
     let skipped = if is_from_start { count.saturating_sub(1) } else { lines(&text).len().saturating_sub(count) };
-    Ok(text.split_inclusive('\n').skip(skipped).collect())
+    Ok(concat(text.split_inclusive('\n').skip(skipped)))
 }
 
 /// For head and tail: the count in `-n 3` or `-3` (10 by default), whether it is written as in `-n +3`, and the input.

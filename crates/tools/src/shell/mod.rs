@@ -17,6 +17,7 @@ use simulation::history::Position;
 use self::execute::{Environment, Execution, Sink, route};
 use self::expand::Variables;
 use self::parse::Parsed;
+use crate::collect::{collect, concat};
 use crate::context::{Context, Files, Mode, Output, Stream};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Action, ConsoleHost, wait_for_last_change};
@@ -140,7 +141,7 @@ impl Shell {
             };
             JobState { id: *id, entry: *entry, command: command.clone(), takes_input, output }
         });
-        states.collect()
+        collect(states)
     }
 
     /// Runs what was typed or pasted. While playback is paused, the command runs at exactly that moment. Otherwise the
@@ -186,7 +187,7 @@ impl Shell {
 
     /// The indexes of the jobs that exist at the run's current position, which the user may have moved back.
     fn jobs_in_effect(&self, host: &dyn ConsoleHost) -> Vec<usize> {
-        (0..self.jobs.len()).filter(|index| host.is_in_effect(&self.jobs[*index].start)).collect()
+        collect((0..self.jobs.len()).filter(|index| host.is_in_effect(&self.jobs[*index].start)))
     }
 
     /// The index of the producer that takes typed input: the newest one.
@@ -233,11 +234,17 @@ impl Shell {
             paste::after_prompt(line).is_some()
                 || paste::after_kafka_word(line).is_some_and(|args| args.trim_start().starts_with("--"))
         };
-        let between = text.split_inclusive('\n').take_while(|line| !is_interrupt(line) && !is_command(line));
-        let (between, rest) = text.split_at(between.map(str::len).sum());
-        let mut input_lines =
-            Vec::from_iter(lines(between).into_iter().map(|line| line.strip_prefix('>').unwrap_or(line)));
-        input_lines.retain(|line| !line.trim().is_empty());
+        let (mut input_lines, mut rest) = (Vec::new(), text);
+        for line in text.split_inclusive('\n') {
+            if is_interrupt(line) || is_command(line) {
+                break;
+            }
+            rest = &rest[line.len()..];
+            let input = line.strip_prefix('>').unwrap_or(line).trim_end_matches('\n');
+            if !input.trim().is_empty() {
+                input_lines.push(input);
+            }
+        }
         if let Some(producer) = self.foreground(host) {
             if self.send_input(host, producer, &input_lines, reply) && !rest.is_empty() {
                 self.stop_job(host, producer, reply);
@@ -268,7 +275,8 @@ impl Shell {
                 let action = host.last_action().filter(|action| Some(action) != before.as_ref());
                 (entry.action, entry.has_job) = (action.as_ref().map(|action| action.position), !jobs.is_empty());
                 // Every job of this line counts as started by the line's last action.
-                for ((job, stderr), start) in jobs.into_iter().zip(action.iter().cycle().cloned()) {
+                for (job, stderr) in jobs {
+                    let Some(start) = action.clone() else { break };
                     self.last_id += 1;
                     self.jobs.push(RunningJob {
                         id: self.last_id,
@@ -311,7 +319,7 @@ impl Shell {
     /// Gives lines to the producer at index `job` of `jobs`. Returns whether it still runs: a malformed line ends it.
     fn send_input(&mut self, host: &mut dyn ConsoleHost, job: usize, input: &[&str], reply: &mut Reply) -> bool {
         let entry = self.call_job(host, job, EntryKind::Input, &|job, context| {
-            context.output.push(Stream::Input, &String::from_iter(input.iter().map(|line| format!(">{line}\n"))));
+            context.output.push(Stream::Input, &concat(input.iter().map(|line| format!(">{line}\n"))));
             if let Job::Producer(producer) = job { producer.send(input, context) } else { Ok(()) }
         });
         let is_running = entry.output.status == 0;
@@ -346,7 +354,7 @@ impl Shell {
         let stderr =
             if let Sink::File(_) = running.stderr { running.stderr.clone() } else { Sink::Inherit(Stream::Stderr) };
         let routed =
-            route(printed, &[Sink::Inherit(Stream::Stdout), stderr], &mut self.files, &mut String::new(), &mut output);
+            route(&printed, &[Sink::Inherit(Stream::Stdout), stderr], &mut self.files, &mut String::new(), &mut output);
         output.end(routed);
         Entry { id: running.entry, kind, command: running.command.clone(), output, action: None, has_job: true }
     }

@@ -4,6 +4,7 @@
 use replication::base::map::Map;
 
 use super::expand;
+use crate::collect::concat;
 use crate::failure::{Failure, Outcome};
 use crate::properties::is_listed;
 use crate::text::{is_digits, is_name_char, is_word_char, split_while};
@@ -66,11 +67,11 @@ pub fn first_line(text: &str) -> Outcome<Parsed<'_>> {
                 _ => command.words.push(word),
             }
             (rest, end_of_words) = (after, text.len() - after.len());
-        } else if let Some(operator) = REDIRECTIONS.into_iter().find(|operator| rest.starts_with(operator)) {
+        } else if let Some(operator) = REDIRECTIONS.iter().copied().find(|operator| rest.starts_with(operator)) {
             // An empty target is filled by the next word. `2>&1` includes its target.
             command.redirections.push((operator, if operator == "2>&1" { "1" } else { "" }));
             rest = &rest[operator.len()..];
-        } else if let Some(connector) = CONNECTORS.into_iter().find(|connector| rest.starts_with(connector)) {
+        } else if let Some(connector) = CONNECTORS.iter().copied().find(|connector| rest.starts_with(connector)) {
             commands.push(std::mem::replace(&mut command, new_command(connector)));
             rest = &rest[connector.len()..];
             rest = if needs_command(connector) { rest.trim_start() } else { rest };
@@ -117,20 +118,24 @@ fn read_documents(mut line: Line<'_>) -> Outcome<Parsed<'_>> {
                 continue;
             }
             let marker = expand::word(target, &Map::new())?.concat();
-            let mut lines = line.rest.split_inclusive('\n');
-            let is_last = |line: &&str| line.strip_prefix("> ").unwrap_or(line).trim() == marker;
-            let body = Vec::from_iter(lines.clone().take_while(|line| !is_last(line)));
-            let Some(last) = lines.nth(body.len()) else {
-                return Ok(Parsed::Incomplete(format!("The text after << needs a last line {marker}.")));
+            let mut body = Vec::new();
+            let last = loop {
+                let Some(text) = line.rest.split_inclusive('\n').next() else {
+                    return Ok(Parsed::Incomplete(format!("The text after << needs a last line {marker}.")));
+                };
+                line.rest = &line.rest[text.len()..];
+                if text.strip_prefix("> ").unwrap_or(text).trim() == marker {
+                    break text;
+                }
+                body.push(text);
             };
-            line.rest = &line.rest[body.concat().len() + last.len()..];
             // A document that was copied from a terminal has the prompt `> ` before each line.
             let without_margin = body.into_iter().map(|text| match operator {
                 _ if last.starts_with("> ") => text.strip_prefix("> ").or(text.strip_prefix('>')).unwrap_or(text),
                 "<<-" => text.trim_start_matches('\t'),
                 _ => text,
             });
-            command.document = without_margin.collect();
+            command.document = concat(without_margin);
         }
     }
     Ok(Parsed::Complete(line))

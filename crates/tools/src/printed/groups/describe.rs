@@ -3,6 +3,7 @@
 //! Source: ConsumerGroupCommand.printOffsets, printMembers, printStates.
 
 use std::cmp::Reverse;
+use std::fmt::Display;
 
 use replication::base::config::GroupProtocol;
 use replication::base::group::{GroupState, MemberId};
@@ -14,8 +15,12 @@ use simulation::group::{GroupSummary, MemberSummary};
 use simulation::names::Label;
 
 use super::{Show, offset_at, table};
+use crate::collect::{collect, join};
 use crate::printed::offsets::Time;
+use crate::printed::table::row;
 use crate::printed::topics::uuid_text;
+
+const HOST: &str = "/127.0.0.1";
 
 /// What the tool says on standard error before the table.
 pub(crate) fn notice(group: &GroupSummary) -> String {
@@ -47,45 +52,40 @@ fn member_id(cluster: &Cluster, id: MemberId) -> String {
     [&id.client.label(cluster), &hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..]].join("-")
 }
 
-/// CONSUMER-ID, HOST and CLIENT-ID.
-fn identity(cluster: &Cluster, member: &MemberSummary) -> [String; 3] {
-    [member_id(cluster, member.id), "/127.0.0.1".into(), member.id.client.label(cluster)]
-}
-
 fn or_dash(value: Option<impl ToString>) -> String {
-    value.map_or("-".into(), |value| value.to_string())
+    value.map_or_else(|| "-".into(), |value| value.to_string())
 }
 
 /// The value, or a dash if the group uses the classic protocol.
-fn unless_classic(group: &GroupSummary, value: impl ToString) -> String {
-    or_dash((group.protocol != GroupProtocol::Classic).then_some(value))
+fn unless_classic<'a>(group: &GroupSummary, value: &'a dyn Display) -> &'a dyn Display {
+    if group.protocol == GroupProtocol::Classic { &"-" } else { value }
 }
 
 fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
-    let mut members = Vec::from_iter(&group.members);
+    let mut members = collect(&group.members);
     sort_by_key(&mut members, |member| Reverse(member.assigned.len()));
-    let owned = members.into_iter().flat_map(|member| member.assigned.iter().map(move |name| (name, Some(member))));
-    let unowned = group.offsets.keys().filter(|name| group.owner(name).is_none()).map(|name| (name, None));
-    let rows = Vec::from_iter(owned.chain(unowned).map(|(name, member)| {
+    let mut rows = Vec::new();
+    let mut add = |name: &NamedPartition, owner: Option<MemberId>| {
         let committed = group.offsets.get(name);
-        let epoch = or_dash(committed.and_then(|committed| committed.leader_epoch));
         // LOG-END-OFFSET is what ListOffsets gives a consumer: the high watermark.
         let (current, end) = (committed.map(|committed| committed.offset.0), offset_at(cluster, name, Time::Latest));
-        let [current, end, lag] = [current, end, end.zip(current).map(|(end, current)| end - current)].map(or_dash);
-        let [id, host, client] = member.map_or(["-"; 3].map(String::from), |member| identity(cluster, member));
-        [
-            group.name.to_string(),
-            name.topic.to_string(),
-            name.partition.to_string(),
-            epoch,
-            current,
-            end,
-            lag,
-            id,
-            host,
-            client,
-        ]
-    }));
+        rows.push(row(&[
+            &group.name,
+            &name.topic,
+            &name.partition,
+            &or_dash(committed.and_then(|committed| committed.leader_epoch)),
+            &or_dash(current),
+            &or_dash(end),
+            &or_dash(end.zip(current).map(|(end, current)| end - current)),
+            &or_dash(owner.map(|id| member_id(cluster, id))),
+            &owner.map_or("-", |_| HOST),
+            &or_dash(owner.map(|id| id.client.label(cluster))),
+        ]));
+    };
+    for member in members {
+        member.assigned.iter().for_each(|name| add(name, Some(member.id)));
+    }
+    group.offsets.keys().filter(|name| group.owner(name).is_none()).for_each(|name| add(name, None));
     // Each column has a title, a minimum width, and whether it is shown.
     let columns = [
         ("GROUP", 15, true),
@@ -99,7 +99,7 @@ fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("HOST", 15, true),
         ("CLIENT-ID", 0, true),
     ];
-    if rows.is_empty() { String::new() } else { table(columns, rows) }
+    if rows.is_empty() { String::new() } else { table(&columns, &rows) }
 }
 
 fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
@@ -107,19 +107,18 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
     let is_upgraded = |member: &MemberSummary| member.protocol == GroupProtocol::Consumer;
     let has_both_protocols = group.members.iter().any(is_upgraded) && !group.members.iter().all(is_upgraded);
     let rows = group.members.iter().map(|member| {
-        let [id, host, client] = identity(cluster, member);
-        [
-            group.name.to_string(),
-            id,
-            host,
-            client,
-            member.assigned.len().to_string(),
-            unless_classic(group, member.epoch),
-            assignment(&member.assigned),
-            unless_classic(group, group.assignment_epoch),
-            unless_classic(group, assignment(&member.target)),
-            is_upgraded(member).to_string(),
-        ]
+        row(&[
+            &group.name,
+            &member_id(cluster, member.id),
+            &HOST,
+            &member.id.client.label(cluster),
+            &member.assigned.len(),
+            unless_classic(group, &member.epoch),
+            &assignment(&member.assigned),
+            unless_classic(group, &group.assignment_epoch),
+            unless_classic(group, &assignment(&member.target)),
+            &is_upgraded(member),
+        ])
     });
     let columns = [
         ("GROUP", 15, true),
@@ -134,16 +133,16 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("TARGET-ASSIGNMENT", 20, verbose),
         ("UPGRADED", 0, verbose && has_both_protocols),
     ];
-    table(columns, rows.collect())
+    table(&columns, &collect(rows))
 }
 
 /// `orders:0,1;payments:0`
 fn assignment(partitions: &[NamedPartition]) -> String {
     let topics = partitions.chunk_by(|a, b| a.topic == b.topic).map(|of_topic| {
-        let numbers = Vec::from_iter(of_topic.iter().map(|name| name.partition.to_string()));
-        format!("{}:{}", of_topic[0].topic, numbers.join(","))
+        let numbers = of_topic.iter().map(|name| name.partition.to_string());
+        format!("{}:{}", of_topic[0].topic, join(numbers, ","))
     });
-    or_dash(topics.reduce(|all, topic| all + ";" + &topic))
+    if partitions.is_empty() { "-".into() } else { join(topics, ";") }
 }
 
 fn state(group: &GroupSummary, verbose: bool) -> String {
@@ -153,15 +152,15 @@ fn state(group: &GroupSummary, verbose: bool) -> String {
         (GroupProtocol::Classic, GroupState::Stable) => "range",
         (GroupProtocol::Classic, _) => "-",
     };
-    let row = [
-        group.name.to_string(),
-        or_dash(group.coordinator.map(|broker| format!("{broker}:9092  ({})", broker.0))),
-        strategy.into(),
-        state.name().into(),
-        unless_classic(group, group.epoch),
-        unless_classic(group, group.assignment_epoch),
-        group.members.len().to_string(),
-    ];
+    let row = row(&[
+        &group.name,
+        &or_dash(group.coordinator.map(|broker| format!("{broker}:9092  ({})", broker.0))),
+        &strategy,
+        &state.name(),
+        unless_classic(group, &group.epoch),
+        unless_classic(group, &group.assignment_epoch),
+        &group.members.len(),
+    ]);
     let columns = [
         ("GROUP", 15, true),
         ("COORDINATOR (ID)", 25, true),
@@ -171,5 +170,5 @@ fn state(group: &GroupSummary, verbose: bool) -> String {
         ("TARGET-ASSIGNMENT-EPOCH", 25, verbose),
         ("#MEMBERS", 0, true),
     ];
-    table(columns, vec![row])
+    table(&columns, &[row])
 }

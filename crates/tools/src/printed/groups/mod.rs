@@ -22,6 +22,9 @@ pub use self::reset::{Reset, ResetTo};
 use super::admin::{execution_failure, timed_out_call};
 use super::hash_order;
 use super::offsets::{self, Time};
+use super::table::{Row, row, width};
+use crate::collect::{collect, concat};
+use crate::text::join_lines;
 
 /// The default of `--timeout`, which the tool passes to every call. Source: ConsumerGroupCommandOptions.
 pub const TIMEOUT: Millis = Millis(30_000);
@@ -72,7 +75,7 @@ impl GroupsTool {
             GroupsTool::List { state, protocol } => list(&existing(cluster), *state, *protocol),
             GroupsTool::Describe { group: None, show, verbose } => {
                 let describe = |group| notice(group) + &details(cluster, group, *show, *verbose);
-                existing(cluster).iter().map(describe).collect()
+                concat(existing(cluster).iter().map(describe))
             }
             GroupsTool::Describe { group: Some(name), show, verbose } => match find(cluster, name) {
                 Ok(group) => notice(&group) + &details(cluster, &group, *show, *verbose),
@@ -91,7 +94,7 @@ pub(crate) fn without_brokers(cluster: &Cluster) -> Option<String> {
 
 /// The groups that a coordinator knows, sorted by name.
 pub(crate) fn existing(cluster: &Cluster) -> Vec<GroupSummary> {
-    cluster.groups().into_iter().filter(|group| group.state.is_some()).collect()
+    collect(cluster.groups().into_iter().filter(|group| group.state.is_some()))
 }
 
 /// A group to describe, or the error that the tool prints.
@@ -124,33 +127,35 @@ pub(crate) fn type_name(group: &GroupSummary) -> &'static str {
 /// What `--list` prints; `state` and `protocol` add those columns. The order is that of the Admin client's hash map.
 /// Source: KafkaAdminClient.ListGroupsResults; observed on 4.3.1.
 pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> String {
-    let names = hash_order::string_set(groups.iter().map(|group| &*group.name));
-    let groups = Vec::from_iter(names.iter().filter_map(|name| groups.iter().find(|group| *group.name == **name)));
+    let names = hash_order::string_set(collect(groups.iter().map(|group| &*group.name)));
     if !state && !protocol {
-        return groups.iter().map(|group| format!("{}\n", group.name)).collect();
+        return join_lines(&names);
     }
+    let groups = names.iter().filter_map(|name| groups.iter().find(|group| *group.name == **name));
+    let rows =
+        collect(groups.map(|group| row(&[&group.name, &type_name(group), &group.state.unwrap_or_default().name()])));
     // The first column is 10 wider than the longest name, which counts as at least 15 characters.
-    let width = groups.iter().map(|group| group.name.chars().count()).fold(15, usize::max) + 10;
-    let rows = groups
-        .iter()
-        .map(|group| [&*group.name, type_name(group), group.state.unwrap_or_default().name()].map(String::from));
+    let columns = [("GROUP", width(&rows, 0).max(15) + 10, true), ("TYPE", 20, protocol), ("STATE", 20, state)];
     // `[1..]` drops the empty line with which a table begins.
-    table([("GROUP", width, true), ("TYPE", 20, protocol), ("STATE", 20, state)], rows.collect())[1..].into()
+    table(&columns, &rows)[1..].into()
 }
 
 /// An empty line, the header and the rows.
 /// Each column is given as its title, its least width (0: not padded), and whether it is shown.
-fn table<const N: usize>(columns: [(&str, usize, bool); N], rows: Vec<[String; N]>) -> String {
-    let widths: [usize; N] = std::array::from_fn(|n| match columns[n] {
-        (_, 0, _) => 0,
-        (_, min, _) => rows.iter().map(|row| row[n].chars().count()).fold(min, usize::max),
-    });
-    let is_shown = columns.map(|(_, _, is_shown)| is_shown);
-    let line = |row: &[String; N]| {
-        let cells = (0..N).filter(|n| is_shown[*n]).map(|n| format!("{:1$}", row[n], widths[n]));
-        Vec::from_iter(cells).join(" ") + "\n"
-    };
-    format!("\n{}{}", line(&columns.map(|(title, ..)| title.into())), String::from_iter(rows.iter().map(line)))
+fn table(columns: &[(&str, usize, bool)], rows: &[Row]) -> String {
+    let mut lines = vec![String::new(); 1 + rows.len()];
+    for (column, &(title, least, is_shown)) in columns.iter().enumerate() {
+        if !is_shown {
+            continue;
+        }
+        let width = if least == 0 { 0 } else { width(rows, column).max(least) };
+        for (n, line) in lines.iter_mut().enumerate() {
+            let cell = if n == 0 { title } else { &rows[n - 1][column] };
+            // The first column is always shown.
+            *line += &format!("{}{cell:width$}", if column == 0 { "" } else { " " });
+        }
+    }
+    format!("\n{}\n", lines.join("\n"))
 }
 
 fn offset_at(cluster: &Cluster, name: &NamedPartition, time: Time) -> Option<i64> {

@@ -8,8 +8,10 @@ use replication::base::id::NamedPartition;
 use simulation::cluster::Cluster;
 
 use super::{FAILED, failed, look_up, offset_at, table};
+use crate::collect::{collect, concat, try_collect};
 use crate::printed::log_line::{Level, log_line};
 use crate::printed::offsets::Time;
+use crate::printed::table::row;
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reset {
@@ -54,7 +56,7 @@ impl Reset {
             Some(partition) => format!(" --topic {topic}:{partition}"),
             None => format!(" --topic {topic}"),
         });
-        let scope: String = if self.scope.is_empty() { " --all-topics".into() } else { topics.collect() };
+        let scope = if self.scope.is_empty() { " --all-topics".into() } else { concat(topics) };
         let to = match self.to {
             ResetTo::Earliest => "--to-earliest".into(),
             ResetTo::Latest => "--to-latest".into(),
@@ -74,16 +76,15 @@ impl Reset {
         match self.new_offsets(cluster, &mut notices) {
             Err(ResetError::Cluster(printed) | ResetError::Usage(printed)) => (Vec::new(), printed),
             Ok(offsets) => {
-                let rows = offsets.iter().map(|(name, offset)| {
-                    [self.group.clone(), name.topic.to_string(), name.partition.to_string(), offset.to_string()]
-                });
+                let rows =
+                    offsets.iter().map(|(name, offset)| row(&[&self.group, &name.topic, &name.partition, offset]));
                 let columns = [
                     ("GROUP", self.group.chars().count().max(15), true),
                     ("TOPIC", 15, true),
                     ("PARTITION", 10, true),
                     ("NEW-OFFSET", 0, true),
                 ];
-                let printed = notices + &table(columns, rows.collect());
+                let printed = notices + &table(&columns, &collect(rows));
                 (offsets, printed)
             }
         }
@@ -102,36 +103,37 @@ impl Reset {
         let committed = group.map(|group| group.offsets).unwrap_or_default();
         let partitions =
             if self.scope.is_empty() { committed.keys().cloned().collect() } else { self.partitions(cluster)? };
-        let exists = |name: &NamedPartition| {
-            cluster.partition_named(&name.topic, name.partition).and_then(|id| cluster.registration(id)).is_some()
-        };
-        let missing = Vec::from_iter(partitions.iter().filter(|name| !exists(name)).map(ToString::to_string));
+        let (mut missing, mut offline) = (Vec::new(), Vec::new());
+        for name in &partitions {
+            match cluster.partition_named(&name.topic, name.partition).and_then(|id| cluster.registration(id)) {
+                None => missing.push(name.to_string()),
+                Some(registration) if registration.leader.is_none() => offline.push(name.to_string()),
+                Some(_) => {}
+            }
+        }
         if !missing.is_empty() {
             let text = format!("The partitions \"{}\" do not exist", missing.join(","));
             return Err(thrown(ErrorCode::UnknownTopicOrPartition, &text));
         }
-        let leader =
-            |name: &NamedPartition| cluster.registration(cluster.partition_named(&name.topic, name.partition)?)?.leader;
-        let offline = Vec::from_iter(partitions.iter().filter(|name| leader(name).is_none()).map(ToString::to_string));
         if !offline.is_empty() {
             let text = format!("The partitions \"{}\" have no leader", offline.join(","));
             return Err(thrown(ErrorCode::LeaderNotAvailable, &text));
         }
-        let offsets = partitions.into_iter().map(|name| {
-            let offset =
-                self.new_offset(cluster, &name, committed.get(&name).map(|committed| committed.offset.0), notices)?;
-            Ok((name, offset))
-        });
-        offsets.collect()
+        try_collect(partitions.iter().map(|name| {
+            let current = committed.get(name).map(|committed| committed.offset.0);
+            Ok((name.clone(), self.new_offset(cluster, name, current, notices)?))
+        }))
     }
 
     /// Source: OffsetsUtils.parseTopicPartitionsToReset.
     fn partitions(&self, cluster: &Cluster) -> Result<Assignment, ResetError> {
-        let mut names = Vec::new();
+        let mut names = Assignment::new();
         for (topic, number) in &self.scope {
             let named = |partition| NamedPartition { topic: topic.as_str().into(), partition };
             match (number, cluster.partition_named(topic, 0)) {
-                (Some(number), _) => names.push(named(*number)),
+                (Some(number), _) => {
+                    names.insert(named(*number));
+                }
                 (None, Some(first)) => {
                     let of_topic = cluster.partitions().into_iter().filter(|id| id.topic == first.topic);
                     names.extend(of_topic.map(|id| named(id.partition)));
@@ -142,7 +144,7 @@ impl Reset {
                 }
             }
         }
-        Ok(names.into_iter().collect())
+        Ok(names)
     }
 
     /// The new offset of one partition, whose committed offset is `current`. Warnings are added to `notices`.

@@ -17,6 +17,8 @@ use simulation::names::Label;
 use simulation::txn::{self, TxnDescription};
 
 pub use self::abort::{abort_command, abort_request, answered, terminate_command, terminate_request};
+use crate::collect::collect;
+use crate::printed::table::{pretty_table, row};
 use crate::printed::{PartitionName, Text, hash_order};
 
 const TOOL: &str = "kafka-transactions.sh";
@@ -38,10 +40,6 @@ pub struct HangingSearch {
     pub broker: Option<BrokerId>,
     /// `--max-transaction-timeout`: how long a transaction must have been idle to count as hanging.
     pub minutes: Option<i64>,
-}
-
-macro_rules! row {
-    ($($cell:expr),* $(,)?) => { vec![$($cell.to_string()),*] };
 }
 
 impl Query {
@@ -78,19 +76,6 @@ impl Query {
     }
 }
 
-/// A table with these blank-separated headers. Every cell is padded to its column and followed by a tab.
-fn table(headers: &str, mut rows: Vec<Vec<String>>) -> String {
-    rows.insert(0, headers.split(' ').map(String::from).collect());
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..rows[0].len()).map(width).collect();
-    let mut text = String::new();
-    for row in &rows {
-        text.extend(row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}\t")));
-        text.push('\n');
-    }
-    text
-}
-
 fn failure(what: &str, cause: &str) -> String {
     format!("Failed to {what}: {cause}. Enable debug logging for additional detail.\n")
 }
@@ -119,13 +104,13 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
     // Rows are sorted by coordinator and by partition of its log; within a partition, in the order of a hash map.
     // Source: TransactionStateManager.listTransactionStates; observed on 4.3.1.
     let all = txn::list(cluster);
-    let mut ids = hash_order::string_set(all.iter().map(|known| &**known.transactional_id));
+    let mut ids = hash_order::string_set(collect(all.iter().map(|known| &**known.transactional_id)));
     let find = |id: &str| all.iter().find(|known| &**known.transactional_id == id);
     sort_by_key(&mut ids, |id| find(id).map(|known| (known.coordinator, known.state_partition.partition)));
     let rows = ids.into_iter().filter_map(find).filter(|known| is_listed(known)).map(|known| {
-        row![known.transactional_id, known.coordinator.0, known.metadata.producer.id, known.metadata.state.name()]
+        row(&[&known.transactional_id, &known.coordinator.0, &known.metadata.producer.id, &known.metadata.state.name()])
     });
-    Ok(table("TransactionalId Coordinator ProducerId TransactionState", rows.collect()))
+    Ok(pretty_table("TransactionalId Coordinator ProducerId TransactionState", collect(rows)))
 }
 
 fn describe(cluster: &Cluster, id: &str) -> Text {
@@ -141,25 +126,25 @@ fn describe(cluster: &Cluster, id: &str) -> Text {
         ))
     })?;
     let started = metadata.started.map(|started| started.as_millis());
-    let row = row![
-        coordinator.0,
-        id,
-        metadata.producer.id,
-        metadata.producer.epoch,
-        metadata.state.name(),
-        metadata.timeout.0,
-        or_none(started),
-        or_none(started.map(|started| cluster.now.as_millis() - started)),
-        partition_names(cluster, metadata).join(","),
-    ];
+    let row = row(&[
+        &coordinator.0,
+        &id,
+        &metadata.producer.id,
+        &metadata.producer.epoch,
+        &metadata.state.name(),
+        &metadata.timeout.0,
+        &or_none(started),
+        &or_none(started.map(|started| cluster.now.as_millis() - started)),
+        &partition_names(cluster, metadata).join(","),
+    ]);
     let headers = "CoordinatorId TransactionalId ProducerId ProducerEpoch TransactionState TransactionTimeoutMs \
                    CurrentTransactionStartTimeMs TransactionDurationMs TopicPartitions";
-    Ok(table(headers, vec![row]))
+    Ok(pretty_table(headers, vec![row]))
 }
 
 /// The partitions of a transaction, sorted by name.
 pub fn partition_names(cluster: &Cluster, metadata: &TxnMetadata) -> Vec<String> {
-    let mut names: Vec<String> = metadata.partitions.iter().map(|partition| partition.label(cluster)).collect();
+    let mut names = collect(metadata.partitions.iter().map(|partition| partition.label(cluster)));
     sort(&mut names);
     names
 }
@@ -194,11 +179,18 @@ fn describe_producers(cluster: &Cluster, name: &PartitionName, broker: Option<Br
         })?;
     let rows = producers.iter().map(|(id, entry)| {
         let start = or_none(entry.current_txn_first_offset.map(|first| first.0));
-        row![id, entry.producer_epoch, entry.coordinator_epoch, entry.last_sequence(), entry.last_timestamp, start]
+        row(&[
+            &id,
+            &entry.producer_epoch,
+            &entry.coordinator_epoch,
+            &entry.last_sequence(),
+            &entry.last_timestamp,
+            &start,
+        ])
     });
     let headers =
         "ProducerId ProducerEpoch LatestCoordinatorEpoch LastSequence LastTimestamp CurrentTransactionStartOffset";
-    Ok(table(headers, rows.collect()))
+    Ok(pretty_table(headers, collect(rows)))
 }
 
 fn searched_partitions(cluster: &Cluster, search: &HangingSearch) -> Result<Vec<TopicPartition>, String> {
@@ -218,11 +210,9 @@ fn searched_partitions(cluster: &Cluster, search: &HangingSearch) -> Result<Vec<
         },
     };
     let hosts = |broker, id| cluster.registration(id).is_some_and(|record| record.replicas.contains(&broker));
-    let mut partitions = cluster.partitions();
-    partitions.retain(|id| {
+    Ok(collect(cluster.partitions().into_iter().filter(|id| {
         topic.is_none_or(|topic| topic == id.topic) && search.broker.is_none_or(|broker| hosts(broker, *id))
-    });
-    Ok(partitions)
+    })))
 }
 
 /// Lists the open transactions that have been idle for too long, and for which no coordinator will write a marker.
@@ -242,18 +232,21 @@ fn find_hanging(cluster: &Cluster, search: &HangingSearch) -> Text {
                 && txn::owing_marker(cluster, *id, partition).is_none()
             {
                 let topic = partition.topic.label(cluster);
-                rows.push(row![
-                    topic,
-                    partition.partition,
-                    id,
-                    entry.producer_epoch,
-                    entry.coordinator_epoch,
-                    start.0,
-                    entry.last_timestamp,
-                    idle / MINUTE_MS
-                ]);
+                rows.push(row(&[
+                    &topic,
+                    &partition.partition,
+                    &id,
+                    &entry.producer_epoch,
+                    &entry.coordinator_epoch,
+                    &start.0,
+                    &entry.last_timestamp,
+                    &(idle / MINUTE_MS),
+                ]));
             }
         }
     }
-    Ok(table("Topic Partition ProducerId ProducerEpoch CoordinatorEpoch StartOffset LastTimestamp Duration(min)", rows))
+    Ok(pretty_table(
+        "Topic Partition ProducerId ProducerEpoch CoordinatorEpoch StartOffset LastTimestamp Duration(min)",
+        rows,
+    ))
 }
