@@ -5,7 +5,7 @@ use view::console::{self, Cursor};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{Session, to_js, to_u64};
+use crate::{Session, strings_to_js, to_js, to_u64};
 
 #[wasm_bindgen]
 #[derive(Debug, Default)]
@@ -71,7 +71,7 @@ impl Shell {
     /// The shell's files, as pairs of name and content.
     #[must_use]
     pub fn files(&self) -> JsValue {
-        to_js(&Vec::from_iter(self.0.files()))
+        strings_to_js(&Vec::from_iter(self.0.files()))
     }
 
     #[wasm_bindgen(js_name = writeFile)]

@@ -4,7 +4,7 @@ use view::editing;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::to_js;
+use crate::{strings_to_js, to_js};
 
 /// Completions at the end of `text`, which is a story up to the caret.
 #[wasm_bindgen]
@@ -54,5 +54,5 @@ pub fn has_pasted_names(text: &str) -> bool {
 #[must_use]
 pub fn with_replaced_names(text: &str, user_actions: &str) -> JsValue {
     let (text, user_actions) = editing::with_replaced_names(text, user_actions);
-    to_js(&vec![text, user_actions])
+    strings_to_js(&vec![text, user_actions])
 }

@@ -1,8 +1,6 @@
 //! The session's explanations, as messages: ids of Fluent sentences with their arguments, which the page formats.
 //! Positions (`position`, `from`, `to`) count the steps of the run.
 
-use explain::inspector::Selection;
-use serde::Deserialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -29,13 +27,13 @@ impl Session {
 
     /// The causes of `Session::why`, as messages. Null if the question is malformed.
     pub fn answer(&mut self, question: JsValue) -> JsValue {
-        to_js(&request::question(question).map(|question| explain::why::ask(&mut self.view, &question)))
+        to_js(&request::question(&question).map(|question| explain::why::ask(&mut self.view, &question)))
     }
 
     /// What the inspector shows about the selected item. Null if the selection is malformed.
     pub fn inspect(&mut self, position: f64, viewport: JsValue, selected: JsValue) -> Result<JsValue, JsValue> {
-        let board = self.view.board(to_u64(position), &request::viewport(viewport)?);
-        Ok(to_js(&parse_selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
+        let board = self.view.board(to_u64(position), &request::viewport(&viewport)?);
+        Ok(to_js(&request::selection(&selected).map(|selection| explain::inspector::inspect(&board, &selection))))
     }
 
     /// What became of the `newest` records sent and of those lost or duplicated, with totals and the history of the
@@ -57,38 +55,4 @@ impl Session {
     pub fn next_timer(&self, now: f64) -> JsValue {
         to_js(&explain::timer::next(&self.view.scheduled(), now as i64))
     }
-}
-
-/// The fields of all kinds of selection. A tagged enum would bring serde's buffering code into the wasm file.
-#[derive(Deserialize)]
-struct SelectionFields {
-    kind: String,
-    node: Option<String>,
-    name: Option<String>,
-    partition: Option<String>,
-    key: Option<String>,
-    from: Option<String>,
-    to: Option<String>,
-    id: Option<f64>,
-    broker: Option<f64>,
-    offset: Option<f64>,
-}
-
-fn parse_selection(value: JsValue) -> Option<Selection> {
-    let SelectionFields { kind, node, name, partition, key, from, to, id, broker, offset } =
-        serde_wasm_bindgen::from_value(value).ok()?;
-    Some(match kind.as_str() {
-        "broker" => Selection::Broker { id: id? as i32 },
-        "controller" => Selection::Controller { node: node? },
-        "partition" => Selection::Partition { name: name? },
-        "replica" => Selection::Replica { partition: partition?, broker: broker? as i32 },
-        "record" => Selection::Record { partition: partition?, broker: broker? as i32, offset: offset? as i64 },
-        "message" => Selection::Message { key: key? },
-        "parked" => Selection::Parked { key: key? },
-        "producer" => Selection::Producer { node: node? },
-        "consumer" => Selection::Consumer { node: node? },
-        "group" => Selection::Group { name: name? },
-        "connection" => Selection::Connection { from: from?, to },
-        _ => return None,
-    })
 }

@@ -106,7 +106,7 @@ pub fn moment_kinds() -> JsValue {
 #[wasm_bindgen(js_name = trafficKinds)]
 #[must_use]
 pub fn traffic_kinds() -> JsValue {
-    to_js(&view::command::traffic_kinds())
+    strings_to_js(&view::command::traffic_kinds())
 }
 
 /// The engine's benchmark: produces at a steady rate for `seconds` of model time. Returns the number of steps.
@@ -170,7 +170,7 @@ impl Session {
     /// Seeks to a position and returns the part of its state that is in the viewport. Throws if the viewport is
     /// malformed.
     pub fn board(&mut self, position: f64, viewport: JsValue) -> Result<JsValue, JsValue> {
-        Ok(to_js(&self.view.board(to_u64(position), &request::viewport(viewport)?)))
+        Ok(to_js(&self.view.board(to_u64(position), &request::viewport(&viewport)?)))
     }
 
     /// Seeks to the last position whose time is not after `time`, and returns that position with its time.
@@ -187,8 +187,8 @@ impl Session {
 
     /// The chain of causes that answers a "Why?" question. Empty if the question is malformed.
     pub fn why(&mut self, question: JsValue) -> JsValue {
-        let question = request::question(question);
-        to_js(&question.map_or_else(Vec::new, |question| self.view.why(&question)))
+        let question = request::question(&question);
+        to_js(&*question.map(|question| self.view.why(&question)).unwrap_or_default())
     }
 
     /// What became of the records sent: a row for each of the `newest` ones, and for up to 200 older ones that are lost
@@ -279,6 +279,17 @@ fn to_u64(number: f64) -> u64 {
 /// Converts a value to a JavaScript object through JSON text: one call of the browser's parser is faster than a call
 /// into JavaScript for every field.
 fn to_js(value: &impl Serialize) -> JsValue {
-    let json = serde_json::to_string(value).expect("view types are plain data");
-    js_sys::JSON::parse(&json).expect("it was just written")
+    parse_json(view::json::to_string(value))
+}
+
+/// Not generic, so that all result types share this code.
+fn parse_json(json: String) -> JsValue {
+    let Ok(value) = js_sys::JSON::parse(&json) else { unreachable!("it was just written") };
+    value
+}
+
+/// Converts lists of strings, such as whole files and stories, directly. JSON would only escape and unescape them.
+fn strings_to_js(value: &impl Serialize) -> JsValue {
+    let Ok(value) = serde_wasm_bindgen::to_value(value) else { unreachable!("any string can be converted") };
+    value
 }
