@@ -83,7 +83,9 @@ pub struct WhatIfSide {
 pub fn what_if(text: &str, change: &str) -> WhatIf {
     let mut settings = Vec::new();
     let report = play_original(text).and_then(|(text, first)| {
-        settings = Setting::all().filter_map(|setting| setting.offer(&first)).collect();
+        for setting in Setting::all() {
+            settings.extend(setting.offer(&first));
+        }
         if change.is_empty() { Ok(None) } else { compare(text, first, &Change::parse(change)?).map(Some) }
     });
     match report {
@@ -95,7 +97,7 @@ pub fn what_if(text: &str, change: &str) -> WhatIf {
 /// Plays the first run, and returns it with its text. A trailing `run to … steps=` is dropped: it only says how far the
 /// page had computed, and must not affect the comparison.
 fn play_original(text: &str) -> Result<(String, Runner), Message> {
-    let mut lines = Vec::from_iter(text_lines(split_recorded(text).0));
+    let mut lines = text_lines(split_recorded(text).0);
     while lines.pop_if(|line| line.starts_with("run to ") && line.contains(" steps=")).is_some() {}
     let text = lines.join("\n");
     let mut story = Story::parse(&text).map_err(problem)?;
@@ -142,7 +144,7 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
         return Err(message!("compare-impossible", notes));
     }
     let last_line = replay::common_end(&mut first, &mut second);
-    let stories = [text, changed_text].map(|text| format!("{text}\n{last_line}\n"));
+    let stories = [format!("{text}\n{last_line}\n"), format!("{changed_text}\n{last_line}\n")];
     let open = |text| SessionView::open(text).map_err(|error| cannot_compare(&error.reason));
     let mut views = [open(&stories[0])?, open(&stories[1])?];
     let difference = difference::first_difference(&mut views);
@@ -159,19 +161,25 @@ fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfRep
         let count = notes.split_off(MAX_NOTES).len();
         notes.push(message!("compare-more-notes", count));
     }
-    let side = |(index, story): (usize, String)| {
+    let side = |index: usize| {
         let mut facts = outcomes[index].facts(&outcomes[1 - index]);
         facts.extend(difference.events.get(index).map(|event| (message!("compare-fact-difference"), event.clone())));
         let (outcome, harmed) = outcomes[index].verdict();
-        WhatIfSide { story, label: change.setting.label(&values[index]), outcome, harmed, facts }
+        WhatIfSide {
+            story: stories[index].clone(),
+            label: change.setting.label(&values[index]),
+            outcome,
+            harmed,
+            facts,
+        }
     };
-    let [harmed_in_first, harmed_in_second] = outcomes.each_ref().map(|outcome| outcome.harmed_partition.clone());
+    let harmed_partition = outcomes[0].harmed_partition.as_ref().or(outcomes[1].harmed_partition.as_ref());
     Ok(WhatIfReport {
         headline: outcomes[0].headline(&outcomes[1]),
         summary: sentences(&summary),
-        sides: stories.into_iter().enumerate().map(side).collect(),
+        sides: vec![side(0), side(1)],
         difference_time: difference.time,
-        partition: harmed_in_first.or(harmed_in_second).or(difference.partition),
+        partition: harmed_partition.cloned().or(difference.partition),
         notes,
     })
 }

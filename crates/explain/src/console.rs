@@ -37,9 +37,11 @@ pub fn explain(view::tool_output::Printed { command, output, left_out, done }: v
 
 /// Splits a tool's output into pieces, each with its meaning if it has one.
 pub fn spans(output: &str) -> Vec<OutputSpan> {
-    let explain =
-        |Span { text, meaning, values }| OutputSpan { text, meaning: meaning.map(|kind| describe(kind, &values)) };
-    annotate(output).into_iter().map(explain).collect()
+    let mut spans = Vec::new();
+    for Span { text, meaning, values } in annotate(output) {
+        spans.push(OutputSpan { text, meaning: meaning.map(|kind| describe(kind, &values)) });
+    }
+    spans
 }
 
 /// The sentence that explains a piece of output. `kind` is a field's name as Kafka prints it, or the id of a kind of

@@ -60,7 +60,8 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
     }
 }
 
-fn line(group: &[TimedEvent]) -> LogLine {
+/// The line that a group of events shares. `group` is not empty.
+pub(crate) fn line(group: &[TimedEvent]) -> LogLine {
     let (first, last) = (&group[0], &group[group.len() - 1]);
     let message = describe(&first.event, &first.records, &group[1..]).about_its_arguments();
     LogLine {
@@ -159,18 +160,14 @@ fn describe(event: &Event, names: &[String], merged: &[TimedEvent]) -> Message {
         }
         Event::IsrChanged { partition, from, to, .. } => message!("event-isr-changed", partition, from, to),
         Event::IsrProposed { broker, partition, from, to, out_of_sync, caught_up } => {
-            let lagging = out_of_sync.iter().map(|OutOfSyncView { broker, log_end_offset, behind_for }| {
-                message!("event-reason-lagging", broker, log_end_offset, behind_for)
-            });
-            let joining = caught_up.iter().map(|broker| message!("event-reason-caught-up", broker));
-            message!(
-                "event-isr-proposed",
-                broker,
-                partition,
-                from,
-                to,
-                reasons = Vec::from_iter(lagging.chain(joining))
-            )
+            let mut reasons = Vec::new();
+            for OutOfSyncView { broker, log_end_offset, behind_for } in out_of_sync {
+                reasons.push(message!("event-reason-lagging", broker, log_end_offset, behind_for));
+            }
+            for broker in caught_up {
+                reasons.push(message!("event-reason-caught-up", broker));
+            }
+            message!("event-isr-proposed", broker, partition, from, to, reasons)
         }
         Event::LeaderElected { partition, from, to, epoch, unclean } => {
             message!("event-leader-elected", partition, from, to, epoch, unclean)
@@ -202,26 +199,29 @@ fn describe_plain(event: &Fields<Value>, names: &[String]) -> Message {
         Value::Brokers(ids) => ids.to_arg(),
         Value::Text(text) => text.to_arg(),
     };
-    let mut message = Message {
-        id: ["event-", event.kind].concat().into(),
-        args: event.fields.iter().map(|(name, value)| (*name, arg(value))).collect(),
-        subjects: Vec::new(),
-    };
+    let mut message = Message::new(["event-", event.kind].concat().into(), Vec::new());
+    for (name, value) in &event.fields {
+        message = message.with(name, arg(value));
+    }
     let number = |name| if let Some(Arg::Number(number)) = message.arg(name) { *number } else { 0 };
     let is_filled = |name| message.text_arg(name).is_some_and(|text| !text.is_empty());
     let bytes = |name| amount::bytes(number(name) as u64).to_arg();
-    let derived = match event.kind {
-        "disk-full" => vec![("used_size", bytes("used")), ("size", bytes("capacity"))],
-        "recovery-began" | "retention-deleted" => vec![("size", bytes("bytes"))],
+    let (name, value) = match event.kind {
+        "disk-full" => {
+            let (used, capacity) = (bytes("used"), bytes("capacity"));
+            return message.with("used_size", used).with("size", capacity);
+        }
+        "recovery-began" | "retention-deleted" => ("size", bytes("bytes")),
         "throttle-changed" => {
             let is_set = matches!(message.arg("rate"), Some(Arg::Number(_)));
-            vec![("limit", is_set.then(|| amount::rate(number("rate") as u64)).to_arg())]
+            ("limit", is_set.then(|| amount::rate(number("rate") as u64)).to_arg())
         }
-        "truncated" => vec![("what", records::at(names, number("to"), number("from") - number("to")).to_arg())],
-        "metadata-appended" => vec![("count", (number("from") - number("to")).abs().to_arg())],
-        "partitions-added" => vec![("last", (number("first") + number("count") - 1).to_arg())],
+        "truncated" => ("what", records::at(names, number("to"), number("from") - number("to")).to_arg()),
+        "metadata-appended" => ("count", (number("from") - number("to")).abs().to_arg()),
+        "partitions-added" => ("last", (number("first") + number("count") - 1).to_arg()),
         "config-changed" => {
-            vec![("is_set", message.text_arg("value").is_some().to_arg()), ("is_topic", is_filled("resource").to_arg())]
+            let (is_set, is_topic) = (message.text_arg("value").is_some(), is_filled("resource"));
+            return message.with("is_set", is_set.to_arg()).with("is_topic", is_topic.to_arg());
         }
         "assignment-changed" => {
             let change = match (is_filled("revoked"), is_filled("gained")) {
@@ -230,12 +230,11 @@ fn describe_plain(event: &Fields<Value>, names: &[String]) -> Message {
                 (true, false) => "revoked",
                 (false, _) => "gained",
             };
-            vec![("change", change.to_arg())]
+            ("change", change.to_arg())
         }
-        _ => Vec::new(),
+        _ => return message,
     };
-    message.args.extend(derived);
-    message
+    message.with(name, value)
 }
 
 /// The message for records that the application hands to a producer, including those of the `merged` events.

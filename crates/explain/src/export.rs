@@ -54,11 +54,16 @@ pub fn text(view: &mut SessionView, from: u64, to: u64) -> Vec<Arg> {
         while let Some(line) = log.next_if(|line| line.position <= caption.at.position) {
             lines.push(timed(line).to_arg());
         }
-        lines.extend(["", &caption.headline, &caption.text, ""].map(ToArg::to_arg));
+        for line in ["", &caption.headline, &caption.text, ""] {
+            lines.push(line.to_arg());
+        }
     }
-    lines.extend(log.map(|line| timed(line).to_arg()));
+    for line in log {
+        lines.push(timed(line).to_arg());
+    }
     if is_truncated {
-        lines.extend(["".to_arg(), message!("export-truncated").to_arg()]);
+        lines.push("".to_arg());
+        lines.push(message!("export-truncated").to_arg());
     }
     lines.dedup_by(|a, b| a == b && *a == "".to_arg());
     lines
@@ -78,8 +83,9 @@ struct Row {
 pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec<DiagramLine> {
     let (events, is_truncated) = events(view, from, to);
     let max_traces = if routine { MAX_SHOWN + 1 } else { MAX_MESSAGES_SEARCHED };
-    let mut traces = view.trace_messages_where(from, to, &|message| routine || !is_routine(message), max_traces);
-    let is_truncated = is_truncated || traces.len() == max_traces;
+    let found = view.trace_messages_where(from, to, &|message| routine || !is_routine(message), max_traces);
+    let is_truncated = is_truncated || found.len() == max_traces;
+    let mut traces = Vec::from_iter(&found);
     if !routine {
         drop_repeated_fetches(&mut traces);
     }
@@ -89,11 +95,15 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
     let actors = view.actors(&positions);
 
     let mut rows: Vec<Row> = Vec::new();
-    let arrows = traces.iter().take(MAX_SHOWN).map(|one| arrow(one, &traces, to));
-    let has_own_note = |index: &usize| events.get(index + 1).is_none_or(|next| !is_repeated_by(&events[*index], next));
-    let notes = (0..events.len()).filter(has_own_note).filter_map(|index| note(&events[index], &actors));
-    for row in arrows.chain(notes) {
-        rows.insert(rows.partition_point(|earlier| earlier.order <= row.order), row);
+    let mut insert = |row: Row| rows.insert(rows.partition_point(|earlier| earlier.order <= row.order), row);
+    for trace in traces.iter().take(MAX_SHOWN) {
+        insert(arrow(trace, &traces, to));
+    }
+    for (index, event) in events.iter().enumerate() {
+        let has_own_note = events.get(index + 1).is_none_or(|next| !is_repeated_by(event, next));
+        if has_own_note && let Some(note) = note(event, &actors) {
+            insert(note);
+        }
     }
     if is_truncated || traces.len() > MAX_SHOWN {
         rows.push(Row { order: u64::MAX, processes: Vec::new(), arrow: None, text: message!("export-truncated") });
@@ -104,12 +114,12 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
 
     let participants = participants(view, to, &rows);
     let index = |process: &String| participants.iter().position(|known| known == process).unwrap_or(0);
-    let declarations = participants.iter().enumerate().map(|(index, node)| DiagramLine {
-        statement: format!("participant n{index} as "),
-        text: message!("narration-process", node),
-        wraps: false,
-    });
-    let statements = rows.into_iter().map(|Row { processes, arrow, text, .. }| {
+    let mut lines = Vec::new();
+    for (index, node) in participants.iter().enumerate() {
+        let statement = format!("participant n{index} as ");
+        lines.push(DiagramLine { statement, text: message!("narration-process", node), wraps: false });
+    }
+    for Row { processes, arrow, text, .. } in rows {
         let first = processes.first().map_or(0, index);
         let last = processes.last().map_or(participants.len().saturating_sub(1), index);
         let statement = match arrow {
@@ -117,9 +127,9 @@ pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec
             None if first == last => format!("Note over n{first}: "),
             None => format!("Note over n{first},n{last}: "),
         };
-        DiagramLine { statement, text, wraps: arrow.is_none() }
-    });
-    declarations.chain(statements).collect()
+        lines.push(DiagramLine { statement, text, wraps: arrow.is_none() });
+    }
+    lines
 }
 
 /// The processes that take part, in the page's order from left to right. Those that do not exist at `position` come
@@ -139,11 +149,14 @@ fn participants(view: &mut SessionView, position: u64, rows: &[Row]) -> Vec<Stri
     all.extend(board.brokers.iter().map(|one| one.node.clone()));
     all.extend(board.consumers.iter().map(|one| one.node.clone()));
     all.extend(board.controllers.iter().map(|one| one.node.clone()));
-    let used = Vec::from_iter(rows.iter().flat_map(|row| &row.processes));
-    all.retain(|process| used.is_empty() || used.contains(&process));
-    for process in used {
-        if !all.contains(process) {
-            all.push(process.clone());
+    if rows.iter().any(|row| !row.processes.is_empty()) {
+        all.retain(|process| rows.iter().any(|row| row.processes.contains(process)));
+    }
+    for row in rows {
+        for process in &row.processes {
+            if !all.contains(process) {
+                all.push(process.clone());
+            }
         }
     }
     all
@@ -157,9 +170,9 @@ fn is_routine(message: &MessageView) -> bool {
 
 /// Drops each Fetch that asks for the same as the one before it on its connection, and is likewise lost or delivered.
 /// The retry after an error stays.
-fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
+fn drop_repeated_fetches(traces: &mut Vec<&MessageTrace>) {
     // The last Fetch of each connection.
-    let mut latest: Vec<MessageTrace> = Vec::new();
+    let mut latest: Vec<&MessageTrace> = Vec::new();
     traces.retain(|one| {
         let message = &one.message;
         // A part is one partition's share of a message. After an error response, forget the Fetch that it answers.
@@ -172,13 +185,13 @@ fn drop_repeated_fetches(traces: &mut Vec<MessageTrace>) {
         let index =
             latest.iter().position(|fetch| fetch.message.from == message.from && fetch.message.to == message.to);
         let before = index.map(|index| latest.swap_remove(index));
-        latest.push(one.clone());
+        latest.push(one);
         before.is_none_or(|before| before.lost != one.lost || before.message.parts != message.parts)
     });
 }
 
 /// The arrow for a network message. One that is still in flight at the position `to` comes after all others.
-fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[MessageTrace], to: u64) -> Row {
+fn arrow(MessageTrace { message, ended, lost }: &MessageTrace, all: &[&MessageTrace], to: u64) -> Row {
     let label = label(message, all);
     // Mermaid's arrows, each as a pair: solid for a request, dashed for a response.
     let ([request_arrow, response_arrow], text) = match (ended, lost) {
@@ -206,7 +219,7 @@ fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a str> {
 
 /// The text on a message's arrow. Of several partitions only the first is described. `all` is searched for a vote's
 /// request.
-fn label(message: &MessageView, all: &[MessageTrace]) -> Message {
+fn label(message: &MessageView, all: &[&MessageTrace]) -> Message {
     let api = &message.api;
     let Some(part) = message.parts.first() else {
         if api != "Vote" {
@@ -240,7 +253,7 @@ const SUBJECTS: [&str; 8] = ["asker", "broker", "controller", "voter", "node", "
 
 /// The note for an event, over the processes that it concerns. `None` for events that an arrow already shows.
 fn note(happened: &TimedEvent, actors: &[(u64, String)]) -> Option<Row> {
-    let line = event::log(std::slice::from_ref(happened)).pop()?;
+    let line = event::line(std::slice::from_ref(happened));
     let actor = || actors.iter().find(|(position, _)| *position == happened.position).map(|(_, actor)| actor.clone());
     let subject = SUBJECTS.iter().find_map(|name| match (*name, line.message.arg(name)?) {
         (_, Arg::Text(process)) => Some(process.clone()),

@@ -51,18 +51,20 @@ pub fn explain(ledger: Ledger, expanded: Option<(&str, u32)>) -> ExplainedLedger
 
 pub fn summary(counts: &LedgerCounts) -> Message {
     let mut parts = Vec::new();
-    let mut add = |count: u32, part: &dyn Fn(u32) -> Message| parts.extend((count > 0).then(|| part(count)));
-    add(counts.committed, &|count| message!("ledger-count-committed", count));
-    add(counts.uncommitted, &|count| message!("ledger-count-uncommitted", count));
-    add(counts.waiting, &|count| message!("ledger-count-waiting", count));
-    add(counts.undecided, &|count| message!("ledger-count-undecided", count));
-    add(counts.not_stored, &|count| message!("ledger-count-not-stored", count));
-    add(counts.lost, &|count| match counts.lost_though_promised {
-        promised if promised == count => message!("ledger-count-lost", count),
-        promised => message!("ledger-count-lost-after-success", count, promised),
-    });
-    add(counts.duplicated, &|count| message!("ledger-count-duplicated", count));
-    add(counts.aborted, &|count| message!("ledger-count-aborted", count));
+    let mut add = |count: u32, part: Message| parts.extend((count > 0).then_some(part));
+    let LedgerCounts { committed, uncommitted, waiting, undecided, not_stored, lost, duplicated, aborted, .. } =
+        *counts;
+    add(committed, message!("ledger-count-committed", count = committed));
+    add(uncommitted, message!("ledger-count-uncommitted", count = uncommitted));
+    add(waiting, message!("ledger-count-waiting", count = waiting));
+    add(undecided, message!("ledger-count-undecided", count = undecided));
+    add(not_stored, message!("ledger-count-not-stored", count = not_stored));
+    match counts.lost_though_promised {
+        promised if promised == lost => add(lost, message!("ledger-count-lost", count = lost)),
+        promised => add(lost, message!("ledger-count-lost-after-success", count = lost, promised)),
+    }
+    add(duplicated, message!("ledger-count-duplicated", count = duplicated));
+    add(aborted, message!("ledger-count-aborted", count = aborted));
     message!("ledger-summary", records = counts.sent, parts)
 }
 
@@ -82,7 +84,10 @@ pub fn history(row: &LedgerRow) -> History {
     }
     steps.extend(row.transaction.as_ref().map(|state| message!("history-transaction", state)));
     steps.extend(row.removed.iter().map(|removal| removed(removal, &row.copies)));
-    History { problems: loss_problem(row).into_iter().chain(duplicate_problem(row)).collect(), steps }
+    let mut problems = Vec::new();
+    problems.extend(loss_problem(row));
+    problems.extend(duplicate_problem(row));
+    History { problems, steps }
 }
 
 fn at(time: i64) -> Message {
@@ -115,12 +120,11 @@ fn producer_result(row: &LedgerRow) -> Message {
 
 /// Adds sentences that say which brokers have the record on disk, and which only in the page cache.
 fn push_holders(copies: &[LedgerCopy], steps: &mut Vec<Message>) {
-    let [flushed, cached]: [Vec<Message>; 2] = [true, false].map(|flushed| {
-        let copies = copies.iter().filter(|copy| copy.offset.is_some() && copy.flushed == flushed);
-        copies
-            .map(|copy| message!("history-holder", broker = copy.broker, down = copy.process == ProcessState::Down))
-            .collect()
-    });
+    let (mut flushed, mut cached) = (Vec::new(), Vec::new());
+    for copy in copies.iter().filter(|copy| copy.offset.is_some()) {
+        let holders = if copy.flushed { &mut flushed } else { &mut cached };
+        holders.push(message!("history-holder", broker = copy.broker, down = copy.process == ProcessState::Down));
+    }
     if flushed.is_empty() && cached.is_empty() {
         steps.push(message!("history-in-no-log"));
     }

@@ -29,5 +29,5 @@ mod typescript;
 
 #[cfg(feature = "catalog")]
 pub use catalog::Catalog;
-pub use message::{Arg, Message, ToArg};
+pub use message::{Arg, Message, MessageFields, ToArg};
 pub use subject::Subject;

@@ -70,10 +70,13 @@ pub fn remedies(ways: &[Vec<SettingValue>], promised: bool) -> Remedies {
         Some(value) => message!("remedy-setting", name, value),
         None => message!("remedy-rule", name),
     };
-    let remedy = |way: &Vec<SettingValue>| {
-        Some(Remedy { reason: reason(way.last()?)?, settings: way.iter().map(setting).collect() })
-    };
-    Remedies { title, remedies: ways.iter().filter_map(remedy).collect() }
+    let mut remedies = Vec::new();
+    for way in ways {
+        if let Some(reason) = way.last().and_then(reason) {
+            remedies.push(Remedy { reason, settings: way.iter().map(setting).collect() });
+        }
+    }
+    Remedies { title, remedies }
 }
 
 /// Why a setting would have helped. `None` for a setting without such a sentence, whose remedy is then left out.

@@ -1,6 +1,8 @@
 //! `Message`: a sentence as a Fluent id with arguments, not yet formatted in any language.
 
 use std::borrow::Cow;
+use std::fmt;
+use std::ops::{Deref, DerefMut};
 
 use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
@@ -11,18 +13,24 @@ use crate::Subject;
 ///
 /// The id must be a literal, because `tests/all/catalog.rs` reads these calls and compares them with the Fluent files.
 macro_rules! message {
-    ($id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
-        $crate::Message::from_signature(
-            concat!($id $(, " ", stringify!($name))*),
-            &[$(&message!(@value $name $($value)?)),*],
-        )
-    };
+    ($id:literal $(,)?) => { $crate::Message::from_id($id) };
+    ($id:literal $(, $name:ident $(= $value:expr)?)+ $(,)?) => {{
+        use $crate::ToArg as _;
+        let message = $crate::Message::from_id($id);
+        $(let message = message!(@value $name $($value)?).add_to(message, stringify!($name));)+
+        message
+    }};
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };
 }
 
+/// The fields are boxed because a single pointer takes much less WebAssembly to build and pass on, and `message!` has a
+/// thousand uses.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Message(Box<MessageFields>);
+
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Message {
+pub struct MessageFields {
     /// The id of a message in `messages/`.
     pub id: Cow<'static, str>,
     pub args: Vec<(&'static str, Arg)>,
@@ -44,21 +52,25 @@ pub enum Arg {
     /// Printed with commas, unless `AND` or `JOIN` is applied.
     List(Vec<Arg>),
     /// Formatted first, and then passed as text.
-    Message(Box<Message>),
+    Message(Message),
 }
 
 impl Message {
-    /// `signature` is the id and the argument names, separated by spaces. One string and one slice per call keep the
-    /// several hundred uses of `message!` small in WebAssembly.
+    pub fn new(id: Cow<'static, str>, args: Vec<(&'static str, Arg)>) -> Message {
+        Message(Box::new(MessageFields { id, args, subjects: Vec::new() }))
+    }
+
     #[inline(never)]
-    pub(crate) fn from_signature(signature: &'static str, values: &[&dyn ToArg]) -> Message {
-        let mut words = signature.split(' ');
-        let id = words.next().unwrap_or_default().into();
-        Message {
-            id,
-            args: words.zip(values).map(|(name, value)| (name, value.to_arg())).collect(),
-            subjects: Vec::new(),
-        }
+    pub(crate) fn from_id(id: &'static str) -> Message {
+        Message::new(id.into(), Vec::new())
+    }
+
+    /// Adds an argument.
+    #[inline(never)]
+    #[must_use]
+    pub(crate) fn with(mut self, name: &'static str, value: Arg) -> Message {
+        self.args.push((name, value));
+        self
     }
 
     /// Adds a subject, unless the message has it already.
@@ -81,18 +93,48 @@ impl Message {
 
     /// Adds a subject for each argument that names a process, a partition or a group, judging by the argument's name.
     #[must_use]
-    pub(crate) fn about_its_arguments(self) -> Message {
-        let subject = |(name, value): &(&str, Arg)| match (*name, value) {
-            ("broker" | "leader" | "coordinator", Arg::Number(id)) => Some(Subject::Broker { id: *id as i32 }),
-            ("partition", Arg::Text(name)) => Some(Subject::Partition { name: name.clone() }),
-            ("group", Arg::Text(name)) => Some(Subject::Group { name: name.clone() }),
-            (
-                "node" | "from" | "to" | "producer" | "consumer" | "client" | "controller" | "leader" | "voter",
-                Arg::Text(node),
-            ) => Some(Subject::process(node)),
-            _ => None,
-        };
-        Vec::from_iter(self.args.iter().filter_map(subject)).into_iter().fold(self, Message::about)
+    pub(crate) fn about_its_arguments(mut self) -> Message {
+        for index in 0..self.args.len() {
+            let subject = match &self.args[index] {
+                ("broker" | "leader" | "coordinator", Arg::Number(id)) => Subject::Broker { id: *id as i32 },
+                ("partition", Arg::Text(name)) => Subject::Partition { name: name.clone() },
+                ("group", Arg::Text(name)) => Subject::Group { name: name.clone() },
+                (
+                    "node" | "from" | "to" | "producer" | "consumer" | "client" | "controller" | "leader" | "voter",
+                    Arg::Text(node),
+                ) => Subject::process(node),
+                _ => continue,
+            };
+            self = self.about(subject);
+        }
+        self
+    }
+
+    #[must_use]
+    pub(crate) fn with_subjects_of(mut self, other: &Message) -> Message {
+        self.subjects = other.subjects.clone();
+        self
+    }
+}
+
+impl Deref for Message {
+    type Target = MessageFields;
+
+    fn deref(&self) -> &MessageFields {
+        &self.0
+    }
+}
+
+impl DerefMut for Message {
+    fn deref_mut(&mut self) -> &mut MessageFields {
+        &mut self.0
+    }
+}
+
+impl fmt::Debug for Message {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let MessageFields { id, args, subjects } = &*self.0;
+        formatter.debug_struct("Message").field("id", id).field("args", args).field("subjects", subjects).finish()
     }
 }
 
@@ -120,6 +162,12 @@ impl Serialize for Message {
 /// A value that `message!` accepts.
 pub trait ToArg {
     fn to_arg(&self) -> Arg;
+
+    /// Adds this value to a message as the argument `name`. Not inlined, so that an argument costs a single call.
+    #[inline(never)]
+    fn add_to(&self, message: Message, name: &'static str) -> Message {
+        message.with(name, self.to_arg())
+    }
 }
 
 macro_rules! numbers_to_arg {
@@ -159,7 +207,7 @@ impl ToArg for String {
 
 impl ToArg for Message {
     fn to_arg(&self) -> Arg {
-        Arg::Message(Box::new(self.clone()))
+        Arg::Message(self.clone())
     }
 }
 

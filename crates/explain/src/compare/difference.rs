@@ -41,11 +41,12 @@ pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
     // The time up to which events are compared. If a run has more events than were read, it is one coarse tolerance
     // before the last one read, since a later event's counterpart may not have been read.
     let mut horizon = i64::MAX;
-    let entries = runs.each_mut().map(|run| {
+    let mut read = |run: &mut SessionView| {
         let events = run.events_between(0, u64::MAX, MAX_EVENTS);
         horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - COARSE_TOLERANCE));
         Vec::from_iter(events.into_iter().filter_map(entry))
-    });
+    };
+    let entries = [read(&mut runs[0]), read(&mut runs[1])];
     // If the set-ups (the lines before `begin`) differ in length, every heartbeat and election shifts. That is no
     // effect of the setting, so only the coarse tolerance is used then.
     let set_up_difference = runs[0].session().begin().time.abs_diff(runs[1].session().begin().time) as i64;
@@ -69,10 +70,17 @@ fn first_unmatched(entries: &[Vec<Entry>; 2], horizon: i64, tolerance: i64) -> O
     };
     // Among simultaneous events, prefer an election: it explains more than the ISR change of the same step. Hence two
     // candidates are taken from each side (each run).
-    let order = |(_, event): &(usize, &TimedEvent)| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
-    let firsts = (0..2).flat_map(|side| unmatched(side).take(2).map(move |entry| (side, &entry.happened)));
-    let (side, first) = firsts.min_by_key(order)?;
-    let describe = |happened| event::log(slice::from_ref(happened)).remove(0).message;
+    let order = |event: &TimedEvent| (event.time, !matches!(event.event, Event::LeaderElected { .. }));
+    let mut earliest = None;
+    for side in 0..2 {
+        for Entry { happened, .. } in unmatched(side).take(2) {
+            if earliest.is_none_or(|(_, known)| order(happened) < order(known)) {
+                earliest = Some((side, happened));
+            }
+        }
+    }
+    let (side, first) = earliest?;
+    let describe = |happened| event::line(slice::from_ref(happened)).message;
     let event = describe(first);
     let partition = partition_of(&event);
     // Look for what the other run does instead: an unmatched event of the same kind, partition, producer and record.
@@ -110,7 +118,7 @@ fn entry(happened: TimedEvent) -> Option<Entry> {
     // minimum.
     if let IsrChanged { from, to, under_min_isr, .. } = &happened.event {
         identity.args.retain(|(name, _)| *name == "partition");
-        identity.args.extend([("grows", Arg::Bool(to.len() > from.len())), ("small", Arg::Bool(*under_min_isr))]);
+        identity = identity.with("grows", Arg::Bool(to.len() > from.len())).with("small", Arg::Bool(*under_min_isr));
     }
     (!identity.text_arg("partition").is_some_and(is_internal)).then_some(Entry { happened, identity })
 }

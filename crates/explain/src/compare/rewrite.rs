@@ -111,9 +111,13 @@ fn set_copies(words: &mut Words, copies: usize, brokers: &[i32]) {
     let list_contains = |list: &str, id: &str| list.split(',').any(|known| known == id);
     for key in ["leader", "isr", "elr", "last-known-elr", "adding", "removing"] {
         let Some(list) = words.get(key).filter(|list| !matches!(*list, "" | "none")) else { continue };
-        let added = new_replicas.split(',').filter(|id| key == "isr" && !list_contains(&old_replicas, id));
-        let kept = Vec::from_iter(list.split(',').filter(|id| list_contains(&new_replicas, id)).chain(added)).join(",");
-        words.set(key, &kept);
+        let mut kept = Vec::from_iter(list.split(',').filter(|id| list_contains(&new_replicas, id)));
+        for id in new_replicas.split(',') {
+            if key == "isr" && !list_contains(&old_replicas, id) {
+                kept.push(id);
+            }
+        }
+        words.set(key, &kept.join(","));
     }
 }
 

@@ -13,6 +13,7 @@ use crate::Message;
 
 /// The largest replication factor and `min.insync.replicas` on offer: as many brokers as the page's picture shows.
 const MAX_COPIES: usize = 8;
+const COUNTS: [&str; MAX_COPIES] = ["1", "2", "3", "4", "5", "6", "7", "8"];
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Setting {
@@ -42,18 +43,18 @@ impl Change {
             ("replication-factor" | "replication.factor", value) => ("copies", value),
             other => other,
         };
-        let setting = Setting::all().find(|setting| setting.name() == name);
-        let setting = setting.filter(|setting| setting.values(MAX_COPIES).iter().any(|known| known == value));
+        let setting = Setting::all().into_iter().find(|setting| setting.name() == name);
+        let setting = setting.filter(|setting| setting.values(MAX_COPIES).contains(&value));
         Ok(Change { setting: setting.ok_or_else(|| message!("compare-unknown-change", text))?, value: value.into() })
     }
 }
 
 impl Setting {
-    pub fn all() -> impl Iterator<Item = Setting> {
+    pub fn all() -> Vec<Setting> {
         use Setting::*;
-        [Acks, MinIsr, Copies, Idempotence, UncleanElection]
-            .into_iter()
-            .chain(self::Rule::ALL.iter().copied().map(Rule))
+        let mut all = vec![Acks, MinIsr, Copies, Idempotence, UncleanElection];
+        all.extend(self::Rule::ALL.iter().copied().map(Rule));
+        all
     }
 
     pub fn name(self) -> &'static str {
@@ -68,16 +69,13 @@ impl Setting {
     }
 
     /// The values that the setting can take in a cluster of this many brokers.
-    fn values(self, brokers: usize) -> Vec<String> {
-        let words: &[&str] = match self {
-            Setting::MinIsr | Setting::Copies => {
-                return (1..=brokers.min(MAX_COPIES)).map(|count| count.to_string()).collect();
-            }
+    fn values(self, brokers: usize) -> &'static [&'static str] {
+        match self {
+            Setting::MinIsr | Setting::Copies => &COUNTS[..brokers.min(MAX_COPIES)],
             Setting::Acks => &["0", "1", "all"],
             Setting::Idempotence | Setting::UncleanElection => &["false", "true"],
             Setting::Rule(_) => &["off", "on"],
-        };
-        words.iter().map(|word| word.to_string()).collect()
+        }
     }
 
     /// The setting with the values that the user may choose. `None` if the run has nothing that it applies to.
@@ -87,7 +85,7 @@ impl Setting {
             Command::Cluster(cluster) => Some(cluster.brokers.len()),
             _ => None,
         })?;
-        let mut values = self.values(brokers);
+        let mut values = Vec::from_iter(self.values(brokers).iter().map(|value| value.to_string()));
         values.retain(|value| in_use != [value.as_str()]);
         let (name, is_rule, label) = (self.name(), matches!(self, Setting::Rule(_)), self.label(&in_use));
         (!in_use.is_empty() && !values.is_empty()).then_some(WhatIfSetting { name, is_rule, values, label })

@@ -8,7 +8,7 @@ use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::language::group::GroupCommand;
 use view::act::{command_name, main_command};
 
-use crate::narration::act::{device, link, setting};
+use crate::narration::act::{altered_settings, configured_settings, device, link};
 use crate::{Message, ToArg, amount};
 
 /// Whether the act's immediate effect is logged as an event, such as "Broker 1 crashed", so that the act needs no line.
@@ -32,14 +32,14 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
         }
         Command::Capacity { bytes, .. } => name_and_value(&nothing, &bytes.map(amount::bytes)),
         Command::Split(sides) => {
-            let [side, other] = sides.each_ref().map(|side| Vec::from_iter(side.iter().map(ToString::to_string)));
+            let names = |side: usize| Vec::from_iter(sides[side].iter().map(ToString::to_string));
             return message!(
                 "event-acted",
                 command = "split",
-                nodes = side,
+                nodes = names(0),
                 link = nothing,
                 name = nothing,
-                value = other
+                value = names(1)
             );
         }
         Command::VerifyReassignment { plan, .. } => {
@@ -57,9 +57,7 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
         Command::HoldReplica { partition, .. } => {
             name_and_value(&partition.as_ref().map(ToString::to_string), &nothing)
         }
-        Command::Configure { settings, .. } => {
-            name_and_value(&nothing, &Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value))))
-        }
+        Command::Configure { settings, .. } => name_and_value(&nothing, &configured_settings(settings)),
         Command::Group(GroupCommand::Subscribe { topics, .. }) => name_and_value(topics, &nothing),
         Command::Group(GroupCommand::ResetOffsets(reset)) => name_and_value(&reset.group, &nothing),
         Command::Group(GroupCommand::Delete { group }) => name_and_value(group, &nothing),
@@ -77,9 +75,7 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
             }
             Request::AlterConfigs(request) => {
                 let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
-                let all =
-                    request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
-                name_and_value(&topic, &Vec::from_iter(all))
+                name_and_value(&topic, &altered_settings(request))
             }
             _ => name_and_value(&nothing, &nothing),
         },

@@ -27,7 +27,7 @@ pub(super) fn broker(broker: &BrokerView, now: i64, out: &mut Inspection) {
         for (kind, resource) in [("in", &limits.network_in), ("out", &limits.network_out), ("disk", &limits.disk)] {
             let Some(ResourceView { limit, produce, replication, consume }) = *resource else { continue };
             let value = message!("value-part-of", part = rate(produce + replication + consume), whole = rate(limit));
-            let [produce, replication, consume] = [produce, replication, consume].map(rate);
+            let (produce, replication, consume) = (rate(produce), rate(replication), rate(consume));
             out.field(
                 &message!("label-resource", kind),
                 &value,

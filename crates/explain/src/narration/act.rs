@@ -4,7 +4,7 @@
 
 use replication::base::config::ConfigResource;
 use replication::base::set::Set;
-use replication::message::admin::ElectionType;
+use replication::message::admin::{AlterConfigsRequest, ElectionType};
 use replication::message::application::{Answer, Command as ClientCommand};
 use replication::message::{Request, Response};
 use scenario::language::command::{AdminRequest, Command, Line};
@@ -93,11 +93,9 @@ fn throttle_not_set(situation: &Situation<'_>) -> Option<Caption> {
         let cluster = situation.cluster();
         let current =
             cluster.registration(cluster.partition_named(&entry.partition.topic, entry.partition.partition)?)?;
-        current
-            .replicas
-            .iter()
-            .chain(entry.replicas.iter().flatten())
-            .for_each(|broker| _ = unanswered.insert(*broker));
+        for broker in current.replicas.iter().chain(entry.replicas.as_deref().unwrap_or_default()) {
+            unanswered.insert(*broker);
+        }
     }
     for (_, choice) in history.choices().range(act.from.position..act.to.position) {
         let Act::Operate(Operation::Command { command: ClientCommand::Request { tag, request, .. }, .. }) = &choice.act
@@ -201,7 +199,7 @@ pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) 
             if let Command::Each(commands) = &line.command {
                 ends = ends_of_all(commands);
             }
-            let ([from, to], purpose) = (ends.map(|end| name(&end)), link.purpose.map(purpose_name));
+            let (from, to, purpose) = (name(&ends[0]), name(&ends[1]), link.purpose.map(purpose_name));
             message!("narration-link", from, to, both_ways = link.both_ways, purpose)
         }
         LinksName::Of(_) => message!("narration-links-of", node = name(processes)),
@@ -328,16 +326,12 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
             caption_of(message!("narration-elect", unclean), text).with_signs(if unclean { &[] } else { &[Preferred] })
         }
         Request::AlterConfigs(request) if matches!(request.resource, ConfigResource::Broker(_)) => {
-            let settings =
-                request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
-            let (settings, nodes) = (Vec::from_iter(settings), rack::targets(situation, /* starts_sentence */ false));
+            let (settings, nodes) = (altered_settings(request), rack::targets(situation, /* starts_sentence */ false));
             caption_of(message!("narration-config-broker", nodes, settings), message!("narration-config-broker-text"))
         }
         Request::AlterConfigs(request) => {
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
-            let settings =
-                request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
-            let (settings, is_topic) = (Vec::from_iter(settings), topic.is_some());
+            let (settings, is_topic) = (altered_settings(request), topic.is_some());
             let headline = message!("narration-config", topic, is_topic, settings, done);
             let is_min_isr = request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
             let mut affected = situation.user_partitions().filter(|it| topic.is_none_or(|topic| it.topic == topic));
@@ -385,8 +379,18 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
     })
 }
 
+/// A phrase for each setting that a request to the controller changes.
+pub fn altered_settings(request: &AlterConfigsRequest) -> Vec<Message> {
+    request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default())).collect()
+}
+
+/// A phrase for each setting of a `configure` line.
+pub fn configured_settings(settings: &[(String, String)]) -> Vec<Message> {
+    settings.iter().map(|(name, value)| setting(name, value)).collect()
+}
+
 /// The phrase for one changed setting. An empty value means its default.
-pub fn setting(name: &str, value: &str) -> Message {
+fn setting(name: &str, value: &str) -> Message {
     message!("narration-setting", name, value, is_default = value.is_empty())
 }
 
@@ -419,7 +423,7 @@ fn of_cluster(situation: &Situation<'_>) -> Caption {
             caption_of(headline, message!("narration-retention-text"))
         }
         Command::Configure { settings, .. } => {
-            let settings = Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value)));
+            let settings = configured_settings(settings);
             caption_of(message!("narration-configure", node, settings), message!("narration-configure-text"))
         }
         Command::Rule { rule, on } => {

@@ -4,7 +4,7 @@ use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
 use simulation::bandwidth::TransferStatus;
 use view::backlog::transfer_bottleneck;
-use view::board::{Outlook, ReplicaRole};
+use view::board::{BacklogView, Outlook, ReplicaRole};
 use view::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
@@ -53,12 +53,17 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     if !can_cause || matches!(caption.rank, Rank::Halted | Rank::Recovering | Rank::Lost) {
         return;
     }
-    let replicas = situation.user_partitions().flat_map(|it| it.replicas.iter().map(move |replica| (it, replica)));
-    let backlogs = replicas.filter_map(|(partition, replica)| {
-        let backlog = replica.backlog.as_ref().filter(|_| replica.role == ReplicaRole::Follower)?;
-        Some((&partition.name, replica.broker, backlog, backlog.bottleneck?))
-    });
-    if let Some((partition, broker, backlog, limit)) = backlogs.max_by_key(|(_, _, backlog, _)| backlog.bytes) {
+    let mut largest: Option<(_, _, &BacklogView, _)> = None;
+    for partition in situation.user_partitions() {
+        for replica in partition.replicas.iter().filter(|replica| replica.role == ReplicaRole::Follower) {
+            if let Some(backlog @ BacklogView { bottleneck: Some(limit), .. }) = &replica.backlog
+                && largest.is_none_or(|(_, _, known, _)| backlog.bytes >= known.bytes)
+            {
+                largest = Some((&partition.name, replica.broker, backlog, *limit));
+            }
+        }
+    }
+    if let Some((partition, broker, backlog, limit)) = largest {
         let limit = bottleneck::phrase(limit);
         caption.text.push(match backlog.outlook {
             Outlook::NotCatchingUp => message!("narration-not-catching-up", broker, partition, limit),
@@ -79,7 +84,8 @@ pub fn transfer(situation: &Situation<'_>, from: NodeId, to: NodeId) -> Option<M
     let cluster = situation.cluster();
     // `bytes / rate` is at least a twentieth of a second.
     let is_slow = |it: &TransferStatus| it.bytes.saturating_mul(20) >= it.rate;
-    let transfer = cluster.transfers().into_iter().find(|it| (it.from, it.to) == (from, to) && is_slow(it))?;
-    let [from, to] = [from, to].map(|node| view::name::node(cluster, node));
-    Some(message!("narration-transfer", from, to, limit = bottleneck::phrase(transfer_bottleneck(cluster, &transfer)?)))
+    let transfers = cluster.transfers();
+    let transfer = transfers.iter().find(|it| (it.from, it.to) == (from, to) && is_slow(it))?;
+    let (from, to) = (view::name::node(cluster, from), view::name::node(cluster, to));
+    Some(message!("narration-transfer", from, to, limit = bottleneck::phrase(transfer_bottleneck(cluster, transfer)?)))
 }

@@ -65,11 +65,13 @@ impl Caption {
         let mut subjects = Subjects::default();
         for (name, value) in &headline.args {
             let values = if let Arg::List(all) = value { &all[..] } else { std::slice::from_ref(value) };
-            subjects.processes.extend(values.iter().filter_map(|value| match (*name, value) {
-                ("broker" | "brokers", Arg::Number(id)) => Some(format!("b{id}")),
-                ("node", Arg::Text(node)) => Some(node.clone()),
-                _ => None,
-            }));
+            for value in values {
+                match (*name, value) {
+                    ("broker" | "brokers", Arg::Number(id)) => subjects.processes.push(format!("b{id}")),
+                    ("node", Arg::Text(node)) => subjects.processes.push(node.clone()),
+                    _ => {}
+                }
+            }
         }
         Caption { rank, headline: vec![headline], text: vec![text], subjects, partition: None, waits: false }
             .with_signs(signs)

@@ -49,12 +49,12 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
 fn losses(situation: &Situation<'_>) -> Vec<Message> {
     // The partition and cause, the name of one of the lost records, and how many are lost.
     let mut groups: Vec<(_, String, u32)> = Vec::new();
-    let newly_lost = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
-    if newly_lost.is_empty() {
+    let mut newly_lost = situation.losses.batches.iter().rev().filter(|(_, is_new)| *is_new).peekable();
+    if newly_lost.peek().is_none() {
         return Vec::new();
     }
     let ledger = Ledger::new(situation.world(), situation.session.history().track());
-    for (batch, _) in newly_lost.into_iter().rev() {
+    for (batch, _) in newly_lost {
         let key = (batch.partition, ledger.explain_loss(batch).cause);
         match groups.iter_mut().find(|(known, ..)| *known == key) {
             Some((_, _, records)) => *records += batch.records,
@@ -62,12 +62,14 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
         }
     }
     // `exact` is false if some batches were not checked, so that more records may be lost.
-    let sentences = groups.into_iter().map(|((partition, cause), name, records)| {
-        let (partition, exact) = (partition.map(|id| situation.partition_name(id)), situation.losses.is_complete);
+    let exact = situation.losses.is_complete;
+    let mut sentences = Vec::new();
+    for ((partition, cause), name, records) in groups {
+        let partition = partition.map(|id| situation.partition_name(id));
         let cause = crate::loss::cause(&read_ledger::cause(cause));
-        message!("narration-change-lost", partition, records, exact, name, cause)
-    });
-    sentences.collect()
+        sentences.push(message!("narration-change-lost", partition, records, exact, name, cause));
+    }
+    sentences
 }
 
 /// The sentence for one change that happened in all of `partitions`.

@@ -14,8 +14,9 @@ use super::caption::{Caption, Rank};
 use super::situation::{Situation, is_internal};
 use crate::{Arg, ToArg};
 
-fn named_racks<'a>(situation: &'a Situation<'_>) -> impl Iterator<Item = &'a RackView> + Clone {
-    situation.board.racks.iter().flatten().filter(|rack| situation.act.line.racks.contains(&rack.name))
+fn named_racks<'a>(situation: &'a Situation<'_>) -> Vec<&'a RackView> {
+    let racks = situation.board.racks.as_deref().unwrap_or_default();
+    racks.iter().filter(|rack| situation.act.line.racks.contains(&rack.name)).collect()
 }
 
 /// The act's processes, for a message that turns names such as `b1` into "broker 1". It has "rack a" in place of the
@@ -42,8 +43,9 @@ pub fn with_racks(situation: &Situation<'_>, processes: &[String], starts_senten
 
 /// The caption of `split`, and of `isolate` for a rack. The controller's side is the one that can go on.
 pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
-    let sides = sides.each_ref().map(|side| view::act::resolve(side, situation.act, situation.session.history()));
-    let [side, other] = sides.each_ref().map(|side| with_racks(situation, side, false));
+    let resolve = |side| view::act::resolve(side, situation.act, situation.session.history());
+    let sides = [resolve(&sides[0]), resolve(&sides[1])];
+    let (side, other) = (with_racks(situation, &sides[0], false), with_racks(situation, &sides[1], false));
     let headline = match view::act::command_name(&situation.act.line) {
         "isolate" => message!("narration-isolate", nodes = side),
         _ => message!("narration-split", side, other),
@@ -66,7 +68,7 @@ pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let racks = named_racks(situation);
-    let Some(image) = situation.cluster().metadata().filter(|_| racks.clone().next().is_some()) else { return };
+    let Some(image) = situation.cluster().metadata().filter(|_| !racks.is_empty()) else { return };
     caption.subjects.signs.push(Racks.name());
     let is_isolated = view::act::command_name(&situation.act.line) == "isolate";
     if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
@@ -75,7 +77,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     // The line may name single brokers beside its racks. They count too, except for `isolate`, where only the racks do.
     let is_hit = |broker: &&BrokerView| {
         situation.processes.contains(&broker.node) && !is_isolated
-            || racks.clone().any(|rack| rack.brokers.contains(&broker.id))
+            || racks.iter().any(|rack| rack.brokers.contains(&broker.id))
     };
     let brokers = Vec::from_iter(situation.board.brokers.iter().filter(is_hit).map(|broker| broker.id));
     let partitions = image.partitions.iter().filter(|(id, registration)| {

@@ -112,7 +112,7 @@ impl SentRecord {
             fate: batch.as_ref().map_or_else(|| ledger.fate_outside_a_batch(id.producer), |batch| ledger.fate(batch)),
             partition: partition.map(|id| name::partition(cluster.metadata(), id)),
             offset: batch.as_ref().and_then(|batch| offset_of(batch, id.n)),
-            holders: batch.iter().flat_map(|batch| ledger.holders(batch)).map(|(broker, ..)| broker.0).collect(),
+            holders: batch.as_ref().map_or_else(Vec::new, |batch| holders(&ledger, batch)),
             copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.appends_at_leader(batch).count()),
             is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.copies.is_empty())
                 && is_answer_lost,
@@ -159,6 +159,11 @@ impl SentRecord {
     }
 }
 
+/// The brokers that have the batch on disk.
+fn holders(ledger: &Ledger<'_>, batch: &BatchTruth) -> Vec<i32> {
+    ledger.holders(batch).map(|(broker, ..)| broker.0).collect()
+}
+
 /// Where a leader last appended the producer's record number `n`.
 fn offset_of(batch: &BatchTruth, n: u32) -> Option<i64> {
     ledger::appends(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
@@ -177,14 +182,13 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let records: u32 = new.filter(|other| other.partition == batch.partition).map(|batch| batch.records).sum();
     let ledger = Ledger::new(situation.world(), situation.session.history().track());
     let lost = ledger.explain_loss(batch);
-    let past_holders =
-        ledger.holders(batch).map(|(broker, ..)| broker).chain(ledger.removals(batch).into_iter().map(|it| it.broker));
-    let past_holders: Vec<BrokerId> = past_holders.collect();
+    let mut past_holders = holders(&ledger, batch);
+    past_holders.extend(ledger.removals(batch).iter().map(|removal| removal.broker.0));
     // A replica that a reassignment has deleted leaves no trace of what it had. So only a broker that is still a
     // replica is called the only holder.
     let registration = batch.partition.and_then(|id| ledger.registration(id));
-    let is_only_holder = |broker| {
-        registration.is_some_and(|it| it.replicas.contains(&broker)) && past_holders.iter().all(|it| *it == broker)
+    let is_only_holder = |broker: BrokerId| {
+        registration.is_some_and(|it| it.replicas.contains(&broker)) && past_holders.iter().all(|it| *it == broker.0)
     };
     let text = match lost.cause {
         Cause::TopicDeleted => return None,
@@ -218,11 +222,8 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
 pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
     let record = situation.record.as_ref().filter(|record| !record.is_streamed)?;
     // A producer has a `state` only while it is down or paused.
-    let is_running = |node| situation.board.producers.iter().any(|it| it.node == node && it.state.is_none());
-    if !matches!(situation.command(), Command::Produce(_))
-        || record.fate == Fate::Lost
-        || !is_running(record.producer.clone())
-    {
+    let is_running = situation.board.producers.iter().any(|it| it.node == record.producer && it.state.is_none());
+    if !matches!(situation.command(), Command::Produce(_)) || record.fate == Fate::Lost || !is_running {
         return None;
     }
     let partition = record.partition.as_ref().and_then(|name| situation.partition(name));
@@ -324,7 +325,8 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
         .replicas
         .iter()
         .filter(|replica| replica.counts_for_high_watermark && replica.leader_knows <= record.offset);
-    let brokers = Vec::from_iter(counted.clone().map(|it| it.broker).filter(|broker| situation.is_down(*broker)));
+    let counted = Vec::from_iter(counted.map(|replica| replica.broker));
+    let brokers = situation.those_down(&counted);
     if !brokers.is_empty() {
         return caption_of(message!("narration-counts-on", brokers));
     }
@@ -335,19 +337,18 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
     let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE_AFTER_MICROS);
     let leader = BrokerId(partition.leader.unwrap_or_default());
     let to_follower = |id| capacity::transfer(situation, NodeId::Broker(leader), NodeId::Broker(BrokerId(id)));
-    if let Some(transfer) = counted.clone().find_map(|replica| to_follower(replica.broker)) {
+    if let Some(transfer) = counted.iter().find_map(|broker| to_follower(*broker)) {
         return caption_of(transfer);
     }
     // The first of those followers that is in the ISR and is delayed, with the name of what delays it.
-    let held_up =
-        counted.map(|replica| replica.broker).filter(|broker| partition.isr.contains(broker)).find_map(|broker| {
-            let slot = situation.cluster().slot(NodeId::Broker(BrokerId(broker)))?;
-            let is_held = situation.partition_id(partition).is_some_and(|id| slot.disk.held_back.contains(&id));
-            let known = obstacle(situation, &leader.to_string(), broker, "fetch").or(is_held.then_some("held-back"));
-            // Under a bandwidth limit, a follower that has the record was delayed by the transfer, which is over.
-            let has_arrived = record.holders.contains(&broker) && situation.cluster().has_bandwidth_limits();
-            Some((broker, known.or((is_late && !has_arrived).then_some("late"))?))
-        });
+    let held_up = counted.iter().filter(|broker| partition.isr.contains(broker)).find_map(|&broker| {
+        let slot = situation.cluster().slot(NodeId::Broker(BrokerId(broker)))?;
+        let is_held = situation.partition_id(partition).is_some_and(|id| slot.disk.held_back.contains(&id));
+        let known = obstacle(situation, &leader.to_string(), broker, "fetch").or(is_held.then_some("held-back"));
+        // Under a bandwidth limit, a follower that has the record was delayed by the transfer, which is over.
+        let has_arrived = record.holders.contains(&broker) && situation.cluster().has_bandwidth_limits();
+        Some((broker, known.or((is_late && !has_arrived).then_some("late"))?))
+    });
     if let (Some((broker, obstacle)), Some(slot)) = (held_up, situation.cluster().slot(NodeId::Broker(leader))) {
         let limit = slot.config.broker().replica_lag_time_max.0 * 1000; // From ms to µs.
         return caption_of(message!("narration-follower-obstacle", broker, obstacle, limit)).waiting();
@@ -380,7 +381,7 @@ fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -
         (broker.state == ProcessState::Paused, "paused"),
         (broker.slow_disk >= SLOW_DISK_MICROS, "slow-disk"),
     ];
-    all.into_iter().find_map(|(applies, name)| applies.then_some(name))
+    all.iter().find_map(|(applies, name)| applies.then_some(*name))
 }
 
 /// A sentence about the user's record, if it was still uncommitted in this partition at the time of the act.

@@ -145,6 +145,11 @@ impl<'a> Situation<'a> {
     pub fn is_down(&self, broker: i32) -> bool {
         self.broker_state(broker) == ProcessState::Down
     }
+
+    /// Those of `brokers` that are down.
+    pub fn those_down(&self, brokers: &[i32]) -> Vec<i32> {
+        brokers.iter().copied().filter(|broker| self.is_down(*broker)).collect()
+    }
 }
 
 pub fn is_internal(topic: &str) -> bool {

@@ -144,25 +144,21 @@ fn suggest_restart(situation: &Situation<'_>, partition: &PartitionView, id: Top
             down.push(name);
         }
     }
-    let was_down =
-        Vec::from_iter(partition.assigned.iter().filter(|it| situation.is_down(**it)).map(|it| BrokerId(*it)));
+    let was_down = situation.those_down(&partition.assigned);
     suggest_start(situation, &down, &|world, _| {
-        let is_back = |broker: &BrokerId| world.cluster.replica(*broker, id).is_some();
+        let is_back = |broker: &i32| world.cluster.replica(BrokerId(*broker), id).is_some();
         world.cluster.acting_leader(id).is_some() && was_down.iter().any(is_back)
     })
 }
 
 /// Suggests starting the first process that reaches the goal alone, or else the shortest prefix of `down` that does.
 fn suggest_start(situation: &Situation<'_>, down: &[String], goal: Goal<'_>) -> Option<Suggestion> {
-    let mut choices = down.chunks(1).chain((2..=down.len()).map(|count| &down[..count]));
-    choices.find_map(|names| {
-        suggest_line(
-            situation,
-            message!("narration-try-start", nodes = names),
-            format!("start {}", names.join(" ")),
-            goal,
-        )
-    })
+    let start = |names: &[String]| {
+        let words = message!("narration-try-start", nodes = names);
+        suggest_line(situation, words, format!("start {}", names.join(" ")), goal)
+    };
+    let alone = (0..down.len()).find_map(|index| start(&down[index..index + 1]));
+    alone.or_else(|| (1..down.len()).find_map(|last| start(&down[..last + 1])))
 }
 
 /// Suggests the first of these that the user has not seen yet: a send, a failover, a lost record, an ISR of one. After

@@ -23,7 +23,7 @@ pub fn message(fact: &CapacityFact) -> Message {
                 Outlook::NotCatchingUp if *copy_rate == 0 => message!("why-copies-nothing"),
                 Outlook::NotCatchingUp => message!("why-does-not-catch-up", rate = rate(*copy_rate), written),
             };
-            Message { subjects: behind.subjects.clone(), ..sentences(&[behind, outlook]) }
+            sentences(&[behind.clone(), outlook]).with_subjects_of(&behind)
         }
         CapacityFact::NoBacklog { broker, partition } => message!("why-no-backlog", broker, partition),
         CapacityFact::Throttled { throttle, in_sync, out_of_sync } => {

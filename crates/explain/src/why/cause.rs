@@ -63,9 +63,11 @@ pub(super) fn message(fact: &Fact, records: &Records<'_>) -> Message {
         Fact::Lost { cause, committed, ago } => message!("why-lost", cause = loss::cause(cause), committed, ago),
         Fact::KeptWith { ways, promised } => {
             let Remedies { title, remedies } = loss::remedies(ways, *promised);
-            let remedies =
-                remedies.iter().map(|Remedy { settings, reason }| message!("why-kept-with", settings, reason));
-            sentences(&Vec::from_iter([title].into_iter().chain(remedies)))
+            let mut all = vec![title];
+            for Remedy { settings, reason } in &remedies {
+                all.push(message!("why-kept-with", settings, reason));
+            }
+            sentences(&all)
         }
         Fact::HighWatermarkIsSmallest { partition, counted, .. } => {
             let (brokers, positions) = positions(counted);
@@ -172,8 +174,8 @@ pub(super) fn message(fact: &Fact, records: &Records<'_>) -> Message {
             message!("why-metadata-behind", broker, metadata_offset, newest, records = behind)
         }
         Fact::ProducerHas { producer, waiting, in_flight } => {
-            let [waiting, in_flight] = [waiting, in_flight].map(|records| message!("n-records", records));
-            message!("why-producer-has", producer, waiting, in_flight)
+            let counted = |records: &u32| message!("n-records", records);
+            message!("why-producer-has", producer, waiting = counted(waiting), in_flight = counted(in_flight))
         }
         Fact::ConsumerAssigned { consumer, partitions } => message!("why-consumer-assigned", consumer, partitions),
         Fact::SendWaitsForMetadata { producer, topic, ends_in, behind } => {
@@ -329,9 +331,7 @@ pub(super) fn message(fact: &Fact, records: &Records<'_>) -> Message {
 /// One or two sentences as one message, with the subjects of the first.
 fn followed_by(first: Message, second: Option<Message>) -> Message {
     match second {
-        Some(second) => {
-            Message { subjects: first.clone().about_its_arguments().subjects, ..sentences(&[first, second]) }
-        }
+        Some(second) => sentences(&[first.clone(), second]).with_subjects_of(&first.about_its_arguments()),
         None => first,
     }
 }
@@ -339,9 +339,12 @@ fn followed_by(first: Message, second: Option<Message>) -> Message {
 /// The brokers that the leader counts for its high watermark, and their log end offsets in the same order. A negative
 /// offset becomes "not known".
 fn positions(counted: &[ReplicaPosition]) -> (Vec<i32>, Vec<Arg>) {
-    let position =
-        |offset| if offset < 0 { Arg::Message(Box::new(message!("not-known"))) } else { Arg::Number(offset) };
-    counted.iter().map(|replica| (replica.broker, position(replica.log_end_offset))).unzip()
+    let (mut brokers, mut offsets) = (Vec::new(), Vec::new());
+    for &ReplicaPosition { broker, log_end_offset: offset, .. } in counted {
+        brokers.push(broker);
+        offsets.push(if offset < 0 { Arg::Message(message!("not-known")) } else { Arg::Number(offset) });
+    }
+    (brokers, offsets)
 }
 
 fn elected_because(ground: ElectionReason, broker: i32) -> Message {

@@ -123,7 +123,7 @@ fn plain_event_calls() -> impl Iterator<Item = Call> {
     Change::field_types().map(|Fields { kind, fields }| {
         let fields = fields.into_iter().map(|(name, _)| (name, Value::Number(0))).collect();
         let message = explain::event::message(&Event::Plain(PlainEvent(Fields { kind, fields })));
-        (message.id.into(), message.args.iter().map(|(name, _)| name.to_string()).collect())
+        (message.id.clone().into(), message.args.iter().map(|(name, _)| name.to_string()).collect())
     })
 }
 
@@ -187,7 +187,7 @@ fn the_functions_give_what_the_page_gives() {
         serde_json::from_str(&read("messages/examples.json")).unwrap();
     for (pattern, args, expected) in examples {
         let args = ["a", "b", "c"].map(|name| (name, arg(&args[name]))).into();
-        let message = Message { id: "example".into(), args, subjects: Vec::new() };
+        let message = Message::new("example".into(), args);
         assert_eq!(Catalog::with_sentences(&[&format!("example = {pattern}")]).format(&message), expected);
     }
 }

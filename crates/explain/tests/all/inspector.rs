@@ -87,8 +87,7 @@ fn literals_after(path: &str, prefix: &str) -> Vec<String> {
 fn unexplained(id: &'static str, variable: &'static str, mut names: Vec<String>) -> Vec<String> {
     assert!(names.len() > 20, "the source was not understood: {names:?}");
     let catalog = Catalog::english();
-    let message =
-        |name: &String| Message { id: id.into(), args: vec![(variable, name.to_arg())], subjects: Vec::new() };
+    let message = |name: &String| Message::new(id.into(), vec![(variable, name.to_arg())]);
     names.retain(|name| !catalog.format(&message(name)).ends_with('.'));
     names
 }

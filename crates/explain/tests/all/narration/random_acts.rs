@@ -129,7 +129,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
 #[test]
 fn the_checks_catch_false_and_missing_sentences() {
     fn message(id: &'static str, name: &'static str, value: Arg) -> Message {
-        Message { id: id.into(), args: vec![(name, value)], subjects: Vec::new() }
+        Message::new(id.into(), vec![(name, value)])
     }
     fn broker_number(change: &Message) -> Option<Arg> {
         // `b2` gives 2.
