@@ -1,7 +1,8 @@
 //! Finds the parts of a tool's output that the page explains: the fields of `kafka-topics --describe`, and whole lines.
 //! The crate `explain` turns them into messages.
 
-use crate::collect::collect;
+use replication::base::collect::{collect, texts};
+
 use crate::text::{is_digits, is_name_char};
 
 /// A piece of output. The spans of an output concatenate to exactly that output.
@@ -75,7 +76,7 @@ pub fn annotate(output: &str) -> Vec<Span> {
     let mut add = |text: &str, meaning: Option<&'static str>, values: &[&str]| match spans.last_mut() {
         Some(last) if last.meaning.is_none() && meaning.is_none() => last.text += text,
         _ if text.is_empty() => {}
-        _ => spans.push(Span { text: text.into(), meaning, values: collect(values.iter().map(ToString::to_string)) }),
+        _ => spans.push(Span { text: text.into(), meaning, values: texts(values) }),
     };
     for terminated in output.split_inclusive('\n') {
         let line = terminated.trim_end_matches('\n');

@@ -1,13 +1,13 @@
 //! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
 //! A story is a scenario as text, and the console's prompt takes its commands too.
 
+use replication::base::collect::collect;
 use replication::base::config::{DynamicBrokerConfig, broker_setting_name, has_cluster_default};
 use replication::base::id::NodeId;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
 use simulation::txn;
 
-use crate::collect::collect;
 use crate::host::{ConsoleHost, FirstArgument};
 use crate::kafka::{self, TOOLS, metadata};
 use crate::options::{Flag, KafkaTool};

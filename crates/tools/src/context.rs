@@ -2,11 +2,11 @@
 //!
 //! A command changes the cluster only by adding lines to the story, the text from which the run is replayed.
 
+use replication::base::collect::collect;
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
 
 use crate::annotate::{Span, annotate};
-use crate::collect::collect;
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};
 use crate::kafka::{Job, metadata};

@@ -2,10 +2,10 @@
 //!
 //! A run is changed by story lines, the commands of a scenario. Its position is the number of steps taken so far.
 
+use replication::base::collect::texts;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
-use crate::collect::collect;
 use crate::kafka::metadata;
 use crate::printed::{Printout, Tool};
 
@@ -41,7 +41,7 @@ pub trait Host {
     }
 
     fn topic_names(&self) -> Vec<String> {
-        collect(metadata::topic_names(self.cluster()).into_iter().map(String::from))
+        texts(metadata::topic_names(self.cluster()))
     }
 
     fn partition_count(&self, topic: &str) -> usize {

@@ -5,7 +5,8 @@
 
 use std::fmt;
 
-use crate::collect::join;
+use replication::base::collect::join;
+
 use crate::failure::{Failure, Outcome};
 use crate::text::split_while;
 
@@ -94,7 +95,7 @@ impl fmt::Display for Json {
         match self {
             Json::Literal(text) => f.write_str(text),
             Json::String(text) => f.write_str(&string(text)),
-            Json::Array(items) => write!(f, "[{}]", join(items.iter().map(Json::to_string), ",")),
+            Json::Array(items) => write!(f, "[{}]", join(items, ",")),
             Json::Object(fields) => {
                 let fields = fields.iter().map(|(name, value)| format!("{}:{value}", string(name)));
                 write!(f, "{{{}}}", join(fields, ","))

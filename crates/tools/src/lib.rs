@@ -6,7 +6,6 @@
 //! the next word.
 
 pub mod annotate;
-mod collect;
 pub mod complete;
 mod context;
 mod failure;

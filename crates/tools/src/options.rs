@@ -5,9 +5,9 @@
 //!
 //! Source: CommandDefaultOptions, CommandLineUtils.
 
+use replication::base::collect::collect;
 use replication::base::config::Setting;
 
-use crate::collect::collect;
 use crate::context::{Context, ignored};
 use crate::failure::{Failure, Outcome};
 use crate::text::nearest;

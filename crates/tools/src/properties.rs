@@ -1,8 +1,8 @@
 //! Settings given as flags or in properties files, and which of them reach the engine.
 
+use replication::base::collect::concat;
 use replication::base::config::{Kind, MigrationPolicy, Setting};
 
-use crate::collect::concat;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{MAX_ITEMS, Options};

@@ -1,11 +1,11 @@
 //! Parses, checks and runs one Kafka command without the shell. This serves the lines of a story (a scenario as text),
 //! and the commands that the planner advises for a pasted cluster.
 
+use replication::base::collect::collect;
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
 use simulation::history::History;
 
-use crate::collect::collect;
 use crate::context::{Context, Effect, Files, Mode, Output};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Action, Host};

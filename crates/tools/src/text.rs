@@ -1,8 +1,7 @@
 //! Small functions on lines, lists and names.
 
+use replication::base::collect::collect;
 use replication::base::sort::sort_by_key;
-
-use crate::collect::collect;
 
 /// Splits at line feeds only. A final line feed does not begin another line.
 pub fn lines(text: &str) -> Vec<&str> {
@@ -56,10 +55,6 @@ pub fn duplicates(items: &[String], separator: &str) -> Option<String> {
     }
     let repeated = collect((0..items.len()).filter(|index| is_second[*index]).map(|index| &*items[index]));
     (!repeated.is_empty()).then(|| repeated.join(separator))
-}
-
-pub fn to_strings(numbers: &[i32]) -> Vec<String> {
-    collect(numbers.iter().map(ToString::to_string))
 }
 
 /// A value as one word of a command in a story (a scenario as text), in double quotes only if it needs them.

@@ -1,11 +1,11 @@
 //! kafka-cluster. Source: ClusterTool.
 
+use replication::base::collect::collect;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::BrokerId;
 use simulation::cluster::Cluster;
 
 use super::metadata;
-use crate::collect::collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{

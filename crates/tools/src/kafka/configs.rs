@@ -1,12 +1,12 @@
 //! kafka-configs, for topics and brokers. Source: ConfigCommand.
 
+use replication::base::collect::{collect, texts};
 use replication::base::config::{
     BrokerConfig, ControllerConfig, DynamicBrokerConfig, TopicConfig, broker_setting_name, has_cluster_default,
     topic_setting_name,
 };
 use replication::base::error_code::ErrorCode;
 
-use crate::collect::collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -84,7 +84,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 /// The topics or brokers that the flags name. Kafka's other entity types are refused as not modelled.
 fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     let shorthands = options.among(SHORTHANDS);
-    let mut types = collect(options.all("entity-type").into_iter().map(String::from));
+    let mut types = texts(options.all("entity-type"));
     // Turn each shorthand into its type: `topic` into `topics`, `broker-defaults` into `brokers`.
     for flag in &shorthands {
         types.push(format!("{}s", flag.strip_suffix("-defaults").unwrap_or(flag).trim_end_matches('s')));

@@ -3,6 +3,7 @@
 //!
 //! Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
 
+use replication::base::collect::{collect, concat};
 use replication::base::config::ConsumerConfig;
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -12,7 +13,6 @@ use simulation::names::partition_name;
 use super::Job;
 use super::console_producer::report;
 use super::metadata::{self, TopicFilter};
-use crate::collect::{collect, concat};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};

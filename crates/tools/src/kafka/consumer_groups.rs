@@ -2,9 +2,9 @@
 //!
 //! Source: ConsumerGroupCommand, ConsumerGroupCommandOptions.
 
+use replication::base::collect::{collect, concat, join, texts, try_collect};
 use replication::base::set::Set;
 
-use crate::collect::{collect, concat, join, try_collect};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{
@@ -84,7 +84,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
     let message = format!("Option [{action}] takes one of these options: [all-groups], [group]");
     options.check(options.among("all-groups group").is_empty(), &message)?;
-    Ok(collect(Set::from_iter(options.all("group")).into_iter().map(String::from)))
+    Ok(texts(Set::from_iter(options.all("group"))))
 }
 
 /// Announces the command's effect (see `Context::announce`), and returns the groups to work on: those named, or else
@@ -100,7 +100,7 @@ fn announce(
         context.stdout(&timeout);
         return Ok(Vec::new());
     }
-    let all = || collect(groups::existing(context.cluster()).iter().map(|group| group.name.to_string()));
+    let all = || texts(groups::existing(context.cluster()).iter().map(|group| &group.name));
     Ok(if groups.is_empty() { all() } else { groups })
 }
 

@@ -1,8 +1,9 @@
 //! kafka-delete-records: one request to the leader of each partition. Source: DeleteRecordsCommand.
 
+use replication::base::collect::texts;
+
 use super::json_file::{self, Format};
 use super::metadata;
-use crate::collect::collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag};
@@ -42,7 +43,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     for item in items {
         wanted.push((json_file::partition(item)?, item.field("offset")?.long()?));
     }
-    if let Some(repeated) = duplicates(&collect(wanted.iter().map(|(name, _)| name.to_string())), ",") {
+    if let Some(repeated) = duplicates(&texts(wanted.iter().map(|(name, _)| name)), ",") {
         return Err(Failure::command_failed(&format!(
             "Offset json file contains duplicate topic partitions: {repeated}"
         )));

@@ -2,8 +2,9 @@
 
 use std::ops::Range;
 
+use replication::base::collect::try_collect;
+
 use super::metadata::{self, TopicFilter};
-use crate::collect::try_collect;
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};

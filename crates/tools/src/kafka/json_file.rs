@@ -1,9 +1,9 @@
 //! The JSON files that tools read.
 
+use replication::base::collect::collect;
 use replication::log::metadata_record::PartitionRegistration;
 
 use super::metadata;
-use crate::collect::collect;
 use crate::context::{Context, Draft, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::json::Json;

@@ -1,7 +1,8 @@
 //! kafka-leader-election. Source: LeaderElectionCommand.
 
+use replication::base::collect::concat;
+
 use super::json_file::{self, Format};
-use crate::collect::concat;
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::options::{

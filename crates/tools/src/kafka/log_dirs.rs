@@ -1,8 +1,8 @@
 //! kafka-log-dirs. Source: LogDirsCommand.
 
+use replication::base::collect::{collect, try_collect};
 use replication::base::id::BrokerId;
 
-use crate::collect::{collect, try_collect};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};

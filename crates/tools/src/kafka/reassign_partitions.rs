@@ -1,5 +1,6 @@
 //! kafka-reassign-partitions. Source: ReassignPartitionsCommand.
 
+use replication::base::collect::{collect, concat, join, texts, try_collect};
 use replication::base::config::ConfigResource;
 use replication::base::error_code::ErrorCode;
 use replication::message::admin::AlterConfigsRequest;
@@ -7,7 +8,6 @@ use simulation::cluster::Cluster;
 
 use super::json_file::{self, Format};
 use super::metadata;
-use crate::collect::{collect, concat, join, try_collect};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::host::SECOND;
@@ -19,7 +19,7 @@ use crate::options::{
 use crate::printed::reassignment::{self, Plan};
 use crate::printed::{PartitionName, Tool, admin, forwarding, throttle, topics};
 use crate::properties::is_listed;
-use crate::text::{duplicates, is_name_char, quoted, to_strings};
+use crate::text::{duplicates, is_name_char, quoted};
 use crate::{Effect, printed};
 
 // The names of the two flags that take a file.
@@ -119,7 +119,7 @@ fn check_distinct(items: &[String], separator: &str, message: &str) -> Outcome {
 fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let path = options.required(TOPICS_FILE)?;
     let brokers = try_collect(options.required("broker-list")?.split(',').map(parse_int))?;
-    check_distinct(&to_strings(&brokers), ", ", "Broker list contains duplicate entries: [{}]")?;
+    check_distinct(&texts(&brokers), ", ", "Broker list contains duplicate entries: [{}]")?;
     let file = json_file::read(path, &Format { list: "topics", ..PLAN_FORMAT }, context)?;
     json_file::check_version(&file)?;
     let mut topics = Vec::new();
@@ -158,7 +158,7 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
             if directories.len() != brokers.len() {
                 return Err(Failure::command_failed(&format!(
                     "Size of replicas list [{}] is different from size of log dirs list [{}] for partition {name}",
-                    to_strings(&brokers).join(", "),
+                    join(&brokers, ", "),
                     directories.join(", ")
                 )));
             }
@@ -183,10 +183,10 @@ fn check_plan(plan: &Plan) -> Outcome {
     if plan.iter().any(|(_, brokers)| brokers.is_empty()) {
         return Err(Failure::command_failed("Partition replica list cannot be empty"));
     }
-    let names = collect(plan.iter().map(|(name, _)| name.to_string()));
+    let names = texts(plan.iter().map(|(name, _)| name));
     check_distinct(&names, ",", "Partition reassignment contains duplicate topic partitions: {}")?;
     let complaints = plan.iter().filter_map(|(name, brokers)| {
-        Some(format!("{name} contains multiple entries for {}", duplicates(&to_strings(brokers), ",")?))
+        Some(format!("{name} contains multiple entries for {}", duplicates(&texts(brokers), ",")?))
     });
     match &*join(complaints, ". ") {
         "" => Ok(()),
@@ -210,7 +210,7 @@ fn throttle_rate(options: &Options<'_>) -> Outcome<Option<u64>> {
 fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let rate = throttle_rate(options)?;
     check_plan(plan)?;
-    let moves = concat(plan.iter().map(|(name, brokers)| format!(" {name}={}", to_strings(brokers).join(","))));
+    let moves = concat(plan.iter().map(|(name, brokers)| format!(" {name}={}", join(brokers, ","))));
     let additional = options.has("additional");
     let mut line = format!("reassign plan{moves} additional={additional}");
     if options.has("disallow-replication-factor-change") {
@@ -221,7 +221,7 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     let cluster = context.cluster();
     plan.iter().try_for_each(|(name, _)| check_topic(cluster, &name.topic))?;
     let missing = plan.iter().filter(|(name, _)| metadata::registration(cluster, name).is_none());
-    let missing = join(missing.map(|(name, _)| name.to_string()), ", ");
+    let missing = join(missing.map(|(name, _)| name), ", ");
     if !missing.is_empty() {
         return Err(Failure::execution(
             ErrorCode::UnknownTopicOrPartition,

@@ -1,12 +1,12 @@
 //! kafka-server-stop and kafka-server-start. Kafka's scripts act on the machine they run on. Here the user
 //! names the broker, unless only one can be meant.
 
+use replication::base::collect::{collect, join, texts};
 use replication::base::id::{BrokerId, NodeId};
 use replication::broker::lifecycle::BrokerState;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 
-use crate::collect::{collect, join};
 use crate::context::{Context, Effect, Mode};
 use crate::failure::{Failure, Outcome};
 use crate::host::SECOND;
@@ -52,7 +52,7 @@ fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let id = overridden.or_else(|| options.operands.iter().find_map(|path| id_in_file_name(path)));
     let broker = choose_broker("start", id, context)?;
     let others = overrides.iter().filter(|pair| !pair.starts_with("node.id="));
-    context.note_ignored(&collect(others.map(ToString::to_string)));
+    context.note_ignored(&texts(others));
     let line = format!("start {broker}");
     context.announce(Effect::Change(Some(line.clone())))?;
     context.wait_until(SHUTDOWN_TIMEOUT, &mut |host| !is_stopping(host.cluster(), broker))?;

@@ -1,10 +1,10 @@
 //! kafka-topics. Source: TopicCommand.
 
+use replication::base::collect::{collect, join, texts, try_collect};
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 
 use super::metadata::{self, TopicFilter};
-use crate::collect::{collect, join, try_collect};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled};
@@ -113,7 +113,7 @@ fn matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Contex
     context.require_broker()?;
     let names = filter.select(metadata::topic_names(context.cluster()))?;
     let is_wanted = |name: &&str| !(options.has("exclude-internal") && topics::is_internal(name));
-    Ok(collect(names.into_iter().filter(is_wanted).map(String::from)))
+    Ok(texts(names.into_iter().filter(is_wanted)))
 }
 
 /// Like `matching_topics`, but fails if `--topic` matches nothing, unless `--if-exists` is given.
@@ -156,7 +156,7 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
             if found.is_none() && !options.has("if-exists") {
                 return Err(Failure::illegal_argument(&format!("TopicId '{id}' does not exist as expected")));
             }
-            collect(found.map(|(name, _)| name.to_string()))
+            texts(found.map(|(name, _)| name))
         }
     };
     let from = address.and_then(|address| metadata::named_broker(cluster, address)).map(|broker| broker.0);

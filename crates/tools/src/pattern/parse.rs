@@ -1,7 +1,8 @@
 //! Compiles the text of a pattern. Source: java.util.regex.Pattern; POSIX.1-2017, chapter 9; the manual of GNU grep.
 
+use replication::base::collect::collect;
+
 use super::{Assertion, Class, Inner, Op, Pattern, PatternError, Slot, Syntax};
-use crate::collect::collect;
 use crate::text::{is_word_char, split_while};
 
 const MAX_LENGTH: usize = 60_000;

@@ -8,6 +8,7 @@
 
 use std::fmt::Write;
 
+use replication::base::collect::{collect, join};
 use replication::base::config::{ConfigResource, broker_setting_name};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
@@ -26,7 +27,6 @@ use simulation::history::{History, Position};
 use super::reassignment::{any_in_progress, json, json_entry, json_of_entries, plural};
 use super::topics::{ids, partitions_of};
 use super::{Printout, Text};
-use crate::collect::{collect, join};
 
 /// All admin commands up to a position with their output, oldest first. A reassignment is preceded by its JSON file.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
@@ -412,7 +412,7 @@ fn election_output(request: &ElectLeadersRequest, response: &ElectLeadersRespons
     let (_, election) = election_name(request.election);
     let named = |wanted: ErrorCode| {
         let partitions = response.partitions.iter().filter(move |(_, error, _)| *error == wanted);
-        join(partitions.map(|(name, ..)| name.to_string()), ", ")
+        join(partitions.map(|(name, ..)| name), ", ")
     };
     let (succeeded, not_needed) = (named(ErrorCode::None), named(ErrorCode::ElectionNotNeeded));
     let mut out = String::new();
@@ -499,7 +499,7 @@ fn reassignment_output(is_execute: bool, partitions: &[(NamedPartition, ErrorCod
         });
     }
     sort(&mut done);
-    let names = join(done.iter().map(ToString::to_string), ",");
+    let names = join(&done, ",");
     Ok(match (is_execute, done.len()) {
         (true, count) => format!("Successfully started partition reassignment{} for {names}\n", plural(count)),
         (false, 0) => format!("None of the specified partition reassignments are active.\n{NO_MOVES}"),

@@ -5,6 +5,7 @@
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
+use replication::base::collect::{concat, join};
 use replication::base::config::{
     BrokerConfig, ConfigResource, DynamicBrokerConfig, ProcessConfig, Setting, TopicConfig, broker_setting_name,
     has_cluster_default,
@@ -17,7 +18,6 @@ use simulation::cluster::Cluster;
 
 use super::admin::execution_failure;
 use super::{Text, hash_order, topics};
-use crate::collect::{concat, join};
 
 // The levels at which a setting can have a value, from the strongest to the weakest.
 const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";

@@ -6,6 +6,7 @@
 
 use std::fmt::Write;
 
+use replication::base::collect::join;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::log::record::Record;
@@ -16,7 +17,6 @@ use simulation::event::Step;
 use simulation::world::World;
 
 use super::console_producer::acting_node;
-use crate::collect::join;
 
 /// The `--formatter-property` values and `--max-messages`. Each flag says whether that part of a record is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]

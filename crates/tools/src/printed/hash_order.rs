@@ -2,10 +2,9 @@
 //!
 //! Kafka's tools print topics and brokers in this order. Source: java.util.HashMap of Java 17.
 
+use replication::base::collect::collect;
 use replication::base::id::{BrokerId, java_hash};
 use replication::base::sort::sort_by_key;
-
-use crate::collect::collect;
 
 /// Buckets of a set that was made without a size.
 const DEFAULT_BUCKETS: usize = 16;

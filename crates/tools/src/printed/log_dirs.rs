@@ -5,13 +5,13 @@
 //!
 //! Source: LogDirsCommand, ReplicaManager.getLogEndOffsetLag; observed on 4.3.1.
 
+use replication::base::collect::{collect, join};
 use replication::base::id::{BrokerId, TopicPartition};
 use simulation::cluster::Cluster;
 
 use super::hash_order;
 use super::reassignment::is_alive;
 use super::topics::ids;
-use crate::collect::{collect, join};
 use simulation::names::{Label, partition_name};
 
 /// The brokers that the tool can ask.

@@ -11,12 +11,10 @@
 
 use std::fmt;
 
+use replication::base::collect::{concat, join};
 use replication::base::id::NamedPartition;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
-
-use crate::collect::concat;
-use crate::text::to_strings;
 
 pub mod admin;
 pub mod configs;
@@ -140,7 +138,7 @@ impl Tool {
             Tool::ReassignmentGenerate { brokers, .. } => {
                 let command =
                     "kafka-reassign-partitions.sh --generate --topics-to-move-json-file topics.json --broker-list ";
-                command.to_string() + &to_strings(brokers).join(",")
+                command.to_string() + &join(brokers, ",")
             }
             Tool::RequestOutput(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
         })

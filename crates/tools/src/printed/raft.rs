@@ -7,6 +7,7 @@
 
 use std::fmt::Display;
 
+use replication::base::collect::{collect, concat, join};
 use replication::base::id::{BrokerId, ControllerId, DirectoryId, NodeId};
 use replication::base::raft::Voter;
 use replication::base::sort::sort_by_key;
@@ -26,7 +27,6 @@ use super::admin::{uncaught, uncaught_timeout};
 use super::table::{pretty_table, row};
 use super::topics::uuid_text;
 use super::{Printout, Text, forwarding, hash_order};
-use crate::collect::{collect, concat, join};
 
 /// Source: LeaderState.OBSERVER_SESSION_TIMEOUT_MS.
 const OBSERVER_SESSION: Millis = Millis(300_000);

@@ -6,6 +6,7 @@
 
 use std::fmt::Write;
 
+use replication::base::collect::collect;
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use replication::base::sort::sort;
@@ -14,7 +15,6 @@ use simulation::cluster::Cluster;
 
 use super::topics::{self, ids};
 use super::{Text, forwarding, hash_order};
-use crate::collect::collect;
 use crate::kafka::metadata;
 use crate::printed::PartitionName;
 

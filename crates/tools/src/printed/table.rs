@@ -2,12 +2,12 @@
 
 use std::fmt::{Display, Write};
 
-use crate::collect::collect;
+use replication::base::collect::{collect, texts};
 
 pub type Row = Vec<String>;
 
 pub fn row(cells: &[&dyn Display]) -> Row {
-    collect(cells.iter().map(ToString::to_string))
+    texts(cells)
 }
 
 /// The number of characters in the longest cell of a column.
@@ -18,7 +18,7 @@ pub fn width(rows: &[Row], column: usize) -> usize {
 /// A table with these blank-separated headers. Every cell is padded to its column and followed by a tab.
 /// Source: ToolsUtils.prettyPrintTable.
 pub fn pretty_table(headers: &str, mut rows: Vec<Row>) -> String {
-    rows.insert(0, collect(headers.split(' ').map(String::from)));
+    rows.insert(0, texts(headers.split(' ')));
     let widths = collect((0..rows[0].len()).map(|column| width(&rows, column)));
     let mut text = String::new();
     for row in &rows {

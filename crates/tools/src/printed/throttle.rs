@@ -7,6 +7,7 @@
 //!
 //! Source: ReassignPartitionsCommand.modifyReassignmentThrottle, calculateProposedMoveMap, clearAllThrottles.
 
+use replication::base::collect::collect;
 use replication::base::config::{
     ConfigResource, FOLLOWER_THROTTLED_RATE, FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_RATE,
     LEADER_THROTTLED_REPLICAS,
@@ -20,7 +21,6 @@ use simulation::cluster::Cluster;
 
 use super::configs::stored;
 use super::reassignment::{Plan, broker_ids, brokers_to_clear, is_alive, is_reassigning, topics_of};
-use crate::collect::collect;
 use crate::kafka::metadata;
 
 const RATES: [&str; 2] = [LEADER_THROTTLED_RATE, FOLLOWER_THROTTLED_RATE];

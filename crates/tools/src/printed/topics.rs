@@ -8,6 +8,7 @@
 
 use std::fmt::Write;
 
+use replication::base::collect::{collect, join};
 use replication::base::config::{ConfigResource, DynamicBrokerConfig};
 use replication::base::id::{BrokerId, NodeId, TopicId};
 use replication::base::sort::sort_by_key;
@@ -18,7 +19,6 @@ use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 
 use super::{Text, admin, forwarding, hash_order};
-use crate::collect::{collect, join};
 use crate::properties::is_among;
 
 /// The arguments of `--describe`.
@@ -250,7 +250,7 @@ fn configs(image: &MetadataImage, name: &str) -> String {
 }
 
 pub(crate) fn ids(brokers: &[BrokerId]) -> String {
-    join(brokers.iter().map(|id| id.0.to_string()), ",")
+    join(brokers.iter().map(|id| id.0), ",")
 }
 
 /// A topic's id as Kafka would print it, made up from hashes of the model's number for the topic.

@@ -1,8 +1,9 @@
 //! The few shell commands that Kafka's tools are usually combined with.
 
+use replication::base::collect::{collect, concat};
+
 use super::expand::{check_size, unescape};
 use super::filters;
-use crate::collect::{collect, concat};
 use crate::context::{Context, Draft};
 use crate::failure::{Failure, Outcome};
 use crate::host::SECOND;

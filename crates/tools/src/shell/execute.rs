@@ -1,12 +1,13 @@
 //! Runs one parsed command line: variables, pipes and redirections, and the choice between one of Kafka's tools, a
 //! builtin and a story line (a command of the scenario language, such as `crash b1`).
 
+use replication::base::collect::{collect, concat};
+
 use super::builtins::{self, sleep_duration};
 use super::expand::{self, Variables, check_size};
 use super::parse::{self, SimpleCommand};
 use super::paste::{Unwrapped, program_name, unwrap};
 use super::{Deferred, MAX_BYTES};
-use crate::collect::{collect, concat};
 use crate::context::{Context, Draft, Files, Mode, Output, Stream};
 use crate::failure::{Failure, Outcome};
 use crate::host::{ConsoleHost, wait_for_last_change};

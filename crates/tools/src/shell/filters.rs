@@ -4,10 +4,10 @@
 
 use std::ops::RangeInclusive;
 
+use replication::base::collect::{collect, concat, try_collect};
 use replication::base::sort::sort_by_key;
 
 use super::expand::check_size;
-use crate::collect::{collect, concat, try_collect};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
 use crate::pattern::{Fuel, Pattern, PatternError, Syntax};

@@ -12,12 +12,12 @@ mod filters;
 pub(crate) mod parse;
 pub(crate) mod paste;
 
+use replication::base::collect::{collect, concat};
 use simulation::history::Position;
 
 use self::execute::{Environment, Execution, Sink, route};
 use self::expand::Variables;
 use self::parse::Parsed;
-use crate::collect::{collect, concat};
 use crate::context::{Context, Files, Mode, Output, Stream};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Action, ConsoleHost, wait_for_last_change};

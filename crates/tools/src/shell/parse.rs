@@ -1,10 +1,10 @@
 //! The part of the shell's grammar that Kafka's commands come in: pipes, `;`, `&&`, `||`, redirections, here-documents and
 //! continued lines. This module finds where words begin and end; `expand` resolves their quotes and variables.
 
+use replication::base::collect::concat;
 use replication::base::map::Map;
 
 use super::expand;
-use crate::collect::concat;
 use crate::failure::{Failure, Outcome};
 use crate::properties::is_listed;
 use crate::text::{is_digits, is_name_char, is_word_char, split_while};

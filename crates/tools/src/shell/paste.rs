@@ -2,7 +2,8 @@
 
 use std::sync::LazyLock;
 
-use crate::collect::concat;
+use replication::base::collect::concat;
+
 use crate::kafka::is_kafka_program;
 use crate::pattern::{Fuel, Pattern, Syntax};
 use crate::properties::is_listed;

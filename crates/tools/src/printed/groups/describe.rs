@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 use std::fmt::Display;
 
+use replication::base::collect::{collect, join};
 use replication::base::config::GroupProtocol;
 use replication::base::group::{GroupState, MemberId};
 use replication::base::id::NamedPartition;
@@ -15,7 +16,6 @@ use simulation::group::{GroupSummary, MemberSummary};
 use simulation::names::Label;
 
 use super::{Show, offset_at, table};
-use crate::collect::{collect, join};
 use crate::printed::offsets::Time;
 use crate::printed::table::row;
 use crate::printed::topics::uuid_text;
@@ -139,7 +139,7 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
 /// `orders:0,1;payments:0`
 fn assignment(partitions: &[NamedPartition]) -> String {
     let topics = partitions.chunk_by(|a, b| a.topic == b.topic).map(|of_topic| {
-        let numbers = of_topic.iter().map(|name| name.partition.to_string());
+        let numbers = of_topic.iter().map(|name| name.partition);
         format!("{}:{}", of_topic[0].topic, join(numbers, ","))
     });
     if partitions.is_empty() { "-".into() } else { join(topics, ";") }

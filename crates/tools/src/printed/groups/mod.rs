@@ -8,6 +8,7 @@
 mod describe;
 mod reset;
 
+use replication::base::collect::{collect, concat};
 use replication::base::config::GroupProtocol;
 use replication::base::coordinator::OFFSETS_TOPIC;
 use replication::base::error_code::ErrorCode;
@@ -23,7 +24,6 @@ use super::admin::{execution_failure, timed_out_call};
 use super::hash_order;
 use super::offsets::{self, Time};
 use super::table::{Row, row, width};
-use crate::collect::{collect, concat};
 use crate::text::join_lines;
 
 /// The default of `--timeout`, which the tool passes to every call. Source: ConsumerGroupCommandOptions.

@@ -2,13 +2,13 @@
 //!
 //! Source: ConsumerGroupCommand.resetOffsets, OffsetsUtils.
 
+use replication::base::collect::{collect, concat, try_collect};
 use replication::base::error_code::ErrorCode;
 use replication::base::group::{Assignment, GroupState};
 use replication::base::id::NamedPartition;
 use simulation::cluster::Cluster;
 
 use super::{FAILED, failed, look_up, offset_at, table};
-use crate::collect::{collect, concat, try_collect};
 use crate::printed::log_line::{Level, log_line};
 use crate::printed::offsets::Time;
 use crate::printed::table::row;

@@ -6,6 +6,7 @@
 
 mod abort;
 
+use replication::base::collect::collect;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
@@ -17,7 +18,6 @@ use simulation::names::Label;
 use simulation::txn::{self, TxnDescription};
 
 pub use self::abort::{abort_command, abort_request, answered, terminate_command, terminate_request};
-use crate::collect::collect;
 use crate::printed::table::{pretty_table, row};
 use crate::printed::{PartitionName, Text, hash_order};
 
