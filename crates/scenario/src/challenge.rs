@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use replication::base::collect::collect;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
@@ -121,7 +122,8 @@ impl Attempt {
     /// Judges the state after a step.
     pub(crate) fn observe(&mut self, history: &History, context: &StoryContext, now: Mark) {
         let before = self.progress.last().map(|(_, parts)| parts);
-        let parts = self.challenge.goals.iter().enumerate().map(|(index, goal)| {
+        let mut parts = Vec::with_capacity(self.challenge.goals.len());
+        for (index, goal) in self.challenge.goals.iter().enumerate() {
             let before = before.map(|parts| parts[index]);
             let is_met = || holds(&goal.condition, history, context);
             let was = |state| before.is_some_and(|before| before.state == state);
@@ -135,9 +137,8 @@ impl Attempt {
                 }
                 GoalKind::Once | GoalKind::For(_) => (GoalState::Open, None),
             };
-            Progress { state, since }
-        });
-        let parts = Vec::from_iter(parts);
+            parts.push(Progress { state, since });
+        }
         if before != Some(&parts) {
             self.progress.push((now.position, parts));
             if self.challenge.ending.is_empty() {
@@ -177,7 +178,7 @@ impl Attempt {
     pub fn verdict(&self, cluster: &Cluster) -> Verdict {
         let position = cluster.steps;
         let known = &self.progress[..self.progress.partition_point(|(at, _)| *at <= position)];
-        let parts = Vec::from_iter(known.last().into_iter().flat_map(|(_, parts)| parts).map(|part| part.state));
+        let parts = collect(known.last().map_or(&[][..], |(_, parts)| parts).iter().map(|part| part.state));
         let solved_at = self.solved_at.filter(|solved| solved.position <= position);
         let ending = self.ending.filter(|(from, _)| *from < position);
         let is_over = ending.and_then(|(_, to)| to).is_some_and(|to| to <= position);
@@ -187,7 +188,7 @@ impl Attempt {
         let counted_to = solved_at.map_or(position, |solved| solved.position);
         Verdict {
             moves: self.made.partition_point(|(from, _)| *from < counted_to),
-            available: available.collect(),
+            available: collect(available),
             failed: solved_at.is_none() && (is_over || parts.contains(&GoalState::Broken)),
             parts,
             solved_at,

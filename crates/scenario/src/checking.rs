@@ -3,7 +3,7 @@
 
 pub mod lesson;
 
-use replication::base::id::NodeId;
+use replication::base::collect::join;
 use replication::base::raft::METADATA_PARTITION;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
@@ -11,7 +11,7 @@ use simulation::history::{History, Position};
 use simulation::invariant::Violation;
 use simulation::world::World;
 
-use crate::facts::{node_name, partition_name};
+use crate::facts::partition_name;
 use crate::language::command::Command;
 use crate::story::Story;
 
@@ -37,18 +37,14 @@ pub fn violation_at_step(world: &World, position: Position, violation: &Violatio
 
 /// Describes a violation: the invariant, the partition, the brokers and the values involved.
 pub fn describe_violation(cluster: &Cluster, violation: &Violation) -> String {
-    let brokers: Vec<String> =
-        violation.brokers.iter().map(|broker| node_name(cluster, NodeId::Broker(*broker))).collect();
-    let facts: Vec<String> = violation.facts.iter().map(|(name, value)| format!("{name}={value}")).collect();
+    let brokers = match violation.partition == METADATA_PARTITION && violation.brokers.is_empty() {
+        true => String::new(),
+        false => format!(" ({})", join(&violation.brokers, ", ")),
+    };
+    let facts = join(violation.facts.iter().map(|(name, value)| format!("{name}={value}")), " ");
     format!(
-        "{} does not hold for {}{}: {}",
+        "{} does not hold for {}{brokers}: {facts}",
         violation.invariant,
-        partition_name(cluster, violation.partition),
-        if violation.partition == METADATA_PARTITION && brokers.is_empty() {
-            String::new()
-        } else {
-            format!(" ({})", brokers.join(", "))
-        },
-        facts.join(" ")
+        partition_name(cluster, violation.partition)
     )
 }

@@ -21,7 +21,7 @@ pub fn is_plain_story(text: &str) -> bool {
 
 /// Whether some line has this command and a later word that begins with one of `arguments`.
 fn has_line(text: &str, command: &str, arguments: &[&str]) -> bool {
-    text_lines(text).any(|line| {
+    text_lines(text).iter().any(|line| {
         let mut words = line.split(is_blank).filter(|word| !word.is_empty());
         words.next().is_some_and(|first| first.eq_ignore_ascii_case(command))
             && words.any(|word| arguments.iter().any(|argument| keyword(word).starts_with(argument)))

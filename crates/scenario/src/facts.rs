@@ -10,12 +10,16 @@ mod ledger;
 mod raft;
 mod txn;
 
+use std::sync::Arc;
+
+use replication::base::collect::texts;
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::client::producer::transaction_manager::TransactionManager;
+use replication::log::log::Log;
 use replication::log::metadata_record::LeaderRecoveryState;
 use replication::log::record::Record;
 use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, TransactionResult, increment_sequence};
@@ -30,7 +34,7 @@ use simulation::queries::Role;
 use simulation::world::World;
 
 use crate::language::command::Command;
-use crate::language::condition::{Condition, ExpectedValue, FactKind, FactValue, Subject};
+use crate::language::condition::{Condition, ExpectedValue, FactKind, FactSpec, FactValue, Subject};
 use crate::language::formula::Formula;
 use crate::language::value::{NodeName, PartitionName};
 use crate::printed::Printout;
@@ -96,21 +100,25 @@ impl StoryContext {
 
 /// The facts of a condition that do not match, with their actual values.
 pub fn unmet(condition: &Condition, history: &History, context: &StoryContext) -> Vec<String> {
-    let compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
-    let wrong = compared.filter_map(|(spec, wanted)| {
-        let found = read_fact(&condition.subject, spec.name, condition, history, context);
-        (!wanted.is_met_by(&found)).then(|| format!("{}={found}", spec.name))
-    });
-    wrong.collect()
+    let mut wrong = Vec::new();
+    for (spec, wanted) in compared_facts(condition) {
+        let found = read_fact(spec.name, condition, history, context);
+        if !wanted.is_met_by(&found) {
+            wrong.push(format!("{}={found}", spec.name));
+        }
+    }
+    wrong
+}
+
+fn compared_facts(condition: &Condition) -> impl Iterator<Item = &(&'static FactSpec, ExpectedValue)> {
+    condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label)
 }
 
 /// Whether all terms of at least one alternative of the formula are true now.
 pub fn holds(formula: &Formula, history: &History, context: &StoryContext) -> bool {
     let is_met = |condition: &Condition| {
-        let mut compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
-        compared.all(|(spec, wanted)| {
-            wanted.is_met_by(&read_fact(&condition.subject, spec.name, condition, history, context))
-        })
+        compared_facts(condition)
+            .all(|(spec, wanted)| wanted.is_met_by(&read_fact(spec.name, condition, history, context)))
     };
     formula.alternatives.iter().any(|terms| terms.iter().all(|term| is_met(&term.condition) != term.is_negated))
 }
@@ -120,9 +128,8 @@ pub fn facts_of(formula: &Formula, history: &History, context: &StoryContext) ->
     let mut found = Vec::new();
     for condition in formula.alternatives.iter().flatten().map(|term| &term.condition) {
         let mut text = condition.subject_text.clone();
-        for (spec, _) in condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label) {
-            text +=
-                &format!(" {}={}", spec.name, read_fact(&condition.subject, spec.name, condition, history, context));
+        for (spec, _) in compared_facts(condition) {
+            text += &format!(" {}={}", spec.name, read_fact(spec.name, condition, history, context));
         }
         if !found.contains(&text) {
             found.push(text);
@@ -134,21 +141,15 @@ pub fn facts_of(formula: &Formula, history: &History, context: &StoryContext) ->
 /// Every fact of a condition's subject as `name=value`, whether the condition asks for it or not.
 pub fn all_facts(condition: &Condition, history: &History, context: &StoryContext) -> Vec<String> {
     let names = condition.subject.facts().iter().filter(|spec| spec.kind != FactKind::Label).map(|spec| spec.name);
-    names.map(|name| format!("{name}={}", read_fact(&condition.subject, name, condition, history, context))).collect()
+    names.map(|name| format!("{name}={}", read_fact(name, condition, history, context))).collect()
 }
 
 /// The current value of the subject's fact `name`. The names are those of the tables in `language::condition`.
-fn read_fact(
-    subject: &Subject,
-    name: &str,
-    condition: &Condition,
-    history: &History,
-    context: &StoryContext,
-) -> FactValue {
+fn read_fact(name: &str, condition: &Condition, history: &History, context: &StoryContext) -> FactValue {
     let world = history.world();
     let cluster = &world.cluster;
-    let found = match subject {
-        _ if name == "contains" => contained_key(condition, &read_fact(subject, "log", condition, history, context)),
+    let found = match &condition.subject {
+        _ if name == "contains" => contained_key(condition, &read_fact("log", condition, history, context)),
         Subject::Replica { broker, partition: of } => {
             partition(cluster, of).and_then(|partition| replica_fact(cluster, BrokerId(*broker), partition, name))
         }
@@ -177,8 +178,8 @@ fn read_fact(
             let answer = tag.map(|tag| history.track().answer(tag, history.position()));
             Some(match answer {
                 Some(Some(answer)) => answer_fact(answer, name),
-                Some(None) if name == "error" => FactValue::Text("waiting".into()),
-                None if name == "error" => FactValue::Text("not-asked".into()),
+                Some(None) if name == "error" => FactValue::text("waiting"),
+                None if name == "error" => FactValue::text("not-asked"),
                 _ => FactValue::Nothing,
             })
         }
@@ -212,7 +213,7 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
     let log = cluster.log(broker, partition);
     match name {
         "leo" => return log.map(|log| offset(log.log_end_offset())),
-        "log" => return log.map(|log| keys(log.batches(), log.log_start_offset())),
+        "log" => return log.map(|log| keys_of_log(log, None)),
         "size" => return log.map(|log| capacity::bytes(log.size_in_bytes())),
         "backlog" => return Some(capacity::bytes(cluster.backlog(broker, partition))),
         "log-start" => return log.map(|log| offset(log.log_start_offset())),
@@ -225,19 +226,12 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
     }
     let replica = cluster.replica(broker, partition);
     match name {
-        "role" => Some(FactValue::Text(role(replica.map_or(Role::Offline, |replica| replica.role)).into())),
+        "role" => Some(FactValue::text(role(replica.map_or(Role::Offline, |replica| replica.role)))),
         "epoch" => Some(FactValue::Number(i64::from(replica?.leader_epoch.0))),
         "hw" => Some(offset(replica?.high_watermark)),
         "last-stable-offset" => last_stable_offset(cluster, broker, partition).map(offset),
         "isr" => Some(brokers(&cluster.leading(broker, partition)?.isr)),
-        "read-committed" => {
-            let (log, end) = (log?, last_stable_offset(cluster, broker, partition)?);
-            let stable = log.batches().take_while(|batch| batch.next_offset() <= end);
-            Some(keys(
-                stable.filter(|batch| !batch.is_transactional || simulation::txn::is_delivered(log, batch)),
-                log.log_start_offset(),
-            ))
-        }
+        "read-committed" => Some(keys_of_log(log?, Some(last_stable_offset(cluster, broker, partition)?))),
         "last-stable-offset-held-by" => {
             let high_watermark = replica?.high_watermark;
             let producer = log?.producers.first_unstable_producer(high_watermark)?;
@@ -246,7 +240,7 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         }
         "alter-partition-error" => {
             let Node::Broker(process) = cluster.node(NodeId::Broker(broker))? else { return None };
-            Some(FactValue::Text(process.alter_partition.last_answer.get(&partition)?.name().into()))
+            Some(FactValue::text(process.alter_partition.last_answer.get(&partition)?.name()))
         }
         "leader-knows" => {
             let (leader, _) = cluster.acting_leader(partition)?;
@@ -258,16 +252,27 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
     }
 }
 
-/// The records from an offset on, joined by commas: each by its key, else its value, and a marker by its result.
-fn keys<'a>(batches: impl Iterator<Item = &'a std::sync::Arc<RecordBatch>>, from: Offset) -> FactValue {
-    let keys = batches.flat_map(|batch| {
-        let marker = batch.control.map(|marker| transaction_result(marker.result));
-        let records = batch.records.iter().skip((from.0 - batch.base_offset.0).max(0) as usize);
-        records.map(move |record| {
-            marker.map(Into::into).or_else(|| record.key()).or_else(|| record.value()).unwrap_or_default()
-        })
-    });
-    FactValue::Text(Vec::from_iter(keys).join(","))
+/// The keys of a log's records. With `last_stable_offset`, only those that a read_committed consumer receives.
+fn keys_of_log(log: &Log, last_stable_offset: Option<Offset>) -> FactValue {
+    let mut keys = Vec::new();
+    for batch in log.batches() {
+        match last_stable_offset {
+            Some(end) if batch.next_offset() > end => break,
+            Some(_) if batch.is_transactional && !simulation::txn::is_delivered(log, batch) => {}
+            _ => add_keys(&mut keys, batch, log.log_start_offset()),
+        }
+    }
+    FactValue::Text(keys.join(","))
+}
+
+/// Adds a batch's records from an offset on: each by its key, else its value, and a marker by its result.
+fn add_keys(keys: &mut Vec<Arc<str>>, batch: &RecordBatch, from: Offset) {
+    for record in batch.records.iter().skip((from.0 - batch.base_offset.0).max(0) as usize) {
+        keys.push(match batch.control {
+            Some(marker) => transaction_result(marker.result).into(),
+            None => record.key().or_else(|| record.value()).unwrap_or_default(),
+        });
+    }
 }
 
 fn last_stable_offset(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<Offset> {
@@ -291,13 +296,13 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
         "replicas" => brokers(&registration.replicas),
         "adding" => brokers(&registration.adding_replicas),
         "removing" => brokers(&registration.removing_replicas),
-        "recovery" => FactValue::Text(match registration.leader_recovery_state {
-            LeaderRecoveryState::Recovering => "recovering".into(),
-            LeaderRecoveryState::Recovered => "recovered".into(),
+        "recovery" => FactValue::text(match registration.leader_recovery_state {
+            LeaderRecoveryState::Recovering => "recovering",
+            LeaderRecoveryState::Recovered => "recovered",
         }),
         "reassigning" => {
             let is_idle = registration.adding_replicas.is_empty() && registration.removing_replicas.is_empty();
-            FactValue::Text((!is_idle).to_string())
+            FactValue::text(if is_idle { "false" } else { "true" })
         }
         "leo"
         | "hw"
@@ -313,7 +318,7 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
 
 fn server_fact(cluster: &Cluster, id: NodeId, name: &str) -> Option<FactValue> {
     if name == "state" {
-        return Some(FactValue::Text(state(cluster, id).into()));
+        return Some(FactValue::text(state(cluster, id)));
     }
     if name == "restarts" {
         return Some(FactValue::Number(i64::from(cluster.slot(id)?.incarnation) - 1));
@@ -367,24 +372,27 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> FactValue {
     let Some(sender) = world.truth.senders.get(&id) else {
         return if name == "error" { FactValue::Nothing } else { FactValue::Number(0) };
     };
-    let results = || sender.batches.iter().filter_map(|batch| batch.result.map(|result| (batch, result.outcome)));
     match name {
-        "sent" => FactValue::Number(sender.records.len() as i64),
-        "acknowledged" => FactValue::Number(sender.acknowledged.into()),
-        "failed" if sender.completed == sender.acknowledged => FactValue::Number(0),
-        "failed" => {
-            let failed = results().filter(|(_, outcome)| matches!(outcome, Outcome::Failed(_)));
-            FactValue::Number(failed.map(|(batch, _)| i64::from(batch.records)).sum())
+        "sent" => return FactValue::Number(sender.records.len() as i64),
+        "acknowledged" => return FactValue::Number(sender.acknowledged.into()),
+        "failed" if sender.completed == sender.acknowledged => return FactValue::Number(0),
+        _ => {}
+    }
+    let (mut failed, mut newest_failure) = (0, None);
+    for batch in sender.batches.iter() {
+        if let Some(result) = batch.result
+            && let Outcome::Failed(error) = result.outcome
+        {
+            failed += i64::from(batch.records);
+            if newest_failure.is_none_or(|(step, _)| step <= result.step) {
+                newest_failure = Some((result.step, error));
+            }
         }
-        _ => {
-            // `error`: the most recent failure.
-            let last = results().filter_map(|(batch, outcome)| match outcome {
-                Outcome::Failed(error) => Some((batch.result.map(|result| result.step), error)),
-                _ => None,
-            });
-            last.max_by_key(|(step, _)| *step)
-                .map_or(FactValue::Nothing, |(_, error)| FactValue::Text(send_error(error).into()))
-        }
+    }
+    match name {
+        "failed" => FactValue::Number(failed),
+        // `error`
+        _ => newest_failure.map_or(FactValue::Nothing, |(_, error)| FactValue::text(send_error(error))),
     }
 }
 
@@ -406,7 +414,7 @@ fn consumer_fact(world: &World, id: ClientId, name: &str) -> Option<FactValue> {
     let consumer = world.cluster.consumer(id);
     match name {
         "received" => Some(FactValue::Number(world.truth.received.get(&id).map_or(0, |records| *records as i64))),
-        "assigned" => Some(FactValue::list(&Vec::from_iter(consumer?.assigned().keys().map(ToString::to_string)))),
+        "assigned" => Some(FactValue::list(&texts(consumer?.assigned().keys()))),
         _ => group::of_member(consumer?.group()?, name),
     }
 }
@@ -448,7 +456,7 @@ fn record_fact(
     name: &str,
 ) -> Option<FactValue> {
     let (batch, record) = record_at(cluster, broker, partition, wanted)?;
-    let text = |text: &Option<std::sync::Arc<str>>| text.as_ref().map(|text| FactValue::Text(text.to_string()));
+    let text = |text: &Option<Arc<str>>| text.as_ref().map(|text| FactValue::text(text));
     match name {
         "key" => text(&record.key()),
         "value" => text(&record.value()),
@@ -462,9 +470,9 @@ fn record_fact(
             Some(FactValue::Number(increment_sequence(batch.base_sequence, place).into()))
         }
         "transaction" if batch.is_transactional => {
-            Some(FactValue::Text(simulation::txn::outcome(cluster.log(broker, partition)?, batch)?.name().into()))
+            Some(FactValue::text(simulation::txn::outcome(cluster.log(broker, partition)?, batch)?.name()))
         }
-        "control" => Some(FactValue::Text(transaction_result(batch.control?.result).into())),
+        "control" => Some(FactValue::text(transaction_result(batch.control?.result))),
         _ => None,
     }
 }
@@ -479,7 +487,7 @@ pub fn transaction_result(result: TransactionResult) -> &'static str {
 
 fn answer_fact(answer: &Answer, name: &str) -> FactValue {
     let without_response = |what: &str| {
-        if name == "error" { FactValue::Text(what.into()) } else { FactValue::Nothing }
+        if name == "error" { FactValue::text(what) } else { FactValue::Nothing }
     };
     let response = match answer {
         Answer::Response(response) => response,
@@ -493,8 +501,8 @@ fn answer_fact(answer: &Answer, name: &str) -> FactValue {
 fn response_fact(response: &Response, name: &str) -> Option<FactValue> {
     let broker = |id: Option<BrokerId>| FactValue::Broker(id.map(|id| id.0));
     Some(match (name, response) {
-        ("error", _) => FactValue::Text(response.errors().first()?.0.name().into()),
-        ("message", _) => FactValue::Text(response.errors().first().filter(|(error, _)| error.is_error())?.1?.into()),
+        ("error", _) => FactValue::text(response.errors().first()?.0.name()),
+        ("message", _) => FactValue::text(response.errors().first().filter(|(error, _)| error.is_error())?.1?),
         ("leader", _) => {
             let hint = match response {
                 Response::Produce(response) => response.partitions.first()?.current_leader,
@@ -523,7 +531,11 @@ fn response_fact(response: &Response, name: &str) -> Option<FactValue> {
                 "log-start" => offset(fetched.log_start_offset),
                 "aborted" => FactValue::Number(fetched.aborted_transactions.len() as i64),
                 "records" => FactValue::Number(response.records() as i64),
-                "log" => keys(fetched.records.iter(), Offset::ZERO),
+                "log" => {
+                    let mut keys = Vec::new();
+                    fetched.records.iter().for_each(|batch| add_keys(&mut keys, batch, Offset::ZERO));
+                    FactValue::Text(keys.join(","))
+                }
                 "diverging" => FactValue::Epochs(Vec::from_iter(
                     fetched.diverging_epoch.map(|end| (end.epoch.0, end.end_offset.0)),
                 )),

@@ -3,6 +3,7 @@
 //! Kafka reads most settings once, when a process starts. To try another value, the line that starts the process is
 //! changed and the story is run again. All other text stays as written.
 
+use replication::base::collect::{concat, texts, try_collect};
 use replication::base::config::{Acks, ProducerConfig};
 
 use crate::language::command::{Command, Line};
@@ -16,8 +17,7 @@ use crate::story::{Story, split_recorded, text_lines};
 /// Returns the story with one setting changed. `owner` is a broker such as `b1`, a client's name, or empty for all brokers
 /// and the controller. An empty value restores the default.
 pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, StoryError> {
-    let (script, _) = split_recorded(text);
-    let mut written: Vec<String> = text_lines(script).map(String::from).collect();
+    let mut written = script_lines(text);
     let lines = parse_lines(&written)?;
     match find_edit(&lines, owner, name)? {
         Edit::Change(at) => {
@@ -29,8 +29,7 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
         }
         Edit::Insert(at, begin) => written.insert(at, with_key(&begin, name, value)?),
     }
-    let mut text = written.join("\n");
-    text.push('\n');
+    let text = written.join("\n") + "\n";
     Story::parse(&text)?;
     Ok(text)
 }
@@ -38,7 +37,7 @@ pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<
 /// The story with another number of controllers on its `cluster` line. A `count` of 1 gives the default single
 /// controller without a quorum. With `combined`, each controller of a quorum shares its process with a broker.
 pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
-    let mut written: Vec<String> = text_lines(split_recorded(text).0).map(String::from).collect();
+    let mut written = script_lines(text);
     // An empty owner selects the `cluster` line.
     let Edit::Change(at) = find_edit(&parse_lines(&written)?, "", "")? else { unreachable!("the cluster has a line") };
     let voters = count.to_string();
@@ -47,27 +46,30 @@ pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String
     for key in ["controllers", "controller-ids", "active", "quorum-epoch", "process.roles", "kraft.version"] {
         written[at] = with_key(&written[at], key, "")?;
     }
-    // `process.roles`, the third key, is written only for combined nodes.
-    for (key, value) in quorum.into_iter().take(if combined { 3 } else { 2 }).filter(|_| count > 1) {
-        written[at] = with_key(&written[at], key, value)?;
+    if count > 1 {
+        // `process.roles`, the third key, is written only for combined nodes.
+        for (key, value) in &quorum[..if combined { 3 } else { 2 }] {
+            written[at] = with_key(&written[at], key, value)?;
+        }
     }
     Ok(written.join("\n") + "\n")
 }
 
 /// The story with its `expect` and `show` lines and its questions as comments: another setting may well change what they rely on.
 pub fn without_expectations(text: &str) -> String {
-    let (script, _) = split_recorded(text);
     let is_check =
         |word: &str| ["expect", "show", "ask", "answer", "reveal"].iter().any(|check| word.eq_ignore_ascii_case(check));
-    let checks = |line: &&str| line.split_whitespace().next().is_some_and(is_check);
-    let mut text: Vec<String> = text_lines(script)
-        .map(|line| match checks(&line) {
-            true => format!("# {line}"),
-            false => line.to_string(),
-        })
-        .collect();
-    text.push(String::new());
-    text.join("\n")
+    let mut result = String::new();
+    for line in text_lines(split_recorded(text).0) {
+        let comment = if line.split_whitespace().next().is_some_and(is_check) { "# " } else { "" };
+        result += &format!("{comment}{line}\n");
+    }
+    result
+}
+
+/// The lines of a story without its recorded output.
+fn script_lines(text: &str) -> Vec<String> {
+    texts(text_lines(split_recorded(text).0))
 }
 
 enum Edit {
@@ -80,8 +82,7 @@ enum Edit {
 /// Parses each line; `None` for a blank line or a comment.
 fn parse_lines(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
     let mut declared = Declarations::default();
-    let numbered = (1..).zip(written);
-    numbered.map(|(number, text)| line(number, text, &mut declared)).collect()
+    try_collect((1..).zip(written).map(|(number, text)| line(number, text, &mut declared)))
 }
 
 /// Finds the line on which the setting `name` of `owner` belongs, or where to insert such a line.
@@ -150,7 +151,7 @@ fn settings_of(config: &ProducerConfig) -> String {
         };
         is_written.then(|| format!(" {}={value}", setting.name))
     });
-    settings.collect()
+    concat(settings)
 }
 
 fn unknown_owner(owner: &str) -> StoryError {

@@ -188,7 +188,7 @@ impl Runner {
             let expected = "start it yourself to play it anyway";
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
-        let step = self.history.advance(act);
+        let step = self.history.append(act);
         self.watch_for_stop();
         self.judge_step();
         Ok(step)

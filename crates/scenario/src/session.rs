@@ -6,6 +6,7 @@
 
 use std::sync::Arc;
 
+use replication::base::collect::texts;
 use simulation::act::Act;
 use simulation::history::{History, Position};
 
@@ -176,7 +177,7 @@ impl Session {
         let runner = &mut self.runner;
         let is_due = |history: &History| history.world().cluster.next_due_at().is_some_and(|due| due.0 <= until);
         while runner.history.position() < last && is_due(&runner.history) {
-            runner.history.advance(&Act::Due);
+            runner.history.append(&Act::Due);
             runner.judge_step();
         }
         runner.mark()
@@ -192,7 +193,8 @@ impl Session {
         } else {
             scripted.last().map_or(0, |executed| executed.line.at.line as usize)
         };
-        let mut lines: Vec<String> = text_lines(&self.script).take(kept).map(String::from).collect();
+        let mut lines = texts(text_lines(&self.script));
+        lines.truncate(kept);
         lines.extend(user_lines.iter().map(|executed| executed.line.text.clone()));
         let end = self.runner.history.end();
         lines.extend(self.run_to_line(end));
@@ -250,7 +252,8 @@ impl Session {
 fn declarations_of(executed: &[ExecutedLine]) -> Declarations {
     let mut declared = Declarations::default();
     for ExecutedLine { line: parsed, .. } in executed {
-        line(1, &parsed.text, &mut declared).expect("it was parsed before");
+        // `expect` would put the error's `Debug` into the WebAssembly.
+        assert!(line(1, &parsed.text, &mut declared).is_ok(), "it was parsed before");
     }
     declared
 }

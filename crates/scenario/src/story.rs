@@ -25,33 +25,16 @@ pub struct Story {
 impl Story {
     /// Parses a story, up to its first error.
     pub fn parse(text: &str) -> Result<Story, StoryError> {
-        if text.len() > limits::TEXT_BYTES {
-            let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
-            return Err(StoryError::new(
-                Code::TextTooLong,
-                SourceLocation::START,
-                format!("{} bytes", text.len()),
-                expected,
-            ));
-        }
+        check_length(text.len())?;
         let (script, recorded) = split_recorded(text);
         let mut declared = Declarations::default();
         let mut lines = Vec::new();
         for (number, text) in (1..).zip(text_lines(script)) {
-            if number as usize > limits::LINES {
-                let expected = format!("a story has at most {} lines", limits::LINES);
-                return Err(StoryError::new(
-                    Code::TextTooLong,
-                    SourceLocation::new(number, 1),
-                    "another line",
-                    expected,
-                ));
-            }
+            check_line_number(number)?;
             lines.extend(line(number, text, &mut declared)?.map(Arc::new));
         }
         if declared.cluster.is_none() {
-            let expected = "a story begins with a line such as cluster brokers=3";
-            return Err(StoryError::new(Code::NoCluster, SourceLocation::START, "a story", expected));
+            return Err(StoryError::no_cluster(SourceLocation::START, "a story"));
         }
         Ok(Story { lines, summary: summary(script), declared, recorded: recorded.map(String::from) })
     }
@@ -64,7 +47,7 @@ impl Story {
         let (script, _) = split_recorded(text);
         let mut declared = Declarations::default();
         let mut errors = Vec::new();
-        for (number, text) in (1..).zip(text_lines(script).take(limits::LINES)) {
+        for (number, text) in (1..=limits::LINES as u32).zip(text_lines(script)) {
             if let Err(error) = line(number, text, &mut declared) {
                 declared.declare_despite_error(text);
                 errors.push(error);
@@ -84,9 +67,31 @@ impl Story {
     }
 }
 
+/// Fails if a story of this many bytes is too long.
+pub(crate) fn check_length(bytes: usize) -> Result<(), StoryError> {
+    if bytes <= limits::TEXT_BYTES {
+        return Ok(());
+    }
+    let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
+    Err(StoryError::new(Code::TextTooLong, SourceLocation::START, format!("{bytes} bytes"), expected))
+}
+
+/// Fails if a story may not have this many lines.
+pub(crate) fn check_line_number(number: u32) -> Result<(), StoryError> {
+    if number as usize <= limits::LINES {
+        return Ok(());
+    }
+    let expected = format!("a story has at most {} lines", limits::LINES);
+    Err(StoryError::new(Code::TextTooLong, SourceLocation::new(number, 1), "another line", expected))
+}
+
 /// The lines of a text, whether they end in LF, CRLF or CR.
-pub fn text_lines(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r'))
+pub fn text_lines(text: &str) -> Vec<&str> {
+    let mut lines = Vec::new();
+    for line in text.lines() {
+        lines.extend(line.trim_end_matches('\r').split('\r'));
+    }
+    lines
 }
 
 /// Splits a text into the script and the output recorded after its line `---`, which a word processor may have turned
@@ -110,14 +115,19 @@ pub fn split_recorded(text: &str) -> (&str, Option<&str>) {
 
 /// The first line of the first comment, joined with the comment lines after it that begin in lower case.
 pub fn summary(script: &str) -> String {
-    let lines = text_lines(script).map(str::trim_start).skip_while(|line| !line.starts_with('#'));
-    let mut comments = lines.map_while(|line| line.strip_prefix('#')).map(str::trim);
-    let mut summary = comments.next().unwrap_or_default().to_string();
-    for more in comments.take_while(|line| line.starts_with(char::is_lowercase)) {
-        summary.push(' ');
-        summary.push_str(more);
+    let mut summary: Option<String> = None;
+    for line in text_lines(script) {
+        let comment = line.trim_start().strip_prefix('#').map(str::trim);
+        match (&mut summary, comment) {
+            (None, first) => summary = first.map(String::from),
+            (Some(summary), Some(more)) if more.starts_with(char::is_lowercase) => {
+                summary.push(' ');
+                summary.push_str(more);
+            }
+            (Some(_), _) => break,
+        }
     }
-    summary
+    summary.unwrap_or_default()
 }
 
 /// `the_life_of_a_batch` → "The life of a batch".

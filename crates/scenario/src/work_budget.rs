@@ -48,8 +48,8 @@ pub struct BudgetExceeded;
 
 fn step_cost_of(cluster: &Cluster) -> u64 {
     let links = cluster.network.links().count() as u64;
-    let registrations = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
-    let replicas: usize = registrations.map(|(_, of)| of.replicas.len()).sum();
+    let replicas: usize =
+        cluster.metadata().map_or(0, |image| image.partitions.values().map(|of| of.replicas.len()).sum());
     let processes = cluster.slots.values().filter_map(|slot| slot.process.as_deref());
     let pending: usize = processes
         .map(|process| match process {
@@ -62,7 +62,9 @@ fn step_cost_of(cluster: &Cluster) -> u64 {
 
 /// Records passed to `send()` that are still queued in the producer.
 fn queued_records(producer: &Producer) -> usize {
-    let queues = producer.accumulator().queues().values();
-    let queued: usize = queues.flat_map(|queue| &queue.batches).map(|batch| batch.records().len()).sum();
-    producer.calls().len() + queued
+    let mut queued = producer.calls().len();
+    for queue in producer.accumulator().queues().values() {
+        queued += queue.batches.iter().map(|batch| batch.records().len()).sum::<usize>();
+    }
+    queued
 }

@@ -4,6 +4,8 @@
 //! which must win, and traps: tempting attempts, which must lose. Its ending is the lines that `finish` plays after the
 //! last move. The right answer is not checked here, but by the `reveal` line whenever the story is played.
 
+use replication::base::collect::texts;
+
 use crate::challenge::{Challenge, GoalState, Verdict};
 use crate::facts::{facts_of, holds};
 use crate::language::command::{Command, Group, Line};
@@ -12,6 +14,7 @@ use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, Lines};
 use crate::language::value::quoted;
 use crate::language::{limits, line};
+
 use crate::runner::Runner;
 use crate::story::Story;
 
@@ -56,12 +59,13 @@ fn refuted(at: SourceLocation, found: impl Into<String>, expected: impl Into<Str
 /// Runs the story with a wrong answer's replacement, up to its `reveal`. `index` is that of the answer's line.
 fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(), StoryError> {
     let Some((old, new)) = &answer.replacement else { return Ok(()) };
-    let reveal = story.lines[index..].iter().position(|line| lesson_command(line) == Some(&LessonCommand::Reveal));
+    let reveal =
+        story.lines[index..].iter().position(|line| matches!(lesson_command(line), Some(LessonCommand::Reveal)));
     let Some(reveal) = reveal else { return Ok(()) };
     let lines = story.lines[..index + reveal].iter().filter(|line| {
         line.group.acts() || line.group == Group::Time || matches!(line.command, Command::Begin | Command::Label(_))
     });
-    let mut texts = Vec::from_iter(lines.map(|line| line.text.clone()));
+    let mut texts = texts(lines.map(|line| &line.text));
     let Some(changed) = texts.iter().position(|text| text.contains(old)) else {
         let found = format!("no line before the reveal contains {}", quoted(old));
         return Err(refuted(answer.at, found, "replace= names a part of a line that acts or waits"));

@@ -1,6 +1,6 @@
 //! Completions at the end of a story's text, from the registry of commands and the names that the lines above declare.
 
-use replication::base::set::Set;
+use replication::base::collect::texts;
 
 use super::argument_of;
 use crate::language::declared::{Client, Declarations};
@@ -10,7 +10,7 @@ use crate::language::sign::Sign;
 use crate::language::spec::Spec;
 use crate::language::spelling::keyword;
 use crate::language::token::{Token, is_blank, tokens};
-use crate::language::value::Kind;
+use crate::language::value::{Kind, partition_names};
 use crate::story::text_lines;
 
 const MAX_PROPOSALS: usize = 12;
@@ -43,9 +43,9 @@ pub fn complete(text: &str) -> Completion {
     if is_in_comment || open_word.is_some_and(|word| word.quoted) {
         return Completion { command, ..Completion::default() };
     }
-    let command_names = || Vec::from_iter(COMMANDS.iter().map(|spec| spec.name.to_string()));
+    let command_names = || texts(COMMANDS.iter().map(|spec| spec.name));
     let arguments = command.and_then(|spec| Some((spec, finished.get(spec.name.split(' ').count()..)?)));
-    let (typed, candidates) = match arguments {
+    let (typed, mut proposals) = match arguments {
         Some((spec, before)) => {
             let key = open_word.and_then(|word| word.key.as_deref());
             (open_word.map_or("", |word| &word.text), candidates(spec, before, key, above))
@@ -54,7 +54,8 @@ pub fn complete(text: &str) -> Completion {
     };
     let lower = typed.to_ascii_lowercase();
     let continues = |candidate: &String| candidate != typed && candidate.to_ascii_lowercase().starts_with(&lower);
-    let proposals = candidates.into_iter().filter(continues).take(MAX_PROPOSALS).collect();
+    proposals.retain(continues);
+    proposals.truncate(MAX_PROPOSALS);
     Completion { command, typed: typed.to_string(), proposals }
 }
 
@@ -65,7 +66,7 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
     let settings = spec.extra.settings();
     if let Some(key) = key {
         let setting = settings.iter().find(|setting| setting.name == key);
-        all.extend(setting.map_or(&[][..], |setting| tools::choices(setting.kind)).iter().map(ToString::to_string));
+        all.extend(texts(setting.map_or(&[][..], |setting| tools::choices(setting.kind))));
         return all;
     }
     for name in spec.keys.iter().map(|arg| arg.name).chain(settings.iter().map(|setting| setting.name)) {
@@ -79,7 +80,7 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
 /// The values that an argument of this kind can have: its fixed choices, and names that the lines `above` declare.
 fn values_of_kind(kind: Kind, above: &str) -> Vec<String> {
     use Kind::*;
-    let mut all = Vec::from_iter(kind.choices().iter().map(ToString::to_string));
+    let mut all = texts(kind.choices());
     if !matches!(
         kind,
         Side | Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Entity | Focus
@@ -90,23 +91,27 @@ fn values_of_kind(kind: Kind, above: &str) -> Vec<String> {
     let takes_any_name = matches!(kind, Entity | Focus);
     for (index, id) in declared.brokers().iter().enumerate() {
         if kind == Links {
-            all.extend(declared.brokers()[index + 1..].iter().map(|other| format!("b{id}-b{other}")));
+            for other in &declared.brokers()[index + 1..] {
+                all.push(format!("b{id}-b{other}"));
+            }
         } else if takes_any_name || matches!(kind, Broker | Server | Process | Side) {
             all.push(format!("b{id}"));
         }
     }
     if matches!(kind, Broker | Server | Process | Side) {
-        all.extend(Set::from_iter(declared.racks.values()).iter().map(|rack| format!("rack={rack}")));
+        for rack in declared.rack_names() {
+            all.push(format!("rack={rack}"));
+        }
     }
     if takes_any_name || matches!(kind, Server | Process | Side) {
-        all.extend(declared.controllers().iter().map(|id| format!("c{id}")));
+        all.extend(declared.controller_names());
     }
     for (topic, partitions) in &declared.topics {
         if takes_any_name || kind == Topic {
             all.push(topic.clone());
         }
         if takes_any_name || kind == Partition {
-            all.extend((0..*partitions).map(|index| format!("{topic}-{index}")));
+            all.extend(partition_names(topic, *partitions));
         }
     }
     for (name, client) in &declared.clients {
@@ -118,7 +123,7 @@ fn values_of_kind(kind: Kind, above: &str) -> Vec<String> {
         }
     }
     if kind == Focus {
-        all.extend(Sign::ALL.iter().map(|(_, name)| name.to_string()));
+        all.extend(Sign::names());
     }
     all
 }

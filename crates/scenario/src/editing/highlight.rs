@@ -15,13 +15,14 @@ pub type Piece = (&'static str, String);
 pub fn highlight(text: &str, errors: &[SourceLocation]) -> Vec<Vec<Piece>> {
     // The line feed keeps an empty last line, which an editor shows.
     let terminated = format!("{text}\n");
-    let lines = text_lines(&terminated).zip(1..).map(|(line, number)| {
-        match errors.iter().find(|error| error.line == number).map(|error| error.column as usize) {
+    let mut lines = Vec::new();
+    for (number, line) in (1..).zip(text_lines(&terminated)) {
+        lines.push(match errors.iter().find(|error| error.line == number).map(|error| error.column as usize) {
             None if text.len() > MAX_STYLED_BYTES => vec![("", line.into())],
             error => pieces(line, error),
-        }
-    });
-    lines.collect()
+        });
+    }
+    lines
 }
 
 fn pieces(line: &str, error_column: Option<usize>) -> Vec<Piece> {

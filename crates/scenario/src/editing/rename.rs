@@ -3,6 +3,7 @@
 //!
 //! A topic may be called `topic` or `1`, so a bare name is replaced only where the command takes such a name.
 
+use replication::base::collect::join;
 use replication::base::map::Map;
 
 use super::argument_of;
@@ -20,23 +21,23 @@ const NAMES_REPLACED: &str = "# The names of topics and racks are replaced.";
 pub fn has_pasted_names(story: &str) -> bool {
     let is_given =
         |line: &str| line.split(is_blank).find(|word| !word.is_empty()).is_some_and(|first| keyword(first) == "given");
-    !story.starts_with(NAMES_REPLACED) && text_lines(story).any(is_given)
+    !story.starts_with(NAMES_REPLACED) && text_lines(story).into_iter().any(is_given)
 }
 
 /// A story, and what a user did in it, with numbered names and without comments.
 pub fn with_replaced_names(story: &str, user_actions: &str) -> (String, String) {
     let mut declared = Declarations::default();
-    let texts = [split_recorded(story).0, user_actions].map(|text| parse(text, &mut declared));
+    let story = parse(split_recorded(story).0, &mut declared);
+    let user_actions = parse(user_actions, &mut declared);
     let mut names = Names::default();
-    for (word, role) in texts.iter().flatten().flatten() {
-        names.collect(word, *role);
+    for line in story.iter().chain(&user_actions) {
+        line.iter().for_each(|(word, role)| names.collect(word, *role));
     }
     // Topics and groups that appear only in calls of Kafka's tools are not collected above.
     declared.topics.keys().for_each(|topic| names.topics.add(topic));
     declared.groups.iter().for_each(|group| names.groups.add(group));
-    let [story, user_actions] =
-        texts.map(|lines| Vec::from_iter(lines.iter().map(|line| names.write(line))).join("\n"));
-    (format!("{NAMES_REPLACED}\n{story}\n"), user_actions)
+    let write = |lines: &[Vec<(Token, Role)>]| join(lines.iter().map(|line| names.write(line)), "\n");
+    (format!("{NAMES_REPLACED}\n{}\n", write(&story)), write(&user_actions))
 }
 
 /// What a word of a line can hold.
@@ -150,7 +151,7 @@ impl Names {
             let key = word.key.as_ref().map(|key| self.in_text(key, Role::Text));
             Token { key, text, ..word.clone() }.written()
         });
-        Vec::from_iter(written).join(" ")
+        join(written, " ")
     }
 
     /// Replaces the rack after each `rack=`, `rack:` or comma. A rack's name may contain dashes, so the longest known
@@ -165,10 +166,16 @@ impl Names {
                     start.eq_ignore_ascii_case(name) && (after.is_empty() || after.starts_with([',', '-', '>', ':']))
                 })
             };
-            let known = self.racks.0.iter().filter(|(name, _)| is_next(name));
-            if let Some((name, number)) = known.max_by_key(|(name, _)| (name.len(), rest.starts_with(*name))) {
+            let mut best = None;
+            for (name, number) in self.racks.0.iter().filter(|(name, _)| is_next(name)) {
+                let rank = (name.len(), rest.starts_with(name));
+                if best.is_none_or(|(best_rank, _)| rank >= best_rank) {
+                    best = Some((rank, number));
+                }
+            }
+            if let Some(((length, _), number)) = best {
                 result += &format!("rack{number}");
-                rest = &rest[name.len()..];
+                rest = &rest[length..];
             }
         }
         result + rest

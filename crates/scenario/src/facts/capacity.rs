@@ -27,7 +27,7 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
         "disk" => {
             let has_halted = cluster.node(node).is_none() && world.truth.last_end(node) == Some(End::Halted);
             let state_unless_halted = if cluster.log_recovery(broker).is_some() { "recovering" } else { "ok" };
-            Some(FactValue::Text(if has_halted { "full" } else { state_unless_halted }.into()))
+            Some(FactValue::text(if has_halted { "full" } else { state_unless_halted }))
         }
         "disk-used" => Some(bytes(cluster.disk_usage(broker))),
         "leader-throttle" => throttle(LEADER_THROTTLED_RATE),
@@ -36,34 +36,23 @@ pub fn of_broker(world: &World, node: NodeId, name: &str) -> Option<FactValue> {
     }
 }
 
-/// How long one record has waited for its result, or has been waiting so far.
-struct Wait {
-    sent_at: SimTime,
-    length: Micros,
-    is_acknowledged: bool,
-}
-
 /// Reads one of two facts. `latency` is the wait of the newest acknowledged record. `max-latency` is the longest wait of
 /// any record sent since the story's `begin` line, whose time is `begin_time` (µs since the run began).
 pub fn latency(world: &World, producer: ClientId, name: &str, begin_time: u64) -> Option<FactValue> {
     // The simulation's own list of everything that this producer has sent.
     let sender = world.truth.senders.get(&producer)?;
     let result = |record: &RecordTruth| sender.batches.get(record.batch? as usize)?.result;
-    let mut newest_first = sender.records.iter().rev().map(|record| {
-        let result = result(&record);
-        Wait {
-            sent_at: record.sent_at,
-            length: result.map_or(world.cluster.now, |result| result.at).since(record.sent_at),
-            is_acknowledged: result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. })),
-        }
-    });
-    let Micros(length) = match name {
-        "latency" => newest_first.find(|wait| wait.is_acknowledged)?.length,
-        // `max-latency`
-        _ => {
-            let since_begin = newest_first.take_while(|wait| wait.sent_at >= SimTime(begin_time));
-            since_begin.map(|wait| wait.length).max().unwrap_or(Micros(0))
-        }
-    };
-    Some(FactValue::Time(length))
+    if name == "latency" {
+        return sender.records.iter().rev().find_map(|record| {
+            let result = result(&record).filter(|result| matches!(result.outcome, Outcome::Acknowledged { .. }))?;
+            Some(FactValue::Time(result.at.since(record.sent_at).0))
+        });
+    }
+    let mut longest = Micros(0);
+    for record in sender.records.iter().rev().take_while(|record| record.sent_at >= SimTime(begin_time)) {
+        // A record without a result is still waiting.
+        let end = result(&record).map_or(world.cluster.now, |result| result.at);
+        longest = longest.max(end.since(record.sent_at));
+    }
+    Some(FactValue::Time(longest.0))
 }

@@ -19,8 +19,8 @@ pub fn of_group(cluster: &Cluster, group: &str, fact: &str) -> Option<FactValue>
     let group = cluster.group(group)?;
     let state = group.state?;
     Some(match fact {
-        "state" => FactValue::Text(state.name().into()),
-        "protocol" => FactValue::Text(group.protocol.name().into()),
+        "state" => FactValue::text(state.name()),
+        "protocol" => FactValue::text(group.protocol.name()),
         "epoch" => FactValue::Number(group.epoch.into()),
         // `members`
         _ => FactValue::Number(group.members.len() as i64),
@@ -49,11 +49,9 @@ pub fn of_offset(cluster: &Cluster, group: &str, partition: &PartitionName, fact
 pub fn of_member(member: &GroupClient, fact: &str) -> Option<FactValue> {
     Some(match fact {
         "epoch" => FactValue::Number(member.generation.into()),
-        "commit" if member.awaits_manual_commit() => FactValue::Text("waiting".into()),
-        "commit" => {
-            FactValue::Text(member.last_manual_commit?.map_or_else(|failure| failure.exception, |()| "ok").into())
-        }
+        "commit" if member.awaits_manual_commit() => FactValue::text("waiting"),
+        "commit" => FactValue::text(member.last_manual_commit?.map_or_else(|failure| failure.exception, |()| "ok")),
         // `error`
-        _ => FactValue::Text(member.error.as_deref()?.into()),
+        _ => FactValue::text(member.error.as_deref()?),
     })
 }

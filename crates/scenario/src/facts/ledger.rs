@@ -16,10 +16,15 @@ pub fn of_producer(history: &History, producer: ClientId, name: &str) -> Option<
         _ => return None,
     };
     let ledger = Ledger::new(history.world(), history.track());
-    let batches = history.world().truth.senders.get(&producer).into_iter().flat_map(|sender| sender.batches.iter());
-    Some(FactValue::Number(
-        batches.filter(|batch| is_counted(&ledger, batch)).map(|batch| i64::from(batch.records)).sum(),
-    ))
+    let mut count = 0;
+    if let Some(sender) = history.world().truth.senders.get(&producer) {
+        for batch in sender.batches.iter() {
+            if is_counted(&ledger, &batch) {
+                count += i64::from(batch.records);
+            }
+        }
+    }
+    Some(FactValue::Number(count))
 }
 
 /// `read-then-lost` and `duplicated`; `None` for any other fact.
@@ -30,12 +35,14 @@ pub fn of_consumer(history: &History, consumer: ClientId, name: &str) -> Option<
         _ => return None,
     };
     let ledger = Ledger::new(history.world(), history.track());
-    let mut count = 0;
-    for batch in history.world().truth.senders.values().flat_map(|sender| sender.batches.iter()) {
-        if !wants_lost || ledger.fate(&batch) == Fate::Lost {
-            let min_reads = if wants_lost { 1 } else { 2 };
-            count +=
-                (0..batch.records).filter(|index| times_read(history, consumer, &batch, *index) >= min_reads).count();
+    let (min_reads, mut count) = (if wants_lost { 1 } else { 2 }, 0);
+    for sender in history.world().truth.senders.values() {
+        for batch in sender.batches.iter() {
+            if !wants_lost || ledger.fate(&batch) == Fate::Lost {
+                count += (0..batch.records)
+                    .filter(|index| times_read(history, consumer, &batch, *index) >= min_reads)
+                    .count();
+            }
         }
     }
     Some(FactValue::Number(count as i64))

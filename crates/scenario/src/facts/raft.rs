@@ -1,6 +1,7 @@
 //! Reads the facts of a controller quorum and of its members. A *fact* is a named value that a story can test, as in
 //! `expect quorum leader=c1`.
 
+use replication::base::collect::texts;
 use replication::base::id::{ControllerId, NodeId};
 use replication::log::metadata_record::MetadataRecord;
 use simulation::cluster::Cluster;
@@ -8,14 +9,14 @@ use simulation::cluster::Cluster;
 use crate::language::condition::FactValue;
 
 fn controllers(ids: &[ControllerId]) -> FactValue {
-    FactValue::list(&Vec::from_iter(ids.iter().map(ToString::to_string)))
+    FactValue::list(&texts(ids))
 }
 
 #[inline(never)]
 pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
     let quorum = cluster.quorum.as_ref()?;
     Some(match name {
-        "state" => FactValue::Text(cluster.quorum_state().into()),
+        "state" => FactValue::text(cluster.quorum_state()),
         "leader" => controllers(cluster.active_controller().as_slice()),
         "epoch" => {
             let (epoch_of_last_leader, ..) = quorum.leaders.last()?;
@@ -24,7 +25,7 @@ pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
         "hw" => FactValue::Number(quorum.committed.end_offset()),
         "voters" => controllers(&cluster.voters()),
         "voter-count" => FactValue::Number(cluster.voters().len() as i64),
-        "topics" => FactValue::list(&Vec::from_iter(cluster.metadata()?.topic_ids.keys().map(ToString::to_string))),
+        "topics" => FactValue::list(&texts(cluster.metadata()?.topic_ids.keys())),
         _ => return None,
     })
 }
@@ -37,8 +38,8 @@ pub fn of_member(cluster: &Cluster, node: NodeId, name: &str) -> Option<FactValu
     let stored = cluster.raft_disk(node)?;
     Some(match name {
         // A running broker is always an observer.
-        "role" => FactValue::Text(
-            node.controller().map_or(cluster.node(node).and(Some("observer")), |id| cluster.raft_role(id))?.into(),
+        "role" => FactValue::text(
+            node.controller().map_or(cluster.node(node).and(Some("observer")), |id| cluster.raft_role(id))?,
         ),
         "epoch" => FactValue::Number(stored.election.epoch.0.into()),
         "leader" => controllers(cluster.believed_leader(node).as_slice()),
@@ -47,11 +48,13 @@ pub fn of_member(cluster: &Cluster, node: NodeId, name: &str) -> Option<FactValu
         "hw" => FactValue::Number(cluster.raft(node)?.high_watermark),
         "uncommitted" => FactValue::Number(cluster.uncommitted(node.controller()?).len() as i64),
         "uncommitted-topics" => {
-            let topics = cluster.uncommitted(node.controller()?).into_iter().filter_map(|record| match &*record {
-                MetadataRecord::Topic { name, .. } => Some(name.to_string()),
-                _ => None,
-            });
-            FactValue::list(&Vec::from_iter(topics))
+            let mut topics = Vec::new();
+            for record in &cluster.uncommitted(node.controller()?) {
+                if let MetadataRecord::Topic { name, .. } = &**record {
+                    topics.push(name.to_string());
+                }
+            }
+            FactValue::list(&topics)
         }
         _ => return None,
     })

@@ -13,10 +13,10 @@ pub(super) fn producer_fact(cluster: &Cluster, client: ClientId, name: &str) -> 
     let id = txn::transactional_id(cluster, client)?;
     let at_coordinator = || Some(txn::describe(cluster, id)?.metadata);
     Some(match name {
-        "transaction" => FactValue::Text(txn::session(cluster, client)?.state.name().into()),
+        "transaction" => FactValue::text(txn::session(cluster, client)?.state.name()),
         "exception" => FactValue::Text(txn::session(cluster, client)?.last_thrown?.class()),
         "coordinator" => FactValue::Broker(txn::coordinator(cluster, id).map(|broker| broker.0)),
-        "transaction-state" => FactValue::Text(at_coordinator()?.state.name().into()),
+        "transaction-state" => FactValue::text(at_coordinator()?.state.name()),
         "transaction-epoch" => FactValue::Number(at_coordinator()?.producer.epoch.into()),
         "transaction-partitions" => FactValue::list(&partition_names(cluster, at_coordinator()?)),
         _ => return None,

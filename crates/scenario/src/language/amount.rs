@@ -1,7 +1,7 @@
 //! Amounts of bytes and rates in bytes per second, as a story writes them: `500KB`, `1.5GiB`, `10MB/s`.
 
 use super::error::{Code, SourceLocation, StoryError};
-use super::value::{Value, print_bytes, quoted};
+use super::value::{Kind, Value, print_bytes};
 
 /// Parses an amount in any letter case; a number without a unit is in bytes. A fraction of a byte is dropped, and an
 /// amount too large for `u64` saturates, so that the caller reports it as out of bounds.
@@ -49,7 +49,7 @@ impl Amount {
     }
 
     pub(super) fn read(self, text: &str, at: SourceLocation) -> Result<Value, StoryError> {
-        let error = |code| StoryError::new(code, at, quoted(text), format!("expected {}", self.describe()));
+        let error = |code| Kind::Amount(self).error(code, text, at);
         match if self.is_rate { bytes_per_second(text) } else { bytes(text) } {
             Some(amount) if (self.least..=self.most).contains(&amount) => Ok(Value::Amount(Some(amount))),
             Some(_) => Err(error(Code::OutOfBounds)),

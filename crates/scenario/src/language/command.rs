@@ -236,7 +236,7 @@ pub enum Command {
         steps: Option<u64>,
     },
     RunUntil {
-        condition: Condition,
+        condition: Arc<Condition>,
         max: u64,
     },
     /// Runs until nothing is in progress.
@@ -253,12 +253,12 @@ pub enum Command {
     /// Highlights parts of the stage while the preceding caption is shown.
     Focus(Focus),
     /// The page's playback for the preceding caption stops where this first holds.
-    ShowUntil(Condition),
+    ShowUntil(Arc<Condition>),
     /// The page's playback for the preceding caption stops this many µs after this line.
     ShowFor(u64),
     Pace(Pace),
     Label(String),
-    Expect(Condition),
+    Expect(Arc<Condition>),
     /// An `expect` with `not`, `and` or `or`.
     ExpectCompound(Formula),
     /// The numbers of the invariants that must have been violated.

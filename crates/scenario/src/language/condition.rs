@@ -4,7 +4,9 @@
 //! offsets. The two may disagree, which is often the point of a story. One table lists each subject's facts; the
 //! parser, its errors and the reference follow from it.
 
+use replication::base::collect::{collect, join, texts};
 use replication::base::error_code::ErrorCode;
+use replication::base::id::ControllerId;
 use replication::base::set::Set;
 use std::fmt;
 
@@ -14,7 +16,7 @@ use super::error::{Code, SourceLocation, StoryError, choices};
 use super::raft::QUORUM;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
-use super::value::{NodeName, PartitionName, duration, node, partition, print_duration, quoted};
+use super::value::{NodeName, PartitionName, duration, node, partition, print_duration};
 
 /// What a condition is about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -442,11 +444,10 @@ impl Subject {
         {
             return Ok(Subject::Server(server));
         }
-        if matches!(declared.clients.get(text), Some(Client::Producer(_))) {
-            return Ok(Subject::Producer(text.into()));
-        }
-        if matches!(declared.clients.get(text), Some(Client::Consumer)) {
-            return Ok(Subject::Consumer(text.into()));
+        match declared.clients.get(text) {
+            Some(Client::Producer(_)) => return Ok(Subject::Producer(text.into())),
+            Some(Client::Consumer) => return Ok(Subject::Consumer(text.into())),
+            Some(Client::Admin) | None => {}
         }
         if declared.requests.contains(text) {
             return Ok(Subject::Answer(text.into()));
@@ -475,20 +476,20 @@ impl Subject {
             Some(NodeName::Client(consumer)) if declared.consumer(&consumer, at).is_ok() => {
                 Ok(Subject::Position { consumer, partition: partition(rest, at, declared)? })
             }
-            _ if super::value::is_server_name(head) => {
-                Err(StoryError::new(Code::UnknownBroker, at, head, declared.known_brokers_hint()))
-            }
+            _ if super::value::is_server_name(head) => Err(declared.unknown_broker(head, at)),
             _ => partition(text, at, declared).map(Subject::Partition),
         }
     }
 }
 
 fn unknown_subject(text: &str, at: SourceLocation, declared: &Declarations) -> StoryError {
-    let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
-    let names =
-        topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().chain(&declared.groups).cloned());
-    let expected = format!("subjects are {}", choices(names.chain(["time".into()])));
-    StoryError::new(Code::UnknownSubject, at, quoted(text), expected)
+    let mut names = texts(declared.topics.keys().map(|topic| format!("{topic}-0")));
+    names.extend(declared.client_names(|_| true));
+    names.extend(texts(&declared.requests));
+    names.extend(texts(&declared.groups));
+    names.push("time".into());
+    let expected = format!("subjects are {}", choices(names));
+    StoryError::quoting(Code::UnknownSubject, at, text, expected)
 }
 
 /// The value that a condition requires of a fact.
@@ -519,6 +520,10 @@ pub enum FactValue {
 }
 
 impl FactValue {
+    pub fn text(text: &str) -> FactValue {
+        FactValue::Text(text.into())
+    }
+
     /// Items joined by commas; `none` if there are none.
     pub fn list(items: &[String]) -> FactValue {
         if items.is_empty() { FactValue::Nothing } else { FactValue::Text(items.join(",")) }
@@ -532,98 +537,85 @@ impl ExpectedValue {
         at: SourceLocation,
         declared: &Declarations,
     ) -> Result<ExpectedValue, StoryError> {
-        let bad = |expected: &str| StoryError::new(Code::BadValue, at, quoted(text), expected);
-        let number = |text: &str| text.parse::<i64>().ok();
+        let bad = |expected: &str| StoryError::quoting(Code::BadValue, at, text, expected);
         // A consumer's position can lie beyond the high watermark it last heard of.
         let may_be_negative = fact.name == "lag";
         let lower = keyword(text);
         let is_empty = matches!(lower.as_str(), "" | "none" | "empty" | "[]");
         let broker = |id: &str, expected: &str| match id.strip_prefix('b').unwrap_or(id).parse::<i32>() {
             Ok(id) if declared.brokers().contains(&id) => Ok(id),
-            Ok(id @ 0..) => {
-                Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), declared.known_brokers_hint()))
-            }
+            Ok(id @ 0..) => Err(declared.unknown_broker(&format!("b{id}"), at)),
             _ => Err(bad(expected)),
         };
         let one_of = |words: &[&str]| {
             let exact = words.iter().find(|word| **word == text);
             let word = exact.or_else(|| words.iter().find(|word| word.eq_ignore_ascii_case(&lower)));
             word.map(|word| ExpectedValue::Text(word.to_string())).ok_or_else(|| {
-                bad(&did_you_mean(text, words.iter().copied())
-                    .unwrap_or_else(|| format!("expected one of {}", choices(words))))
+                bad(&did_you_mean(text, words).unwrap_or_else(|| format!("expected one of {}", choices(words))))
             })
         };
         match fact.kind {
-            FactKind::Number => {
-                let (from, to) = text.split_once("..").unwrap_or((text, text));
-                let to = if to.is_empty() { Some(i64::MAX) } else { number(to) };
-                let range = number(from).zip(to).filter(|(from, to)| from <= to);
-                match range {
-                    // -1 itself is allowed: it stands for "unknown" or "none".
-                    Some((_, ..-1)) if !may_be_negative => Err(bad("no count, offset or epoch is below -1")),
-                    Some((from, to)) => Ok(ExpectedValue::Numbers(from, to)),
-                    None => Err(bad("expected a number or a range such as 3..5")),
-                }
-            }
-            FactKind::Time => {
-                let (from, to) = text.split_once("..").unwrap_or((text, text));
-                let to = if to.is_empty() { Some(u64::MAX) } else { duration(to) };
-                let range = duration(from).zip(to).filter(|(from, to)| from <= to);
-                range
-                    .map(|(a, b)| ExpectedValue::Times(a, b))
-                    .ok_or_else(|| bad("expected a time or a range such as 30s..45s"))
-            }
+            FactKind::Number => match range(text, i64::MAX, |text| text.parse().ok()) {
+                // -1 itself is allowed: it stands for "unknown" or "none".
+                Some((_, ..-1)) if !may_be_negative => Err(bad("no count, offset or epoch is below -1")),
+                Some((from, to)) => Ok(ExpectedValue::Numbers(from, to)),
+                None => Err(bad("expected a number or a range such as 3..5")),
+            },
+            FactKind::Time => match range(text, u64::MAX, duration) {
+                Some((from, to)) => Ok(ExpectedValue::Times(from, to)),
+                None => Err(bad("expected a time or a range such as 30s..45s")),
+            },
             FactKind::Bytes if lower == "none" => Ok(ExpectedValue::Text(lower)),
-            FactKind::Bytes => {
-                let amount = |text: &str| i64::try_from(bytes_per_second(text)?).ok();
-                let (from, to) = text.split_once("..").unwrap_or((text, text));
-                let to = if to.is_empty() { Some(i64::MAX) } else { amount(to) };
-                let range = amount(from).zip(to).filter(|(from, to)| from <= to);
-                range
-                    .map(|(from, to)| ExpectedValue::Numbers(from, to))
-                    .ok_or_else(|| bad("expected a size such as 500KB, or a range such as 1MB..2MB"))
-            }
+            FactKind::Bytes => match range(text, i64::MAX, |text| bytes_per_second(text)?.try_into().ok()) {
+                Some((from, to)) => Ok(ExpectedValue::Numbers(from, to)),
+                None => Err(bad("expected a size such as 500KB, or a range such as 1MB..2MB")),
+            },
             FactKind::Text if fact.words.is_empty() => Ok(ExpectedValue::Text(text.into())),
             FactKind::Text => {
-                let errors = ErrorCode::ALL.iter().map(|code| code.name()).filter(|_| fact.name.ends_with("error"));
-                one_of(&Vec::from_iter(fact.words.iter().copied().chain(errors)))
+                let mut words = fact.words.to_vec();
+                if fact.name.ends_with("error") {
+                    ErrorCode::ALL.iter().for_each(|code| words.push(code.name()));
+                }
+                one_of(&words)
             }
             FactKind::Brokers if is_empty => Ok(ExpectedValue::Brokers(Set::new())),
             FactKind::Brokers => {
-                let ids = lower.trim_matches(['[', ']']).split(',');
-                ids.map(|id| broker(id, "expected broker ids such as 1,2,3, or none"))
-                    .collect::<Result<_, _>>()
-                    .map(ExpectedValue::Brokers)
+                let mut ids = Set::new();
+                for id in lower.trim_matches(['[', ']']).split(',') {
+                    ids.insert(broker(id, "expected broker ids such as 1,2,3, or none")?);
+                }
+                Ok(ExpectedValue::Brokers(ids))
             }
             FactKind::Broker if lower == "none" => Ok(ExpectedValue::Broker(None)),
             FactKind::Broker => broker(&lower, "expected a broker id; write none for no leader")
                 .map(|id| ExpectedValue::Broker(Some(id))),
             FactKind::Controllers if is_empty => Ok(ExpectedValue::Text("none".into())),
             FactKind::Controllers => {
-                let id = |name: &str| {
-                    name.trim_start_matches('c').parse().ok().filter(|id| declared.controllers().contains(id))
-                };
-                let ids: Option<Set<i32>> = lower.split(',').map(id).collect();
-                let ids =
-                    ids.ok_or_else(|| bad("expected controllers of this cluster by id, such as c1,c2, or none"))?;
-                Ok(ExpectedValue::Text(join(ids.iter().map(|id| format!("c{id}")))))
+                let mut ids = Set::<i32>::new();
+                for name in lower.split(',') {
+                    match name.trim_start_matches('c').parse() {
+                        Ok(id) if declared.controllers().contains(&id) => ids.insert(id),
+                        _ => return Err(bad("expected controllers of this cluster by id, such as c1,c2, or none")),
+                    };
+                }
+                Ok(ExpectedValue::Text(join(ids.iter().map(|id| ControllerId(*id)), ",")))
             }
             FactKind::Epochs if is_empty => Ok(ExpectedValue::Epochs(Vec::new())),
             FactKind::Epochs => {
-                let entry = |entry: &str| {
-                    let (epoch, start) = entry.split_once('@')?;
-                    Some((epoch.parse().ok()?, start.parse().ok()?))
-                };
-                let entries: Option<Vec<(i32, i64)>> = text.split(',').map(entry).collect();
-                entries
-                    .map(ExpectedValue::Epochs)
-                    .ok_or_else(|| bad("expected epochs with their start offsets such as 0@0,1@4"))
+                let mut entries = Vec::new();
+                for entry in text.split(',') {
+                    match entry.split_once('@').map(|(epoch, start)| (epoch.parse(), start.parse())) {
+                        Some((Ok(epoch), Ok(start))) => entries.push((epoch, start)),
+                        _ => return Err(bad("expected epochs with their start offsets such as 0@0,1@4")),
+                    }
+                }
+                Ok(ExpectedValue::Epochs(entries))
             }
             FactKind::Label => match declared.labels.contains(text) {
                 true => Ok(ExpectedValue::Label(text.into())),
                 false => {
                     let expected = format!("labels so far are {}", choices(&declared.labels));
-                    Err(StoryError::new(Code::UnknownLabel, at, quoted(text), expected))
+                    Err(StoryError::quoting(Code::UnknownLabel, at, text, expected))
                 }
             },
         }
@@ -644,9 +636,22 @@ impl ExpectedValue {
     }
 }
 
-fn join<T: fmt::Display>(items: impl IntoIterator<Item = T>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    items.join(",")
+/// Reads `3`, `3..5` or `3..` as an inclusive range that is not empty. Without an end, it ends at `greatest`.
+fn range<T: Ord>(text: &str, greatest: T, read: fn(&str) -> Option<T>) -> Option<(T, T)> {
+    let (from, to) = text.split_once("..").unwrap_or((text, text));
+    let (from, to) = (read(from)?, if to.is_empty() { greatest } else { read(to)? });
+    (from <= to).then_some((from, to))
+}
+
+fn write_broker(f: &mut fmt::Formatter<'_>, id: Option<i32>) -> fmt::Result {
+    match id {
+        Some(id) => write!(f, "{id}"),
+        None => f.write_str("none"),
+    }
+}
+
+fn write_epochs(f: &mut fmt::Formatter<'_>, entries: &[(i32, i64)]) -> fmt::Result {
+    f.write_str(&join(entries.iter().map(|(epoch, start)| format!("{epoch}@{start}")), ","))
 }
 
 impl fmt::Display for ExpectedValue {
@@ -659,9 +664,9 @@ impl fmt::Display for ExpectedValue {
             ExpectedValue::Times(from, u64::MAX) => write!(f, "{}..", print_duration(*from)),
             ExpectedValue::Times(from, to) => write!(f, "{}..{}", print_duration(*from), print_duration(*to)),
             ExpectedValue::Text(text) | ExpectedValue::Label(text) => f.write_str(text),
-            ExpectedValue::Brokers(ids) => f.write_str(&join(ids)),
-            ExpectedValue::Broker(id) => f.write_str(&id.map_or("none".into(), |id| id.to_string())),
-            ExpectedValue::Epochs(entries) => f.write_str(&join(entries.iter().map(|(e, o)| format!("{e}@{o}")))),
+            ExpectedValue::Brokers(ids) => f.write_str(&join(ids, ",")),
+            ExpectedValue::Broker(id) => write_broker(f, *id),
+            ExpectedValue::Epochs(entries) => write_epochs(f, entries),
         }
     }
 }
@@ -672,9 +677,9 @@ impl fmt::Display for FactValue {
             FactValue::Number(n) => write!(f, "{n}"),
             FactValue::Time(t) => f.write_str(&print_duration(*t)),
             FactValue::Text(text) => f.write_str(text),
-            FactValue::Brokers(ids) => f.write_str(&join(ids)),
-            FactValue::Broker(id) => f.write_str(&id.map_or("none".into(), |id| id.to_string())),
-            FactValue::Epochs(entries) => f.write_str(&join(entries.iter().map(|(e, o)| format!("{e}@{o}")))),
+            FactValue::Brokers(ids) => f.write_str(&join(ids, ",")),
+            FactValue::Broker(id) => write_broker(f, *id),
+            FactValue::Epochs(entries) => write_epochs(f, entries),
             FactValue::Nothing => f.write_str("none"),
         }
     }
@@ -708,12 +713,12 @@ impl Condition {
         let mut read = Vec::new();
         for (key, text, key_at, text_at) in facts {
             let Some(spec) = known.iter().find(|spec| spec.name == key) else {
-                let names = || known.iter().map(|fact| fact.name);
+                let names = collect(known.iter().map(|fact| fact.name));
                 // A fact of another subject is no typing error: `lag` does not mean `log`.
-                let is_a_fact = SUBJECTS.iter().flat_map(|(_, _, facts)| *facts).any(|fact| fact.name == key);
-                let expected = did_you_mean(key, names()).filter(|_| !is_a_fact).unwrap_or_else(|| {
-                    format!("the facts of {subject_text} are {}", Vec::from_iter(names()).join(", "))
-                });
+                let is_a_fact = SUBJECTS.iter().any(|(_, _, facts)| facts.iter().any(|fact| fact.name == key));
+                let expected = did_you_mean(key, &names)
+                    .filter(|_| !is_a_fact)
+                    .unwrap_or_else(|| format!("the facts of {subject_text} are {}", join(&names, ", ")));
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
             read.push((spec, ExpectedValue::read(spec, text, *text_at, declared)?));

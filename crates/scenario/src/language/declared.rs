@@ -1,9 +1,12 @@
 //! What a story has declared so far: names are checked against it, line by line, before anything runs.
 
+use replication::base::collect::{collect, texts};
 use replication::base::config::{BrokerConfig, ConsumerConfig, ProducerConfig};
 use replication::base::coordinator::CoordinatorType;
+use replication::base::id::{BrokerId, ControllerId};
 use replication::base::map::Map;
 use replication::base::set::Set;
+use simulation::raft::ROLES;
 use simulation::restore::GivenTopic;
 
 use super::error::{Code, SourceLocation, StoryError, choices};
@@ -12,7 +15,7 @@ use super::limits;
 use super::raft::DeclaredQuorum;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
-use super::value::{is_server_name, quoted};
+use super::value::is_server_name;
 
 /// The partition count assumed for a topic whose line has an error. It lets later lines name partitions, without using
 /// up the limit of all topics.
@@ -85,11 +88,29 @@ impl Declarations {
     /// Whether this names a controller other than by its id: by its role in the quorum, or by an alias that the story
     /// gave it. Without a quorum these names are free.
     pub fn is_role(&self, name: &str) -> bool {
-        self.quorum.as_ref().is_some_and(|quorum| quorum.names().any(|known| known == name))
+        self.quorum.as_ref().is_some_and(|quorum| quorum.aliases.contains(name) || ROLES.contains(&name))
     }
 
-    pub fn known_brokers_hint(&self) -> String {
-        format!("this cluster has {}", choices(self.brokers().iter().map(|id| format!("b{id}"))))
+    pub fn broker_names(&self) -> Vec<String> {
+        texts(self.brokers().iter().map(|id| BrokerId(*id)))
+    }
+
+    pub fn controller_names(&self) -> Vec<String> {
+        texts(self.controllers().iter().map(|id| ControllerId(*id)))
+    }
+
+    pub fn rack_names(&self) -> Set<&String> {
+        self.racks.values().collect()
+    }
+
+    /// The names of the clients of one kind.
+    pub fn client_names(&self, is_wanted: fn(&Client) -> bool) -> Vec<String> {
+        texts(self.clients.iter().filter(|(_, client)| is_wanted(client)).map(|(name, _)| name))
+    }
+
+    /// The error for a name that is no broker of this cluster.
+    pub fn unknown_broker(&self, found: &str, at: SourceLocation) -> StoryError {
+        StoryError::new(Code::UnknownBroker, at, found, format!("this cluster has {}", choices(self.broker_names())))
     }
 
     /// Declares what an invalid line appears to declare, to avoid follow-on errors.
@@ -102,14 +123,18 @@ impl Declarations {
         match keyword(command).as_str() {
             "cluster" => {
                 // Accept every broker id that the line could have meant.
-                let named = line.split([' ', '=', ',']).filter_map(|id| id.parse().ok());
-                let brokers = (1..=limits::BROKERS as i32).chain(named).collect::<Set<_>>().into_iter().collect();
-                let racks = line.split_whitespace().filter_map(|word| word.strip_prefix("racks="));
-                for (id, rack) in (1..).zip(racks.flat_map(|racks| racks.split(','))) {
-                    self.racks.entry(id).or_insert_with(|| rack.into());
+                let mut ids: Set<i32> = (1..=limits::BROKERS as i32).collect();
+                ids.extend(line.split([' ', '=', ',']).filter_map(|id| id.parse::<i32>().ok()));
+                let brokers = Vec::from_iter(ids);
+                let mut id = 0;
+                for racks in line.split_whitespace().filter_map(|word| word.strip_prefix("racks=")) {
+                    for rack in racks.split(',') {
+                        id += 1;
+                        self.racks.entry(id).or_insert_with(|| rack.into());
+                    }
                 }
                 if line.contains("controller") && self.cluster.is_none() {
-                    let (controllers, config) = (Vec::clone(&brokers), Default::default());
+                    let (controllers, config) = (brokers.clone(), Default::default());
                     self.quorum = Some(Box::new(DeclaredQuorum {
                         controllers,
                         aliases: Set::new(),
@@ -127,16 +152,18 @@ impl Declarations {
             "topic" => {
                 self.topics.entry(name).or_insert_with(|| ASSUMED_PARTITIONS);
             }
-            "producer" => {
+            "producer" if !self.clients.contains_key(&name) => {
                 let config = ProducerConfig { enable_idempotence: false, ..ProducerConfig::default() };
-                self.clients.entry(name).or_insert_with(|| Client::Producer(config));
+                self.clients.insert(name, Client::Producer(config));
             }
             "consumer" => {
                 if let Some(group) = words.find_map(|word| word.strip_prefix("group.id=")) {
                     self.declare_group(group);
                     self.members.entry(name.clone()).or_default();
                 }
-                self.clients.entry(name).or_insert_with(|| Client::Consumer);
+                if !self.clients.contains_key(&name) {
+                    self.clients.insert(name, Client::Consumer);
+                }
             }
             "label" => {
                 self.labels.insert(name);
@@ -166,9 +193,9 @@ impl Declarations {
     /// Number of partitions of a topic.
     pub fn topic(&self, name: &str, at: SourceLocation) -> Result<i32, StoryError> {
         self.topics.get(name).copied().ok_or_else(|| {
-            let expected = did_you_mean(name, self.topics.keys().map(String::as_str))
-                .unwrap_or_else(|| format!("topics are {}", choices(self.topics.keys())));
-            StoryError::new(Code::UnknownTopic, at, quoted(name), expected)
+            let topics = collect(self.topics.keys().map(String::as_str));
+            let expected = did_you_mean(name, &topics).unwrap_or_else(|| format!("topics are {}", choices(&topics)));
+            StoryError::quoting(Code::UnknownTopic, at, name, expected)
         })
     }
 
@@ -177,9 +204,9 @@ impl Declarations {
         match self.clients.get(name) {
             Some(Client::Producer(config)) => Ok(config),
             _ => {
-                let producers = self.clients.iter().filter(|(_, client)| matches!(client, Client::Producer(_)));
-                let expected = format!("producers are {}", choices(producers.map(|(name, _)| name)));
-                Err(StoryError::new(Code::UnknownClient, at, quoted(name), expected))
+                let producers = self.client_names(|client| matches!(client, Client::Producer(_)));
+                let expected = format!("producers are {}", choices(producers));
+                Err(StoryError::quoting(Code::UnknownClient, at, name, expected))
             }
         }
     }
@@ -189,9 +216,9 @@ impl Declarations {
         match self.clients.get(name) {
             Some(Client::Consumer) => Ok(()),
             _ => {
-                let consumers = self.clients.iter().filter(|(_, client)| **client == Client::Consumer);
-                let expected = format!("consumers are {}", choices(consumers.map(|(name, _)| name)));
-                Err(StoryError::new(Code::UnknownClient, at, quoted(name), expected))
+                let consumers = self.client_names(|client| matches!(client, Client::Consumer));
+                let expected = format!("consumers are {}", choices(consumers));
+                Err(StoryError::quoting(Code::UnknownClient, at, name, expected))
             }
         }
     }

@@ -6,6 +6,10 @@
 use std::fmt;
 use std::ops::Deref;
 
+use replication::base::collect::texts;
+
+use super::value::quoted;
+
 /// A place in a story's text. Lines and columns count from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct SourceLocation {
@@ -126,6 +130,16 @@ impl StoryError {
         }))
     }
 
+    /// An error that shows `word` as `quoted` writes it.
+    pub fn quoting(code: Code, at: SourceLocation, word: &str, expected: impl Into<String>) -> Self {
+        StoryError::new(code, at, quoted(word), expected)
+    }
+
+    /// `found` comes before the story has a cluster.
+    pub fn no_cluster(at: SourceLocation, found: &str) -> Self {
+        StoryError::new(Code::NoCluster, at, found, "a story begins with a line such as cluster brokers=3")
+    }
+
     #[must_use]
     pub fn with_code(mut self, code: Code) -> Self {
         self.0.code = code;
@@ -175,9 +189,12 @@ impl fmt::Display for StoryError {
 impl std::error::Error for StoryError {}
 
 /// Lists the valid choices for an error message: `b1, b2, b3`. A long list ends in `…`.
-pub fn choices<T: fmt::Display>(all: impl IntoIterator<Item = T>) -> String {
+pub fn choices(all: impl IntoIterator<Item = impl fmt::Display>) -> String {
+    shortened_list(texts(all))
+}
+
+fn shortened_list(mut names: Vec<String>) -> String {
     const SHOWN: usize = 12;
-    let mut names: Vec<String> = all.into_iter().map(|name| name.to_string()).collect();
     if names.is_empty() {
         return "none".into();
     }

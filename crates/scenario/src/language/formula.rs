@@ -2,6 +2,7 @@
 //! brackets.
 
 use std::fmt;
+use std::sync::Arc;
 
 use super::condition::Condition;
 use super::declared::Declarations;
@@ -20,7 +21,8 @@ pub struct Formula {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Term {
     pub is_negated: bool,
-    pub condition: Condition,
+    /// Shared, here and in `Command`, which keeps `Condition::clone` out of the WebAssembly.
+    pub condition: Arc<Condition>,
 }
 
 fn is_word(token: &Token, word: &str) -> bool {

@@ -7,6 +7,7 @@
 
 use std::sync::Arc;
 
+use replication::base::collect::{collect, texts};
 use simulation::cluster::Cluster;
 use tools::{CommandError, CommandLine, Effect, Names};
 
@@ -34,8 +35,7 @@ pub(super) fn line(number: u32, text: &str, declared: &mut Declarations) -> Opti
 /// Checks the call, and gives it the `Command` of its equivalent story line, or `Command::KafkaTool` if there is none.
 fn build(tool: CommandLine, text: &str, at: SourceLocation, declared: &mut Declarations) -> Result<Line, StoryError> {
     if declared.cluster.is_none() {
-        let expected = "a story begins with a line such as cluster brokers=3";
-        return Err(StoryError::new(Code::NoCluster, at, tool.program(), expected));
+        return Err(StoryError::no_cluster(at, tool.program()));
     }
     if !declared.given.is_empty() {
         declared.given.clear();
@@ -95,7 +95,7 @@ impl Names for Declarations {
     }
 
     fn topic_names(&self) -> Vec<String> {
-        self.topics.keys().map(|name| name.to_string()).collect()
+        texts(self.topics.keys())
     }
 
     fn partition_count(&self, topic: &str) -> usize {
@@ -106,11 +106,11 @@ impl Names for Declarations {
 impl Declarations {
     /// The brokers, controllers and topics that exist now. That is all that the lines of a running tool refer to.
     pub(crate) fn of_cluster(cluster: &Cluster) -> Declarations {
-        let brokers = cluster.brokers().map(|(id, _)| id.0).collect();
+        let brokers = collect(cluster.brokers().map(|(id, _)| id.0));
         let mut declared = Declarations {
             cluster: Some(DeclaredCluster { brokers, broker: Default::default(), num_partitions: 1 }),
             quorum: cluster.quorum.as_ref().map(|quorum| {
-                let controllers = cluster.controllers().map(|id| id.0).collect();
+                let controllers = collect(cluster.controllers().map(|id| id.0));
                 Box::new(DeclaredQuorum { controllers, ..DeclaredQuorum::of(&quorum.setup, &Default::default()) })
             }),
             ..Declarations::default()

@@ -8,7 +8,6 @@ use super::error::{Code, SourceLocation, StoryError};
 use super::formula::Formula;
 use super::spec::Args;
 use super::token::tokens;
-use super::value::Value;
 use super::{limits, line};
 
 /// A line that describes a question or a challenge. None of these advances the simulation.
@@ -92,14 +91,9 @@ pub struct DeclaredLesson {
     pub is_quoted: bool,
 }
 
-fn quoted_text(args: &mut Args<'_>, name: &str) -> (String, SourceLocation) {
-    let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required text") };
-    (text, at)
-}
-
 /// Reads the condition that an argument holds.
 pub(super) fn quoted_formula(args: &mut Args<'_>, name: &str) -> Result<Formula, StoryError> {
-    let (text, at) = quoted_text(args, name);
+    let (text, at) = args.required_text_at(name);
     let formula =
         tokens(at.line, &text).and_then(|words| Formula::read(&words, SourceLocation::new(at.line, 0), args.declared));
     formula.map_err(|error| error.shifted_by(at.column))
@@ -113,7 +107,7 @@ pub(super) fn quoted_lines(
     is_allowed: fn(&Line) -> bool,
     allowed: &str,
 ) -> Result<Lines, StoryError> {
-    let (text, at) = quoted_text(args, name);
+    let (text, at) = args.required_text_at(name);
     // Quoted lines may never run, so they declare into a copy. Only their request names are kept, for goals to use.
     let mut declared =
         Declarations { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };

@@ -2,6 +2,9 @@
 //!
 //! `number` is always the line number, counted from 1.
 
+use std::sync::Arc;
+
+use replication::base::collect::collect;
 use replication::base::config::topic_setting_name;
 
 use super::command::{Command, Group, Lab, Line};
@@ -36,8 +39,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     let at = SourceLocation::new(number, first.column);
     let (spec, arguments) = split(&words, declared).ok_or_else(|| unknown_command(&words, at))?;
     if declared.cluster.is_none() && spec.name != "cluster" && spec.name != "trace all" {
-        let expected = "a story begins with a line such as cluster brokers=3";
-        return Err(StoryError::new(Code::NoCluster, at, spec.name, expected));
+        return Err(StoryError::no_cluster(at, spec.name));
     }
     // A controller request with `as=` may name things that do not exist; see `refusable`.
     let may_be_refused = matches!(spec.group, Group::SetUp | Group::Administration)
@@ -49,7 +51,7 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     }
     if spec.name == "expect" && Formula::is_compound(&words[1..]) {
         let command = Command::ExpectCompound(Formula::read(&words[1..], at, declared)?);
-        let text = words[1..].iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written());
+        let text = written(spec, &words[1..]);
         return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None, racks: Vec::new() }));
     }
     // A line that names a rack can stand for several commands, one for each of the rack's brokers or connections.
@@ -79,16 +81,21 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declarations) -
     let is_clean = typed.starts_with(spec.name)
         && words.ends_with(&arguments)
         && typed.bytes().all(|byte| matches!(byte, b' '..=b'~'));
-    let text = if is_clean {
-        typed
-    } else {
-        arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
-    };
+    let text = if is_clean { typed } else { written(spec, &arguments) };
     Ok(Some(Line { at, text, group, lab: spec.lab, command, tool: None, racks }))
 }
 
+/// A command with its arguments, in normalised form.
+fn written(spec: &Spec, arguments: &[Token]) -> String {
+    arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
+}
+
 /// Reads a subject and its facts, such as `orders-0 leader=1`, as `expect` does. `words` must not be empty.
-pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declarations) -> Result<Condition, StoryError> {
+pub(super) fn condition(
+    words: &[Token],
+    number: u32,
+    declared: &mut Declarations,
+) -> Result<Arc<Condition>, StoryError> {
     let command = find("expect", None).expect("it is a command");
     let (at, words) = (SourceLocation::new(number, words[0].column), corrected(command, words, declared));
     let mut args =
@@ -105,31 +112,35 @@ pub fn split(words: &[Token], declared: &Declarations) -> Option<(&'static Spec,
 }
 
 /// Commands of two words that begin with the word `first`.
-fn commands_starting_with(first: &Token) -> impl Iterator<Item = &'static str> {
+fn commands_starting_with(first: &Token) -> Vec<&'static str> {
     let start = keyword(&first.text) + " ";
-    COMMANDS.iter().map(|spec| spec.name).filter(move |name| name.starts_with(&start))
+    collect(COMMANDS.iter().map(|spec| spec.name).filter(|name| name.starts_with(&start)))
 }
 
 /// A "did you mean" hint if the first two words are close to a command of two words.
 fn suggest_second_word(words: &[Token]) -> Option<String> {
     let [first, second, ..] = words else { return None };
     let is_word = second.text.starts_with(char::is_alphabetic);
-    did_you_mean(&format!("{} {}", first.text, second.text), commands_starting_with(first)).filter(|_| is_word)
+    did_you_mean(&format!("{} {}", first.text, second.text), &commands_starting_with(first)).filter(|_| is_word)
 }
 
 fn unknown_command(words: &[Token], at: SourceLocation) -> StoryError {
     let first = &words[0];
-    let first_words = COMMANDS.iter().flat_map(|spec| [spec.name, spec.name.split(' ').next().unwrap_or_default()]);
+    let commands = commands_starting_with(first);
     let expected = if first.key.is_some() {
         "a key=value belongs on the same line as its command".into()
     } else if first.text.starts_with("Topic:") {
         "this is output of kafka-topics: paste it into Your cluster, or use highwater import".into()
-    } else if commands_starting_with(first).next().is_some() {
-        suggest_second_word(words).unwrap_or_else(|| format!("commands are {}", choices(commands_starting_with(first))))
+    } else if !commands.is_empty() {
+        suggest_second_word(words).unwrap_or_else(|| format!("commands are {}", choices(&commands)))
     } else {
-        did_you_mean(&first.text, first_words).unwrap_or_else(|| "a line begins with # or a command such as topic, produce, crash, run or expect; the story reference lists all".into())
+        let mut known = Vec::new();
+        for spec in COMMANDS.iter() {
+            known.extend_from_slice(&[spec.name, spec.name.split(' ').next().unwrap_or_default()]);
+        }
+        did_you_mean(&first.text, &known).unwrap_or_else(|| "a line begins with # or a command such as topic, produce, crash, run or expect; the story reference lists all".into())
     };
-    StoryError::new(Code::UnknownCommand, at, quoted(&first.whole()), expected)
+    StoryError::quoting(Code::UnknownCommand, at, &first.whole(), expected)
 }
 
 /// Matches a line's tokens to the command's arguments.
@@ -140,9 +151,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
     for (index, word) in words.iter().enumerate() {
         // In `bandwidth b1 b2 10MB/s`, the last word belongs to the argument that follows the repeated one.
         if Some(index) == last_positional && positional.len() > 1 {
-            positional.next_if(|arg| {
-                args.values.iter().any(|(given, ..)| *given == arg.name) && arg.presence == Presence::Repeated
-            });
+            positional.next_if(|arg| args.has(arg.name) && arg.presence == Presence::Repeated);
         }
         let at = SourceLocation::new(number, word.column);
         let text_at = SourceLocation::new(number, word.text_column);
@@ -160,8 +169,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
                 None => return Err(unexpected_word(spec, word, at)),
             },
         };
-        let is_given = args.values.iter().any(|(given, ..)| *given == arg.name);
-        if is_given && arg.presence != Presence::Repeated {
+        if args.has(arg.name) && arg.presence != Presence::Repeated {
             return Err(StoryError::new(
                 Code::KeyTwice,
                 SourceLocation::new(number, word.column),
@@ -173,17 +181,12 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
         args.values.push((arg.name, value, at));
     }
     let missing =
-        spec.words.iter().chain(spec.keys).find(|arg| {
-            arg.presence != Presence::Optional && !args.values.iter().any(|(given, ..)| *given == arg.name)
-        });
+        spec.words.iter().chain(spec.keys).find(|arg| arg.presence != Presence::Optional && !args.has(arg.name));
     if let Some(arg) = missing {
         let end = words.last().map_or(args.at, |word| SourceLocation::new(number, word.column));
         let after = words.last().map_or(spec.name.to_string(), |word| quoted(&word.whole()));
         let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.presence == Presence::Required);
-        let what = match by_key {
-            true => format!("{}=… is required: {}", arg.name, arg.kind.describe()),
-            false => format!("{} is required: {}", arg.name, arg.kind.describe()),
-        };
+        let what = format!("{}{} is required: {}", arg.name, if by_key { "=…" } else { "" }, arg.kind.describe());
         return Err(StoryError::new(Code::MissingArgument, end, after, what));
     }
     Ok(())
@@ -191,7 +194,7 @@ fn read_arguments(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(
 
 fn unexpected_word(spec: &Spec, word: &Token, at: SourceLocation) -> StoryError {
     let usage = super::grammar::usage(spec);
-    StoryError::new(Code::UnexpectedWord, at, quoted(&word.text), format!("usage: {usage}"))
+    StoryError::quoting(Code::UnexpectedWord, at, &word.text, format!("usage: {usage}"))
 }
 
 /// If a broker setting is on the wrong kind of line, a hint that names the command that takes it.
@@ -214,7 +217,7 @@ fn read_extra(
     text_at: SourceLocation,
 ) -> Result<(), StoryError> {
     let spec = args.command;
-    if args.extra.iter().any(|(given, ..)| given == key) {
+    if args.extra_at(key).is_some() {
         return Err(StoryError::new(Code::KeyTwice, at, key, "give it once"));
     }
     // Facts and plan entries are checked when the command is built, and the settings of an `as=` line by the
@@ -222,23 +225,16 @@ fn read_extra(
     let known = match spec.extra {
         Extra::Facts | Extra::Plan => true,
         Extra::Settings(_) if args.may_be_refused => true,
-        Extra::Settings(registries) => registries.iter().any(|settings| settings.iter().any(|s| s.name == key)),
-        Extra::Nothing => false,
+        extra => extra.has_setting(key),
     };
     if !known {
-        let command_keys = spec.keys.iter().map(|arg| arg.name);
-        let settings: Vec<&str> = match spec.extra {
-            Extra::Settings(registries) => {
-                registries.iter().flat_map(|settings| settings.iter().map(|s| s.name)).collect()
-            }
-            Extra::Facts | Extra::Plan | Extra::Nothing => Vec::new(),
-        };
-        let all: Vec<&str> = command_keys.chain(settings).collect();
+        let mut all = collect(spec.keys.iter().map(|arg| arg.name));
+        spec.extra.registries().iter().for_each(|settings| all.extend(settings.iter().map(|setting| setting.name)));
         let expected = match all.is_empty() {
             true => format!("{} takes no key=value", spec.name),
             false => suggest_config_command(spec, key)
-                .or_else(|| did_you_mean(key, all.iter().copied()))
-                .unwrap_or_else(|| format!("{} takes {}", spec.name, choices(all))),
+                .or_else(|| did_you_mean(key, &all))
+                .unwrap_or_else(|| format!("{} takes {}", spec.name, choices(&all))),
         };
         return Err(StoryError::new(Code::UnknownKey, at, key, expected));
     }

@@ -2,7 +2,8 @@
 //!
 //! The parser replaces each rack with its brokers before it reads the arguments, so no command has to know about racks.
 
-use replication::base::set::Set;
+use replication::base::collect::texts;
+use replication::base::id::BrokerId;
 
 use super::command::Group;
 use super::declared::Declarations;
@@ -10,7 +11,7 @@ use super::error::{Code, SourceLocation, StoryError, choices};
 use super::limits;
 use super::spec::{Presence, Spec};
 use super::token::Token;
-use super::value::{Kind, PURPOSES, node, quoted};
+use super::value::{Kind, PURPOSES, node};
 
 /// A line's arguments with brokers in place of racks.
 pub(super) struct Expansion {
@@ -76,11 +77,18 @@ pub(super) fn expand(
         if arg.kind == Kind::Focus {
             names.push("racks".into());
         }
-        let tokens = names.into_iter().map(|text| Token { key: None, text, ..word.clone() });
+        let token = |text| Token { key: None, text, ..word.clone() };
         if arg.presence == Presence::Repeated {
-            lists[0].extend(tokens);
+            for name in names {
+                lists[0].push(token(name));
+            }
         } else {
-            *lists = tokens.map(|token| [&lists[0][..], &[token]].concat()).collect();
+            let before = std::mem::take(lists).swap_remove(0);
+            for name in names {
+                let mut list = before.clone();
+                list.push(token(name));
+                lists.push(list);
+            }
         }
     }
     Ok(expansion)
@@ -102,15 +110,14 @@ impl Resolver<'_> {
         let Some(rack) = exact.or_else(|| racks.values().find(|rack| rack.eq_ignore_ascii_case(name))) else {
             let expected = match racks.is_empty() {
                 true => "no broker has a rack; add racks=a,b,c to the cluster line".into(),
-                false => format!("the racks are {}", choices(Set::from_iter(racks.values()))),
+                false => format!("the racks are {}", choices(self.declared.rack_names())),
             };
-            return Err(StoryError::new(Code::UnknownRack, self.at, quoted(name), expected));
+            return Err(StoryError::quoting(Code::UnknownRack, self.at, name, expected));
         };
         if !self.racks.contains(rack) {
             self.racks.push(rack.clone());
         }
-        let brokers =
-            racks.iter().filter(|(_, broker_rack)| *broker_rack == rack).map(|(id, _)| format!("b{id}")).collect();
+        let brokers = texts(racks.iter().filter(|(_, broker_rack)| *broker_rack == rack).map(|(id, _)| BrokerId(*id)));
         self.count_towards_limit(brokers)
     }
 
@@ -154,21 +161,19 @@ impl Resolver<'_> {
         let is_end = |end: &str| strip_prefix(end).is_some() || node(end, self.declared).is_some();
         let separator = ends.match_indices(['-', '>']).find(|(at, _)| is_end(&ends[..*at]) && is_end(&ends[at + 1..]));
         let Some((at, separator)) = separator else {
-            return Ok(self.processes(ends)?.into_iter().map(|name| name + purpose).collect());
+            let mut names = self.processes(ends)?;
+            names.iter_mut().for_each(|name| name.push_str(purpose));
+            return Ok(names);
         };
         let (senders, receivers) = (self.processes(&ends[..at])?, self.processes(&ends[at + 1..])?);
         let mut connections = Vec::new();
         for from in &senders {
-            let others = receivers.iter().filter(|to| *to != from);
-            connections.extend(others.map(|to| format!("{from}{separator}{to}{purpose}")));
+            for to in receivers.iter().filter(|to| *to != from) {
+                connections.push(format!("{from}{separator}{to}{purpose}"));
+            }
         }
         if connections.is_empty() {
-            return Err(StoryError::new(
-                Code::UnknownConnection,
-                self.at,
-                quoted(text),
-                "both ends are the same broker",
-            ));
+            return Err(StoryError::quoting(Code::UnknownConnection, self.at, text, "both ends are the same broker"));
         }
         self.count_towards_limit(connections)
     }

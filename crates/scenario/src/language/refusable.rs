@@ -6,7 +6,7 @@
 use super::declared::Declarations;
 use super::error::{SourceLocation, StoryError};
 use super::limits;
-use super::value::{Kind, NodeName, PartitionName, Value};
+use super::value::{Kind, NodeName, PartitionName, Value, has_only_topic_characters};
 
 /// Reads an argument like `Kind::read`, but also accepts values that are left for the controller to refuse.
 pub fn read(kind: Kind, text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
@@ -15,12 +15,13 @@ pub fn read(kind: Kind, text: &str, at: SourceLocation, declared: &Declarations)
 
 /// Reads a value that `Kind::read` has rejected. `None` if it is not one to leave to the controller.
 fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) -> Option<Value> {
-    let ids = |list: &str| list.split(',').map(|id| id.parse().ok()).collect::<Option<Vec<i32>>>();
     Some(match kind {
         Kind::Topic => Value::Text(text.into()),
         // Let a bad name through only if the controller will refuse it. Otherwise it would create a topic that a story
         // cannot have.
-        Kind::NewTopic if declared.topics.contains_key(text) || has_illegal_character(text) => Value::Text(text.into()),
+        Kind::NewTopic if declared.topics.contains_key(text) || !has_only_topic_characters(text) => {
+            Value::Text(text.into())
+        }
         Kind::Broker => Value::Node(NodeName::Broker(text.strip_prefix('b')?.parse().ok()?)),
         Kind::Partition => {
             let (topic, partition) = text.rsplit_once('-')?;
@@ -28,7 +29,11 @@ fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) ->
         }
         Kind::Replicas => Value::Replicas(ids(text)?),
         Kind::Assignment if text.split('/').count() as i64 <= limits::PARTITIONS => {
-            Value::Assignment(text.split('/').map(ids).collect::<Option<_>>()?)
+            let mut partitions = Vec::new();
+            for list in text.split('/') {
+                partitions.push(ids(list)?);
+            }
+            Value::Assignment(partitions)
         }
         // A count bounded by the number of brokers is a replication factor. Accept any that Kafka's protocol can carry.
         Kind::Count { most: limits::BROKERS, .. } => Value::Number(text.parse::<i16>().ok()?.into()),
@@ -38,6 +43,10 @@ fn read_without_declarations(kind: Kind, text: &str, declared: &Declarations) ->
     })
 }
 
-fn has_illegal_character(topic: &str) -> bool {
-    !topic.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'))
+fn ids(list: &str) -> Option<Vec<i32>> {
+    let mut ids = Vec::new();
+    for id in list.split(',') {
+        ids.push(id.parse().ok()?);
+    }
+    Some(ids)
 }

@@ -1,6 +1,8 @@
 //! What a story's `focus` line can highlight for a caption: *entities* (processes, topics, partitions, groups and
 //! records) and *signs* (the other parts of the picture).
 
+use replication::base::collect::texts;
+
 /// An element of the stage, such as the ISR or the fetch arrows. Those up to `Consumer` are always drawn, and a caption
 /// can highlight them. The others are drawn only when a caption names them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,6 +45,10 @@ impl Sign {
         (Sign::Keys, "keys"),
         (Sign::Sequences, "sequences"),
     ];
+
+    pub fn names() -> Vec<String> {
+        texts(Sign::ALL.iter().map(|(_, name)| name))
+    }
 
     pub fn named(name: &str) -> Option<Sign> {
         Sign::ALL.iter().find(|(_, known)| *known == name).map(|(sign, _)| *sign)

@@ -1,5 +1,8 @@
 //! The shape of a command's definition (`Spec`), and the parsed arguments that its `build` function gets (`Args`).
 
+use std::sync::Arc;
+
+use replication::base::collect::collect;
 use replication::base::config::{Acks, Isolation, Setting};
 use replication::base::id::BrokerId;
 use replication::base::sort::sort_by_key;
@@ -75,12 +78,21 @@ pub enum Extra {
 }
 
 impl Extra {
+    /// The lists of settings; none unless this is `Settings`.
+    pub fn registries(self) -> &'static [&'static [Setting]] {
+        match self {
+            Extra::Settings(registries) => registries,
+            Extra::Nothing | Extra::Facts | Extra::Plan => &[],
+        }
+    }
+
+    pub fn has_setting(self, name: &str) -> bool {
+        self.registries().iter().any(|settings| settings.iter().any(|setting| setting.name == name))
+    }
+
     /// The settings, each once, in the order of their names.
     pub fn settings(self) -> Vec<Setting> {
-        let mut settings = match self {
-            Extra::Settings(registries) => registries.concat(),
-            Extra::Nothing | Extra::Facts | Extra::Plan => Vec::new(),
-        };
+        let mut settings = self.registries().concat();
         // The rack is set by `racks=`. A setting shared by brokers and controller is listed once.
         settings.retain(|setting| setting.name != "broker.rack");
         sort_by_key(&mut settings, |setting| setting.name);
@@ -164,12 +176,68 @@ impl Args<'_> {
         Some((value, at))
     }
 
+    /// Whether an argument was given and has not been taken yet.
+    pub fn has(&self, name: &str) -> bool {
+        self.values.iter().any(|(given, ..)| *given == name)
+    }
+
+    /// The location of this key of `extra`, if the line has it.
+    pub fn extra_at(&self, key: &str) -> Option<SourceLocation> {
+        self.extra.iter().find(|(given, ..)| given == key).map(|(_, _, at, _)| *at)
+    }
+
+    /// The keys and values of `extra`.
+    pub fn extra_pairs(&self) -> Vec<(String, String)> {
+        collect(self.extra.iter().map(|(key, text, ..)| (key.clone(), text.clone())))
+    }
+
     /// Takes the argument `subject`, and makes a condition of it and the facts in `extra`.
-    pub fn condition(&mut self) -> Result<Condition, StoryError> {
-        let Some((Value::Text(subject), at)) = self.take("subject") else {
-            unreachable!("a condition has a subject");
-        };
-        Condition::read((&subject, at), &self.extra, self.declared)
+    pub fn condition(&mut self) -> Result<Arc<Condition>, StoryError> {
+        let (subject, at) = self.required_text_at("subject");
+        Condition::read((&subject, at), &self.extra, self.declared).map(Arc::new)
+    }
+
+    /// Takes a text with its location.
+    pub fn text_at(&mut self, name: &str) -> Option<(String, SourceLocation)> {
+        let (value, at) = self.take(name)?;
+        let Value::Text(text) = value else { self.wrong_kind(name) };
+        Some((text, at))
+    }
+
+    // The most common required arguments have methods, so that `unwrap_required` is not compiled into each caller.
+
+    pub fn required_text_at(&mut self, name: &str) -> (String, SourceLocation) {
+        unwrap_required(self.text_at(name))
+    }
+
+    pub fn required_text(&mut self, name: &str) -> String {
+        self.required_text_at(name).0
+    }
+
+    pub fn required_partition(&mut self, name: &str) -> PartitionName {
+        unwrap_required(self.partition(name))
+    }
+
+    pub fn required_links(&mut self, name: &str) -> LinksName {
+        unwrap_required(self.links(name))
+    }
+
+    pub fn required_number(&mut self, name: &str) -> i64 {
+        unwrap_required(self.number(name))
+    }
+
+    /// Takes all texts of a repeated argument, in the order of the line.
+    pub fn texts(&mut self, name: &str) -> Vec<String> {
+        collect(std::iter::from_fn(|| self.text(name)))
+    }
+
+    /// Takes a Boolean that is false unless it is given.
+    pub fn flag(&mut self, name: &str) -> bool {
+        self.bool(name).unwrap_or(false)
+    }
+
+    fn wrong_kind(&self, name: &str) -> ! {
+        unreachable!("{name} of {} was read as another kind of value", self.command.name)
     }
 
     /// Takes an argument of `Kind::Broker`.
@@ -181,6 +249,11 @@ impl Args<'_> {
     }
 }
 
+/// Unwraps a required argument, which the parser has already checked.
+pub fn unwrap_required<T>(value: Option<T>) -> T {
+    value.expect("the parser has refused a line without a needed argument")
+}
+
 /// One method per kind of value: takes the argument of this name, if it was given.
 macro_rules! accessors {
     ($($accessor:ident: $variant:ident => $type:ty),* $(,)?) => {
@@ -188,7 +261,7 @@ macro_rules! accessors {
             $(pub fn $accessor(&mut self, name: &str) -> Option<$type> {
                 match self.take(name) {
                     Some((Value::$variant(value), _)) => Some(value),
-                    Some(_) => unreachable!("{} of {} was read as another kind of value", name, self.command.name),
+                    Some(_) => self.wrong_kind(name),
                     None => None,
                 }
             })*

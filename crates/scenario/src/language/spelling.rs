@@ -29,7 +29,7 @@ pub fn keyword(word: &str) -> String {
 }
 
 /// What the parser expects a word to be, which decides how it may be corrected.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy)]
 enum Expected {
     Argument(Kind),
     /// The value of a setting.
@@ -41,19 +41,25 @@ enum Expected {
 
 /// Every key that the command takes, with what its value is expected to be.
 fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
-    let mut keys: Vec<_> = spec.keys.iter().map(|arg| (arg.name, expected_for_argument(arg.name, arg.kind))).collect();
-    keys.extend(racks::is_accepted_by(spec).then_some(("rack", Expected::Fact)));
-    match spec.extra {
-        Extra::Settings(registries) => keys.extend(registries.iter().copied().flatten().map(|setting| {
-            (setting.name, if setting.kind == config::Kind::Text { Expected::FreeText } else { Expected::Setting })
-        })),
-        Extra::Facts => keys.extend(
-            SUBJECTS
-                .iter()
-                .flat_map(|(_, _, facts)| *facts)
-                .map(|fact| (fact.name, if is_free_text(fact) { Expected::FreeText } else { Expected::Fact })),
-        ),
-        Extra::Plan | Extra::Nothing => {}
+    let mut keys = Vec::new();
+    for arg in spec.keys {
+        keys.push((arg.name, expected_for_argument(arg.name, arg.kind)));
+    }
+    if racks::is_accepted_by(spec) {
+        keys.push(("rack", Expected::Fact));
+    }
+    for settings in spec.extra.registries() {
+        for setting in *settings {
+            let is_text = matches!(setting.kind, config::Kind::Text);
+            keys.push((setting.name, if is_text { Expected::FreeText } else { Expected::Setting }));
+        }
+    }
+    if let Extra::Facts = spec.extra {
+        for (_, _, facts) in SUBJECTS {
+            for fact in *facts {
+                keys.push((fact.name, if is_free_text(fact) { Expected::FreeText } else { Expected::Fact }));
+            }
+        }
     }
     keys
 }
@@ -147,9 +153,9 @@ fn continues_value(value: &str, next: &str, expected: Expected) -> bool {
     };
     // In `bandwidth b1 10 MB/s` the amount is expected to be another broker, because that argument repeats.
     let may_be_amount = matches!(expected, Expected::Argument(Kind::Amount(_)) | Expected::Fact)
-        || expected == Expected::Argument(Kind::Broker) && value.starts_with(|c: char| c.is_ascii_digit());
+        || matches!(expected, Expected::Argument(Kind::Broker)) && value.starts_with(|c: char| c.is_ascii_digit());
     let may_be_time = matches!(expected, Expected::Argument(Kind::Duration) | Expected::Fact);
-    (expected != Expected::FreeText && value.ends_with(','))
+    (!matches!(expected, Expected::FreeText) && value.ends_with(','))
         || (may_be_time && is_unit(duration))
         || (may_be_amount && is_unit(bytes_per_second))
 }
@@ -165,13 +171,20 @@ fn corrected_value(typed: String, expected: Expected, declared: &Declarations) -
         Expected::Setting | Expected::Fact => with_hyphens(&typed),
         Expected::Argument(kind) => {
             // The errors are discarded, so their location, (0, 0), does not matter.
-            let can_be_read = |text: &String| match kind {
+            let can_be_read = |text: &str| match kind {
                 Kind::Subject => Subject::read(text, SourceLocation::default(), declared).is_ok(),
                 _ => kind.read(text, SourceLocation::default(), declared).is_ok(),
             };
-            // Kafka's topic names are case-sensitive: a second `topic Orders` is a mistake, and not the topic `orders`.
-            let lower = (kind != Kind::NewTopic).then(|| keyword(&typed));
-            [typed.clone(), with_hyphens(&typed)].into_iter().chain(lower).find(can_be_read).unwrap_or(typed)
+            let (plain, lower) = (with_hyphens(&typed), keyword(&typed));
+            match kind {
+                _ if can_be_read(&typed) => typed,
+                _ if can_be_read(&plain) => plain,
+                // Kafka's topic names are case-sensitive: a second `topic Orders` is a mistake, and not the topic
+                // `orders`.
+                Kind::NewTopic => typed,
+                _ if can_be_read(&lower) => lower,
+                _ => typed,
+            }
         }
     }
 }

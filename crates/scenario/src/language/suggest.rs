@@ -43,7 +43,7 @@ const SYNONYMS: &[(&str, &str)] = &[
 ];
 
 /// "did you mean `crash`?", if one of the known words is near enough.
-pub fn did_you_mean<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> Option<String> {
+pub fn did_you_mean(typed: &str, known: &[&str]) -> Option<String> {
     let typed = keyword(typed);
     let distance = |word: &str| {
         let word = keyword(word);
@@ -57,6 +57,13 @@ pub fn did_you_mean<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -
         // Near enough is one edit for every three characters, at most four, or a prefix of at least four characters.
         (edits <= (typed.len() / 3).min(4) || is_prefix).then_some(edits)
     };
-    let near = known.into_iter().filter_map(|word| Some((distance(word)?, word)));
-    near.min_by_key(|(edits, _)| *edits).map(|(_, word)| format!("did you mean `{word}`?"))
+    let mut nearest = None;
+    for word in known {
+        if let Some(edits) = distance(word)
+            && nearest.is_none_or(|(fewest, _)| edits < fewest)
+        {
+            nearest = Some((edits, word));
+        }
+    }
+    nearest.map(|(_, word)| format!("did you mean `{word}`?"))
 }

@@ -5,6 +5,7 @@
 
 use std::fmt;
 
+use replication::base::collect::{texts, try_collect};
 use replication::base::config::{Acks, Isolation};
 use replication::base::offset::Offset;
 use replication::message::Purpose;
@@ -178,7 +179,7 @@ impl Kind {
             }
             Kind::Entity => "a process, a topic or a partition".into(),
             Kind::Focus => {
-                let signs = Sign::ALL.map(|(_, name)| name).join(", ");
+                let signs = Sign::names().join(", ");
                 format!("a process, a topic, a partition, a record such as orders-0@42, or one of the signs {signs}")
             }
             Kind::Duration => "a duration such as 60ms, 1.5s or 2min".into(),
@@ -214,6 +215,11 @@ impl Kind {
         }
     }
 
+    /// The error for a text that is not of this kind.
+    pub(super) fn error(self, code: Code, text: &str, at: SourceLocation) -> StoryError {
+        StoryError::quoting(code, at, text, format!("expected {}", self.describe()))
+    }
+
     /// All its values, if they are a fixed set.
     pub fn choices(self) -> &'static [&'static str] {
         match self {
@@ -227,42 +233,40 @@ impl Kind {
 
     /// Reads an argument.
     pub fn read(self, text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
-        let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("expected {}", self.describe()));
+        let bad = || self.error(Code::BadValue, text, at);
+        let as_text = |checked: Result<(), StoryError>| checked.map(|()| Value::Text(text.into()));
         match self {
             Kind::Broker => Ok(Value::Node(read_broker(text, at, declared)?)),
-            Kind::Server => Ok(Value::Node(read_server(text, at, declared)?)),
-            Kind::Process if declared.clients.get(text).is_some_and(|client| *client != Client::Admin) => {
+            Kind::Process if matches!(declared.clients.get(text), Some(Client::Producer(_) | Client::Consumer)) => {
                 Ok(Value::Node(NodeName::Client(text.into())))
             }
-            Kind::Process => Kind::Server.read(text, at, declared),
-            Kind::Topic => declared.topic(text, at).map(|_| Value::Text(text.into())),
-            Kind::NewTopic => read_new_topic(text, at, declared),
+            Kind::Server | Kind::Process => Ok(Value::Node(read_server(text, at, declared)?)),
+            Kind::Topic => as_text(declared.topic(text, at).map(drop)),
+            Kind::NewTopic => as_text(check_topic_name(text, at, declared)),
             Kind::Partition => partition(text, at, declared).map(Value::Partition),
-            Kind::NewClient => {
-                let name = read_name(text, at)?;
-                declared.client_name_is_free(&name, at)?;
-                Ok(Value::Text(name))
+            Kind::NewClient | Kind::Name | Kind::NewLabel if !is_name(text) => {
+                Err(Kind::Name.error(Code::BadValue, text, at))
             }
-            Kind::Producer => declared.producer(text, at).map(|_| Value::Text(text.into())),
-            Kind::Consumer => declared.consumer(text, at).map(|()| Value::Text(text.into())),
-            Kind::Name => read_name(text, at).map(Value::Text),
-            Kind::NewLabel => {
-                let name = read_name(text, at)?;
-                match declared.labels.contains(&name) {
-                    true => Err(StoryError::new(Code::NameTaken, at, name, "another label has this name")),
-                    false => Ok(Value::Text(name)),
-                }
+            Kind::NewClient => as_text(declared.client_name_is_free(text, at)),
+            Kind::Producer => as_text(declared.producer(text, at).map(drop)),
+            Kind::Consumer => as_text(declared.consumer(text, at)),
+            Kind::NewLabel if declared.labels.contains(text) => {
+                Err(StoryError::new(Code::NameTaken, at, text, "another label has this name"))
             }
             Kind::Links => read_links(text, at, declared).map(Value::Links),
-            Kind::Entity => read_entity(text, at, declared),
             Kind::Focus if text.contains('@') => read_record(text, at, declared),
-            Kind::Focus => read_entity(text, at, declared).or_else(|error| {
-                let expected = || format!("expected {}", self.describe());
-                Sign::named(text).map(Value::Sign).ok_or_else(|| error.with_expected(expected()))
-            }),
+            Kind::Entity | Kind::Focus if is_entity(text, declared) => Ok(Value::Text(text.into())),
+            Kind::Entity | Kind::Focus => match Sign::named(text) {
+                Some(sign) if self == Kind::Focus => Ok(Value::Sign(sign)),
+                _ => Err(self.error(Code::UnknownSubject, text, at)),
+            },
             Kind::Duration => duration(text).map(Value::Duration).ok_or_else(bad),
-            Kind::Count { least, most } => read_count(text, at, least, most),
-            Kind::Text | Kind::Subject => Ok(Value::Text(text.into())),
+            Kind::Count { least, most } => match text.parse::<i64>() {
+                Ok(n) if (least..=most).contains(&n) => Ok(Value::Number(n)),
+                Ok(_) => Err(StoryError::new(Code::OutOfBounds, at, text, format!("expected {}", self.describe()))),
+                Err(_) => Err(bad()),
+            },
+            Kind::Name | Kind::NewLabel | Kind::Text | Kind::Subject => Ok(Value::Text(text.into())),
             Kind::Headers => read_headers(text).map(Value::Headers).ok_or_else(bad),
             Kind::Acks => match text {
                 "0" => Ok(Value::Acks(Acks::None)),
@@ -282,16 +286,8 @@ impl Kind {
             Kind::Amount(amount) => amount.read(text, at),
             Kind::Side => read_side(text, at, declared),
             Kind::Rack if text.contains(',') => Err(bad().with_expected("expected one rack".into())),
-            Kind::Rack | Kind::Racks => {
-                let racks: Vec<String> = text.split(',').map(String::from).collect();
-                match racks
-                    .iter()
-                    .all(|rack| rack.len() <= limits::NAME_CHARACTERS && rack.chars().all(is_topic_character))
-                {
-                    true => Ok(Value::Racks(racks)),
-                    false => Err(bad()),
-                }
-            }
+            Kind::Rack | Kind::Racks if text.split(',').all(is_rack_name) => Ok(Value::Racks(texts(text.split(',')))),
+            Kind::Rack | Kind::Racks => Err(bad()),
             Kind::StartPosition => match text {
                 "earliest" => Ok(Value::StartPosition(StartPosition::Earliest)),
                 "latest" => Ok(Value::StartPosition(StartPosition::Latest)),
@@ -306,11 +302,11 @@ impl Kind {
                 "max-timestamp" => Ok(Value::OffsetSpec(OffsetSpec::MaxTimestamp)),
                 _ => parse_unsigned(text).map(|n| Value::OffsetSpec(OffsetSpec::Timestamp(n))).ok_or_else(bad),
             },
-            Kind::Word(words) => match words.contains(&text) {
-                true => Ok(Value::Text(text.into())),
-                false => Err(did_you_mean(text, words.iter().copied())
-                    .map_or_else(bad, |expected| bad().with_expected(expected))),
-            },
+            Kind::Word(words) if words.contains(&text) => Ok(Value::Text(text.into())),
+            Kind::Word(words) => Err(match did_you_mean(text, words) {
+                Some(expected) => bad().with_expected(expected),
+                None => bad(),
+            }),
         }
     }
 }
@@ -333,28 +329,23 @@ pub fn is_server_name(text: &str) -> bool {
     text.strip_prefix(['b', 'c']).is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()))
 }
 
-fn read_name(text: &str, at: SourceLocation) -> Result<String, StoryError> {
-    match is_name(text) {
-        true => Ok(text.into()),
-        false => {
-            let expected = format!("expected {}", Kind::Name.describe());
-            Err(StoryError::new(Code::BadValue, at, quoted(text), expected))
-        }
-    }
-}
-
 /// Source: Topic.LEGAL_CHARS.
-fn is_topic_character(c: char) -> bool {
-    c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_')
+pub(super) fn has_only_topic_characters(text: &str) -> bool {
+    text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_'))
 }
 
-fn read_new_topic(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
+fn is_rack_name(text: &str) -> bool {
+    text.len() <= limits::NAME_CHARACTERS && has_only_topic_characters(text)
+}
+
+/// Like `check_new_topic`, but also fails for a name that a condition would take for a replica's.
+fn check_topic_name(text: &str, at: SourceLocation, declared: &Declarations) -> Result<(), StoryError> {
     if is_server_name(text.split('.').next().unwrap_or_default()) {
         let expected =
             "a topic's name must not begin like a broker's or controller's, because b1.orders-0 names a replica";
-        return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
+        return Err(StoryError::quoting(Code::BadValue, at, text, expected));
     }
-    check_new_topic(text, at, declared).map(|()| Value::Text(text.into()))
+    check_new_topic(text, at, declared)
 }
 
 /// Fails if the name is malformed or belongs to a topic that is not deleted, or if the story has no room for another
@@ -362,11 +353,11 @@ fn read_new_topic(text: &str, at: SourceLocation, declared: &Declarations) -> Re
 pub fn check_new_topic(text: &str, at: SourceLocation, declared: &Declarations) -> Result<(), StoryError> {
     if text.len() > limits::NAME_CHARACTERS {
         let expected = format!("a name has at most {} characters", limits::NAME_CHARACTERS);
-        return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
+        return Err(StoryError::quoting(Code::BadValue, at, text, expected));
     }
-    if text.is_empty() || !text.chars().all(is_topic_character) {
+    if text.is_empty() || !has_only_topic_characters(text) {
         let expected = "expected letters, digits, dots, dashes and underscores";
-        return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
+        return Err(StoryError::quoting(Code::BadValue, at, text, expected));
     }
     if declared.deleted_topics.contains(text) {
         return Ok(());
@@ -385,7 +376,7 @@ fn read_broker(text: &str, at: SourceLocation, declared: &Declarations) -> Resul
     let id = text.strip_prefix('b').and_then(parse_unsigned).and_then(|id| i32::try_from(id).ok());
     match id.filter(|id| declared.brokers().contains(id)) {
         Some(id) => Ok(NodeName::Broker(id)),
-        None => Err(StoryError::new(Code::UnknownBroker, at, quoted(text), declared.known_brokers_hint())),
+        None => Err(declared.unknown_broker(&quoted(text), at)),
     }
 }
 
@@ -397,13 +388,13 @@ fn read_server(text: &str, at: SourceLocation, declared: &Declarations) -> Resul
         Some(_) => {
             let expected = match declared.controllers() {
                 [only] => format!("this cluster has one controller, c{only}"),
-                all => format!("the controllers are {}", choices(all.iter().map(|id| format!("c{id}")))),
+                _ => format!("the controllers are {}", choices(declared.controller_names())),
             };
-            Err(StoryError::new(Code::UnknownNode, at, quoted(text), expected))
+            Err(StoryError::quoting(Code::UnknownNode, at, text, expected))
         }
         None if declared.is_role(text) => Ok(NodeName::Role(text.into())),
         None => read_broker(text, at, declared).map_err(|error| {
-            match declared.quorum.as_ref().and_then(|quorum| did_you_mean(text, quorum.names())) {
+            match declared.quorum.as_ref().and_then(|quorum| did_you_mean(text, &quorum.names())) {
                 Some(expected) => error.with_code(Code::UnknownNode).with_expected(expected),
                 None => error,
             }
@@ -425,49 +416,49 @@ pub fn node(text: &str, declared: &Declarations) -> Option<NodeName> {
 pub fn partition(text: &str, at: SourceLocation, declared: &Declarations) -> Result<PartitionName, StoryError> {
     let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, parse_unsigned(index)?)));
     let Some((topic, index)) = parts else {
-        let expected = format!("expected {}", Kind::Partition.describe());
-        return Err(StoryError::new(Code::UnknownPartition, at, quoted(text), expected));
+        return Err(Kind::Partition.error(Code::UnknownPartition, text, at));
     };
     let partitions = declared.topic(topic, at)?;
     match i32::try_from(index).ok().filter(|index| *index < partitions) {
         Some(partition) => Ok(PartitionName { topic: topic.into(), partition }),
         None => {
-            let expected = format!("{topic} has {}", choices((0..partitions).map(|p| format!("{topic}-{p}"))));
-            Err(StoryError::new(Code::UnknownPartition, at, quoted(text), expected))
+            let expected = format!("{topic} has {}", choices(partition_names(topic, partitions)));
+            Err(StoryError::quoting(Code::UnknownPartition, at, text, expected))
         }
     }
 }
 
-fn read_entity(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
-    let known = node(text, declared).is_some() || declared.topics.contains_key(text) || declared.groups.contains(text);
-    if known || partition(text, at, declared).is_ok() {
-        return Ok(Value::Text(text.into()));
-    }
-    let expected = format!("expected {}", Kind::Entity.describe());
-    Err(StoryError::new(Code::UnknownSubject, at, quoted(text), expected))
+/// `orders-0`, `orders-1` and so on.
+pub(crate) fn partition_names(topic: &str, partitions: i32) -> Vec<String> {
+    texts((0..partitions).map(|index| format!("{topic}-{index}")))
+}
+
+fn is_entity(text: &str, declared: &Declarations) -> bool {
+    node(text, declared).is_some()
+        || declared.topics.contains_key(text)
+        || declared.groups.contains(text)
+        || partition(text, SourceLocation::default(), declared).is_ok()
 }
 
 /// A partition and an offset, such as `orders-0@42`.
 fn read_record(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     let Some((name, offset)) = text.split_once('@').and_then(|(name, offset)| Some((name, parse_unsigned(offset)?)))
     else {
-        return Err(StoryError::new(Code::BadValue, at, quoted(text), "expected a record such as orders-0@42"));
+        return Err(StoryError::quoting(Code::BadValue, at, text, "expected a record such as orders-0@42"));
     };
     Ok(Value::Text(format!("{}@{offset}", partition(name, at, declared)?)))
 }
 
 fn read_side(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
-    let member = |name: &str| {
-        node(name, declared)
-            .ok_or_else(|| StoryError::new(Code::UnknownNode, at, quoted(name), known_processes(declared)))
-    };
-    text.split(',').map(member).collect::<Result<_, _>>().map(Value::Side)
+    let unknown = |name| StoryError::quoting(Code::UnknownNode, at, name, known_processes(declared));
+    try_collect(text.split(',').map(|name| node(name, declared).ok_or_else(|| unknown(name)))).map(Value::Side)
 }
 
 fn known_processes(declared: &Declarations) -> String {
-    let brokers = declared.brokers().iter().map(|id| format!("b{id}"));
-    let controllers = declared.controllers().iter().map(|id| format!("c{id}"));
-    format!("the processes are {}", choices(brokers.chain(controllers).chain(declared.clients.keys().cloned())))
+    let mut names = declared.broker_names();
+    names.extend(declared.controller_names());
+    names.extend(declared.client_names(|_| true));
+    format!("the processes are {}", choices(names))
 }
 
 fn read_links(text: &str, at: SourceLocation, declared: &Declarations) -> Result<LinksName, StoryError> {
@@ -477,34 +468,26 @@ fn read_links(text: &str, at: SourceLocation, declared: &Declarations) -> Result
     if let Some(node) = node(text, declared) {
         return Ok(LinksName::Of(node));
     }
-    let unknown = |expected: String| StoryError::new(Code::UnknownConnection, at, quoted(text), expected);
+    let unknown = |expected: String| StoryError::quoting(Code::UnknownConnection, at, text, expected);
     let (ends, purpose) = match text.split_once(':') {
         None => (text, None),
         Some((ends, purpose)) => match PURPOSES.iter().find(|(name, _)| *name == purpose) {
             Some((_, purpose)) => (ends, Some(*purpose)),
             None => {
-                return Err(unknown(format!("a purpose is one of {}", choices(PURPOSES.map(|p| p.0)))));
+                return Err(unknown(format!("a purpose is one of {}", choices(PURPOSES.iter().map(|(name, _)| name)))));
             }
         },
     };
     // A client's name may hold dashes: the right dash is the one with a process on either side.
-    let found = ends.char_indices().filter(|(_, c)| matches!(c, '-' | '>')).find_map(|(place, c)| {
-        let (from, to) = (node(&ends[..place], declared)?, node(&ends[place + 1..], declared)?);
-        (from != to).then_some(LinkName { from, to, purpose, both_ways: c == '-' })
-    });
-    found
-        .map(LinksName::One)
-        .ok_or_else(|| unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; {}", known_processes(declared))))
-}
-
-fn read_count(text: &str, at: SourceLocation, least: i64, most: i64) -> Result<Value, StoryError> {
-    let kind = Kind::Count { least, most };
-    let expected = format!("expected {}", kind.describe());
-    match text.parse::<i64>() {
-        Ok(n) if (least..=most).contains(&n) => Ok(Value::Number(n)),
-        Ok(_) => Err(StoryError::new(Code::OutOfBounds, at, text, expected)),
-        Err(_) => Err(StoryError::new(Code::BadValue, at, quoted(text), expected)),
+    for (place, separator) in ends.match_indices(['-', '>']) {
+        if let Some(from) = node(&ends[..place], declared)
+            && let Some(to) = node(&ends[place + 1..], declared)
+            && from != to
+        {
+            return Ok(LinksName::One(LinkName { from, to, purpose, both_ways: separator == "-" }));
+        }
     }
+    Err(unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; {}", known_processes(declared))))
 }
 
 fn parse_unsigned(text: &str) -> Option<i64> {
@@ -537,28 +520,29 @@ pub fn duration(text: &str) -> Option<u64> {
 }
 
 fn read_headers(text: &str) -> Option<Vec<(String, String)>> {
-    let pairs = text.split(',').map(|pair| pair.split_once(':').filter(|(key, _)| !key.is_empty()));
-    pairs.map(|pair| pair.map(|(key, value)| (key.into(), value.into()))).collect()
+    let mut headers = Vec::new();
+    for pair in text.split(',') {
+        let (key, value) = pair.split_once(':').filter(|(key, _)| !key.is_empty())?;
+        headers.push((key.into(), value.into()));
+    }
+    Some(headers)
 }
 
 /// Reads distinct ids such as `1,2,3`. Each must be a declared broker's, unless `kind` is `Kind::Ids`.
 fn read_replicas(list: &str, kind: Kind, at: SourceLocation, declared: &Declarations) -> Result<Vec<i32>, StoryError> {
-    let bad = |expected: String| StoryError::new(Code::BadValue, at, quoted(list), expected);
     let mut replicas = Vec::new();
     for id in list.split(',') {
         let id = parse_unsigned(id.trim()).and_then(|id| i32::try_from(id).ok());
-        let id = id.ok_or_else(|| bad(format!("expected {}", kind.describe())))?;
+        let id = id.ok_or_else(|| kind.error(Code::BadValue, list, at))?;
         if kind != Kind::Ids && !declared.brokers().contains(&id) {
-            let expected = declared.known_brokers_hint();
-            return Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), expected));
+            return Err(declared.unknown_broker(&format!("b{id}"), at));
         }
         if replicas.contains(&id) {
-            return Err(bad(if kind == Kind::Ids {
-                "each id may appear only once"
-            } else {
-                "a broker can hold only one replica of a partition"
-            }
-            .into()));
+            let expected = match kind {
+                Kind::Ids => "each id may appear only once",
+                _ => "a broker can hold only one replica of a partition",
+            };
+            return Err(StoryError::quoting(Code::BadValue, at, list, expected));
         }
         replicas.push(id);
     }
@@ -566,21 +550,19 @@ fn read_replicas(list: &str, kind: Kind, at: SourceLocation, declared: &Declarat
 }
 
 fn read_assignment(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
-    let lists = text.split('/');
-    let partitions: Result<Vec<_>, _> = lists.map(|list| read_replicas(list, Kind::Assignment, at, declared)).collect();
-    let partitions = partitions?;
+    let partitions = try_collect(text.split('/').map(|list| read_replicas(list, Kind::Assignment, at, declared)))?;
     let same_length = partitions.iter().all(|replicas| replicas.len() == partitions[0].len());
     if !same_length {
-        return Err(StoryError::new(
+        return Err(StoryError::quoting(
             Code::BadValue,
             at,
-            quoted(text),
+            text,
             "all partitions must have the same number of replicas",
         ));
     }
     if partitions.len() as i64 > limits::PARTITIONS {
         let expected = format!("a topic has at most {} partitions", limits::PARTITIONS);
-        return Err(StoryError::new(Code::OutOfBounds, at, quoted(text), expected));
+        return Err(StoryError::quoting(Code::OutOfBounds, at, text, expected));
     }
     Ok(Value::Assignment(partitions))
 }

@@ -2,6 +2,8 @@
 //!
 //! A `show` line takes no step of its own. It watches the steps of the lines after it, so adding one never changes a run.
 
+use std::sync::Arc;
+
 use simulation::history::Position;
 
 use super::{Caption, Mark, Outcome, Runner};
@@ -13,7 +15,7 @@ use crate::language::error::{Code, SourceLocation, StoryError};
 /// When playback stops: once a condition holds (`show until`), or at a time (`show for`).
 #[derive(Clone, Debug)]
 pub(super) enum StopWhen {
-    Holds(Box<Condition>),
+    Holds(Arc<Condition>),
     /// In µs since the run began.
     At(u64),
 }

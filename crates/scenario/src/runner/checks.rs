@@ -1,5 +1,6 @@
 //! Evaluates `expect` lines.
 
+use replication::base::collect::{join, texts};
 use replication::base::set::Set;
 
 use super::{Outcome, Runner};
@@ -34,14 +35,13 @@ impl Runner {
         let known = self.history.track().violations().iter();
         let known = known.filter(|(found_at, _)| *found_at <= position);
         let found: Set<&str> = known.map(|(_, violation)| violation.invariant).collect();
-        let missing = invariants.iter().filter(|invariant| !found.contains(*invariant));
-        let missing: Vec<&str> = missing.copied().collect();
+        let missing = texts(invariants.iter().filter(|invariant| !found.contains(*invariant)));
         if missing.is_empty() {
             return Ok(());
         }
         let found = match found.is_empty() {
             true => "no violation".to_string(),
-            false => format!("violations of {}", Vec::from_iter(found).join(", ")),
+            false => format!("violations of {}", join(&found, ", ")),
         };
         let expected = format!("expected violations of {}", missing.join(", "));
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
@@ -54,19 +54,17 @@ impl Runner {
             let expected = "no earlier line, such as describe, has printed anything";
             return Err(self.cannot_run(at, expected));
         };
+        let printed = texts(printed.lines());
         let is_met = match among_others {
-            true => lines.iter().all(|wanted| printed.lines().any(|line| line == wanted)),
-            false => printed.lines().eq(lines.iter().map(String::as_str)) || (printed.is_empty() && lines == [""]),
+            true => lines.iter().all(|wanted| printed.contains(wanted)),
+            false => printed == lines || (printed.is_empty() && lines == [""]),
         };
         if is_met {
             return Ok(());
         }
-        let quoted = |lines: &mut dyn Iterator<Item = &str>| {
-            let quoted = lines.map(|line| format!("\"{}\"", line.replace('\t', "\\t")));
-            quoted.collect::<Vec<_>>().join(" ")
-        };
-        let found = format!("printed {}", quoted(&mut printed.lines()));
-        let expected = format!("expected {}", quoted(&mut lines.iter().map(String::as_str)));
+        let quoted =
+            |lines: &[String]| join(lines.iter().map(|line| format!("\"{}\"", line.replace('\t', "\\t"))), " ");
+        let (found, expected) = (format!("printed {}", quoted(&printed)), format!("expected {}", quoted(lines)));
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
     }
 }

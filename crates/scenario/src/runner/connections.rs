@@ -4,7 +4,6 @@
 //! messages for the user call it a connection. A `LinkSelector` picks one link, or only one direction or kind of its
 //! traffic.
 
-use replication::base::id::NodeId;
 use replication::base::set::Set;
 use simulation::act::{Act, LinkSelector, Operation};
 use simulation::event::StepKind;
@@ -49,8 +48,12 @@ impl Runner {
         if second.is_empty() {
             return Err(self.cannot_run(at, "all named processes are on one side"));
         }
-        let mut pairs = first.iter().flat_map(|from| second.iter().map(|to| LinkSelector::both(*from, *to)));
-        pairs.try_for_each(|link| self.operate(Operation::Cut(link), at))
+        for from in &first {
+            for to in &second {
+                self.operate(Operation::Cut(LinkSelector::both(*from, *to)), at)?;
+            }
+        }
+        Ok(())
     }
 
     /// Carries out `step`. An earlier `hold` line makes messages wait; this delivers one of them on each named link, and
@@ -77,23 +80,29 @@ impl Runner {
     /// Resolves a name to one link, all links of a process, or the links between all pairs of nodes.
     fn links(&self, name: &LinksName, at: SourceLocation) -> Result<Vec<LinkSelector>, StoryError> {
         // The cluster has a slot for every process, running or not.
-        let all_nodes: Vec<NodeId> = self.history.world().cluster.slots.keys().copied().collect();
-        Ok(match name {
-            LinksName::One(link) => vec![LinkSelector {
+        let nodes = || self.history.world().cluster.slots.keys().copied();
+        let mut links = Vec::new();
+        match name {
+            LinksName::One(link) => links.push(LinkSelector {
                 from: self.node(&link.from, at)?,
                 to: self.node(&link.to, at)?,
                 purpose: link.purpose,
                 both_ways: link.both_ways,
-            }],
+            }),
             LinksName::Of(name) => {
                 let in_process = self.nodes_in_process(self.node(name, at)?);
-                let others = all_nodes.into_iter().filter(|other| !in_process.contains(other));
-                others.flat_map(|other| in_process.iter().map(move |id| LinkSelector::both(*id, other))).collect()
+                for other in nodes().filter(|other| !in_process.contains(other)) {
+                    in_process.iter().for_each(|id| links.push(LinkSelector::both(*id, other)));
+                }
             }
             LinksName::All => {
-                let nodes = all_nodes.iter().enumerate();
-                nodes.flat_map(|(index, a)| all_nodes[index + 1..].iter().map(|b| LinkSelector::both(*a, *b))).collect()
+                for from in nodes() {
+                    for to in nodes().filter(|to| from < *to) {
+                        links.push(LinkSelector::both(from, to));
+                    }
+                }
             }
-        })
+        }
+        Ok(links)
     }
 }

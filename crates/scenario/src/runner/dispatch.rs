@@ -69,7 +69,7 @@ impl Runner {
                 let until = self.context.begin_time.saturating_add(*time);
                 self.queue_run_to(until, *steps)
             }
-            Command::RunUntil { condition, max } => self.queue_wait(WaitTarget::Holds(condition.clone().into()), *max),
+            Command::RunUntil { condition, max } => self.queue_wait(WaitTarget::Holds(condition.clone()), *max),
             Command::Settle { max } => self.queue_wait(WaitTarget::Settled, *max),
             Command::Begin => {
                 self.begin = Some(self.mark());
@@ -78,7 +78,7 @@ impl Runner {
                 Ok(())
             }
             Command::Say { id, headline, text } => self.say(id, headline, text),
-            Command::ShowUntil(condition) => self.show(StopWhen::Holds(condition.clone().into()), line),
+            Command::ShowUntil(condition) => self.show(StopWhen::Holds(condition.clone()), line),
             Command::ShowFor(time) => self.show(StopWhen::At(self.mark().time.saturating_add(*time)), line),
             Command::Focus(focus) => {
                 if let Some(caption) = self.captions.last_mut() {
@@ -119,14 +119,14 @@ impl Runner {
             Command::Capacity { brokers, bytes } => {
                 brokers.iter().try_for_each(|&broker| self.operate(Operation::Capacity { broker, bytes: *bytes }, at))
             }
-            Command::Crash(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Crash),
-            Command::Stop(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Stop),
+            Command::Crash(names) => self.on_targets(names, command, line, &Operation::Crash),
+            Command::Stop(names) => self.on_targets(names, command, line, &Operation::Stop),
             Command::Start(names) => {
-                self.on_nodes(&self.targets(names, command, line), at, &Operation::Start)?;
+                self.on_targets(names, command, line, &Operation::Start)?;
                 names.iter().try_for_each(|name| self.resume_reading(name, at))
             }
-            Command::Pause(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Pause),
-            Command::Resume(names) => self.on_nodes(&self.targets(names, command, line), at, &Operation::Resume),
+            Command::Pause(names) => self.on_targets(names, command, line, &Operation::Pause),
+            Command::Resume(names) => self.on_targets(names, command, line, &Operation::Resume),
             Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::PowerLoss)),
             Command::LoseDisk(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::Lost)),
             Command::SlowDisk { brokers, per_append } => {

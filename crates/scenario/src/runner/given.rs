@@ -21,7 +21,9 @@ impl Runner {
         }
         // A phase is a list of operations, after which the cluster has to come to rest.
         for phase in phases(cluster, topics, down) {
-            self.tasks.extend(phase.into_iter().map(|operation| Task::Operate(operation.into())));
+            for operation in phase {
+                self.tasks.push_back(Task::Operate(operation.into()));
+            }
             self.queue_wait(WaitTarget::Settled, SET_UP_TIMEOUT)?;
         }
         Ok(())

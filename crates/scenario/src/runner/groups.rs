@@ -1,6 +1,7 @@
 //! Runs a story's consumer group commands: those for one consumer (subscribe, unsubscribe, polling, commit), and those
 //! that act like kafka-consumer-groups (set or reset offsets, delete a group).
 
+use replication::base::collect::collect;
 use replication::base::coordinator::CoordinatorType;
 use replication::base::error_code::ErrorCode;
 use replication::base::group::{CommittedOffset, NO_GENERATION};
@@ -47,7 +48,7 @@ impl Runner {
                 },
             ),
             GroupCommand::GivenOffsets { group, offsets } => {
-                let offsets = offsets.iter().map(|(name, offset)| (name.named(), *offset)).collect();
+                let offsets = collect(offsets.iter().map(|(name, offset)| (name.named(), *offset)));
                 let reason = match self.commit_as_tool(group, offsets, at)? {
                     ErrorCode::None => return Ok(None),
                     ErrorCode::UnknownMemberId => "the group has members",
@@ -104,7 +105,7 @@ impl Runner {
             Request::FindCoordinator(FindCoordinatorRequest { key_type: CoordinatorType::Group, key: group.into() });
         let brokers = self.history.world().cluster.brokers().filter(|(_, slot)| slot.node().is_some() && !slot.paused);
         // Each attempt asks the next running broker for the coordinator.
-        for broker in Vec::from_iter(brokers.map(|(id, _)| NodeId::Broker(id))).into_iter().cycle() {
+        for &broker in collect(brokers.map(|(id, _)| NodeId::Broker(id))).iter().cycle() {
             if let Some(Response::FindCoordinator(found)) = self.ask_and_wait(broker, &find, at)?
                 && let Some(coordinator) = found.coordinator
                 && let Some(response) = self.ask_and_wait(NodeId::Broker(coordinator), request, at)?

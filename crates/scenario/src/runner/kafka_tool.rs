@@ -1,6 +1,7 @@
 //! Runs one of Kafka's tools against the simulated cluster. A tool changes the cluster by issuing story lines, which
 //! count as part of the tool's own line.
 
+use replication::base::collect::concat;
 use simulation::cluster::Cluster;
 use simulation::history::History;
 use tools::printed::{ConsoleCache, Printout, Tool};
@@ -61,7 +62,7 @@ impl Runner {
 
 /// A tool's output as a story prints it. The model's own remarks become comments.
 pub(super) fn printed_text(output: &Output) -> String {
-    let mut text = String::from_iter(output.chunks.iter().map(|chunk| match chunk.stream {
+    let mut text = concat(output.chunks.iter().map(|chunk| match chunk.stream {
         Stream::Note => format!("# {}\n", chunk.text),
         _ => chunk.text.clone(),
     }));

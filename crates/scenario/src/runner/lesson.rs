@@ -92,8 +92,10 @@ impl Runner {
     pub(super) fn finish(&mut self, at: SourceLocation) -> Outcome {
         // Waiting until now is a step that does nothing. Going back before it drops the ending's first caption too.
         self.advance(&Act::Wait(SimTime(self.mark().time)), at)?;
-        let ending = self.attempt.iter().flat_map(|attempt| &attempt.challenge.ending);
-        self.tasks.extend(ending.cloned().map(Task::Line).chain([Task::CloseEnding]));
+        if let Some(attempt) = &self.attempt {
+            attempt.challenge.ending.iter().for_each(|line| self.tasks.push_back(Task::Line(line.clone())));
+        }
+        self.tasks.push_back(Task::CloseEnding);
         Ok(())
     }
 

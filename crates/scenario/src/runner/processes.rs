@@ -1,5 +1,6 @@
 //! Starts the cluster and acts on its processes.
 
+use replication::base::collect::{collect, try_collect};
 use replication::base::config::BrokerConfig;
 use replication::base::id::{BrokerId, ControllerId, NodeId};
 use simulation::act::Operation;
@@ -52,8 +53,19 @@ impl Runner {
         operation: &dyn Fn(NodeId) -> Operation,
     ) -> Outcome {
         // Roles are resolved first, because the operations may change them.
-        let nodes: Vec<NodeId> = names.iter().map(|name| self.node(name, at)).collect::<Result<_, _>>()?;
+        let nodes = try_collect(names.iter().map(|name| self.node(name, at)))?;
         nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
+    }
+
+    /// Applies one operation to each of a line's `targets`.
+    pub(super) fn on_targets(
+        &mut self,
+        names: &[NodeName],
+        command: &Command,
+        line: &Line,
+        operation: &dyn Fn(NodeId) -> Operation,
+    ) -> Outcome {
+        self.on_nodes(&self.targets(names, command, line), line.at, operation)
     }
 
     /// The processes that a line acts on. For a rack, brokers that are already in the wanted state are skipped,
@@ -61,7 +73,7 @@ impl Runner {
     pub(super) fn targets(&self, names: &[NodeName], command: &Command, line: &Line) -> Vec<NodeName> {
         let applies = |name: &&NodeName| can_apply(command, name, &self.history.world().cluster);
         match !line.racks.is_empty() && names.iter().any(|name| applies(&name)) {
-            true => names.iter().filter(applies).cloned().collect(),
+            true => collect(names.iter().filter(applies).cloned()),
             false => names.to_vec(),
         }
     }
@@ -69,20 +81,24 @@ impl Runner {
     /// Runs the commands that a line stands for, one for each broker or connection of a rack.
     /// It fails only if none of them is possible.
     pub(super) fn for_each_member(&mut self, commands: &[Command], line: &Line) -> Outcome {
-        let mut errors = Vec::new();
+        let (mut first_error, mut has_succeeded) = (None, false);
         for command in commands {
             match self.dispatch(command, line) {
-                Err(error) if error.code != Code::NotPossible => return Err(error),
-                result => errors.extend(result.err()),
+                Ok(_) => has_succeeded = true,
+                Err(error) if error.code == Code::NotPossible => first_error = first_error.or(Some(error)),
+                Err(error) => return Err(error),
             }
         }
-        if errors.len() == commands.len() { Err(errors.remove(0)) } else { Ok(()) }
+        first_error.filter(|_| !has_succeeded).map_or(Ok(()), Err)
     }
 
     /// The nodes that run in the same process: the node itself and, with combined roles, its broker or controller.
     pub(super) fn nodes_in_process(&self, node: NodeId) -> Vec<NodeId> {
         let cluster = &self.history.world().cluster;
-        [node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node))).collect()
+        match cluster.quorum.as_ref().and_then(|_| cluster.colocated_node(node)) {
+            Some(other) => vec![node, other],
+            None => vec![node],
+        }
     }
 
     pub(super) fn configure(

@@ -2,6 +2,7 @@
 //!
 //! Both are sequences of requests that kafka-reassign-partitions makes, so these lines run the model of that tool.
 
+use replication::base::collect::{collect, join, texts};
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
 use replication::message::reassignment::AlterPartitionReassignmentsRequest;
@@ -25,10 +26,11 @@ impl Runner {
         rate: u64,
         at: SourceLocation,
     ) -> Outcome {
-        let plan = Vec::from_iter(request.partitions.iter().map(|entry| {
+        let mut plan = Vec::new();
+        for entry in &request.partitions {
             let name = PartitionName { topic: entry.partition.topic.to_string(), partition: entry.partition.partition };
-            (name, Vec::from_iter(entry.replicas.iter().flatten().map(|id| id.0)))
-        }));
+            plan.push((name, collect(entry.replicas.as_deref().unwrap_or_default().iter().map(|id| id.0))));
+        }
         // A request with a name (`as=`) may fail: its output is kept under that name. Any other fails the story.
         if admin.name.is_none()
             && let Some(broker) = unreachable_broker(&self.history.world().cluster, &plan, rate)
@@ -85,12 +87,13 @@ impl Runner {
         plan: &[(PartitionName, Vec<i32>)],
         at: SourceLocation,
     ) -> Result<(Output, Option<Action>), StoryError> {
-        let words = flags.split(' ').chain(["--bootstrap-server", "localhost:9092", "--reassignment-json-file"]);
+        let mut words = texts(flags.split(' '));
+        words.extend(texts(["--bootstrap-server", "localhost:9092", "--reassignment-json-file"]));
         let entries = plan.iter().map(|(PartitionName { topic, partition }, replicas)| {
-            format!(r#"{{"topic":{topic:?},"partition":{partition},"replicas":{replicas:?}}}"#)
+            format!(r#"{{"topic":{topic:?},"partition":{partition},"replicas":[{}]}}"#, join(replicas, ", "))
         });
-        let plan = format!(r#"{{"partitions":[{}]}}"#, Vec::from_iter(entries).join(","));
-        let tool = CommandLine::new("kafka-reassign-partitions", words.map(String::from).chain([plan]).collect());
+        words.push(format!(r#"{{"partitions":[{}]}}"#, join(entries, ",")));
+        let tool = CommandLine::new("kafka-reassign-partitions", words);
         self.host_tool(&tool, &[], at)
     }
 }

@@ -68,9 +68,11 @@ impl Runner {
         let cluster = &self.history.world().cluster;
         // An unnamed request comes from an Admin client, which unlike the tool accepts a target broker that is down.
         // So only a named request has its targets checked.
-        let checked = plan.partitions.iter().filter(|_| admin.name.is_some());
-        let targets = checked.flat_map(|partition| partition.replicas.iter().flatten());
-        let output = refused(cluster, targets.copied(), admin.additional)?;
+        let mut targets = Vec::new();
+        for partition in plan.partitions.iter().filter(|_| admin.name.is_some()) {
+            targets.extend_from_slice(partition.replicas.as_deref().unwrap_or_default());
+        }
+        let output = refused(cluster, targets, admin.additional)?;
         let command = admin::command(&admin.request, &[], admin.additional && any_in_progress(cluster))?;
         Some(Printout::of(command, Err(output)))
     }
@@ -114,9 +116,9 @@ impl Runner {
     /// Remembers a request under its `as=` name, if it has one: the tag of its answer, or the output of a tool that did not
     /// send it.
     pub(super) fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, printout: Option<Printout>) {
-        let at = self.history.position();
-        let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, printout });
-        self.context.requests.extend(named);
+        if let Some(name) = name {
+            self.context.requests.push(NamedRequest { name: name.clone(), at: self.history.position(), tag, printout });
+        }
     }
 }
 

@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use replication::base::collect::collect;
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::client::producer::txn::SessionState;
@@ -142,5 +143,5 @@ fn delivered_records(
     };
     // A position can be set far beyond anything that was read.
     let end = reads.iter().map(|read| read.next).max().unwrap_or(Offset::ZERO).min(offsets.end);
-    (offsets.start.0..end.0).map(Offset).filter_map(record).collect()
+    collect((offsets.start.0..end.0).map(Offset).filter_map(record))
 }

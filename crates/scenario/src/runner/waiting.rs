@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use replication::base::collect::texts;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::time::SimTime;
 use simulation::act::{Act, Operation};
@@ -44,7 +45,7 @@ pub(super) enum Task {
 pub(super) enum WaitTarget {
     /// Nothing is in progress in the cluster.
     Settled,
-    Holds(Box<Condition>),
+    Holds(Arc<Condition>),
     /// A process is in this state, such as "down" or "running".
     State(NodeId, &'static str),
     /// All replicas of a broker are in the ISR, except those that are held back.
@@ -61,10 +62,12 @@ pub(super) enum WaitTarget {
 impl Runner {
     /// Queues running to a time. With `steps`, takes only that many of the steps due at exactly that time.
     pub(crate) fn queue_run_to(&mut self, until: u64, steps: Option<u64>) -> Outcome {
-        self.tasks.extend(match steps {
-            Some(steps) => [Task::RunThrough(until.saturating_sub(1)), Task::Steps(steps)],
-            None => [Task::RunThrough(until), Task::SetClock(until)],
-        });
+        let (through, then) = match steps {
+            Some(steps) => (until.saturating_sub(1), Task::Steps(steps)),
+            None => (until, Task::SetClock(until)),
+        };
+        self.tasks.push_back(Task::RunThrough(through));
+        self.tasks.push_back(then);
         Ok(())
     }
 
@@ -143,10 +146,11 @@ impl Runner {
             WaitTarget::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
             WaitTarget::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
             WaitTarget::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
-            WaitTarget::InSync(id) => self
-                .out_of_sync(*id)
-                .map(|partition| format!("the replica of {} is not in the isr", partition_name(cluster, partition)))
-                .collect(),
+            WaitTarget::InSync(id) => {
+                texts(self.out_of_sync(*id).map(|partition| {
+                    format!("the replica of {} is not in the isr", partition_name(cluster, partition))
+                }))
+            }
             WaitTarget::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
             WaitTarget::Answer { api, .. } => vec![format!("no answer to {api}")],
         }

@@ -7,12 +7,14 @@ use std::iter::Enumerate;
 use std::sync::Arc;
 use std::vec::IntoIter;
 
+use replication::base::collect::texts;
+
 use super::Session;
 use super::user_actions::OpenOptions;
 use crate::language::command::{Command, Line};
-use crate::language::error::{Code, SourceLocation, StoryError};
+use crate::language::error::StoryError;
 use crate::language::limits;
-use crate::story::Story;
+use crate::story::{Story, check_length};
 use crate::work_budget::WorkBudget;
 
 /// In the estimate of progress, a line weighs as much as this much model time, in µs.
@@ -45,15 +47,11 @@ impl SessionLoader {
     /// Parses the story. Nothing is played yet.
     pub fn new(text: &str, options: OpenOptions<'_>) -> Result<SessionLoader, StoryError> {
         let story = Story::parse(text)?;
-        if text.len() + options.user_actions.len() > limits::TEXT_BYTES {
-            let found = format!("{} bytes", text.len() + options.user_actions.len());
-            let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
-            return Err(StoryError::new(Code::TextTooLong, SourceLocation::START, found, expected));
-        }
+        check_length(text.len() + options.user_actions.len())?;
         let mut session = Session::unplayed(text, &story);
         let OpenOptions { is_shipped, .. } = options;
         session.runner.budget = WorkBudget::new(options.work_limit.filter(|_| !is_shipped));
-        let user_actions = Vec::from_iter(options.user_actions.lines().map(String::from));
+        let user_actions = texts(options.user_actions.lines());
         let loader = SessionLoader::of_lines(session, story.lines, false);
         Ok(SessionLoader {
             lines: loader.lines + user_actions.len() as u64,

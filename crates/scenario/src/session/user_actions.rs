@@ -9,11 +9,12 @@ use simulation::history::Position;
 
 use crate::language::command::Command;
 use crate::language::error::{Code, SourceLocation, StoryError};
+use crate::language::line;
 use crate::language::value::print_duration;
-use crate::language::{limits, line};
 use crate::runner::Mark;
 use crate::session::Session;
 use crate::session::loader::SessionLoader;
+use crate::story::check_line_number;
 
 /// What to play after the story itself, and the limit on work.
 #[derive(Clone, Copy, Default, Debug)]
@@ -102,10 +103,7 @@ impl Session {
 
     /// Starts to replay one of the user's lines.
     pub(super) fn replay_line(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
-        if number as usize > limits::LINES {
-            let expected = format!("a story has at most {} lines", limits::LINES);
-            return Err(StoryError::new(Code::TextTooLong, SourceLocation::new(number, 1), "another line", expected));
-        }
+        check_line_number(number)?;
         let Some(line) = line(number, text, &mut self.declared)? else {
             return Ok(());
         };

@@ -1,14 +1,17 @@
 //! The story commands for elections, reassignments and unregistering a broker.
 
+use replication::base::collect::collect;
 use replication::message::Request;
-use replication::message::admin::{ElectLeadersRequest, ElectionType, NamedPartition, UnregisterBrokerRequest};
+use replication::message::admin::{ElectLeadersRequest, ElectionType, UnregisterBrokerRequest};
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
 
-use super::arguments::{ANSWER_NAME, PARTITION_ARG, ask_controller, broker_ids, plan, unwrap_required};
+use super::arguments::{ANSWER_NAME, PARTITION_ARG, ask_controller, broker_ids, plan};
 use crate::language::amount::Amount;
 use crate::language::command::{Group, Lab};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required};
+use crate::language::spec::{
+    Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required, unwrap_required,
+};
 use crate::language::value::{Kind, PartitionName};
 
 pub static COMMANDS: &[Spec] = &[ELECT, ELECT_EACH, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
@@ -57,11 +60,11 @@ const ELECT_EACH: Spec = Spec {
 };
 
 fn elect(args: &mut Args<'_>) -> BuildResult {
-    let election = match unwrap_required(args.text("election")).as_str() {
+    let election = match args.required_text("election").as_str() {
         "unclean" => ElectionType::Unclean,
         _ => ElectionType::Preferred,
     };
-    let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named_partition)));
+    let partitions = collect(std::iter::from_fn(|| Some(args.partition("partition")?.named())));
     // `None` asks for an election in every partition.
     let partitions = (!partitions.is_empty()).then_some(partitions);
     ask_controller(args, Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
@@ -83,8 +86,8 @@ const REASSIGN: Spec = Spec {
 };
 
 fn reassign(args: &mut Args<'_>) -> BuildResult {
-    let plan = vec![(unwrap_required(args.partition("partition")), args.replicas("replicas"))];
-    alter_reassignments(args, plan)
+    let partition = reassignable(&args.required_partition("partition"), args.replicas("replicas").as_deref());
+    alter_reassignments(args, vec![partition])
 }
 
 const REASSIGN_PLAN: Spec = Spec {
@@ -101,9 +104,8 @@ const REASSIGN_PLAN: Spec = Spec {
 };
 
 fn reassign_plan(args: &mut Args<'_>) -> BuildResult {
-    let plan = plan(args)?;
-    let plan = plan.into_iter().map(|(name, replicas)| (name, Some(replicas)));
-    alter_reassignments(args, plan.collect())
+    let partitions = collect(plan(args)?.iter().map(|(name, replicas)| reassignable(name, Some(replicas))));
+    alter_reassignments(args, partitions)
 }
 
 const REASSIGN_CANCEL: Spec = Spec {
@@ -121,9 +123,8 @@ const REASSIGN_CANCEL: Spec = Spec {
 };
 
 fn reassign_cancel(args: &mut Args<'_>) -> BuildResult {
-    let plan = std::iter::from_fn(|| args.partition("partition"));
-    let plan = plan.map(|name| (name, None)).collect();
-    alter_reassignments(args, plan)
+    let partitions = collect(std::iter::from_fn(|| Some(reassignable(&args.partition("partition")?, None))));
+    alter_reassignments(args, partitions)
 }
 
 const UNREGISTER: Spec = Spec {
@@ -145,19 +146,15 @@ fn unregister(args: &mut Args<'_>) -> BuildResult {
     ask_controller(args, Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
 }
 
-/// Builds the request. `None` in place of a partition's replicas cancels its reassignment.
-fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec<i32>>)>) -> BuildResult {
-    let partitions = plan.into_iter().map(|(name, replicas)| ReassignablePartition {
-        partition: named_partition(name),
-        replicas: replicas.as_deref().map(broker_ids),
-    });
+fn alter_reassignments(args: &mut Args<'_>, partitions: Vec<ReassignablePartition>) -> BuildResult {
     let request = AlterPartitionReassignmentsRequest {
         allow_replication_factor_change: args.bool("allow-replication-factor-change").unwrap_or(true),
-        partitions: partitions.collect(),
+        partitions,
     };
     ask_controller(args, Request::AlterPartitionReassignments(request))
 }
 
-fn named_partition(name: PartitionName) -> NamedPartition {
-    NamedPartition { topic: name.topic.into(), partition: name.partition }
+/// A partition with its target replicas; `None` cancels its reassignment.
+fn reassignable(name: &PartitionName, replicas: Option<&[i32]>) -> ReassignablePartition {
+    ReassignablePartition { partition: name.named(), replicas: replicas.map(broker_ids) }
 }

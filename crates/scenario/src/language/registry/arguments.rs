@@ -1,5 +1,6 @@
 //! Arguments that several commands share, and the functions that read them.
 
+use replication::base::collect::collect;
 use replication::base::config::{ConfigError, Kind as SettingKind, ProducerConfig};
 use replication::base::config_conflicts::Conflict;
 use replication::base::id::BrokerId;
@@ -11,7 +12,7 @@ use crate::language::command::{AdminRequest, Command, Records};
 use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, count, optional, repeated, required};
-use crate::language::value::{Kind, NodeName, PartitionName, Value, print_duration, quoted};
+use crate::language::value::{Kind, NodeName, PartitionName, Value, print_duration};
 
 /// `as=`: the name under which later lines find a request's answer. The story goes on if such a request is refused.
 pub const ANSWER_NAME: Arg = optional(
@@ -36,15 +37,10 @@ pub const RECORD_SIZE: Arg = optional(
     "the size of each value; the bytes are counted but not stored; default: the length of its text",
 );
 
-/// Unwraps a required argument, which the parser has already checked.
-pub fn unwrap_required<T>(value: Option<T>) -> T {
-    value.expect("the parser has refused a line without a needed argument")
-}
-
 /// Applies the line's Kafka settings through `set`, except on a line with `as=`, whose settings the controller checks.
 pub fn apply_settings(
     args: &Args<'_>,
-    mut set: impl FnMut(&str, &str) -> Result<(), ConfigError>,
+    set: &mut dyn FnMut(&str, &str) -> Result<(), ConfigError>,
 ) -> Result<(), StoryError> {
     if args.may_be_refused {
         return Ok(());
@@ -58,7 +54,7 @@ pub fn apply_settings(
 /// The command that sends `request` to the controller. Takes the line's `as=` and, for a reassignment, its
 /// `additional=` and `throttle=`.
 pub fn ask_controller(args: &mut Args<'_>, request: Request) -> BuildResult {
-    let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
+    let name = optional_request_name(args)?;
     let additional = args.bool("additional").unwrap_or(true);
     Ok(Command::Admin(AdminRequest { request, name, additional, throttle: args.amount("throttle").flatten() }))
 }
@@ -67,8 +63,19 @@ pub fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
     ids.iter().copied().map(BrokerId).collect()
 }
 
+/// Takes and declares the line's `as=`, if it has one.
+pub fn optional_request_name(args: &mut Args<'_>) -> Result<Option<String>, StoryError> {
+    args.text("as").map(|name| request_name(args, name)).transpose()
+}
+
+/// Takes and declares the line's `as=`, which defaults to `answer`.
+pub fn answer_name(args: &mut Args<'_>) -> Result<String, StoryError> {
+    let name = args.text("as").unwrap_or_else(|| "answer".into());
+    request_name(args, name)
+}
+
 /// Declares the name of a request, so that later lines can refer to its answer. Fails if the name means something else.
-pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError> {
+fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError> {
     let taken = args.declared.clients.contains_key(&name)
         || args.declared.topics.contains_key(&name)
         || args.declared.is_role(&name);
@@ -80,10 +87,10 @@ pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryEr
 }
 
 /// Derives a producer's implied settings, or reports their conflict at `at`, as the Java client would.
-/// `given` names the settings that were written explicitly.
+/// `is_given` tells whether a setting was written explicitly.
 pub fn resolve_producer(
     mut config: ProducerConfig,
-    given: &[&str],
+    is_given: &dyn Fn(&str) -> bool,
     at: SourceLocation,
 ) -> Result<Box<ProducerConfig>, StoryError> {
     let conflict = |exception: ConfigException| {
@@ -101,14 +108,13 @@ pub fn resolve_producer(
         };
         StoryError::new(Code::ConfigConflict, at, found, exception.to_string())
     };
-    config_rules::settle(&mut config, |name| given.contains(&name)).map_err(conflict)?;
+    config_rules::settle(&mut config, is_given).map_err(conflict)?;
     Ok(Box::new(config))
 }
 
 /// The error for settings that Kafka refuses in combination. It points at the offending setting, if the line has it.
 pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
-    let written = args.extra.iter().find(|(given, ..)| given == name);
-    StoryError::new(Code::ConfigConflict, written.map_or(args.at, |(_, _, at, _)| *at), name, message)
+    StoryError::new(Code::ConfigConflict, args.extra_at(name).unwrap_or(args.at), name, message)
 }
 
 /// Reads the key, value, headers and count of the records that a line sends.
@@ -139,7 +145,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
 
 /// Takes all processes of the repeated argument `name`, in the order of the line.
 pub fn nodes(args: &mut Args<'_>, name: &str) -> Vec<NodeName> {
-    std::iter::from_fn(|| args.node(name)).collect()
+    collect(std::iter::from_fn(|| args.node(name)))
 }
 
 /// A line's `partition=replicas` pairs; at least one is required.
@@ -203,7 +209,7 @@ fn setting_error(
 ) -> StoryError {
     match error {
         ConfigError::UnknownName { known } => {
-            StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(known)))
+            StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(&known)))
         }
         ConfigError::NotOfKind { kind } => {
             let is_number = text.parse::<i64>().is_ok();
@@ -215,7 +221,7 @@ fn setting_error(
             {
                 expected += &format!(", without a unit: {bytes}");
             }
-            StoryError::new(code, text_at, quoted(text), expected)
+            StoryError::quoting(code, text_at, text, expected)
         }
     }
 }

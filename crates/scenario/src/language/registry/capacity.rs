@@ -1,12 +1,14 @@
 //! The story commands that limit the bandwidth and the disk space of brokers.
 
+use replication::base::collect::collect;
 use replication::base::id::BrokerId;
 
-use super::arguments::unwrap_required;
 use crate::language::amount::Amount;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required};
+use crate::language::spec::{
+    Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, repeated, required, unwrap_required,
+};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[BANDWIDTH, CAPACITY];
@@ -52,5 +54,5 @@ const CAPACITY: Spec = Spec {
 };
 
 fn brokers(args: &mut Args<'_>) -> Vec<BrokerId> {
-    std::iter::from_fn(|| args.broker("broker")).collect()
+    collect(std::iter::from_fn(|| args.broker("broker")))
 }

@@ -3,7 +3,6 @@
 //! A line is *quoted* if it stands inside another, as `crash b1` does in `move "crash b1"`. `check`, in the help texts,
 //! is the command `highwater check`.
 
-use super::arguments::unwrap_required;
 use super::questions::misplaced;
 use crate::language::command::{Command, Group, Lab, Line};
 use crate::language::error::StoryError;
@@ -46,8 +45,8 @@ fn challenge(args: &mut Args<'_>) -> BuildResult {
     if lesson.is_quoted || lesson.challenge.replace((0, 0)).is_some() || !args.declared.begun {
         return Err(misplaced(args, "a story has one challenge, which comes after `begin`"));
     }
-    let (title, text) = (unwrap_required(args.text("task")), args.text("text").unwrap_or_default());
-    Ok(LessonCommand::Challenge { title, text, is_shortest: args.bool("shortest") == Some(true) }.into())
+    let (title, text) = (args.required_text("task"), args.text("text").unwrap_or_default());
+    Ok(LessonCommand::Challenge { title, text, is_shortest: args.flag("shortest") }.into())
 }
 
 /// Adds this line's `(moves, goals)` to the challenge's counts. Fails outside a challenge, or above the limit.
@@ -125,7 +124,7 @@ const GOAL_NEVER: Spec = Spec {
 
 fn goal(args: &mut Args<'_>, kind: GoalKind) -> BuildResult {
     count_challenge_parts(args, ONE_GOAL)?;
-    let text = unwrap_required(args.text("text"));
+    let text = args.required_text("text");
     Ok(LessonCommand::Goal(Goal { text, condition: quoted_formula(args, "condition")?, kind }).into())
 }
 
@@ -136,8 +135,7 @@ const HINT: Spec = Spec {
     help: "A hint. The player asks for them one by one.",
     example: "hint \"Who is next in the assignment?\"",
     build: |args| {
-        count_challenge_parts(args, NO_MOVE_OR_GOAL)
-            .map(|()| LessonCommand::Hint(unwrap_required(args.text("text"))).into())
+        count_challenge_parts(args, NO_MOVE_OR_GOAL).map(|()| LessonCommand::Hint(args.required_text("text")).into())
     },
     ..CHALLENGE
 };
@@ -147,8 +145,7 @@ const CLOSING: Spec = Spec {
     help: "The explanation shown when the challenge is solved.",
     example: "closing \"The next in-sync replica takes over.\"",
     build: |args| {
-        count_challenge_parts(args, NO_MOVE_OR_GOAL)
-            .map(|()| LessonCommand::Closing(unwrap_required(args.text("text"))).into())
+        count_challenge_parts(args, NO_MOVE_OR_GOAL).map(|()| LessonCommand::Closing(args.required_text("text")).into())
     },
     ..HINT
 };

@@ -1,11 +1,12 @@
 //! The `expect` commands, which check a run, and `trace all`. A *finding* is a violation of an invariant.
 
-use simulation::invariant::INVARIANTS;
+use replication::base::collect::join;
+use simulation::invariant::CHECKS;
 
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::spec::{Args, BuildResult, Extra, Spec, repeated, required};
-use crate::language::value::{Kind, Value, quoted};
+use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[EXPECT, EXPECT_FINDING, EXPECT_PRINTED, EXPECT_PRINTED_LINE, TRACE_ALL];
 
@@ -37,11 +38,11 @@ const EXPECT_FINDING: Spec = Spec {
 
 fn expect_finding(args: &mut Args<'_>) -> BuildResult {
     let mut expected = Vec::new();
-    while let Some((Value::Text(code), at)) = args.take("invariant") {
-        let Some(invariant) = INVARIANTS.iter().find(|invariant| invariant.code == code) else {
-            let codes: Vec<&str> = INVARIANTS.iter().map(|invariant| invariant.code).collect();
-            let hint = format!("invariants that are watched are {}", codes.join(", "));
-            return Err(StoryError::new(Code::UnknownInvariant, at, quoted(&code), hint));
+    while let Some((code, at)) = args.text_at("invariant") {
+        let Some(invariant) = CHECKS.iter().find(|invariant| invariant.code == code) else {
+            let codes = join(CHECKS.iter().map(|invariant| invariant.code), ", ");
+            let hint = format!("invariants that are watched are {codes}");
+            return Err(StoryError::quoting(Code::UnknownInvariant, at, &code, hint));
         };
         expected.push(invariant.code);
     }
@@ -62,7 +63,7 @@ const EXPECT_PRINTED: Spec = Spec {
 };
 
 fn expect_printed(args: &mut Args<'_>) -> BuildResult {
-    let mut lines: Vec<String> = std::iter::from_fn(|| args.text("line")).collect();
+    let mut lines = args.texts("line");
     // `expect printed ""` means no output at all, not one empty line.
     if lines == [""] {
         lines.clear();
@@ -74,9 +75,7 @@ const EXPECT_PRINTED_LINE: Spec = Spec {
     name: "expect printed-line",
     help: "Fails unless each of these is a whole line of what was printed last.",
     example: "expect printed-line orders:0:3",
-    build: |args| {
-        Ok(Command::ExpectPrinted { lines: std::iter::from_fn(|| args.text("line")).collect(), among_others: true })
-    },
+    build: |args| Ok(Command::ExpectPrinted { lines: args.texts("line"), among_others: true }),
     ..EXPECT_PRINTED
 };
 

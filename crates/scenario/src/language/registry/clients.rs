@@ -10,7 +10,6 @@ use replication::message::application::StartPosition;
 
 use super::arguments::{
     PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, apply_settings, conflict, records, resolve_producer,
-    unwrap_required,
 };
 use super::groups::no_group_id;
 use crate::language::command::{ClientRef, Command, Group, Lab, Produce};
@@ -37,11 +36,10 @@ const PRODUCER: Spec = Spec {
 };
 
 fn producer(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("name"));
+    let name = args.required_text("name");
     let mut config = ProducerConfig::default();
-    apply_settings(args, |name, text| config.set(name, text))?;
-    let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
-    let config = resolve_producer(config, &names, args.at)?;
+    apply_settings(args, &mut |name, text| config.set(name, text))?;
+    let config = resolve_producer(config, &|name| args.extra_at(name).is_some(), args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
     if config.transactional_id.is_some() {
         args.declared.expect_internal_topic(CoordinatorType::Transaction);
@@ -65,7 +63,7 @@ const CONSOLE_PRODUCER: Spec = Spec {
 /// Adds the tool's own defaults for the settings that the line leaves out. Source: ConsoleProducerOptions.
 fn console_producer(args: &mut Args<'_>) -> BuildResult {
     for (name, value) in [("retries", "3"), ("request.timeout.ms", "1500"), ("linger.ms", "1000")] {
-        if args.extra.iter().all(|(given, ..)| given != name) {
+        if args.extra_at(name).is_none() {
             args.extra.push((name.into(), value.into(), args.at, args.at));
         }
     }
@@ -86,7 +84,7 @@ const CONSUMER: Spec = Spec {
 };
 
 fn consumer(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("name"));
+    let name = args.required_text("name");
     let config = configure_consumer(args, &name)?;
     args.declared.clients.insert(name.clone(), Client::Consumer);
     Ok(Command::Consumer { name, config: Box::new(config) })
@@ -95,9 +93,8 @@ fn consumer(args: &mut Args<'_>) -> BuildResult {
 /// Applies the line's settings, and declares the group that they name.
 pub(super) fn configure_consumer(args: &mut Args<'_>, name: &str) -> Result<ConsumerConfig, StoryError> {
     let mut config = args.declared.members.get(name).cloned().unwrap_or_default();
-    apply_settings(args, |name, text| config.set(name, text))?;
-    check_consumer(&config, &|name| args.extra.iter().any(|(given, ..)| given == name))
-        .map_err(|found| conflict(args, found))?;
+    apply_settings(args, &mut |name, text| config.set(name, text))?;
+    check_consumer(&config, &|name| args.extra_at(name).is_some()).map_err(|found| conflict(args, found))?;
     if let Some(group) = &config.group_id {
         args.declared.declare_group(group);
         args.declared.members.insert(name.into(), config.clone());
@@ -141,7 +138,7 @@ const PRODUCE: Spec = Spec {
 };
 
 fn produce(args: &mut Args<'_>) -> BuildResult {
-    let topic = unwrap_required(args.text("topic"));
+    let topic = args.required_text("topic");
     let partition = args.take("partition");
     let partition = match partition {
         Some((Value::Number(partition), at)) => {
@@ -177,11 +174,8 @@ const RATE: Spec = Spec {
 };
 
 fn rate(args: &mut Args<'_>) -> BuildResult {
-    let rate = unwrap_required(args.number("per-second"));
-    Ok(Command::Rate {
-        producer: unwrap_required(args.text("producer")),
-        every: (rate > 0).then(|| record_interval(rate)),
-    })
+    let rate = args.required_number("per-second");
+    Ok(Command::Rate { producer: args.required_text("producer"), every: (rate > 0).then(|| record_interval(rate)) })
 }
 
 const CONSUME: Spec = Spec {
@@ -205,12 +199,12 @@ const CONSUME: Spec = Spec {
 };
 
 fn consume(args: &mut Args<'_>) -> BuildResult {
-    let by = match args.take("by") {
-        Some((Value::Text(name), at)) => {
+    let by = match args.text_at("by") {
+        Some((name, at)) => {
             args.declared.consumer(&name, at)?;
             ClientRef { name, new: false }
         }
-        _ => match args.declared.clients.get("consumer") {
+        None => match args.declared.clients.get("consumer") {
             Some(Client::Consumer) => ClientRef { name: "consumer".into(), new: false },
             Some(_) => {
                 return Err(StoryError::new(Code::NameTaken, args.at, "consumer", "write by= and a consumer's name"));
@@ -225,7 +219,7 @@ fn consume(args: &mut Args<'_>) -> BuildResult {
     let default =
         if args.declared.members.contains_key(&by.name) { StartPosition::Saved } else { StartPosition::Earliest };
     Ok(Command::Consume {
-        partition: unwrap_required(args.partition("partition")),
+        partition: args.required_partition("partition"),
         by,
         from: args.start_position("from").unwrap_or(default),
     })
@@ -286,12 +280,12 @@ fn record_interval(rate: i64) -> u64 {
 /// with a different value uses a second producer: a copy of the one that it names (`base`), such as `shop-acks-1`.
 fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<ProducerConfig>), StoryError> {
     let (acks, idempotence) = (args.acks("acks"), args.bool("enable.idempotence"));
-    let base = match args.take("from") {
-        Some((Value::Text(name), at)) => {
+    let base = match args.text_at("from") {
+        Some((name, at)) => {
             args.declared.producer(&name, at)?;
             name
         }
-        _ => "producer".to_string(),
+        None => "producer".to_string(),
     };
     let declared = match args.declared.clients.get(&base) {
         Some(Client::Producer(config)) => Some(config.clone()),
@@ -310,11 +304,15 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
         return Ok((ClientRef { name: base, new: false }, Box::new(config.clone())));
     }
     // If `base` does not exist yet, this line starts it. Otherwise it needs a copy, which is named after its acks.
-    let name = match (&declared, wanted) {
-        (None, _) => base,
-        (Some(_), Acks::None) => format!("{base}-acks-0"),
-        (Some(_), Acks::Leader) => format!("{base}-acks-1"),
-        (Some(_), _) => format!("{base}-acks-all"),
+    let name = match declared {
+        None => base,
+        Some(_) => {
+            base + match wanted {
+                Acks::None => "-acks-0",
+                Acks::Leader => "-acks-1",
+                _ => "-acks-all",
+            }
+        }
     };
     if let Some(Client::Producer(config)) = args.declared.clients.get(&name) {
         return Ok((ClientRef { name, new: false }, Box::new(config.clone())));
@@ -325,8 +323,8 @@ fn find_or_declare_producer(args: &mut Args<'_>) -> Result<(ClientRef, Box<Produ
     // Idempotence that was off only because of acks=0 or 1 is on again in a copy with acks=all.
     config.enable_idempotence = idempotence.unwrap_or(config.enable_idempotence || is_idempotence_off_by_acks(&config));
     config.acks = wanted;
-    let written: &[&str] = if idempotence.is_some() { &["acks", "enable.idempotence"] } else { &["acks"] };
-    let config = resolve_producer(config, written, args.at)?;
+    let is_given = |name: &str| name == "acks" || (name == "enable.idempotence" && idempotence.is_some());
+    let config = resolve_producer(config, &is_given, args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
     Ok((ClientRef { name, new: true }, config))
 }
@@ -346,9 +344,9 @@ const CLOSE: Spec = Spec {
 };
 
 fn close(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("client"));
+    let name = args.required_text("client");
     if !args.declared.clients.contains_key(&name) {
-        let expected = format!("clients are {}", choices(args.declared.clients.keys()));
+        let expected = format!("clients are {}", choices(args.declared.client_names(|_| true)));
         return Err(StoryError::new(Code::UnknownClient, args.at, name, expected));
     }
     Ok(Command::Stop(vec![NodeName::Client(name)]))

@@ -12,7 +12,7 @@ use crate::language::error::{Code, StoryError};
 use crate::language::limits;
 use crate::language::raft::DeclaredQuorum;
 use crate::language::spec::{Args, BuildResult, Extra, MenuTarget, Spec, count, optional};
-use crate::language::value::{Kind, Value, quoted};
+use crate::language::value::{Kind, Value};
 
 pub static COMMANDS: &[Spec] = &[CLUSTER, ADD_BROKER];
 
@@ -71,7 +71,7 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
         _ => Vec::new(),
     };
     let (mut broker, mut controller) = (BrokerConfig::default(), ControllerConfig::default());
-    apply_settings(args, |name, text| match name {
+    apply_settings(args, &mut |name, text| match name {
         // Each broker has its own rack, so the error points to `racks=`.
         "broker.rack" => Err(ConfigError::UnknownName { known: vec!["racks"] }),
         // Some settings concern both kinds of process, for example the broker session's time-out. A name is unknown only if
@@ -83,13 +83,17 @@ fn cluster(args: &mut Args<'_>) -> BuildResult {
             (of_broker, of_controller) => of_broker.and(of_controller),
         },
     })?;
-    let has_quorum = args.values.iter().any(|(key, ..)| raft::KEYS.contains(key));
+    let has_quorum = raft::KEYS.iter().any(|key| args.has(key));
     let quorum = if has_quorum { Some(raft::setup(args, &brokers)?) } else { None };
     args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
     check_broker(&broker).map_err(|found| conflict(args, found))?;
-    let with_rack = brokers.iter().copied().zip(racks.iter().cloned());
-    // An empty name, as in `racks=a,,c`, leaves that broker without a rack.
-    args.declared.racks = with_rack.filter(|(_, rack)| !rack.is_empty()).collect();
+    args.declared.racks.clear();
+    for (id, rack) in brokers.iter().zip(&racks) {
+        // An empty name, as in `racks=a,,c`, leaves that broker without a rack.
+        if !rack.is_empty() {
+            args.declared.racks.insert(*id, rack.clone());
+        }
+    }
     let num_partitions = controller.num_partitions;
     args.declared.cluster = Some(DeclaredCluster { brokers: brokers.clone(), broker: broker.clone(), num_partitions });
     Ok(Command::Cluster(Box::new(ClusterLine {
@@ -136,12 +140,12 @@ const ADD_BROKER: Spec = Spec {
 };
 
 fn add_broker(args: &mut Args<'_>) -> BuildResult {
-    let (id, at) = match args.take("id") {
-        Some((Value::Text(text), at)) => match text.trim_start_matches(['b', 'B']).parse() {
+    let (id, at) = match args.text_at("id") {
+        Some((text, at)) => match text.trim_start_matches(['b', 'B']).parse() {
             Ok(id @ 0..) => (id, at),
-            _ => return Err(StoryError::new(Code::BadValue, at, quoted(&text), "expected an id such as b4 or 1004")),
+            _ => return Err(StoryError::quoting(Code::BadValue, at, &text, "expected an id such as b4 or 1004")),
         },
-        _ => (args.declared.brokers().iter().max().map_or(1, |highest| highest.saturating_add(1)), args.at),
+        None => (args.declared.brokers().iter().max().map_or(1, |highest| highest.saturating_add(1)), args.at),
     };
     let rack = match args.take("rack") {
         Some((Value::Racks(mut racks), _)) => racks.pop().filter(|rack| !rack.is_empty()),
@@ -159,6 +163,8 @@ fn add_broker(args: &mut Args<'_>) -> BuildResult {
         return Err(StoryError::new(Code::OutOfBounds, at, format!("b{id}"), expected));
     }
     cluster.brokers.push(id);
-    args.declared.racks.extend(rack.clone().map(|rack| (id, rack)));
+    if let Some(rack) = &rack {
+        args.declared.racks.insert(id, rack.clone());
+    }
     Ok(Command::AddBroker { id: BrokerId(id), config: Box::new(BrokerConfig { rack, ..cluster.broker.clone() }) })
 }

@@ -2,10 +2,12 @@
 //!
 //! A connection is written `b3-b1` (both directions), `b2>b1` (one direction) or `b2>b1:fetch` (one kind of traffic).
 
-use super::arguments::{SERVERS, nodes, run_duration, unwrap_required};
+use super::arguments::{SERVERS, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
+use crate::language::spec::{
+    Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required, unwrap_required,
+};
 use crate::language::value::{Kind, LinksName, NodeName};
 
 pub static COMMANDS: &[Spec] = &[ISOLATE, SPLIT, CUT, HEAL, SLOW, HOLD, RELEASE, STEP, LOSE, RESET];
@@ -32,9 +34,10 @@ fn isolate(args: &mut Args<'_>) -> BuildResult {
         return Ok(Command::Isolate(isolated));
     }
     // The brokers of a rack keep reaching each other, so this is a split between them and all other servers.
-    let brokers = args.declared.brokers().iter().map(|id| NodeName::Broker(*id));
-    let servers = brokers.chain(args.declared.controllers().iter().map(|id| NodeName::Controller(*id)));
-    let others = servers.filter(|name| !isolated.contains(name)).collect();
+    let mut others = Vec::new();
+    args.declared.brokers().iter().for_each(|id| others.push(NodeName::Broker(*id)));
+    args.declared.controllers().iter().for_each(|id| others.push(NodeName::Controller(*id)));
+    others.retain(|name| !isolated.contains(name));
     Ok(Command::Split([isolated, others]))
 }
 
@@ -52,7 +55,7 @@ const SPLIT: Spec = Spec {
 };
 
 fn split(args: &mut Args<'_>) -> BuildResult {
-    let [side, other] = ["side", "other"].map(|name| unwrap_required(args.side(name)));
+    let (side, other) = (unwrap_required(args.side("side")), unwrap_required(args.side("other")));
     match side.iter().find(|name| other.contains(name)) {
         Some(name) => {
             Err(StoryError::new(Code::NotPossible, args.at, "split the network", format!("{name} is on both sides")))
@@ -72,7 +75,7 @@ const CUT: Spec = Spec {
     example: "cut b3-b1",
     menu: &[(MenuTarget::Connection, "Cut")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Cut(unwrap_required(args.links("connection")))),
+    build: |args| Ok(Command::Cut(args.required_links("connection"))),
 };
 
 const HEAL: Spec = Spec {
@@ -106,7 +109,7 @@ const SLOW: Spec = Spec {
     example: "slow b2>b1 by=5ms",
     menu: &[(MenuTarget::Connection, "Slow")],
     lab: Lab::Refuses("the lab holds or passes a message; a latency would be real time, which is not compared"),
-    build: |args| Ok(Command::Slow { links: unwrap_required(args.links("connection")), by: run_duration(args, "by")? }),
+    build: |args| Ok(Command::Slow { links: args.required_links("connection"), by: run_duration(args, "by")? }),
 };
 
 const HOLD: Spec = Spec {
@@ -127,7 +130,7 @@ const HOLD: Spec = Spec {
 };
 
 fn hold(args: &mut Args<'_>) -> BuildResult {
-    let links = unwrap_required(args.links("connection"));
+    let links = args.required_links("connection");
     Ok(if args.text("only").is_some() { Command::HoldRequests(links) } else { Command::Hold(links) })
 }
 
@@ -141,7 +144,7 @@ const RELEASE: Spec = Spec {
     example: "release all",
     menu: &[(MenuTarget::Connection, "Release")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Release(unwrap_required(args.links("connection")))),
+    build: |args| Ok(Command::Release(args.required_links("connection"))),
 };
 
 const STEP: Spec = Spec {
@@ -158,7 +161,7 @@ const STEP: Spec = Spec {
 };
 
 fn step(args: &mut Args<'_>) -> BuildResult {
-    Ok(Command::Step { links: unwrap_required(args.links("connection")), count: args.number("count").unwrap_or(1) })
+    Ok(Command::Step { links: args.required_links("connection"), count: args.number("count").unwrap_or(1) })
 }
 
 const LOSE: Spec = Spec {
@@ -171,7 +174,7 @@ const LOSE: Spec = Spec {
     example: "lose b1>shop",
     menu: &[(MenuTarget::Connection, "Lose the next message")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Lose(unwrap_required(args.links("connection")))),
+    build: |args| Ok(Command::Lose(args.required_links("connection"))),
 };
 
 const RESET: Spec = Spec {
@@ -185,5 +188,5 @@ const RESET: Spec = Spec {
     example: "reset b2-b1",
     menu: &[(MenuTarget::Connection, "Reset")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Reset(unwrap_required(args.links("connection")))),
+    build: |args| Ok(Command::Reset(args.required_links("connection"))),
 };

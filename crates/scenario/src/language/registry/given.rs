@@ -3,17 +3,18 @@
 //!
 //! The parser collects the `given` lines in `declared.given`, and `restore` turns them into one command.
 
+use replication::base::collect::collect;
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 use simulation::restore::{GivenPartition, GivenTopic, WRITER};
 
-use super::arguments::{apply_settings, broker_ids, unwrap_required};
+use super::arguments::{apply_settings, broker_ids};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::limits;
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required};
-use crate::language::value::{Kind, Value, check_new_topic, quoted};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required, unwrap_required};
+use crate::language::value::{Kind, Value, check_new_topic};
 
 pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
 
@@ -34,11 +35,10 @@ const GIVEN_TOPIC: Spec = Spec {
 };
 
 fn given_topic(args: &mut Args<'_>) -> BuildResult {
-    let (name, at) = take_word(args, "name");
+    let (name, at) = args.required_text_at("name");
     // This only checks the settings. They are kept as text.
-    apply_settings(args, |name, text| TopicConfig::default().set(name, text))?;
-    let configs = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone()));
-    let configs: Vec<_> = configs.collect();
+    apply_settings(args, &mut |name, text| TopicConfig::default().set(name, text))?;
+    let configs = args.extra_pairs();
     find_or_declare_topic(args, &name, at)?.configs.extend(configs);
     Ok(Command::Given)
 }
@@ -65,15 +65,15 @@ const GIVEN_PARTITION: Spec = Spec {
 };
 
 fn given_partition(args: &mut Args<'_>) -> BuildResult {
-    let (name, at) = take_word(args, "name");
+    let (name, at) = args.required_text_at("name");
     let parts = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse::<u16>().ok()?.into())));
     let Some((topic, number)) = parts else {
         let expected = format!("expected a partition such as payments-0, numbered up to {}", u16::MAX);
-        return Err(StoryError::new(Code::BadValue, at, quoted(&name), expected));
+        return Err(StoryError::quoting(Code::BadValue, at, &name, expected));
     };
     let replicas = broker_ids(&unwrap_required(args.replicas("replicas")));
     let isr = take_ids_among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
-    let outside_isr: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
+    let outside_isr = collect(replicas.iter().copied().filter(|id| !isr.contains(id)));
     let partition = GivenPartition {
         number,
         leader: take_leader(args, &isr)?,
@@ -87,21 +87,16 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     let total_partitions: usize = args.declared.given.iter().map(|topic| topic.partitions.len()).sum();
     if total_partitions as i64 >= limits::PARTITIONS_TOGETHER {
         let expected = format!("all topics together have at most {} partitions", limits::PARTITIONS_TOGETHER);
-        return Err(StoryError::new(Code::OutOfBounds, at, quoted(&name), expected));
+        return Err(StoryError::quoting(Code::OutOfBounds, at, &name, expected));
     }
     let partitions = &mut find_or_declare_topic(args, topic, at)?.partitions;
     let Err(place) = partitions.binary_search_by_key(&number, |partition| partition.number) else {
-        return Err(StoryError::new(Code::NameTaken, at, quoted(&name), "this partition has a given line already"));
+        return Err(StoryError::quoting(Code::NameTaken, at, &name, "this partition has a given line already"));
     };
     partitions.insert(place, partition);
     let count = args.declared.topics.entry(topic.into()).or_default();
     *count = (*count).max(number + 1);
     Ok(Command::Given)
-}
-
-fn take_word(args: &mut Args<'_>, name: &str) -> (String, SourceLocation) {
-    let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required word") };
-    (text, at)
 }
 
 /// The given topic of this name. Its first mention declares it.
@@ -133,12 +128,12 @@ fn take_ids_among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Resul
 
 /// Takes `leader=`: a member of the ISR, by default its first. `none` and `-1` mean no leader.
 fn take_leader(args: &mut Args<'_>, isr: &[BrokerId]) -> Result<Option<BrokerId>, StoryError> {
-    let Some((Value::Text(text), at)) = args.take("leader") else { return Ok(isr.first().copied()) };
+    let Some((text, at)) = args.text_at("leader") else { return Ok(isr.first().copied()) };
     let leader = text.trim_start_matches('b').parse().ok().map(BrokerId).filter(|id| isr.contains(id));
     if leader.is_some() || text.eq_ignore_ascii_case("none") || text == "-1" {
         return Ok(leader);
     }
-    Err(StoryError::new(Code::BadValue, at, quoted(&text), "expected a member of the ISR, or none"))
+    Err(StoryError::quoting(Code::BadValue, at, &text, "expected a member of the ISR, or none"))
 }
 
 const RESTORE: Spec = Spec {
@@ -160,7 +155,7 @@ fn restore(args: &mut Args<'_>) -> BuildResult {
     let topics = std::mem::take(&mut args.declared.given);
     if let Some(empty) = topics.iter().find(|topic| topic.partitions.is_empty()) {
         let expected = "a given topic needs at least one given partition";
-        return Err(StoryError::new(Code::MissingArgument, args.at, quoted(&empty.name), expected));
+        return Err(StoryError::quoting(Code::MissingArgument, args.at, &empty.name, expected));
     }
     // Restoring starts a client of this name, which writes the records of each partition.
     args.declared.clients.insert(WRITER.into(), Client::Admin);

@@ -1,11 +1,10 @@
 //! The story commands for members of consumer groups, and those that stand for kafka-consumer-groups.
 
-use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::group::GroupCommand;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
-use crate::language::value::{Kind, Value, partition, quoted};
+use crate::language::value::{Kind, partition};
 use crate::printed::Tool;
 use crate::printed::groups::{GroupsTool, Reset, ResetTo, Show};
 
@@ -24,7 +23,7 @@ pub(super) fn no_group_id(consumer: &str, at: SourceLocation) -> StoryError {
 
 /// Takes the name of a consumer. Fails unless it has a group.id.
 fn take_member(args: &mut Args<'_>, key: &str) -> Result<String, StoryError> {
-    let Some((Value::Text(name), at)) = args.take(key) else { unreachable!("{key} is required") };
+    let (name, at) = args.required_text_at(key);
     if args.declared.members.contains_key(&name) { Ok(name) } else { Err(no_group_id(&name, at)) }
 }
 
@@ -39,7 +38,7 @@ const SUBSCRIBE: Spec = Spec {
     menu: &[(MenuTarget::Consumer, "Subscribe")],
     lab: Lab::Runs,
     build: |args| {
-        let topics = std::iter::from_fn(|| args.text("topic")).collect();
+        let topics = args.texts("topic");
         Ok(Command::Group(GroupCommand::Subscribe { by: take_member(args, "by")?, topics }))
     },
 };
@@ -90,17 +89,17 @@ const GIVEN_OFFSETS: Spec = Spec {
 };
 
 fn given_offsets(args: &mut Args<'_>) -> BuildResult {
-    let group = unwrap_required(args.text("group"));
+    let group = args.required_text("group");
     if !args.declared.given.is_empty() {
         return Err(StoryError::new(Code::UnexpectedWord, args.at, "given offsets", "expected restore before it"));
     }
     let mut offsets = Vec::new();
-    while let Some((Value::Text(text), at)) = args.take("offset") {
+    while let Some((text, at)) = args.text_at("offset") {
         let Some((name, Ok(offset @ 0..))) = text.split_once('@').map(|(name, offset)| (name, offset.parse())) else {
-            return Err(StoryError::new(
+            return Err(StoryError::quoting(
                 Code::BadValue,
                 at,
-                quoted(&text),
+                &text,
                 "expected a partition and an offset, such as orders-0@2",
             ));
         };
@@ -124,7 +123,7 @@ const LIST: Spec = Spec {
     menu: &[],
     lab: Lab::Runs,
     build: |args| {
-        let (state, protocol) = (args.bool("state") == Some(true), args.bool("type") == Some(true));
+        let (state, protocol) = (args.flag("state"), args.flag("type"));
         Ok(Command::Print(Tool::Groups(GroupsTool::List { state, protocol })))
     },
 };
@@ -145,7 +144,7 @@ const DESCRIBE: Spec = Spec {
             Some("state") => Show::State,
             _ => Show::Offsets,
         };
-        let (group, verbose) = (args.text("group"), args.bool("verbose") == Some(true));
+        let (group, verbose) = (args.text("group"), args.flag("verbose"));
         Ok(Command::Print(Tool::Groups(GroupsTool::Describe { group, show, verbose })))
     },
     ..LIST
@@ -183,7 +182,7 @@ const RESET_OFFSETS: Spec = Spec {
 fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
     // Each entry is a topic with one partition, or with `None` for all. `orders-0` is tried as a topic's name first.
     let mut scope = Vec::new();
-    if let Some((Value::Text(list), at)) = args.take("of") {
+    if let Some((list, at)) = args.text_at("of") {
         for name in list.split(',').map(str::trim) {
             scope.push(match args.declared.topic(name, at) {
                 Ok(_) => (name.to_string(), None),
@@ -192,17 +191,17 @@ fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
             });
         }
     }
-    let to = match (args.take("to"), args.number("shift-by"), args.duration("by-duration")) {
-        (Some((Value::Text(text), at)), None, None) => match (text.to_ascii_lowercase().as_str(), text.parse()) {
+    let to = match (args.text_at("to"), args.number("shift-by"), args.duration("by-duration")) {
+        (Some((text, at)), None, None) => match (text.to_ascii_lowercase().as_str(), text.parse()) {
             ("earliest", _) => ResetTo::Earliest,
             ("latest", _) => ResetTo::Latest,
             ("current", _) => ResetTo::Current,
             (_, Ok(offset)) => ResetTo::Offset(offset),
             _ => {
-                return Err(StoryError::new(
+                return Err(StoryError::quoting(
                     Code::BadValue,
                     at,
-                    quoted(&text),
+                    &text,
                     "expected earliest, latest, current or an offset",
                 ));
             }
@@ -218,8 +217,7 @@ fn reset_offsets(args: &mut Args<'_>) -> BuildResult {
             ));
         }
     };
-    let reset =
-        Reset { group: unwrap_required(args.text("group")), scope, to, execute: args.bool("execute") == Some(true) };
+    let reset = Reset { group: args.required_text("group"), scope, to, execute: args.flag("execute") };
     if !reset.execute {
         return Ok(Command::Print(Tool::Groups(GroupsTool::DryRun(reset))));
     }
@@ -234,6 +232,6 @@ const DELETE: Spec = Spec {
     help: "Deletes a group that has no members, with its offsets. Like kafka-consumer-groups --delete, it waits for the answer.",
     example: "groups delete billing",
     menu: &[(MenuTarget::Group, "Delete the group")],
-    build: |args| Ok(Command::Group(GroupCommand::Delete { group: unwrap_required(args.text("group")) })),
+    build: |args| Ok(Command::Group(GroupCommand::Delete { group: args.required_text("group") })),
     ..RESET_OFFSETS
 };

@@ -1,7 +1,7 @@
 //! The commands that say how the page presents a story: where it begins, its captions, where playback stops for each,
 //! and its pace.
 
-use super::arguments::{run_duration, unwrap_required};
+use super::arguments::run_duration;
 use crate::language::command::{Command, Group, Lab, Pace};
 use crate::language::error::{Code, StoryError};
 use crate::language::sign::Focus;
@@ -49,17 +49,11 @@ const SAY: Spec = Spec {
 };
 
 fn say(args: &mut Args<'_>) -> BuildResult {
-    let Some((Value::Text(id), at)) = args.take("id") else {
-        unreachable!("an id is a word");
-    };
+    let (id, at) = args.required_text_at("id");
     if !args.declared.captions.insert(id.clone()) {
         return Err(StoryError::new(Code::NameTaken, at, id, "another caption has this id"));
     }
-    Ok(Command::Say {
-        id,
-        headline: unwrap_required(args.text("headline")),
-        text: args.text("text").unwrap_or_default(),
-    })
+    Ok(Command::Say { id, headline: args.required_text("headline"), text: args.text("text").unwrap_or_default() })
 }
 
 const FOCUS: Spec = Spec {
@@ -147,7 +141,7 @@ const PACE: Spec = Spec {
 fn pace(args: &mut Args<'_>) -> BuildResult {
     const DEFAULT_MICROS_PER_SECOND: u64 = 1_000_000;
     let rate = args.take("per-second");
-    match (unwrap_required(args.text("pace")).as_str(), rate) {
+    match (args.required_text("pace").as_str(), rate) {
         ("steady", rate) => Ok(Command::Pace(Pace::Steady(match rate {
             Some((Value::Duration(micros), _)) => micros.max(1),
             _ => DEFAULT_MICROS_PER_SECOND,
@@ -173,7 +167,7 @@ const LABEL: Spec = Spec {
 };
 
 fn label(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("name"));
+    let name = args.required_text("name");
     args.declared.labels.insert(name.clone());
     Ok(Command::Label(name))
 }

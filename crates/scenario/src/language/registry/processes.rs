@@ -1,8 +1,10 @@
 //! The story commands that stop, start and disturb processes and their disks.
 
-use super::arguments::{PARTITION_ARG, SERVERS, WAIT, nodes, run_duration, unwrap_required};
+use super::arguments::{PARTITION_ARG, SERVERS, WAIT, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab, RollWait};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
+use crate::language::spec::{
+    Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required, unwrap_required,
+};
 use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[CRASH, STOP, START, ROLL, PAUSE, RESUME, POWER_LOSS, LOSE_DISK, SLOW_DISK, RETENTION];
@@ -202,7 +204,7 @@ const RETENTION: Spec = Spec {
 fn retention(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Retention {
         broker: unwrap_required(args.node("broker")),
-        partition: unwrap_required(args.partition("partition")),
-        below: unwrap_required(args.number("below")),
+        partition: args.required_partition("partition"),
+        below: args.required_number("below"),
     })
 }

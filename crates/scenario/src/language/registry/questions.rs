@@ -2,7 +2,6 @@
 //!
 //! A question is *open* from its `ask` to its `reveal`. `check`, in the help texts, is the command `highwater check`.
 
-use super::arguments::unwrap_required;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, quoted_formula};
@@ -38,11 +37,11 @@ fn ask(args: &mut Args<'_>) -> BuildResult {
     if args.declared.lesson.answers.replace(0).is_some() {
         return Err(misplaced(args, "the question before it has no `reveal`"));
     }
-    let id = unwrap_required(args.text("id"));
+    let id = args.required_text("id");
     if !args.declared.questions.insert(id.clone()) {
         return Err(StoryError::new(Code::NameTaken, args.at, id, "another question has this id"));
     }
-    Ok(LessonCommand::Ask { id, question: unwrap_required(args.text("question")) }.into())
+    Ok(LessonCommand::Ask { id, question: args.required_text("question") }.into())
 }
 
 const ANSWER_RIGHT: Spec = Spec {
@@ -85,7 +84,7 @@ fn answer(args: &mut Args<'_>, is_right: bool) -> BuildResult {
         (None, None) => None,
         _ => return Err(misplaced(args, "replace= and with= must be given together, and replace= must not be empty")),
     };
-    let (text, explanation) = (unwrap_required(args.text("text")), unwrap_required(args.text("explanation")));
+    let (text, explanation) = (args.required_text("text"), args.required_text("explanation"));
     let condition = quoted_formula(args, "condition")?;
     Ok(LessonCommand::Answer(Answer { at: args.at, text, is_right, condition, explanation, replacement }).into())
 }

@@ -5,13 +5,13 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::ControllerId;
 use simulation::raft::Setup;
 
-use super::arguments::{ANSWER_NAME, request_name, unwrap_required};
+use super::arguments::{ANSWER_NAME, optional_request_name};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, SourceLocation, StoryError, choices};
 use crate::language::limits;
 use crate::language::raft::{DeclaredQuorum, QuorumCommand};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required};
-use crate::language::value::{Kind, NodeName, Value, quoted};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, optional, required, unwrap_required};
+use crate::language::value::{Kind, NodeName, Value};
 use crate::printed::Tool;
 use crate::printed::raft::Report;
 
@@ -71,10 +71,10 @@ pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> 
 
 /// Takes an optional id, written as `c2` or `2`, with its location. The controller need not exist.
 fn take_controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, SourceLocation)>, StoryError> {
-    let Some((Value::Text(text), at)) = args.take(name) else { return Ok(None) };
+    let Some((text, at)) = args.text_at(name) else { return Ok(None) };
     match text.trim_start_matches(['c', 'C']).parse() {
         Ok(id @ 0..) => Ok(Some((id, at))),
-        _ => Err(StoryError::new(Code::BadValue, at, quoted(&text), "expected an id such as c2 or 3002")),
+        _ => Err(StoryError::quoting(Code::BadValue, at, &text, "expected an id such as c2 or 3002")),
     }
 }
 
@@ -119,7 +119,7 @@ const ALIAS: Spec = Spec {
 };
 
 fn alias(args: &mut Args<'_>) -> BuildResult {
-    let (name, controller) = (unwrap_required(args.text("name")), take_controller(args)?);
+    let (name, controller) = (args.required_text("name"), take_controller(args)?);
     if args.declared.is_taken(&name) || args.declared.requests.contains(&name) {
         return Err(StoryError::new(Code::NameTaken, args.at, name, "choose another name for the alias"));
     }
@@ -187,7 +187,7 @@ const REMOVE_VOTER: Spec = Spec {
 
 fn change_voter(args: &mut Args<'_>, add: bool) -> BuildResult {
     let controller = take_controller(args)?;
-    let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
+    let name = optional_request_name(args)?;
     Ok(Command::Quorum(QuorumCommand::ChangeVoter { controller, add, name }))
 }
 
@@ -206,7 +206,7 @@ const DESCRIBE_QUORUM: Spec = Spec {
 };
 
 fn describe_quorum(args: &mut Args<'_>) -> BuildResult {
-    let human_readable = args.bool("human-readable").unwrap_or(false);
+    let human_readable = args.flag("human-readable");
     let report = match args.text("report").as_deref() {
         Some("replication") => Report::Replication { human_readable },
         _ if human_readable => {

@@ -6,13 +6,11 @@ use replication::base::config::{Acks, Isolation};
 use replication::base::id::ProducerIdAndEpoch;
 use replication::log::record_batch::{EndTransactionMarker, TransactionResult};
 
-use super::arguments::{
-    PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, records, request_name, unwrap_required,
-};
+use super::arguments::{PARTITION_ARG, RECORD_COUNT, RECORD_FIRST, RECORD_SIZE, answer_name, records};
 use crate::language::command::{Command, Group, Lab, ProducerSequence, RawRequest};
 use crate::language::error::{Code, StoryError};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required};
-use crate::language::value::{Kind, Value, quoted};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, Spec, count, optional, required, unwrap_required};
+use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[
     REQUEST_PRODUCE,
@@ -67,17 +65,16 @@ const REQUEST_PRODUCE: Spec = Spec {
 };
 
 fn request_produce(args: &mut Args<'_>) -> BuildResult {
-    let acks = match args.take("acks") {
+    let acks = match args.text_at("acks") {
         None => Acks::All,
-        Some((Value::Text(text), at)) => match text.as_str() {
+        Some((text, at)) => match text.as_str() {
             "0" => Acks::None,
             "1" => Acks::Leader,
             "all" | "-1" => Acks::All,
             _ => Acks::Invalid(text.parse().map_err(|_| {
-                StoryError::new(Code::BadValue, at, quoted(&text), "expected 0, 1, all or another small number")
+                StoryError::quoting(Code::BadValue, at, &text, "expected 0, 1, all or another small number")
             })?),
         },
-        Some(_) => unreachable!("acks was read as another kind of value"),
     };
     let timeout = args.duration("timeout").map_or(DEFAULT_TIMEOUT_MS, |micros| (micros / 1_000) as i64);
     let records = records(args)?;
@@ -89,7 +86,7 @@ fn request_produce(args: &mut Args<'_>) -> BuildResult {
         numbered,
         transactional,
         timestamp: args.number("timestamp"),
-        corrupt: args.bool("corrupt").unwrap_or(false),
+        corrupt: args.flag("corrupt"),
     };
     request_command(args, produce)
 }
@@ -119,12 +116,12 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
 };
 
 fn request_write_txn_markers(args: &mut Args<'_>) -> BuildResult {
-    let result = match unwrap_required(args.text("result")).as_str() {
+    let result = match args.required_text("result").as_str() {
         "commit" => TransactionResult::Commit,
         _ => TransactionResult::Abort,
     };
     let write = RawRequest::WriteTxnMarkers {
-        producer: producer_id_and_epoch(unwrap_required(args.number("producer-id")), args.number("producer-epoch")),
+        producer: producer_id_and_epoch(args.required_number("producer-id"), args.number("producer-epoch")),
         marker: EndTransactionMarker {
             result,
             coordinator_epoch: args.number("coordinator-epoch").unwrap_or(0) as i32,
@@ -171,7 +168,7 @@ const REQUEST_FETCH: Spec = Spec {
 
 fn request_fetch(args: &mut Args<'_>) -> BuildResult {
     let fetch = RawRequest::Fetch {
-        offset: unwrap_required(args.number("offset")),
+        offset: args.required_number("offset"),
         epoch: take_leader_epoch(args),
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
         last_fetched_epoch: args.number("last-fetched-epoch").map(|epoch| epoch as i32),
@@ -249,21 +246,17 @@ const REQUEST_EPOCH_END: Spec = Spec {
 };
 
 fn request_epoch_end(args: &mut Args<'_>) -> BuildResult {
-    let question = RawRequest::OffsetForLeaderEpoch {
-        of: unwrap_required(args.number("of")) as i32,
-        epoch: take_leader_epoch(args),
-    };
+    let question =
+        RawRequest::OffsetForLeaderEpoch { of: args.required_number("of") as i32, epoch: take_leader_epoch(args) };
     request_command(args, question)
 }
 
 /// The command that sends `request` to the line's broker and partition. Declares the name of its answer.
 fn request_command(args: &mut Args<'_>, request: RawRequest) -> BuildResult {
-    let name = args.text("as").unwrap_or_else(|| "answer".into());
-    let name = request_name(args, name)?;
     Ok(Command::Request {
-        name,
+        name: answer_name(args)?,
         to: unwrap_required(args.node("node")),
-        partition: unwrap_required(args.partition("partition")),
+        partition: args.required_partition("partition"),
         request,
     })
 }

@@ -1,6 +1,7 @@
 //! The story commands that change settings while the cluster runs, and `rule`, which switches one of Kafka's safety
 //! rules off to show what it prevents.
 
+use replication::base::collect::{collect, join};
 use replication::base::config::{
     BrokerConfig, ConfigError, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig,
     TopicConfig, has_cluster_default,
@@ -9,13 +10,13 @@ use replication::base::rule::Rule;
 use replication::message::Request;
 use replication::message::admin::AlterConfigsRequest;
 
-use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, resolve_producer, unwrap_required};
+use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, resolve_producer};
 use super::clients::configure_consumer;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
-use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, required};
-use crate::language::value::{Kind, NodeName, Value, quoted};
+use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, required, unwrap_required};
+use crate::language::value::{Kind, NodeName};
 
 pub static COMMANDS: &[Spec] =
     &[CONFIG_TOPIC, CONFIG_CLUSTER, CONFIG_BROKER, CONFIG_PROCESS, CONFIG_PRODUCER, CONFIG_CONSUMER, RULE];
@@ -36,7 +37,7 @@ const CONFIG_TOPIC: Spec = Spec {
 };
 
 fn config_topic(args: &mut Args<'_>) -> BuildResult {
-    let topic = unwrap_required(args.text("topic"));
+    let topic = args.required_text("topic");
     alter_configs(args, ConfigResource::Topic(topic.into()))
 }
 
@@ -57,7 +58,7 @@ const CONFIG_CLUSTER: Spec = Spec {
 fn config_cluster(args: &mut Args<'_>) -> BuildResult {
     if let Some((name, _, at, _)) = args.extra.iter().find(|(name, ..)| !has_cluster_default(name)) {
         let expected = "Kafka has no cluster-wide default for it; it belongs on a `config topic` line";
-        return Err(StoryError::new(Code::UnknownKey, *at, quoted(name), expected));
+        return Err(StoryError::quoting(Code::UnknownKey, *at, name, expected));
     }
     alter_configs(args, ConfigResource::Cluster)
 }
@@ -96,7 +97,7 @@ const CONFIG_PROCESS: Spec = Spec {
 fn config_process(args: &mut Args<'_>) -> BuildResult {
     let process = unwrap_required(args.node("process"));
     // This only checks the settings, on a configuration that is thrown away.
-    apply_settings(args, |name, text| match process {
+    apply_settings(args, &mut |name, text| match process {
         NodeName::Controller(_) | NodeName::Role(_) => ControllerConfig::default().set(name, text),
         _ => BrokerConfig::default().set(name, text),
     })?;
@@ -119,12 +120,11 @@ const CONFIG_PRODUCER: Spec = Spec {
 /// Refuses changes to the transaction settings, and to idempotence, whose sequence numbers count from the producer's
 /// start.
 fn config_producer(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("producer"));
+    let name = args.required_text("producer");
     let before = args.declared.producer(&name, args.at)?.clone();
     let mut config = before.clone();
-    apply_settings(args, |name, text| config.set(name, text))?;
-    let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
-    let after = resolve_producer(config, &names, args.at)?;
+    apply_settings(args, &mut |name, text| config.set(name, text))?;
+    let after = resolve_producer(config, &|name| args.extra_at(name).is_some(), args.at)?;
     if (&after.transactional_id, after.transaction_timeout) != (&before.transactional_id, before.transaction_timeout) {
         let expected = "a producer tells its coordinator these when it starts; add another producer";
         return Err(StoryError::new(
@@ -141,7 +141,7 @@ fn config_producer(args: &mut Args<'_>) -> BuildResult {
     }
     let mut settings = given_settings(args)?;
     // Settings that change as a consequence of the written ones are applied with them.
-    for setting in ProducerConfig::SETTINGS.iter().filter(|setting| !names.contains(&setting.name)) {
+    for setting in ProducerConfig::SETTINGS.iter().filter(|setting| args.extra_at(setting.name).is_none()) {
         let implied = after.get(setting.name).filter(|value| Some(value) != before.get(setting.name).as_ref());
         settings.extend(implied.map(|value| (setting.name.to_string(), value)));
     }
@@ -164,7 +164,7 @@ const CONFIG_CONSUMER: Spec = Spec {
 };
 
 fn config_consumer(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("consumer"));
+    let name = args.required_text("consumer");
     if let Some((setting, _, at, _)) = args.extra.iter().find(|(setting, ..)| setting.starts_with("group.")) {
         return Err(StoryError::new(
             Code::ConfigConflict,
@@ -194,18 +194,14 @@ const RULE: Spec = Spec {
 };
 
 fn rule(args: &mut Args<'_>) -> BuildResult {
-    let Some((Value::Text(name), at)) = args.take("rule") else {
-        unreachable!("a rule is a word");
-    };
-    let on = unwrap_required(args.text("state")) == "on";
+    let (name, at) = args.required_text_at("rule");
+    let on = args.required_text("state") == "on";
     match Rule::ALL.iter().copied().find(|rule| rule.name() == name) {
         Some(rule) => Ok(Command::Rule { rule, on }),
         None => {
-            let expected = format!(
-                "rules that can be switched off are {}",
-                Rule::ALL.iter().map(|rule| rule.name()).collect::<Vec<_>>().join(", ")
-            );
-            Err(StoryError::new(Code::UnknownRule, at, quoted(&name), expected))
+            let expected =
+                format!("rules that can be switched off are {}", join(Rule::ALL.iter().map(|rule| rule.name()), ", "));
+            Err(StoryError::quoting(Code::UnknownRule, at, &name, expected))
         }
     }
 }
@@ -218,18 +214,19 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
         let example = format!("a setting=value is required; settings are {names}");
         return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, example));
     }
-    Ok(args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone())).collect())
+    Ok(args.extra_pairs())
 }
 
 /// Asks the controller to change the line's settings on `resource`. An empty value deletes the setting.
 fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
     // This only checks each value: as a broker's setting, or else as a topic's.
-    apply_settings(args, |name, text| match DynamicBrokerConfig::default().set(name, text) {
+    apply_settings(args, &mut |name, text| match DynamicBrokerConfig::default().set(name, text) {
         _ if text.is_empty() => Ok(()),
         Err(ConfigError::UnknownName { .. }) => TopicConfig::default().set(name, text),
         result => result,
     })?;
-    let settings = given_settings(args)?.into_iter();
-    let configs = settings.map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))).collect();
+    let configs = collect(
+        given_settings(args)?.into_iter().map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))),
+    );
     ask_controller(args, Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
 }

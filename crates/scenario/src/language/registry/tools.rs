@@ -1,12 +1,14 @@
 //! The story commands that print what Kafka's command-line tools print.
 
-use super::arguments::{plan, unwrap_required};
+use replication::base::collect::texts;
+
+use super::arguments::plan;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, repeated, required};
-use crate::language::value::{Kind, Value, quoted};
+use crate::language::value::{Kind, Value};
 use crate::printed::Tool;
 use crate::printed::configs::Entities;
 use crate::printed::console_consumer::Formatter;
@@ -62,7 +64,7 @@ fn describe(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Print(Tool::Describe(DescribeOptions {
         topic: args.text("topic"),
         only: args.text("only").as_deref().and_then(DescribeFilter::named),
-        exclude_internal: args.bool("exclude-internal").unwrap_or(false),
+        exclude_internal: args.flag("exclude-internal"),
         from: args.broker("from").map(|broker| broker.0),
     })))
 }
@@ -84,12 +86,12 @@ const DESCRIBE_CONFIGS: Spec = Spec {
 };
 
 fn describe_configs(args: &mut Args<'_>) -> BuildResult {
-    let entities = match unwrap_required(args.text("type")).as_str() {
+    let entities = match args.required_text("type").as_str() {
         "topics" => Entities::Topics(args.text("name")),
         "brokers" => Entities::Brokers(args.text("name")),
         _ => Entities::BrokerDefaults,
     };
-    Ok(Command::Print(Tool::DescribeConfigs { entities, all: args.bool("all").unwrap_or(false) }))
+    Ok(Command::Print(Tool::DescribeConfigs { entities, all: args.flag("all") }))
 }
 
 const LIST_TOPICS: Spec = Spec {
@@ -102,9 +104,7 @@ const LIST_TOPICS: Spec = Spec {
     example: "list-topics",
     menu: &[],
     lab: Lab::Runs,
-    build: |args| {
-        Ok(Command::Print(Tool::ListTopics { exclude_internal: args.bool("exclude-internal") == Some(true) }))
-    },
+    build: |args| Ok(Command::Print(Tool::ListTopics { exclude_internal: args.flag("exclude-internal") })),
 };
 
 const GET_OFFSETS: Spec = Spec {
@@ -130,7 +130,7 @@ const GET_OFFSETS: Spec = Spec {
 
 fn get_offsets(args: &mut Args<'_>) -> BuildResult {
     let (mut topic, mut partition) = (None, None);
-    if let Some((Value::Text(of), at)) = args.take("of") {
+    if let Some((of, at)) = args.text_at("of") {
         match args.declared.topics.contains_key(&of) {
             true => topic = Some(of),
             false => {
@@ -140,19 +140,19 @@ fn get_offsets(args: &mut Args<'_>) -> BuildResult {
             }
         }
     }
-    let time = match args.take("time") {
-        Some((Value::Text(text), at)) => Time::read(&text).ok_or_else(|| {
+    let time = match args.text_at("time") {
+        Some((text, at)) => Time::read(&text).ok_or_else(|| {
             let expected = "expected latest, earliest, max-timestamp, earliest-local, latest-tiered, \
                             earliest-pending-upload or a timestamp in ms";
-            StoryError::new(Code::BadValue, at, quoted(&text), expected)
+            StoryError::quoting(Code::BadValue, at, &text, expected)
         })?,
-        _ => Time::Latest,
+        None => Time::Latest,
     };
     Ok(Command::Print(Tool::GetOffsets(OffsetsQuery {
         topic,
         partition,
         time,
-        exclude_internal: args.bool("exclude-internal").unwrap_or(false),
+        exclude_internal: args.flag("exclude-internal"),
     })))
 }
 
@@ -197,7 +197,7 @@ const REASSIGN_GENERATE: Spec = Spec {
 
 fn reassign_generate(args: &mut Args<'_>) -> BuildResult {
     Ok(Command::Print(Tool::ReassignmentGenerate {
-        topics: std::iter::from_fn(|| args.text("topic")).collect(),
+        topics: args.texts("topic"),
         brokers: args.replicas("brokers").unwrap_or_default(),
     }))
 }
@@ -227,7 +227,7 @@ const REASSIGN_VERIFY: Spec = Spec {
 fn reassign_verify(args: &mut Args<'_>) -> BuildResult {
     // The tool reports on partitions and brokers that do not exist, too. This flag makes `plan` accept them.
     args.may_be_refused = true;
-    let preserve_throttles = args.bool("preserve-throttles") == Some(true);
+    let preserve_throttles = args.flag("preserve-throttles");
     let partition = args.partition("partition");
     let mut plan = if partition.is_some() && args.extra.is_empty() { Vec::new() } else { plan(args)? };
     // No line has set a throttle, so there is none to clear, and the line only prints.
@@ -263,21 +263,18 @@ const PRINT: Spec = Spec {
 };
 
 fn print(args: &mut Args<'_>) -> BuildResult {
-    let Some((Value::Text(name), at)) = args.take("name") else {
-        unreachable!("a name is a word");
-    };
-    let mut flag = |property: &str| args.bool(property);
+    let (name, at) = args.required_text_at("name");
     let formatter = Formatter {
-        timestamp: flag("print.timestamp").unwrap_or(false),
-        partition: flag("print.partition").unwrap_or(false),
-        offset: flag("print.offset").unwrap_or(false),
-        epoch: flag("print.epoch").unwrap_or(false),
-        headers: flag("print.headers").unwrap_or(false),
-        key: flag("print.key").unwrap_or(false),
-        value: flag("print.value").unwrap_or(true),
+        timestamp: args.flag("print.timestamp"),
+        partition: args.flag("print.partition"),
+        offset: args.flag("print.offset"),
+        epoch: args.flag("print.epoch"),
+        headers: args.flag("print.headers"),
+        key: args.flag("print.key"),
+        value: args.bool("print.value").unwrap_or(true),
+        max_messages: args.number("max-messages").map(|n| n as u64),
         ..Formatter::default()
     };
-    let formatter = Formatter { max_messages: args.number("max-messages").map(|n| n as u64), ..formatter };
     let is_consumer = matches!(args.declared.clients.get(&name), Some(Client::Consumer));
     if !is_consumer && formatter != Formatter::default() {
         let expected = "only a consumer has a formatter and a number of messages";
@@ -288,11 +285,10 @@ fn print(args: &mut Args<'_>) -> BuildResult {
         Some(Client::Consumer) => Ok(Command::Print(Tool::ConsoleConsumer { name, formatter })),
         _ if args.declared.requests.contains(&name) => Ok(Command::Print(Tool::RequestOutput(name))),
         _ => {
-            let clients = args.declared.clients.iter();
-            let clients = clients.filter(|(_, client)| **client != Client::Admin);
-            let names = clients.map(|(name, _)| name).chain(&args.declared.requests);
+            let mut names = args.declared.client_names(|client| !matches!(client, Client::Admin));
+            names.extend(texts(&args.declared.requests));
             let expected = format!("it can print {}", choices(names));
-            Err(StoryError::new(Code::UnknownSubject, at, quoted(&name), expected))
+            Err(StoryError::quoting(Code::UnknownSubject, at, &name, expected))
         }
     }
 }

@@ -4,13 +4,15 @@
 //! are accepted. `ANSWER_NAME` is the key `as=`, which names the controller's answer for later lines. `Lab::Runs` means
 //! that the lab, which plays stories on a real Kafka cluster, supports the command.
 
+use replication::base::collect::collect;
 use replication::base::config::TopicConfig;
+use replication::base::id::BrokerId;
 use replication::message::Request;
 use replication::message::admin::{
     CreatableTopic, CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest, Placement,
 };
 
-use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids, unwrap_required};
+use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids};
 use crate::language::command::{Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
@@ -43,7 +45,7 @@ const TOPIC: Spec = Spec {
 };
 
 fn topic(args: &mut Args<'_>) -> BuildResult {
-    let name = unwrap_required(args.text("name"));
+    let name = args.required_text("name");
     // `declared` has the names that later lines may use. A deleted topic stays in it, since a client may still ask for
     // it. Only when the name is used for a new topic is the old number of partitions forgotten.
     if args.declared.deleted_topics.remove(&name) {
@@ -59,7 +61,7 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
                 let expected = "give either an assignment, or partitions and replication-factor";
                 return Err(StoryError::new(Code::UnknownKey, at, "assignment", expected));
             }
-            Placement::Assignment(assignment.iter().map(|ids| broker_ids(ids)).collect())
+            Placement::Assignment(assigned_brokers(&assignment))
         }
         _ => {
             // More replicas than brokers is a mistake in the story, unless the line has `as=` (`may_be_refused`).
@@ -78,8 +80,8 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
         }
     };
     let mut validation_config = TopicConfig::default();
-    apply_settings(args, |name, text| validation_config.set(name, text))?;
-    let configs = args.extra.iter().map(|(name, text, ..)| (name.as_str().into(), text.as_str().into())).collect();
+    apply_settings(args, &mut |name, text| validation_config.set(name, text))?;
+    let configs = collect(args.extra.iter().map(|(name, text, ..)| (name.as_str().into(), text.as_str().into())));
     let count = match &placement {
         Placement::Assignment(assignment) => assignment.len() as i32,
         Placement::Automatic { partitions: -1, .. } => {
@@ -116,12 +118,12 @@ const CREATE_PARTITIONS: Spec = Spec {
 };
 
 fn create_partitions(args: &mut Args<'_>) -> BuildResult {
-    let (topic, count) = (unwrap_required(args.text("topic")), unwrap_required(args.number("count")) as i32);
+    let (topic, count) = (args.required_text("topic"), args.required_number("count") as i32);
     if args.declared.topics.contains_key(&topic) {
         declare_partitions(args, &topic, count)?;
     }
     let assignments = match args.take("assignment") {
-        Some((Value::Assignment(assignment), _)) => Some(assignment.iter().map(|ids| broker_ids(ids)).collect()),
+        Some((Value::Assignment(assignment), _)) => Some(assigned_brokers(&assignment)),
         _ => None,
     };
     let request = CreatePartitionsRequest { topic: topic.into(), count, assignments };
@@ -151,7 +153,7 @@ const DELETE_TOPIC: Spec = Spec {
 };
 
 fn delete_topic(args: &mut Args<'_>) -> BuildResult {
-    let topic = unwrap_required(args.text("topic"));
+    let topic = args.required_text("topic");
     args.declared.deleted_topics.insert(topic.clone());
     ask_controller(args, Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
 }
@@ -165,4 +167,8 @@ fn check_partition_limit(args: &Args<'_>, more: i32) -> Result<(), StoryError> {
     }
     let expected = format!("all topics together have at most {} partitions", limits::PARTITIONS_TOGETHER);
     Err(StoryError::new(Code::OutOfBounds, args.at, together.to_string(), expected))
+}
+
+fn assigned_brokers(assignment: &[Vec<i32>]) -> Vec<Vec<BrokerId>> {
+    collect(assignment.iter().map(|ids| broker_ids(ids)))
 }

@@ -2,7 +2,7 @@
 
 use replication::message::txn::TxnCall;
 
-use super::arguments::{PARTITION_ARG, request_name, unwrap_required};
+use super::arguments::{PARTITION_ARG, answer_name};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::error::{Code, StoryError};
 use crate::language::spec::{Arg, Args, BuildResult, Extra, MenuTarget, Spec, count, optional, required};
@@ -81,7 +81,7 @@ const OFFSETS: Spec = Spec {
     build: |args| {
         Ok(Command::Txn(TxnCommand::Offsets {
             producer: take_transactional_producer(args)?,
-            consumer: unwrap_required(args.text("of")),
+            consumer: args.required_text("of"),
         }))
     },
     ..BEGIN
@@ -95,7 +95,7 @@ const COPY: Spec = Spec {
     example: "transaction copy payments of=reporting to=orders",
     menu: &[(MenuTarget::Producer, "Copy a consumer's records in a transaction")],
     build: |args| {
-        let (consumer, to) = (unwrap_required(args.text("of")), unwrap_required(args.text("to")));
+        let (consumer, to) = (args.required_text("of"), args.required_text("to"));
         Ok(Command::Txn(TxnCommand::Copy { producer: take_transactional_producer(args)?, consumer, to }))
     },
     ..BEGIN
@@ -108,7 +108,7 @@ fn call(args: &mut Args<'_>, call: TxnCall) -> BuildResult {
 /// Takes the producer's name. Fails with the Java client's message unless it has a transactional.id.
 /// Source: KafkaProducer.throwIfNoTransactionManager, TransactionManager.ensureTransactional.
 fn take_transactional_producer(args: &mut Args<'_>) -> Result<String, StoryError> {
-    let name = unwrap_required(args.text("producer"));
+    let name = args.required_text("producer");
     let config = args.declared.producer(&name, args.at)?;
     let thrown = match (&config.transactional_id, config.enable_idempotence) {
         (Some(_), _) => return Ok(name),
@@ -147,7 +147,7 @@ const DESCRIBE: Spec = Spec {
     keys: &[],
     help: "Prints what the coordinator knows of a transactional.id.",
     example: "kafka-transactions describe pay",
-    build: |args| print(Query::Describe(unwrap_required(args.text("transactional-id")))),
+    build: |args| print(Query::Describe(args.required_text("transactional-id"))),
     ..LIST
 };
 
@@ -159,7 +159,7 @@ const DESCRIBE_PRODUCERS: Spec = Spec {
     example: "kafka-transactions describe-producers orders-0",
     build: |args| {
         print(Query::DescribeProducers {
-            partition: unwrap_required(args.partition("partition")),
+            partition: args.required_partition("partition"),
             broker: args.broker("broker"),
         })
     },
@@ -199,8 +199,7 @@ const ABORT_HANGING: Spec = Spec {
     help: "Writes an abort marker for a hanging transaction into one partition, without its coordinator.",
     example: "kafka-transactions abort orders-0 start-offset=3",
     build: |args| {
-        let (partition, start_offset) =
-            (unwrap_required(args.partition("partition")), unwrap_required(args.number("start-offset")));
+        let (partition, start_offset) = (args.required_partition("partition"), args.required_number("start-offset"));
         Ok(Command::Txn(TxnCommand::AbortHanging { partition, start_offset, name: answer_name(args)? }))
     },
     ..LIST
@@ -213,7 +212,7 @@ const FORCE_TERMINATE: Spec = Spec {
     help: "Makes the coordinator abort the ongoing transaction and fence its producer, like forceTerminateTransaction.",
     example: "kafka-transactions force-terminate pay",
     build: |args| {
-        let transactional_id = unwrap_required(args.text("transactional-id"));
+        let transactional_id = args.required_text("transactional-id");
         Ok(Command::Txn(TxnCommand::ForceTerminate { transactional_id, name: answer_name(args)? }))
     },
     ..ABORT_HANGING
@@ -221,10 +220,4 @@ const FORCE_TERMINATE: Spec = Spec {
 
 fn print(query: Query) -> BuildResult {
     Ok(Command::Print(Tool::Transactions(query)))
-}
-
-/// Takes and declares the name under which later lines find the tool's answer.
-fn answer_name(args: &mut Args<'_>) -> Result<String, StoryError> {
-    let name = args.text("as").unwrap_or_else(|| "answer".into());
-    request_name(args, name)
 }
