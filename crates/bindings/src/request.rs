@@ -40,6 +40,7 @@ fn field<T: Default>(object: &JsValue, names: &[&str], convert: fn(&JsValue) -> 
     convert(&value).ok_or_else(|| malformed(names[0], "has the wrong type"))
 }
 
+/// The value under one of these names. Fails if the object has more than one of them.
 fn find(object: &JsValue, names: &[&str]) -> Result<Option<JsValue>, JsValue> {
     let mut found = None;
     for name in names {
@@ -89,7 +90,7 @@ impl<'a> Tagged<'a> {
     }
 }
 
-/// `None` if the kind is unknown, or a field that it needs is missing.
+/// `None` if the kind is unknown, a field that it needs is missing, or any field has the wrong type.
 pub fn question(object: &JsValue) -> Option<Question> {
     let texts = ["partition", "consumer", "producer", "group", "node", "key"];
     let fields = Tagged::new(object, &texts, &["offset", "broker", "position", "n"])?;
@@ -132,7 +133,7 @@ pub fn question(object: &JsValue) -> Option<Question> {
     })
 }
 
-/// `None` if the kind is unknown, or a field that it needs is missing.
+/// `None` if the kind is unknown, a field that it needs is missing, or any field has the wrong type.
 pub fn selection(object: &JsValue) -> Option<Selection> {
     let fields = Tagged::new(object, &["node", "name", "partition", "key", "from", "to"], &["id", "broker", "offset"])?;
     let text = |name| fields.text(name);

@@ -46,7 +46,7 @@ pub fn split_while(text: &str, passes: fn(char) -> bool) -> (&str, &str) {
 pub fn duplicates(items: &[String], separator: &str) -> Option<String> {
     let mut indexes = collect(0..items.len());
     sort_by_key(&mut indexes, |index| &items[*index]);
-    // Report each item in the order of its second occurrence.
+    // Report each item in the order of its second occurrence. The sort is stable, so that is the second of its run.
     let mut is_second = vec![false; items.len()];
     for same in indexes.chunk_by(|a, b| items[*a] == items[*b]) {
         if let [_, second, ..] = same {

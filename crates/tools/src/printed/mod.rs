@@ -220,7 +220,7 @@ impl ConsoleCache {
 #[derive(Clone, Debug, Default)]
 struct Console {
     name: String,
-    /// A consumer has one; a producer has none.
+    /// A consumer has one; a producer has none. Together with `name` it is the key in `ConsoleCache`.
     formatter: Option<console_consumer::Formatter>,
     /// The position up to which steps have been scanned.
     scanned_to: Position,
