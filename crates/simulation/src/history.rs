@@ -199,8 +199,8 @@ impl History {
         self.append_choice(choice)
     }
 
-    /// Takes a new step, and discards any later ones. At the end of the run it does the same as `advance`, but needs no
-    /// comparison of acts, which is a lot of WebAssembly.
+    /// Takes a new step, and discards any later ones. At the end of the run it does the same as `advance`, but does not
+    /// compare acts, which keeps the code for that out of the WebAssembly module.
     pub fn append(&mut self, act: &Act) -> Step {
         self.append_choice(Choice::of(act.clone()))
     }
@@ -219,7 +219,7 @@ impl History {
         step
     }
 
-    /// Runs scheduled events until `stop` returns true or the schedule is empty.
+    /// Runs scheduled events until `stop` returns true or the schedule is empty. Later steps are discarded.
     pub fn run_until(&mut self, mut stop: impl FnMut(&World) -> bool) {
         while !stop(&self.world) && self.world.cluster.next_due().is_some() {
             self.append(&Act::Due);

@@ -51,7 +51,7 @@ pub struct StepNotes {
     effects: Vec<Effect>,
 }
 
-/// Leaves out the buffers, which mean nothing between steps. Cloning effects would take a lot of WebAssembly.
+/// Leaves out the buffers, which mean nothing between steps. That keeps `Effect::clone` out of the WebAssembly module.
 impl Clone for StepNotes {
     fn clone(&self) -> Self {
         let (sent_on, affected) = (self.sent_on.clone(), self.affected.clone());

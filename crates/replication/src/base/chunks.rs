@@ -106,6 +106,10 @@ impl<'a, T> Iterator for Iter<'a, T> {
         }
         self.front.next()
     }
+
+    fn last(mut self) -> Option<&'a T> {
+        self.next_back()
+    }
 }
 
 impl<'a, T> DoubleEndedIterator for Iter<'a, T> {

@@ -58,7 +58,8 @@ impl Broker {
         }
         let awaited_partitions = self.fetches.iter().map(|(_, parked)| self.awaited_by(parked).len() as i64).sum();
 
-        let (meters, mut metrics) = (&self.meters, Vec::new());
+        let meters = &self.meters;
+        let mut metrics = Vec::new();
         let mut add = |mbean, name, value| metrics.push(Metric { mbean, name, value });
         add(REPLICA_MANAGER, "UnderReplicatedPartitions", count_led(Broker::is_under_replicated));
         add(REPLICA_MANAGER, "UnderMinIsrPartitionCount", under_min_isr);

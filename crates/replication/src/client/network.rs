@@ -138,16 +138,17 @@ impl<A> NetworkClient<A> {
     /// The application's unanswered requests with the time each was sent, by broker and then in that order.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &A)> {
         // With `flat_map`, each caller would compile its own copy of the nested loops.
-        let mut connections = self.connections.iter();
-        let (mut broker, mut requests) = (BrokerId(0), [].iter());
+        let mut queues = self.connections.iter().map(|(broker, connection)| (*broker, connection.in_flight.iter()));
+        let mut current = queues.next();
         std::iter::from_fn(move || {
             loop {
+                let (broker, requests) = current.as_mut()?;
                 match requests.next() {
                     Some(InFlightRequest { kind: RequestKind::Application(kind), sent_at, .. }) => {
-                        return Some((broker, *sent_at, kind));
+                        return Some((*broker, *sent_at, kind));
                     }
                     Some(_) => {}
-                    None => (broker, requests) = connections.next().map(|(id, next)| (*id, next.in_flight.iter()))?,
+                    None => current = queues.next(),
                 }
             }
         })
@@ -338,8 +339,9 @@ impl<A> NetworkClient<A> {
         // Brokers come in ascending order, so among equals the lowest id wins.
         let (mut ready, mut connectable) = (None, None);
         for (broker, connection) in self.known_brokers() {
-            let (load, last_attempt) =
-                (connection.map_or(0, |c| c.in_flight.len()), connection.map(|c| c.last_attempt));
+            let load = connection.map_or(0, |c| c.in_flight.len());
+            // `None`, for a broker that was never tried, counts as the oldest attempt.
+            let last_attempt = connection.map(|c| c.last_attempt);
             match self.can_send(broker, settings) {
                 Ok(()) if ready.is_none_or(|(_, least)| load < least) => ready = Some((broker, load)),
                 Err(NodeNotReady::NotConnected) if connectable.is_none_or(|(_, oldest)| last_attempt < oldest) => {

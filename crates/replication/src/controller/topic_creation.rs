@@ -233,7 +233,6 @@ pub(super) fn assigned_partitions(
     replication_factor: usize,
 ) -> Result<Vec<PartitionRegistration>, ApiError> {
     let invalid = |text: String| (ErrorCode::InvalidReplicaAssignment, text);
-
     let mut partitions = Vec::new();
     for (number, replicas) in (first..).zip(assignment) {
         validate_assignment(image, replicas, replication_factor).map_err(invalid)?;

@@ -187,7 +187,9 @@ impl ProducerStateManager {
         let newest = self.snapshots.last().map_or(log_start_offset, |snapshot| snapshot.offset);
         if offset > newest {
             let mut producers = self.producers.clone();
-            producers.values_mut().for_each(|entry| *entry = entry.as_in_snapshot());
+            for entry in producers.values_mut() {
+                *entry = entry.as_in_snapshot();
+            }
             self.snapshots.push(Snapshot { offset, producers: Arc::new(producers) });
         }
     }

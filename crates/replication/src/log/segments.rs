@@ -40,6 +40,7 @@ impl Log {
     /// Oldest first. The last is the active segment, which may be empty.
     pub fn segments(&self) -> impl Iterator<Item = Segment> {
         let active = self.active_segment();
+        // Like `chain`, with less code in each caller.
         (0..self.closed_segments.len() + 1).map(move |n| *self.closed_segments.get(n).unwrap_or(&active))
     }
 

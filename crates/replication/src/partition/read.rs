@@ -321,37 +321,31 @@ fn diverges(requested: &FetchPartition, last_fetched_epoch: LeaderEpoch, end: Ep
     end.epoch < last_fetched_epoch || end.end_offset < requested.fetch_offset
 }
 
-/// The first record from the log start on that `accepts` is true for.
-fn find_record(log: &Log, accepts: &mut dyn FnMut(FoundOffset) -> bool) -> Option<FoundOffset> {
-    let start = log.log_start_offset();
-    for batch in log.batches_from(start) {
-        for (record, n) in batch.records.iter().zip(0..) {
-            let found = FoundOffset {
-                offset: batch.base_offset + n,
-                timestamp: record.timestamp(),
-                leader_epoch: batch.leader_epoch,
-            };
-            if found.offset >= start && accepts(found) {
-                return Some(found);
-            }
-        }
-    }
-    None
+/// The records of a batch from the offset `start` on.
+fn records_from(batch: &RecordBatch, start: Offset) -> impl Iterator<Item = FoundOffset> {
+    let all = batch.records.iter().zip(0..).map(|(record, n)| FoundOffset {
+        offset: batch.base_offset + n,
+        timestamp: record.timestamp(),
+        leader_epoch: batch.leader_epoch,
+    });
+    all.filter(move |found| found.offset >= start)
 }
 
 fn first_record_since(log: &Log, timestamp: i64) -> Option<FoundOffset> {
-    find_record(log, &mut |found| found.timestamp >= timestamp)
+    let start = log.log_start_offset();
+    log.batches_from(start).find_map(|batch| records_from(batch, start).find(|found| found.timestamp >= timestamp))
 }
 
 /// The earliest record, if several have that timestamp. Source: LogSegment.maxTimestampSoFar.
 fn record_with_max_timestamp(log: &Log) -> Option<FoundOffset> {
+    let start = log.log_start_offset();
     let mut best: Option<FoundOffset> = None;
-    // Accepting none visits them all.
-    find_record(log, &mut |found| {
-        if best.is_none_or(|best| found.timestamp > best.timestamp) {
-            best = Some(found);
+    for batch in log.batches_from(start) {
+        for found in records_from(batch, start) {
+            if best.is_none_or(|best| found.timestamp > best.timestamp) {
+                best = Some(found);
+            }
         }
-        false
-    });
+    }
     best
 }

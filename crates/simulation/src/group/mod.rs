@@ -73,9 +73,13 @@ pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
         Membership::Classic(group) => {
             for (&id, member) in &group.members {
                 // During a rebalance this is still the previous assignment. Source: ClassicGroupMember.describeNoMetadata.
-                let (assigned, target) = (list(&member.assignment), list(&member.assignment));
-                let (protocol, epoch) = (GroupProtocol::Classic, group.generation);
-                members.push(MemberSummary { id, protocol, epoch, assigned, target });
+                members.push(MemberSummary {
+                    id,
+                    protocol: GroupProtocol::Classic,
+                    epoch: group.generation,
+                    assigned: list(&member.assignment),
+                    target: list(&member.assignment),
+                });
             }
         }
         Membership::Consumer(group) => {
@@ -84,13 +88,16 @@ pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
                 // ConsumerGroupMember.asConsumerGroupDescribeMember.
                 let mut assigned = Assignment::new();
                 for partitions in [&member.current.assigned, &member.current.revoking] {
-                    partitions.keys().for_each(|partition| _ = assigned.insert(partition.clone()));
+                    for partition in partitions.keys() {
+                        assigned.insert(partition.clone());
+                    }
                 }
                 let protocol = match member.metadata.classic_session_timeout {
                     Some(_) => GroupProtocol::Classic,
                     None => GroupProtocol::Consumer,
                 };
-                let (epoch, target) = (member.current.epoch, member.target.as_ref().map(list).unwrap_or_default());
+                let epoch = member.current.epoch;
+                let target = member.target.as_ref().map(list).unwrap_or_default();
                 members.push(MemberSummary { id, protocol, epoch, assigned: list(&assigned), target });
             }
         }
@@ -112,7 +119,9 @@ impl Cluster {
         for (broker, _) in self.brokers() {
             let Some(coordinators) = self.coordinators_of(broker) else { continue };
             for shard in coordinators.groups.values() {
-                shard.latest.groups.keys().for_each(|name| _ = names.insert(name));
+                for name in shard.latest.groups.keys() {
+                    names.insert(name);
+                }
             }
         }
         names.iter().filter_map(|name| self.group(name)).collect()
@@ -146,7 +155,9 @@ impl Cluster {
         let (mut offsets, mut pending) = (Map::new(), Map::new());
         if let Some(group) = stored {
             add_committed(&group.offsets, &mut offsets);
-            group.pending.values().for_each(|of_producer| add_committed(of_producer, &mut pending));
+            for of_producer in group.pending.values() {
+                add_committed(of_producer, &mut pending);
+            }
         }
         Some(GroupSummary {
             name: name.into(),

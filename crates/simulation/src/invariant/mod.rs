@@ -252,7 +252,8 @@ impl Report {
     }
 
     fn violation(&mut self, brokers: &[BrokerId], facts: &[(&'static str, i64)]) {
-        let (invariant, Some(partition)) = (self.invariant, self.partition) else { return };
+        let Some(partition) = self.partition else { return };
+        let invariant = self.invariant;
         self.violations.push(Violation { invariant, partition, brokers: brokers.to_vec(), facts: facts.to_vec() });
     }
 

@@ -35,19 +35,23 @@ mod group {
         world.cluster.group_shard(id).into_iter().flat_map(|shard| shard.latest.groups.values())
     }
 
-    /// Every partition that a member holds, with that member. A partition that is held twice is listed twice.
+    /// Every partition that a member holds, with that member, ordered by member. One held twice is listed twice.
     fn holdings(group: &Group) -> Vec<(&NamedPartition, MemberId)> {
         let mut held = Vec::new();
         match &group.membership {
             Membership::Classic(group) => {
                 for (id, member) in &group.members {
-                    member.assignment.iter().for_each(|partition| held.push((partition, *id)));
+                    for partition in &member.assignment {
+                        held.push((partition, *id));
+                    }
                 }
             }
             Membership::Consumer(group) => {
                 for (id, member) in &group.members {
                     for partitions in [&member.current.assigned, &member.current.revoking] {
-                        partitions.keys().for_each(|partition| held.push((partition, *id)));
+                        for partition in partitions.keys() {
+                            held.push((partition, *id));
+                        }
                     }
                 }
             }

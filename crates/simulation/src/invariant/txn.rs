@@ -45,7 +45,9 @@ fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBat
         |id, offset| world.truth.txn.as_ref().is_some_and(|truth| truth.was_open_at_recovery(partition, id, offset));
     let mut close_transaction = |batches: &mut Vec<_>, outcome| {
         if batches.first().is_some_and(|first: &TxnBatch<'_>| first.batch.base_offset >= from) {
-            batches.iter().for_each(|written| all.push(TxnBatch { outcome, ..*written }));
+            for written in batches.iter() {
+                all.push(TxnBatch { outcome, ..*written });
+            }
         }
         batches.clear();
     };
@@ -60,7 +62,9 @@ fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBat
             None => batches.push(TxnBatch { leader, batch, producer, outcome: Outcome::Open }),
         }
     }
-    open.values_mut().for_each(|batches| close_transaction(batches, Outcome::Open));
+    for batches in open.values_mut() {
+        close_transaction(batches, Outcome::Open);
+    }
     all
 }
 

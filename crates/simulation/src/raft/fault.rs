@@ -145,6 +145,7 @@ impl Cluster {
         for (id, slot) in self.brokers() {
             let broker = NodeId::Broker(id);
             let serves = !slot.paused && slot.node().is_some_and(crate::queries::is_running);
+            // A serving broker wins, then one that reaches the leader.
             let rank = (serves, leader.is_some_and(|leader| self.can_talk(broker, leader, Purpose::Forwarding)));
             if best.is_none_or(|(_, best_rank)| rank > best_rank) {
                 best = Some((broker, rank));

@@ -29,7 +29,9 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for known in super::list(cluster) {
         // The transaction is decided, and its coordinator has not given up sending markers.
         if known.metadata.prepared().is_some() && !known.markers_cancelled {
-            known.metadata.partitions.iter().for_each(|partition| await_write(*partition));
+            for partition in &known.metadata.partitions {
+                await_write(*partition);
+            }
             // Once all markers are written, the record that completes the transaction remains.
             if known.metadata.partitions.is_empty() {
                 await_write(known.state_partition);

@@ -182,7 +182,9 @@ impl Broker {
         }
         let (mut partitions, mut records) = (Vec::new(), Vec::new());
         for entry in entries {
-            if let (GroupEntry::Offset(partition, Some(_)), None) = (&entry, producer) {
+            if let GroupEntry::Offset(partition, Some(_)) = &entry
+                && producer.is_none()
+            {
                 partitions.push(partition.clone());
             }
             records.push(GroupRecord { group: name.clone(), entry });

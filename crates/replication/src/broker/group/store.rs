@@ -83,11 +83,17 @@ impl Membership {
         match self {
             Membership::Classic(_) => vec![GroupEntry::Classic(None)],
             Membership::Consumer(group) => {
-                let (mut tombstones, ids) = (Vec::new(), || group.members.keys());
-                ids().for_each(|id| tombstones.push(GroupEntry::Current(*id, None)));
-                ids().for_each(|id| tombstones.push(GroupEntry::Target(*id, None)));
+                let mut tombstones = Vec::new();
+                for id in group.members.keys() {
+                    tombstones.push(GroupEntry::Current(*id, None));
+                }
+                for id in group.members.keys() {
+                    tombstones.push(GroupEntry::Target(*id, None));
+                }
                 tombstones.push(GroupEntry::TargetEpoch(None));
-                ids().for_each(|id| tombstones.push(GroupEntry::Member(*id, None)));
+                for id in group.members.keys() {
+                    tombstones.push(GroupEntry::Member(*id, None));
+                }
                 tombstones.push(GroupEntry::Epoch(None));
                 tombstones
             }

@@ -327,7 +327,8 @@ impl RecordAccumulator {
     pub fn renumber(&mut self, number: u64, state: ProducerState) {
         for queue in self.queues.values_mut() {
             if let Some(batch) = queue.batches.iter_mut().find(|batch| batch.number == number) {
-                return batch.reset_producer_state(state);
+                batch.reset_producer_state(state);
+                return;
             }
         }
     }
@@ -342,7 +343,7 @@ impl RecordAccumulator {
         self.take_all_after(ProducerBatch::was_sent)
     }
 
-    /// Empties each queue, except for the batches at its front that are kept.
+    /// Removes and returns the batches of each queue, except for those at its front that `is_kept` accepts.
     fn take_all_after(&mut self, is_kept: fn(&ProducerBatch) -> bool) -> Vec<ProducerBatch> {
         let mut taken = Vec::new();
         for Queue { batches, .. } in self.queues.values_mut() {

@@ -100,7 +100,8 @@ impl TxnSession {
         if self.pending.is_empty() {
             return;
         }
-        let (request, Some(awaited)) = (self.pending.remove(0), &mut self.awaited) else { return };
+        let request = self.pending.remove(0);
+        let Some(awaited) = &mut self.awaited else { return };
         let is_awaited = match request {
             TxnRequest::Init | TxnRequest::End(_) => true,
             TxnRequest::AddOffsets(commit) | TxnRequest::CommitOffsets(commit) => {
