@@ -188,6 +188,7 @@ impl Runner {
             let expected = "start it yourself to play it anyway";
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
+        // The history is at its end here: whoever goes back in a run cuts it first.
         let step = self.history.append(act);
         self.watch_for_stop();
         self.judge_step();

@@ -252,8 +252,9 @@ impl Session {
 fn declarations_of(executed: &[ExecutedLine]) -> Declarations {
     let mut declared = Declarations::default();
     for ExecutedLine { line: parsed, .. } in executed {
+        let parsed_again = line(1, &parsed.text, &mut declared);
         // `expect` would put the error's `Debug` into the WebAssembly.
-        assert!(line(1, &parsed.text, &mut declared).is_ok(), "it was parsed before");
+        assert!(parsed_again.is_ok(), "it was parsed before");
     }
     declared
 }

@@ -14,7 +14,6 @@ use crate::language::error::{Code, SourceLocation, StoryError};
 use crate::language::lesson::{Answer, LessonCommand, Lines};
 use crate::language::value::quoted;
 use crate::language::{limits, line};
-
 use crate::runner::Runner;
 use crate::story::Story;
 

@@ -103,7 +103,7 @@ impl Declarations {
         self.racks.values().collect()
     }
 
-    /// The names of the clients of one kind.
+    /// The names of the clients that `is_wanted` accepts.
     pub fn client_names(&self, is_wanted: fn(&Client) -> bool) -> Vec<String> {
         texts(self.clients.iter().filter(|(_, client)| is_wanted(client)).map(|(name, _)| name))
     }

@@ -193,6 +193,7 @@ pub fn choices(all: impl IntoIterator<Item = impl fmt::Display>) -> String {
     shortened_list(texts(all))
 }
 
+/// The part of `choices` that is not generic, so that it is compiled once.
 fn shortened_list(mut names: Vec<String>) -> String {
     const SHOWN: usize = 12;
     if names.is_empty() {

@@ -176,14 +176,16 @@ fn corrected_value(typed: String, expected: Expected, declared: &Declarations) -
                 _ => kind.read(text, SourceLocation::default(), declared).is_ok(),
             };
             let (plain, lower) = (with_hyphens(&typed), keyword(&typed));
-            match kind {
-                _ if can_be_read(&typed) => typed,
-                _ if can_be_read(&plain) => plain,
-                // Kafka's topic names are case-sensitive: a second `topic Orders` is a mistake, and not the topic
-                // `orders`.
-                Kind::NewTopic => typed,
-                _ if can_be_read(&lower) => lower,
-                _ => typed,
+            // Kafka's topic names are case-sensitive: a second `topic Orders` is a mistake, and not the topic `orders`.
+            let keeps_case = matches!(kind, Kind::NewTopic);
+            if can_be_read(&typed) {
+                typed
+            } else if can_be_read(&plain) {
+                plain
+            } else if !keeps_case && can_be_read(&lower) {
+                lower
+            } else {
+                typed
             }
         }
     }

@@ -89,7 +89,10 @@ impl Runner {
                 Err(error) => return Err(error),
             }
         }
-        first_error.filter(|_| !has_succeeded).map_or(Ok(()), Err)
+        match first_error {
+            Some(error) if !has_succeeded => Err(error),
+            _ => Ok(()),
+        }
     }
 
     /// The nodes that run in the same process: the node itself and, with combined roles, its broker or controller.
