@@ -1,13 +1,12 @@
-//! Writes plain data as JSON, exactly as `serde_json::to_string` does.
+//! Writes plain data as JSON, as `serde_json::to_string` does.
 //!
 //! Unlike `serde_json`, this writer has no errors and no state besides its text. So a derived `Serialize` compiles to a
 //! plain sequence of calls, without a check after each field, which makes the WebAssembly module smaller.
-//! It panics on what the page's data does not have: floats, bytes, tuple structs, externally tagged variants with data,
-//! and keys that are not strings.
+//! It panics only on a map key that is not a string, and if a `Serialize` implementation reports an error.
 
 use std::fmt::{self, Display};
 
-use serde::ser::{self, Impossible, Serialize};
+use serde::ser::{self, Serialize};
 
 pub fn to_string(value: &impl Serialize) -> String {
     let mut writer = Writer(String::new());
@@ -48,6 +47,12 @@ impl Writer {
         self.write("\":")
     }
 
+    /// Opens the object whose only key is the name of an enum's variant.
+    fn open_variant(&mut self, variant: &str) -> Written {
+        self.write("{")?;
+        ser::SerializeMap::serialize_key(&mut &mut *self, variant)
+    }
+
     fn digits(&mut self, number: u64) {
         if number >= 10 {
             self.digits(number / 10);
@@ -75,7 +80,6 @@ impl Writer {
 enum Never {}
 
 type Written = Result<(), Never>;
-type Unsupported = Impossible<(), Never>;
 
 fn unsupported() -> ! {
     panic!("the JSON writer does not support this type")
@@ -102,9 +106,9 @@ impl ser::Serializer for &mut Writer {
     type SerializeTuple = Self;
     type SerializeMap = Self;
     type SerializeStruct = Self;
-    type SerializeTupleStruct = Unsupported;
-    type SerializeTupleVariant = Unsupported;
-    type SerializeStructVariant = Unsupported;
+    type SerializeTupleStruct = Self;
+    type SerializeTupleVariant = Self;
+    type SerializeStructVariant = Self;
 
     fn serialize_bool(self, value: bool) -> Written {
         self.write(if value { "true," } else { "false," })
@@ -147,8 +151,6 @@ impl ser::Serializer for &mut Writer {
     fn serialize_map(self, _: Option<usize>) -> Result<Self, Never> {
         self.open("{")
     }
-
-    // These are written like one of the above.
 
     fn serialize_u8(self, value: u8) -> Written {
         self.serialize_u64(value.into())
@@ -206,32 +208,36 @@ impl ser::Serializer for &mut Writer {
         self.open("{")
     }
 
-    fn serialize_f32(self, _: f32) -> Written {
-        unsupported()
+    fn serialize_f32(self, value: f32) -> Written {
+        if value.is_finite() { self.write(&format!("{value:?},")) } else { self.serialize_unit() }
     }
 
-    fn serialize_f64(self, _: f64) -> Written {
-        unsupported()
+    fn serialize_f64(self, value: f64) -> Written {
+        if value.is_finite() { self.write(&format!("{value:?},")) } else { self.serialize_unit() }
     }
 
-    fn serialize_bytes(self, _: &[u8]) -> Written {
-        unsupported()
+    fn serialize_bytes(self, bytes: &[u8]) -> Written {
+        self.collect_seq(bytes)
     }
 
-    fn serialize_newtype_variant<T: Serialize + ?Sized>(self, _: &str, _: u32, _: &str, _: &T) -> Written {
-        unsupported()
+    fn serialize_newtype_variant<T: Serialize + ?Sized>(self, _: &str, _: u32, variant: &str, value: &T) -> Written {
+        self.open_variant(variant)?;
+        value.serialize(&mut *self)?;
+        self.close("},")
     }
 
-    fn serialize_tuple_struct(self, _: &str, _: usize) -> Result<Unsupported, Never> {
-        unsupported()
+    fn serialize_tuple_struct(self, _: &str, _: usize) -> Result<Self, Never> {
+        self.open("[")
     }
 
-    fn serialize_tuple_variant(self, _: &str, _: u32, _: &str, _: usize) -> Result<Unsupported, Never> {
-        unsupported()
+    fn serialize_tuple_variant(self, _: &str, _: u32, variant: &str, _: usize) -> Result<Self, Never> {
+        self.open_variant(variant)?;
+        self.open("[")
     }
 
-    fn serialize_struct_variant(self, _: &str, _: u32, _: &str, _: usize) -> Result<Unsupported, Never> {
-        unsupported()
+    fn serialize_struct_variant(self, _: &str, _: u32, variant: &str, _: usize) -> Result<Self, Never> {
+        self.open_variant(variant)?;
+        self.open("{")
     }
 }
 
@@ -293,5 +299,45 @@ impl ser::SerializeStruct for &mut Writer {
 
     fn end(self) -> Written {
         self.close("},")
+    }
+}
+
+impl ser::SerializeTupleStruct for &mut Writer {
+    type Ok = ();
+    type Error = Never;
+
+    fn serialize_field<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
+        value.serialize(&mut **self)
+    }
+
+    fn end(self) -> Written {
+        self.close("],")
+    }
+}
+
+impl ser::SerializeTupleVariant for &mut Writer {
+    type Ok = ();
+    type Error = Never;
+
+    fn serialize_field<T: Serialize + ?Sized>(&mut self, value: &T) -> Written {
+        value.serialize(&mut **self)
+    }
+
+    fn end(self) -> Written {
+        self.close("]},")
+    }
+}
+
+impl ser::SerializeStructVariant for &mut Writer {
+    type Ok = ();
+    type Error = Never;
+
+    fn serialize_field<T: Serialize + ?Sized>(&mut self, name: &'static str, value: &T) -> Written {
+        self.field_name(name)?;
+        value.serialize(&mut **self)
+    }
+
+    fn end(self) -> Written {
+        self.close("}},")
     }
 }

@@ -32,6 +32,25 @@ fn empty_and_nested_containers() {
 }
 
 #[test]
+fn floats_tuple_structs_and_variants_with_data() {
+    #[derive(Serialize)]
+    struct Pair(u8, f32);
+    #[derive(Serialize)]
+    enum Variant {
+        Unit,
+        Newtype(Pair),
+        Tuple(f64, f64),
+        Struct { a: f64, b: bool },
+    }
+    check(&[
+        Variant::Unit,
+        Variant::Newtype(Pair(1, 0.1)),
+        Variant::Tuple(-3.0, f64::NAN),
+        Variant::Struct { a: 0.25, b: true },
+    ]);
+}
+
+#[test]
 #[should_panic(expected = "does not support")]
 fn a_key_that_is_no_string_is_refused() {
     view::json::to_string(&BTreeMap::from([(1, 2)]));
