@@ -222,7 +222,7 @@ impl Episode {
     /// The rates at which the follower copies and the leader appends.
     fn rates(&self) -> Option<(u64, u64)> {
         let (first, last) = self.measured_span()?;
-        let per_second = |bytes: u64| scale(bytes, SECOND, last.at.since(first.at).0.max(1));
+        let per_second = |bytes: u64| scale(bytes, last.at.since(first.at).0.max(1));
         Some((per_second(last.copied - first.copied), per_second(last.written - first.written)))
     }
 
@@ -234,13 +234,16 @@ impl Episode {
         }
         let ((rate, write_rate), (_, last)) = (self.rates()?, self.measured_span()?);
         let gain = rate.checked_sub(write_rate).filter(|gain| *gain > rate / 20)?;
-        Some((last.at + Micros(scale(last.backlog, SECOND, gain))).max(self.latest.at))
+        Some((last.at + Micros(scale(last.backlog, gain))).max(self.latest.at))
     }
 }
 
-/// `value * numerator / denominator`, capped so that it can be added to a time.
-fn scale(value: u64, numerator: u64, denominator: u64) -> u64 {
-    (u128::from(value) * u128::from(numerator) / u128::from(denominator)).min(1 << 52) as u64
+/// `bytes * SECOND / divisor`: a rate if the divisor is a duration, and a duration if it is a rate. It is capped so that
+/// it can be added to a time. Dividing first avoids `u128`, whose division would enlarge the WebAssembly module.
+fn scale(bytes: u64, divisor: u64) -> u64 {
+    let whole = (bytes / divisor).saturating_mul(SECOND);
+    let fraction = (bytes % divisor).saturating_mul(SECOND) / divisor;
+    whole.saturating_add(fraction).min(1 << 52)
 }
 
 /// How the followers' backlogs develop if nobody acts.
