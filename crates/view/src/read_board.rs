@@ -15,7 +15,6 @@ use replication::base::config::{Acks, Isolation, ProcessConfig};
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
-
 use replication::base::time::{Millis, SimTime};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
@@ -397,7 +396,6 @@ impl BoardReader<'_> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
             let (Some(client), ProcessConfig::Producer(config)) = (id.client(), &slot.config.process) else { continue };
-
             let mut view = ProducerView {
                 node: name::node(self.cluster, *id),
                 acks: acks(config.acks),

@@ -23,7 +23,6 @@ pub use scenario::session::loader::SessionLoader;
 pub use scenario::session::user_actions::OpenOptions;
 use scenario::story::Story;
 use simulation::act::Act;
-
 use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::board::Board;

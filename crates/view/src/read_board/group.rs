@@ -5,7 +5,6 @@ use replication::base::set::Set;
 use replication::client::consumer::Consumer;
 use replication::log::group_record::{GroupEntry, GroupRecord};
 use replication::message::admin::NamedPartition;
-
 use simulation::cluster::Cluster;
 use simulation::group::GroupSummary;
 

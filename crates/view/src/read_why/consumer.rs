@@ -5,7 +5,7 @@
 use replication::base::config::{ConsumerConfig, Isolation, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::timer::Timer;
-use replication::base::why::NotRead;
+use replication::base::why::{NodeNotReady, NotRead};
 use replication::client::consumer::{Consumer, SentRequest as ConsumerRequest};
 use replication::client::network::RequestKind;
 use replication::message::admin::NamedPartition;
@@ -13,7 +13,6 @@ use replication::node::Node;
 
 use super::client::{PendingRequests, client_connection};
 use super::{Chain, ChainExt, WhyContext, branch, one};
-use crate::json;
 use crate::read_board::hosted_partition;
 use crate::why::Fact;
 
@@ -30,12 +29,15 @@ impl<'a> WhyContext<'a> {
         }
         let (consumer, config) = self.consumer(client)?;
         let mut branches: Vec<Chain> = Vec::new();
+        let mut previous = None;
         for name in consumer.assigned().keys() {
-            branches.push(self.partition_waits(client, consumer, config, name));
+            let reason = consumer.why_not_read(name, self.now(), config);
+            // A group's member often waits for the same thing in all its partitions; that is said once.
+            if consumer.group().is_none() || !previous.is_some_and(|previous| is_same_wait(previous, reason)) {
+                branches.push(self.partition_waits(client, consumer, config, name));
+            }
+            previous = Some(reason);
         }
-        // A group's member often waits for the same thing in all its partitions; that is said once.
-        // Comparing the JSON keeps the large `PartialEq` of `Fact` out of the WebAssembly module.
-        branches.dedup_by(|a, b| consumer.group().is_some() && json::to_string(a) == json::to_string(b));
         match branches.len() {
             0 if consumer.is_subscribed() => self.member_waits(client),
             0 => Some(one(Fact::NothingWaits { node: self.node_name(node) })),
@@ -68,7 +70,6 @@ impl<'a> WhyContext<'a> {
         let node = NodeId::Client(client);
         let partition = name.to_string();
         let pending_requests = PendingRequests::of(client, consumer.client());
-
         let id = self.partition_named(&partition);
         match consumer.why_not_read(name, self.now(), config) {
             Some(NotRead::FetchInFlight { broker, since }) => {
@@ -178,5 +179,18 @@ impl<'a> WhyContext<'a> {
             let head = one(Fact::RecordReadable { consumer, offset, high_watermark, position });
             head.then(self.partition_waits(client, process, config, name))
         })
+    }
+}
+
+/// Whether two partitions that are not read for these reasons wait for the same thing.
+fn is_same_wait(a: Option<NotRead>, b: Option<NotRead>) -> bool {
+    let needs_metadata =
+        |reason| matches!(reason, Some(NotRead::NodeNotReady { because: NodeNotReady::MetadataFirst, .. }));
+    match a {
+        // One metadata update serves all brokers.
+        _ if needs_metadata(a) => needs_metadata(b),
+        None | Some(NotRead::Group | NotRead::FetchInFlight { .. } | NotRead::NodeNotReady { .. }) => a == b,
+        // The other reasons are about one partition.
+        Some(_) => false,
     }
 }

@@ -137,10 +137,10 @@ impl<'a> WhyContext<'a> {
             }
             BatchWaits::NoProducerId => {
                 let head = one(Fact::NoProducerId { node: self.node_name(node) });
-                head.then(match self.with_quorum().and_then(Self::quorum_obstacle) {
-                    Some(obstacle) => one(obstacle),
-                    None => self.producer_id_waits(client, producer, &pending_requests),
-                })
+                if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
+                    return head.then(one(obstacle));
+                }
+                head.then(self.producer_id_waits(client, producer, &pending_requests))
             }
             BatchWaits::Muted
             | BatchWaits::EarlierEpochInFlight

@@ -118,7 +118,6 @@ impl<'a> WhyContext<'a> {
             return Some(head.then(self.pending_result(id)?));
         };
         let after = result.at.since(record.sent_at).0 as i64;
-
         let (error, ever_sent) = match result.outcome {
             Outcome::Acknowledged { base_offset } => {
                 let first = batch.map_or(id.n, |batch| batch.first.n);

@@ -50,7 +50,6 @@ impl WhyContext<'_> {
     /// Explains a message that is in flight in this direction. `None` if it is not.
     fn message_in_flight(&self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
         let lane = link.lane(direction);
-
         let sought =
             |content: &Content| matches!(content, Content::Message(envelope) if envelope.correlation == correlation);
         let queue_index = lane.packets.iter().position(|packet| sought(&packet.content))?;

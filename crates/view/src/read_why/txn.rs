@@ -9,7 +9,6 @@ use replication::base::timer::Timer;
 use replication::base::txn::{TxnError, TxnEvent, TxnTimer};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
-
 use replication::client::producer::txn::{SessionState, TxnSession};
 use replication::client::producer::{Producer, SentRequest as ProducerRequest};
 use replication::log::record_batch::TransactionResult;
@@ -19,7 +18,6 @@ use simulation::txn::{self, Hold, TxnDescription};
 
 use super::client::PendingRequests;
 use super::{Chain, ChainExt, WhyContext, maybe, one};
-
 use crate::txn_fact::TxnFact;
 use crate::why::Fact;
 

@@ -52,3 +52,18 @@ fn a_failed_commit_is_traced_to_the_group_or_to_its_partition() {
     check("stop-polling a\nrun 21s\ncommit by=a", &commit, &["CommitFailedException", "Empty", "left"]);
     check("crash b2\ncommit by=a mode=async\nrun 1s", &commit, &["RetriableCommitFailedException", "LivesIn", "Down"]);
 }
+
+#[test]
+fn what_several_partitions_wait_for_is_said_once() {
+    let story = "cluster brokers=3\ntopic t assignment=1/1/2\nconsumer a group.id=g\nsubscribe t by=a\nsettle\nbegin\n";
+    // There is one fetch for each broker, and one application.
+    for (lines, fact, count) in
+        [("hold a>b1\nhold a>b2\nrun 2s", "Asked {", 2), ("stop-polling a\nrun 2s", "NotPolling", 1)]
+    {
+        let mut session = SessionView::open(&format!("{story}{lines}")).unwrap();
+        let end = session.timeline(0).end.position;
+        session.board(end, &Viewport::default());
+        let answer = format!("{:?}", session.why(&Question::Consumer { node: "a".into() }));
+        assert_eq!(answer.matches(fact).count(), count, "{answer}");
+    }
+}

@@ -54,6 +54,17 @@ fn whatever_waits_for_a_lost_quorum_says_so_once() {
 }
 
 #[test]
+fn a_producer_without_an_id_goes_straight_to_the_lost_quorum() {
+    let mut session = at_the_end("crash c2 c3\nrun 6s\nproducer shop\nproduce t a from=shop\nrun 5s");
+    let chain = session.why(&Question::Producer { node: "shop".into() });
+    let facts = Vec::from_iter(chain.iter().map(|cause| &cause.fact));
+    assert!(
+        matches!(facts[..], [Fact::ProducerHas { .. }, Fact::NoProducerId { .. }, Fact::Quorum { .. }]),
+        "{facts:?}"
+    );
+}
+
+#[test]
 fn a_follower_asks_for_pre_votes_at_the_predicted_time() {
     let facts = quorum_facts(&at_the_end("crash c1\nrun 1s").why(&Question::Controller { node: "c2".into() }));
     let Some(QuorumFact::TimesOut { ends_in, .. }) = facts.last() else { panic!("{facts:?}") };
