@@ -201,7 +201,7 @@ impl Attempt {
 fn is_same_move(allowed: &Line, line: &Line) -> bool {
     match (&allowed.command, &line.command) {
         _ if allowed.text == line.text => true,
-        (Command::Admin(allowed), Command::Admin(admin)) => allowed.has_same_request(admin),
+        (Command::Admin(allowed), Command::Admin(admin)) => allowed.request == admin.request,
         (Command::KafkaTool, _) => false,
         (allowed, command) => allowed == command,
     }

@@ -280,7 +280,7 @@ pub enum Command {
 }
 
 /// An administrator's request to the controller.
-#[derive(Clone, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct AdminRequest {
     pub request: Request,
     /// The name by which `expect` and `print` refer to the answer. Only a named request may fail during set-up.
@@ -289,33 +289,6 @@ pub struct AdminRequest {
     pub additional: bool,
     /// `--throttle` of kafka-reassign-partitions, in bytes per second.
     pub throttle: Option<u64>,
-}
-
-impl AdminRequest {
-    /// Whether both send the same request. It lists the requests that a line can be parsed into, because `==` on a
-    /// `Request` would put the comparison of every API into the WebAssembly.
-    pub fn has_same_request(&self, other: &AdminRequest) -> bool {
-        match (&self.request, &other.request) {
-            (Request::CreateTopics(a), Request::CreateTopics(b)) => a == b,
-            (Request::CreatePartitions(a), Request::CreatePartitions(b)) => a == b,
-            (Request::DeleteTopics(a), Request::DeleteTopics(b)) => a == b,
-            (Request::AlterConfigs(a), Request::AlterConfigs(b)) => a == b,
-            (Request::ElectLeaders(a), Request::ElectLeaders(b)) => a == b,
-            (Request::AlterPartitionReassignments(a), Request::AlterPartitionReassignments(b)) => a == b,
-            (Request::UnregisterBroker(a), Request::UnregisterBroker(b)) => a == b,
-            _ => false,
-        }
-    }
-}
-
-impl PartialEq for AdminRequest {
-    fn eq(&self, other: &AdminRequest) -> bool {
-        let AdminRequest { request: _, name, additional, throttle } = other;
-        self.has_same_request(other)
-            && self.name == *name
-            && self.additional == *additional
-            && self.throttle == *throttle
-    }
 }
 
 /// The cluster and its static configuration.

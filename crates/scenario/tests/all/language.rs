@@ -244,11 +244,7 @@ fn every_command_has_an_example_that_parses() {
             (_, Group::Challenges | Group::Finishing) => format!("{world}begin\nchallenge Task\n"),
             _ => world.into(),
         };
-        let story = Story::parse(&format!("{before}{}", spec.example));
-        let story = story.unwrap_or_else(|error| panic!("{}: {error}", spec.example));
-        // A challenge recognises its moves by comparing commands, so `has_same_request` must list every request.
-        let command = &story.lines.last().unwrap().command;
-        assert_eq!(*command, command.clone());
+        Story::parse(&format!("{before}{}", spec.example)).unwrap_or_else(|error| panic!("{}: {error}", spec.example));
     }
 }
 
