@@ -197,11 +197,13 @@ impl Attempt {
 }
 
 /// Whether two lines do the same, whatever their spelling. A call of one of Kafka's tools matches the story command
-/// that sends the same request.
+/// that sends the same request with the same throttle.
 fn is_same_move(allowed: &Line, line: &Line) -> bool {
     match (&allowed.command, &line.command) {
         _ if allowed.text == line.text => true,
-        (Command::Admin(allowed), Command::Admin(admin)) => allowed.request == admin.request,
+        (Command::Admin(allowed), Command::Admin(admin)) => {
+            allowed.request == admin.request && allowed.throttle == admin.throttle
+        }
         (Command::KafkaTool, _) => false,
         (allowed, command) => allowed == command,
     }

@@ -108,6 +108,19 @@ fn only_its_moves_change_the_cluster_however_they_arrive() {
 }
 
 #[test]
+fn moves_that_differ_only_in_their_throttle_are_different_moves() {
+    let moves = "move \"reassign t-0 replicas=1,2 throttle=1KB/s\" limit=1\n\
+                 move \"reassign t-0 replicas=1,2 throttle=2KB/s\" limit=1";
+    let text = WITH_ENDING.replace("move \"reassign t-0 replicas=1,2\"", moves);
+    let mut session = Session::open(&text).unwrap();
+    for line in ["reassign t-0 replicas=1,2", "reassign t-0 replicas=1,2 throttle=3KB/s"] {
+        assert_eq!(act(&mut session, line).unwrap_err().code, Code::NotAllowed, "{line}");
+    }
+    assert_eq!(act(&mut session, "reassign t-0 replicas=1,2 throttle=2000B/s").unwrap().available, [true, false, true]);
+    assert_eq!(act(&mut session, "reassign t-0 replicas=1,2 throttle=1KB/s").unwrap().available, [false, false, true]);
+}
+
+#[test]
 fn a_link_and_the_text_of_a_run_give_the_same_verdict() {
     for (text, moves) in [(STORY, "run 1s\nstop b1\nrun 6s"), (WITH_ENDING, "reassign t-0 replicas=1,2\nfinish")] {
         let mut session = Session::open(text).unwrap();
