@@ -23,6 +23,19 @@ const codeSize = [
  */
 const smallFrames = '-Cllvm-args=-inline-max-stacksize=32';
 
+/** These optimisations add locals or repeat instructions, and in WebAssembly gain little time. */
+const plainCode = [
+  '-disable-lsr', // Strength reduction in loops.
+  '-rotation-max-header-size=0', // A second copy of a loop's condition.
+  '-disable-machine-cse', // Constants and addresses kept in locals.
+  '-disable-machine-licm',
+  '-enable-pre=false', // Partial redundancy elimination.
+  '-enable-load-pre=false',
+].map((option) => `-Cllvm-args=${option}`);
+
+/** A copy that needs more than one store becomes `memory.copy`. tools/rewrite/small_copies.mjs makes those fast again. */
+const shortCopies = '-Cllvm-args=-max-store-memcpy=1';
+
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
@@ -32,7 +45,9 @@ function remapped() {
   return [`--remap-path-prefix=${join(cargo, 'registry/src')}=/crates`, `--remap-path-prefix=${root}=/highwater/`];
 }
 
+const shippedOnly = [...remapped(), ...simd, smallFrames, ...plainCode, shortCopies];
+
 export const cargoEnv = {
   CARGO_TARGET_DIR: join(root, 'target'),
-  CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : [...remapped(), ...simd, smallFrames]), ...codeSize].join('\x1f'),
+  CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : shippedOnly), ...codeSize].join('\x1f'),
 };

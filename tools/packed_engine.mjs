@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import SevenZip from '7z-wasm';
 
-/** The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). */
-const METHOD = '-m0=LZMA2:d=2m:lc=4:pb=0';
+/** The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). Matches may be long (fb). */
+const METHOD = '-m0=LZMA2:d=2m:lc=4:pb=0:fb=273';
 
 /** @param {string} name */
 const built = (name) => new URL(`../web/engine/${name}`, import.meta.url);

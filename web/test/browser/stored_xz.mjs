@@ -2,7 +2,7 @@
 // Writes an xz file that stores its content without compressing it. The format is described in https://tukaani.org/xz/xz-file-format.txt.
 
 import { gzipSync } from 'node:zlib';
-import { leb128 } from '../../../tools/frame_pointer.mjs';
+import { leb128 } from '../../../tools/rewrite/bytes.mjs';
 
 /** The most that an uncompressed LZMA2 chunk holds. */
 const CHUNK_BYTES = 1 << 16;
