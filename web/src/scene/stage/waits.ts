@@ -52,11 +52,9 @@ export const timerBoxes = (waits: readonly WaitScene[], em: number): Rect[] =>
 const fitsAt = (label: string, x: number, { rect, em }: PanelScene) => x + labelWidth(label, em) + em < right(rect);
 
 /** Followers' fetches are concentric rings in the cell of the next record. A produce request is a ring on its last record. */
-function parkedRingsIn(
-  { frame: { board }, layout: { em, shape } }: BaseScene,
-  panel: PanelScene,
-  arrowBoxes: readonly Rect[],
-) {
+function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBoxes: readonly Rect[]): WaitScene[] {
+  const { board } = frame;
+  const { em, shape } = layout;
   const { partition, broker, replica, grid } = panel;
   // A leader holds a fetch until it expires. It is drawn only while a running replica waits for the answer.
   const running = board.brokers.filter(({ id, state }) => state !== 'down' && partition.assigned.includes(id));
