@@ -45,7 +45,7 @@ pub(crate) struct Producer {
     /// The producer id and epoch.
     pub(crate) id: Option<(i64, i16)>,
     /// The next sequence number, by partition.
-    pub(crate) next: BTreeMap<String, i32>,
+    pub(crate) next_sequences: BTreeMap<String, i32>,
     pub(crate) batches: VecDeque<Batch>,
     /// Counts of records, and the error of the last batch that failed.
     pub(crate) sent: i64,
@@ -95,7 +95,7 @@ impl Clients {
             batch_size: config.batch_size.into(),
             retries: config.retries > 0,
             id: None,
-            next: BTreeMap::new(),
+            next_sequences: BTreeMap::new(),
             batches: VecDeque::new(),
             sent: 0,
             acknowledged: 0,
@@ -210,11 +210,11 @@ impl Clients {
     /// Whether a producer has a batch to send, or a response has arrived that is not handled yet.
     pub fn have_work(&self, cluster: &Cluster) -> bool {
         let waiting = |producer: &Producer| producer.batches.iter().any(|batch| batch.pending_act.is_none());
-        self.producers.values().any(waiting) || cluster.pending_produces().iter().any(|(_, answered)| *answered)
+        self.producers.values().any(waiting) || !cluster.answered_produces().is_empty()
     }
 
-    /// Whether any consumer has a partition assigned.
-    pub fn any_assigned(&self) -> bool {
+    /// Whether any consumer has a partition to read.
+    pub fn has_assigned_consumer(&self) -> bool {
         self.consumers.values().any(|consumer| !consumer.positions.is_empty())
     }
 }
@@ -246,19 +246,19 @@ impl Producer {
     /// Source: TransactionManager.canRetry, bumpIdempotentProducerEpoch; KIP-360.
     pub(crate) fn bump_epoch(&mut self) {
         self.id = self.id.map(|(id, epoch)| (id, epoch + 1));
-        self.next.clear();
+        self.next_sequences.clear();
         for batch in self.batches.iter_mut().filter(|batch| batch.pending_act.is_none()) {
             batch.numbered = None;
         }
     }
 
     /// Closes the batch at index `at` for sending. An idempotent producer gives it sequence numbers if it has none.
-    pub(crate) fn number(&mut self, at: usize) {
+    pub(crate) fn prepare_batch(&mut self, at: usize) {
         let batch = &mut self.batches[at];
         batch.closed = true;
         batch.was_sent = true;
         if let (Some((producer_id, producer_epoch)), None, true) = (self.id, batch.numbered, self.idempotent) {
-            let next = self.next.entry(batch.partition.clone()).or_default();
+            let next = self.next_sequences.entry(batch.partition.clone()).or_default();
             batch.numbered = Some(Numbered { producer_id, producer_epoch, sequence: *next, transactional: false });
             *next += batch.records.len() as i32;
         }

@@ -117,7 +117,7 @@ pub struct Observed<'a> {
     /// The node id of a controller by its role, such as `active`, or by an alias that the story has given it.
     pub roles: &'a BTreeMap<String, i32>,
     /// The last snapshot is out of date, because a dead broker is still waiting to be fenced.
-    pub is_stale: bool,
+    pub is_snapshot_stale: bool,
 }
 
 /// A fact's value on the real cluster, or the reason why it cannot be checked.
@@ -262,7 +262,7 @@ fn brokers(ids: &[i32]) -> FactValue {
 
 impl Observed<'_> {
     fn observe(&self, condition: &Condition, name: &str, kind: FactKind, wanted: &ExpectedValue) -> Observation {
-        let require_settled = || match self.is_stale {
+        let require_settled = || match self.is_snapshot_stale {
             true => Err((SkipReason::RunningSession, None)),
             false => Ok(()),
         };

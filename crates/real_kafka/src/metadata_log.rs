@@ -25,8 +25,8 @@ pub struct MetadataLog {
     pub topics: BTreeMap<String, Uuid>,
     /// Each partition's metadata, by topic name and number. `on`, the replicas' own state, is left empty.
     pub partitions: BTreeMap<(String, i32), Partition>,
-    /// Brokers and whether they are fenced.
-    pub brokers: BTreeMap<i32, bool>,
+    /// It has an entry for each registered broker.
+    fenced_by_broker: BTreeMap<i32, bool>,
     /// Changes of partitions and brokers, in order.
     pub changes: Vec<Value>,
     /// By partition: the timestamp of the record that began its reassignment, while that is in progress.
@@ -57,6 +57,16 @@ impl MetadataLog {
         log
     }
 
+    /// Whether the broker is registered and fenced.
+    pub fn is_fenced(&self, broker: i32) -> bool {
+        self.fenced_by_broker.get(&broker) == Some(&true)
+    }
+
+    /// Whether the broker is registered and not fenced.
+    pub fn is_unfenced(&self, broker: i32) -> bool {
+        self.fenced_by_broker.get(&broker) == Some(&false)
+    }
+
     /// The partitions whose reassignment is in progress.
     pub fn reassigning(&self) -> impl Iterator<Item = &String> {
         self.reassigning_since.keys()
@@ -78,12 +88,12 @@ impl MetadataLog {
         match kind {
             REGISTER_BROKER => {
                 let broker = int(fields)?;
-                self.brokers.insert(broker, true);
+                self.fenced_by_broker.insert(broker, true);
                 self.changes.push(json!({"rec": "RegisterBrokerRecord", "broker": broker}));
             }
             UNREGISTER_BROKER => {
                 let broker = int(fields)?;
-                self.brokers.remove(&broker);
+                self.fenced_by_broker.remove(&broker);
                 self.changes.push(json!({"rec": "UnregisterBrokerRecord", "broker": broker}));
             }
             BROKER_REGISTRATION_CHANGE => self.replay_broker_change(fields)?,
@@ -118,7 +128,7 @@ impl MetadataLog {
         let byte = |tag: u32| Some(i8::from_be_bytes([*tags.get(&tag)?.first()?]));
         // Tag 0 is Fenced, and tag 1 is InControlledShutdown. In both, the value 1 means true.
         if let Some(fenced) = byte(0) {
-            self.brokers.insert(broker, fenced == 1);
+            self.fenced_by_broker.insert(broker, fenced == 1);
             change["fenced"] = json!(fenced == 1);
         }
         if let Some(stopping) = byte(1) {

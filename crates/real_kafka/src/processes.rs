@@ -31,13 +31,16 @@ use crate::tmpfs;
 const FIRST_PORT: u16 = 20_000;
 const PORTS_PER_BLOCK: u16 = 100;
 const BLOCK_COUNT: u16 = 120;
+// Where the three ranges of ports begin within a block. Inner ports are those behind the proxy.
+const CLIENT_PORTS_START: u16 = 10;
+const INNER_PORTS_START: u16 = 30;
+const PROXY_PORTS_START: u16 = 60;
 /// A broker logs this once each time it starts. Source: KafkaRaftServer.startup.
 const START_MESSAGE: &str = "Kafka Server started";
 /// The time allowed for a controlled shutdown.
 const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// A block of ports, reserved for as long as the first one is bound. Client ports are counted from offset 10, the
-/// ports behind the proxy from 30, and the proxy's ports from 60.
+/// A block of ports, reserved for as long as the first one is bound.
 #[derive(Debug)]
 struct Ports {
     first: u16,
@@ -103,17 +106,17 @@ impl Processes {
 
     /// Where clients reach a broker: never through the proxy.
     pub fn client_port(&self, broker: i32) -> u16 {
-        self.ports.first + 10 + broker as u16
+        self.ports.first + CLIENT_PORTS_START + broker as u16
     }
 
     /// The port on which a node listens behind the proxy.
     pub fn inner_port(&self, node: i32) -> u16 {
-        self.ports.first + 30 + port_offset(node)
+        self.ports.first + INNER_PORTS_START + port_offset(node)
     }
 
     /// The node's advertised port, which is the proxy's.
     pub fn proxy_port(&self, node: i32) -> u16 {
-        self.ports.first + 60 + port_offset(node)
+        self.ports.first + PROXY_PORTS_START + port_offset(node)
     }
 
     pub fn node_folder(&self, node: i32) -> PathBuf {

@@ -18,7 +18,7 @@ use scenario::story::Story;
 use time::OffsetDateTime;
 
 use crate::archives;
-use crate::cluster::{Cluster, NO_LAG, properties};
+use crate::cluster::{Cluster, ONE_HOUR_LAG_LIMIT_MS, properties};
 use crate::driver::Driver;
 use crate::error::{Context, LabError, LabResult};
 use crate::kafka::{Kafka, VERSION};
@@ -47,7 +47,7 @@ fn cluster_spec(line: &ClusterLine, story: &Story, text: &str) -> LabResult<Clus
     let racks = line.brokers.iter().copied().zip(line.racks.clone()).filter(|(_, rack)| !rack.is_empty());
     let mut properties = properties();
     if !commands(story).any(cuts_replication) {
-        properties.insert("replica.lag.time.max.ms".into(), NO_LAG.into());
+        properties.insert("replica.lag.time.max.ms".into(), ONE_HOUR_LAG_LIMIT_MS.into());
     }
     if has_retention(story) {
         properties
@@ -140,12 +140,12 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     }
     let mut cluster = Cluster::start(kafka, spec.clone(), has_java_clients(&story) || has_throttles(&story)).await?;
     if watch.is_some() {
-        let ms = recorder.ms();
+        let ms = recorder.elapsed_ms();
         eprintln!("ready after {}.{} s", ms / 1000, ms % 1000 / 100);
     }
     let result = Driver::new(&mut cluster, &mut recorder, &story).run(&story, text).await;
     result.map_err(|error| LabError(format!("{name}, {error}")))?;
-    recorder.write(Line::End(End { ms: recorder.ms(), again_under_load: None }));
+    recorder.write(Line::End(End { ms: recorder.elapsed_ms(), again_under_load: None }));
     let header = Header {
         format: FORMAT,
         story: name.into(),

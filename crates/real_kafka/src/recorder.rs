@@ -8,35 +8,31 @@ use lab::recording::Line;
 #[derive(Debug)]
 pub struct Recorder {
     lines: Vec<Line>,
-    number: u32,
-    begun: Instant,
+    last_number: u32,
+    started_at: Instant,
     /// Is called with each line as it is written.
     watch: Option<fn(&Line)>,
 }
 
 impl Recorder {
     pub fn new(watch: Option<fn(&Line)>) -> Self {
-        Recorder { watch, lines: Vec::new(), number: 0, begun: Instant::now() }
+        Recorder { watch, lines: Vec::new(), last_number: 0, started_at: Instant::now() }
     }
 
     /// Allocates the number of the next act or wait.
     pub fn next_number(&mut self) -> u32 {
-        self.number += 1;
-        self.number
+        self.last_number += 1;
+        self.last_number
     }
 
     /// The number of the latest act or wait.
-    pub fn number(&self) -> u32 {
-        self.number
-    }
-
-    pub fn begun(&self) -> Instant {
-        self.begun
+    pub fn last_number(&self) -> u32 {
+        self.last_number
     }
 
     /// Real time since the recording began.
-    pub fn ms(&self) -> u64 {
-        self.begun.elapsed().as_millis() as u64
+    pub fn elapsed_ms(&self) -> u64 {
+        self.started_at.elapsed().as_millis() as u64
     }
 
     pub fn lines(&self) -> &[Line] {

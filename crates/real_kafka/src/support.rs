@@ -26,6 +26,8 @@ pub(crate) fn tool_command(command: &Command) -> Option<String> {
 }
 
 const MAX_BYTES_PER_LINE: u64 = 200_000_000;
+const MAX_STEADY_RECORDS: i64 = 10_000;
+const MAX_STEADY_WRITE_MICROS: u64 = 10 * 60 * 1_000_000;
 
 /// Why the lab cannot run this form of a command that it otherwise runs.
 fn refused_form(command: &Command) -> Option<&'static str> {
@@ -82,10 +84,9 @@ fn refused_form(command: &Command) -> Option<&'static str> {
     })
 }
 
-/// Whether a steady writer sends at most 10,000 records and ends within 10 minutes. `every` is the interval
-/// between records in µs.
-fn is_short_write(count: i64, every: u64) -> bool {
-    count <= 10_000 && every.saturating_mul(count as u64) <= 600_000_000
+/// Whether a steady writer sends few enough records, and ends soon enough, to be run in real time.
+fn is_short_write(count: i64, interval_micros: u64) -> bool {
+    count <= MAX_STEADY_RECORDS && interval_micros.saturating_mul(count as u64) <= MAX_STEADY_WRITE_MICROS
 }
 
 /// Whether the voters are c1, c2 and so on, with c1 leading in epoch 1.

@@ -71,7 +71,7 @@ fn judge_expectations(text: &str, recording: &Recording) -> Vec<ExpectResult> {
             roles: &BTreeMap::new(),
             clients: &Clients::default(),
             controllers: recording.header.controllers.len(),
-            is_stale: since_snapshot.filter(|line| may_change_cluster(line)).count() > 0,
+            is_snapshot_stale: since_snapshot.filter(|line| may_change_cluster(line)).count() > 0,
         };
         let source = text.lines().nth(line.at.line as usize - 1).unwrap_or_default();
         // The verdict only carries this number, and no test looks at it.

@@ -40,7 +40,7 @@ const CHECKPOINT_WAIT: Duration = Duration::from_millis(450);
 /// The cluster counts as settled after this long without a change.
 pub const SETTLE_TIME: Duration = Duration::from_millis(500);
 /// A `replica.lag.time.max.ms` of one hour, so that no follower leaves the ISR for lagging.
-pub const NO_LAG: &str = "3600000";
+pub const ONE_HOUR_LAG_LIMIT_MS: &str = "3600000";
 
 /// Properties of every node: time-outs short enough to wait for but safe on a busy machine, and no automatic actions.
 pub fn properties() -> BTreeMap<String, String> {
@@ -89,16 +89,16 @@ pub struct Cluster {
     pub proxy: Proxy,
     /// The names of all partitions created so far.
     pub partitions: Vec<String>,
-    /// Produce requests not answered yet, by the act's number.
-    open: BTreeMap<u32, JoinHandle<LabResult<Value>>>,
+    /// The Produce requests whose response no `Act::Answer` has taken yet, by act number.
+    pending_produces: BTreeMap<u32, JoinHandle<LabResult<Value>>>,
     /// How many metadata changes, Fetches and AlterPartition requests earlier snapshots of the cluster have reported,
     /// in that order.
-    pub(crate) reported: [usize; 3],
+    pub(crate) reported_counts: [usize; 3],
     /// The number of proposals (ISR changes asked for by AlterPartition) at the time of the last `Act::Hold`, which
     /// makes the proxy keep back messages.
-    proposals_before: usize,
+    proposals_before_hold: usize,
     /// The links that are cut. Administrative requests avoid brokers that cannot reach the controllers.
-    isolated: Vec<Link>,
+    cut_links: Vec<Link>,
     /// The session granted last to an `Act::SessionFetch`.
     fetch_session: i32,
     pub(crate) quorum: KnownQuorum,
@@ -119,10 +119,10 @@ impl Cluster {
             processes,
             proxy,
             partitions: Vec::new(),
-            open: BTreeMap::new(),
-            reported: [0; 3],
-            proposals_before: 0,
-            isolated: Vec::new(),
+            pending_produces: BTreeMap::new(),
+            reported_counts: [0; 3],
+            proposals_before_hold: 0,
+            cut_links: Vec::new(),
             fetch_session: 0,
         })
     }
@@ -211,7 +211,7 @@ impl Cluster {
         let live = self.processes.live(&brokers);
         let controllers = &self.processes.spec.controllers;
         let is_cut = |broker, controller| {
-            self.isolated
+            self.cut_links
                 .iter()
                 .any(|link| [(link.from, link.to), (link.to, link.from)].contains(&(broker, controller)))
         };
@@ -223,7 +223,7 @@ impl Cluster {
     }
 
     /// Performs the act with serial number `n`, and returns its result as a recording (the file of the run) keeps it. A
-    /// Produce request that has no response within `patience_ms` stays open, for a later `Act::Answer`.
+    /// Produce request that has no response within `patience_ms` stays pending, for a later `Act::Answer`.
     pub async fn act(&mut self, n: u32, act: &Act) -> LabResult<Value> {
         let port = |cluster: &Self, broker: &i32| cluster.processes.client_port(*broker);
         match act {
@@ -236,12 +236,13 @@ impl Cluster {
                 let patience = Duration::from_millis((*patience_ms).into());
                 match timeout(patience, &mut pending).await {
                     Ok(answer) => return answer.map_err(|error| LabError(error.to_string()))?,
-                    Err(_) => self.open.insert(n, pending),
+                    Err(_) => self.pending_produces.insert(n, pending),
                 };
                 return Ok(json!({"open": true}));
             }
             Act::Answer { of } => {
-                let pending = self.open.remove(of).ok_or_else(|| LabError(format!("no request {of} is open")))?;
+                let pending =
+                    self.pending_produces.remove(of).ok_or_else(|| LabError(format!("no request {of} is open")))?;
                 return pending.await.map_err(|error| LabError(error.to_string()))?;
             }
             Act::SessionFetch { partition, to, session_epoch, offset } => {
@@ -289,7 +290,7 @@ impl Cluster {
             Act::Pause { node } => self.processes.pause(*node, true)?,
             Act::Resume { node } => self.processes.pause(*node, false)?,
             Act::Hold { links } => {
-                self.proposals_before = self.proxy.proposals().len();
+                self.proposals_before_hold = self.proxy.proposals().len();
                 self.proxy.hold(links);
             }
             Act::Release { links } => {
@@ -298,12 +299,12 @@ impl Cluster {
                 self.proxy.release(links);
             }
             Act::Cut { links } => {
-                self.isolated.extend(links);
+                self.cut_links.extend(links);
                 self.proxy.cut(links);
             }
             Act::Heal { links } => {
                 let covers = |a: &Link, b: &Link| (a.from, a.to) == (b.from, b.to) || (a.from, a.to) == (b.to, b.from);
-                self.isolated.retain(|cut| !links.iter().any(|link| covers(link, cut)));
+                self.cut_links.retain(|cut| !links.iter().any(|link| covers(link, cut)));
                 self.proxy.heal(links);
             }
             Act::Reset { links } => self.proxy.reset(links),
@@ -324,9 +325,14 @@ impl Cluster {
         Ok(self.processes.client_port(broker))
     }
 
-    /// The act numbers of pending Produce requests, and whether each has its response yet.
-    pub fn pending_produces(&self) -> Vec<(u32, bool)> {
-        self.open.iter().map(|(n, pending)| (*n, pending.is_finished())).collect()
+    /// Whether the act with this number is a Produce request whose response no `Act::Answer` has taken yet.
+    pub fn is_produce_pending(&self, act_number: u32) -> bool {
+        self.pending_produces.contains_key(&act_number)
+    }
+
+    /// The act numbers of the pending Produce requests whose response has arrived.
+    pub fn answered_produces(&self) -> Vec<u32> {
+        self.pending_produces.iter().filter(|(_, task)| task.is_finished()).map(|(act_number, _)| *act_number).collect()
     }
 
     /// Waits until every running broker has created its replicas of a topic.
@@ -361,8 +367,7 @@ impl Cluster {
         let begin = Instant::now();
         loop {
             let log = self.metadata();
-            // `log.brokers` maps each broker to whether it is fenced.
-            let unfenced = registration_count(&log) > before && log.brokers.get(&node) == Some(&false);
+            let unfenced = registration_count(&log) > before && log.is_unfenced(node);
             if unfenced && self.lists_brokers(node, &[node]).await {
                 return Ok(());
             }
@@ -390,12 +395,12 @@ impl Cluster {
         match condition {
             WaitCondition::Held { link } => return Ok(self.proxy.held(*link, WAIT_TIMEOUT).await),
             WaitCondition::Proposed { broker } => {
-                return Ok(self.proxy.proposed(*broker, self.proposals_before, WAIT_TIMEOUT).await);
+                return Ok(self.proxy.proposed(*broker, self.proposals_before_hold, WAIT_TIMEOUT).await);
             }
             WaitCondition::Quorum { active } => return Ok(self.await_quorum().await? == *active),
             WaitCondition::Facts { subject, facts } => return self.await_facts(subject, facts).await,
             WaitCondition::Rest => {
-                self.settle(SETTLE_TIME).await?;
+                self.await_settled_state(SETTLE_TIME).await?;
                 return Ok(true);
             }
             WaitCondition::Time { for_ms } => {
@@ -418,8 +423,8 @@ impl Cluster {
                     record.is_some_and(|record| lab::recording::has_facts(record, facts))
                 }
                 WaitCondition::Reassigned { partition } => !log.reassigning().any(|name| name == partition),
-                WaitCondition::Fenced { broker } => log.brokers.get(broker) == Some(&true),
-                WaitCondition::Unfenced { broker } => log.brokers.get(broker) == Some(&false),
+                WaitCondition::Fenced { broker } => log.is_fenced(*broker),
+                WaitCondition::Unfenced { broker } => log.is_unfenced(*broker),
                 _ => true,
             };
             if is_met || begin.elapsed() > limit {

@@ -16,6 +16,7 @@ use tokio::time::sleep;
 use super::{Cluster, SETTLE_TIME};
 use crate::error::{LabError, LabResult};
 use crate::proxy::decode::Exchange;
+use crate::recorder::Recorder;
 use crate::requests::{FetchParams, fetch, list_offsets};
 use crate::wire::partition_of;
 use crate::{disk, internal_records};
@@ -36,16 +37,19 @@ const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
 
 impl Cluster {
-    /// Waits until nothing has changed for `quiet`, and returns the partitions by name, and the facts. While the facts
-    /// show a busy client it waits longer, up to `facts::BUSY_MS`.
-    pub async fn settle(&mut self, mut quiet: Duration) -> LabResult<(BTreeMap<String, Partition>, Facts)> {
+    /// Waits until nothing has changed for `settle_time`, and returns the partitions by name, and the facts. While the
+    /// facts show a busy client it waits longer, up to `facts::BUSY_MS`.
+    pub async fn await_settled_state(
+        &mut self,
+        mut settle_time: Duration,
+    ) -> LabResult<(BTreeMap<String, Partition>, Facts)> {
         if !self.java_clients.is_empty() {
-            quiet = quiet.max(Duration::from_millis(facts::SETTLE_TIME_MS.into()));
+            settle_time = settle_time.max(Duration::from_millis(facts::SETTLE_TIME_MS.into()));
         }
         let begin = Instant::now();
         let (mut last_partitions, mut last_facts) = self.read_state().await?;
-        let mut since = Instant::now();
-        while since.elapsed() < quiet
+        let mut last_change = Instant::now();
+        while last_change.elapsed() < settle_time
             || facts::is_busy(&last_facts) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
         {
             sleep(MIN_POLL_INTERVAL.max(self.poll_interval())).await;
@@ -53,7 +57,7 @@ impl Cluster {
             let [before, after] = [(&last_partitions, &last_facts), (&partitions, &facts)]
                 .map(|(partitions, facts)| (without_idle_changes(partitions), facts));
             if before != after {
-                since = Instant::now();
+                last_change = Instant::now();
                 if begin.elapsed() > WAIT_TIMEOUT {
                     return Err(LabError(format!("the cluster does not settle: {before:?} became {after:?}")));
                 }
@@ -137,18 +141,17 @@ impl Cluster {
         Ok(replica)
     }
 
-    /// Waits for the cluster to settle, and returns its state and what happened since the previous snapshot. If `quiet`
-    /// is `None`, logs are still growing, so it waits only for brokers to learn of the last change.
-    /// `n` is the number of the last act, `line` the story's line, and `ms` gives the time since the recording began.
+    /// Waits for the cluster to settle, and returns its state and what happened since the previous snapshot. If
+    /// `settle_time` is `None`, logs are still growing, so it waits only for brokers to learn of the last change.
+    /// The snapshot is labelled with the story's `line_number`, and with the recorder's last number and time.
     pub async fn snapshot(
         &mut self,
-        n: u32,
-        line: u32,
-        quiet: Option<Duration>,
-        ms: impl Fn() -> u64,
+        recorder: &Recorder,
+        line_number: u32,
+        settle_time: Option<Duration>,
     ) -> LabResult<Snapshot> {
-        let (partitions, facts) = match quiet {
-            Some(quiet) => self.settle(quiet).await?,
+        let (partitions, facts) = match settle_time {
+            Some(settle_time) => self.await_settled_state(settle_time).await?,
             None => {
                 sleep(SETTLE_TIME).await;
                 (self.read_state().await?.0, Facts::new())
@@ -159,8 +162,8 @@ impl Cluster {
         let quorum = self.read_quorum().await;
         let log = self.metadata();
         let (exchanges, proposals) = (self.proxy.exchanges(), self.proxy.proposals());
-        let [changes_before, fetches_before, proposals_before] = self.reported;
-        self.reported = [log.changes.len(), exchanges.len(), proposals.len()];
+        let [changes_before, fetches_before, proposals_before] = self.reported_counts;
+        self.reported_counts = [log.changes.len(), exchanges.len(), proposals.len()];
         let notable_fetches = notable_fetches(&exchanges);
         // Kafka renames a log's directory before it deletes it. Those are listed only once a topic has been deleted.
         let any_deleted = log.changes.iter().any(|change| change["rec"] == "RemoveTopicRecord");
@@ -168,9 +171,9 @@ impl Cluster {
         let renamed_logs =
             brokers.map(|id| (format!("b{id}"), disk::renamed_logs(&self.processes.data(*id)))).collect();
         Ok(Snapshot {
-            n,
-            line,
-            unsettled: quiet.is_none(),
+            n: recorder.last_number(),
+            line: line_number,
+            unsettled: settle_time.is_none(),
             partitions,
             disk_full,
             renamed_logs,
@@ -184,7 +187,7 @@ impl Cluster {
                 .map(|(_, json)| json)
                 .take(MAX_FETCHES)
                 .collect(),
-            ms: ms(),
+            ms: recorder.elapsed_ms(),
         })
     }
 }

@@ -18,7 +18,7 @@ impl Driver<'_> {
     /// Sends a request over the protocol if there is an `Act` (an action on the real cluster) for it. Otherwise, and
     /// whenever the story prints the result, Kafka's own tool sends it.
     pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> LabResult<()> {
-        self.tool_timeout_ms = if self.cluster.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
+        self.tool_waited_ms = if self.cluster.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
         let is_printed = admin.name.as_ref().is_some_and(|name| self.printed_requests.contains(name));
         let Some(act) = act_for(admin) else {
             self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;
@@ -30,7 +30,7 @@ impl Driver<'_> {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {
             // For a request with a name (`as=NAME`), note the number of the next act, whose result is its answer.
-            self.answers.extend(admin.name.clone().map(|name| (name, self.recorder.number() + 1)));
+            self.request_act_numbers.extend(admin.name.clone().map(|name| (name, self.recorder.last_number() + 1)));
             for request in self.single_requests(&act) {
                 self.act(request).await?;
             }

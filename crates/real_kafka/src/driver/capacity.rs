@@ -1,4 +1,5 @@
-//! Full disks and retention: limits a broker's disk, and waits for the halts and deletions that brokers decide on their own.
+//! Runs the story command `capacity`, which limits a broker's disk. Also waits for what brokers do on their own:
+//! halting on a full disk, and deleting records by retention.
 
 use lab::act::Act;
 use lab::recording::{RETENTION_CHECK_INTERVAL, WaitCondition};
@@ -20,14 +21,12 @@ impl Driver<'_> {
 
     /// Waits until no more brokers halt on a full disk. A batch that halts its leader is retried on the next leader,
     /// and may halt that too.
-    pub(super) async fn await_halts(&mut self) -> LabResult<()> {
-        // Only brokers `on_tmpfs` have a limited disk. `is_stale` means that something happened since the last snapshot.
-        while self.is_stale && !self.cluster.processes.spec.on_tmpfs.is_empty() {
+    pub(super) async fn await_full_disk_halts(&mut self) -> LabResult<()> {
+        // Only brokers `on_tmpfs` have a limited disk.
+        while self.is_snapshot_stale && !self.cluster.processes.spec.on_tmpfs.is_empty() {
             if self.clients.have_work(self.cluster) {
                 self.wait(WaitCondition::Rest).await?;
-                producing::collect(self).await?;
-                let retry_failed = true;
-                producing::send(self, retry_failed).await?;
+                producing::handle_responses_and_retry(self).await?;
             }
             self.wait(WaitCondition::Rest).await?;
             let down = self.brokers_awaiting_fencing();

@@ -16,39 +16,40 @@ impl Driver<'_> {
     pub(super) async fn expect(&mut self, line: (&StoryLine, &str), condition: &Condition) -> LabResult<()> {
         if condition.subject != Subject::Time {
             self.send_batches().await?;
-            let unfenced = self.brokers_awaiting_fencing();
+            let awaiting_fencing = self.brokers_awaiting_fencing();
             // If the engine, which runs the story alongside, has already fenced these brokers, wait until Kafka has
             // too.
-            match unfenced.iter().all(|broker| self.engine.has_fenced(*broker)) && !unfenced.is_empty() {
+            match awaiting_fencing.iter().all(|broker| self.engine.has_fenced(*broker)) && !awaiting_fencing.is_empty()
+            {
                 true => self.settle().await?,
                 false => self.snapshot_if_stable().await?,
             }
         }
         // If the line is about a Produce whose response has arrived since, record that response first.
         if let Subject::Answer(name) = &condition.subject
-            && let Some(of) = self.answers.get(name).copied()
-            && self.cluster.pending_produces().contains(&(of, true))
+            && let Some(act_number) = self.request_act_numbers.get(name).copied()
+            && self.cluster.answered_produces().contains(&act_number)
         {
-            self.act(Act::Answer { of }).await?;
+            self.act(Act::Answer { of: act_number }).await?;
         }
         // Still stale if no snapshot could be taken, because a dead broker has not been fenced yet.
-        let is_stale = self.is_stale;
+        let is_snapshot_stale = self.is_snapshot_stale;
         // Some facts (the named values that the line checks) need a read-only request of their own.
-        if !is_stale {
+        if !is_snapshot_stale {
             for act in requests_for(condition, self.recorder.lines()) {
                 self.act(act).await?;
             }
-            self.is_stale = false;
+            self.is_snapshot_stale = false;
         }
         let observed = Observed {
             lines: self.recorder.lines(),
-            answers: &self.answers,
+            answers: &self.request_act_numbers,
             clients: &self.clients,
             controllers: self.cluster.processes.spec.controllers.len(),
             roles: &self.roles,
-            is_stale,
+            is_snapshot_stale,
         };
-        let expect = judge(line, condition, &observed, &self.engine, self.recorder.number());
+        let expect = judge(line, condition, &observed, &self.engine, self.recorder.last_number());
         self.recorder.write(Line::Expect(expect));
         Ok(())
     }

@@ -7,6 +7,9 @@ use replication::message::application::StartPosition;
 use super::Driver;
 use crate::error::{LabError, LabResult};
 
+/// One Fetch may be redirected to another replica, one reads, and one finds no more records.
+const MAX_FETCHES_PER_READ: u32 = 3;
+
 /// Assigns a partition to a consumer, at a start position.
 pub async fn consume(driver: &mut Driver<'_>, name: &str, partition: &str, from: StartPosition) -> LabResult<()> {
     if !driver.clients.consumers.contains_key(name) {
@@ -38,8 +41,7 @@ pub async fn read(driver: &mut Driver<'_>) -> LabResult<()> {
         .flat_map(|(name, consumer)| consumer.positions.keys().map(|partition| (name.clone(), partition.clone())))
         .collect();
     for (name, partition) in positions {
-        // One Fetch may be redirected to another replica, one reads, and one finds no more records.
-        for _ in 0..3 {
+        for _ in 0..MAX_FETCHES_PER_READ {
             if !read_once(driver, &name, &partition).await? {
                 break;
             }

@@ -22,7 +22,7 @@ use crate::support::tool_command;
 
 impl Driver<'_> {
     /// Runs the line if it is for a client or one of their tools, and says whether it was.
-    pub(super) async fn java_line(&mut self, line: &Line) -> LabResult<bool> {
+    pub(super) async fn maybe_run_java_line(&mut self, line: &Line) -> LabResult<bool> {
         let mut result = Value::Null;
         match &line.command {
             command if tool_command(command).is_some() => {
@@ -72,16 +72,16 @@ impl Driver<'_> {
             }
             Command::Txn(TxnCommand::Offsets { producer, consumer }) => self.send_offsets(producer, consumer).await?,
             Command::Txn(TxnCommand::Copy { producer, consumer, to }) => self.copy(producer, consumer, to).await?,
-            Command::Group(command) => self.member_call(command).await?,
+            Command::Group(command) => self.run_group_command(command).await?,
             _ => return Ok(false),
         }
-        self.is_stale |= !matches!(line.command, Command::Print(_));
+        self.is_snapshot_stale |= !matches!(line.command, Command::Print(_));
         self.record_line(line.text.clone(), result);
         Ok(true)
     }
 
     /// Runs a group command as a call on the Java consumer that it names.
-    async fn member_call(&mut self, command: &GroupCommand) -> LabResult<()> {
+    async fn run_group_command(&mut self, command: &GroupCommand) -> LabResult<()> {
         match command {
             GroupCommand::Subscribe { by, topics } => {
                 self.call_at_each_start(by, json!({"do": "subscribe", "topics": topics})).await
@@ -106,7 +106,7 @@ impl Driver<'_> {
     }
 
     /// Starts, stops or crashes a Java client. Only the kind of `act` matters, not the node that it names.
-    pub(super) async fn on_client(&mut self, name: &str, act: &Act) -> LabResult<()> {
+    pub(super) async fn act_on_client(&mut self, name: &str, act: &Act) -> LabResult<()> {
         match act {
             Act::Start { .. } => self.cluster.start_client(name).await?,
             Act::Crash { .. } => self.cluster.end_client(name).await?,
@@ -116,7 +116,7 @@ impl Driver<'_> {
             }
             _ => return Err(LabError(format!("the lab cannot {} a client", act.name()))),
         }
-        self.is_stale = true;
+        self.is_snapshot_stale = true;
         self.record_line(format!("{} {name}", act.name()), Value::Null);
         Ok(())
     }

@@ -16,31 +16,31 @@ use crate::error::LabResult;
 const AUTO_COMMIT_MS: u32 = 5_000;
 
 impl Driver<'_> {
-    /// Waits for those facts (named values) of a condition that clients, coordinators and leaders are asked for.
-    /// Transient values are not waited for, because polling could miss them.
-    pub(super) async fn await_facts(&mut self, condition: &Condition) -> LabResult<()> {
-        let is_recorded = |name: &str| match condition.subject {
+    /// In a story with Java clients, waits for those facts (named values) of the condition that are read from clients,
+    /// coordinators and leaders. Transient values are not waited for, because polling could miss them.
+    pub(super) async fn await_java_client_facts(&mut self, condition: &Condition) -> LabResult<()> {
+        let is_polled = |name: &str| match condition.subject {
             Subject::Partition(_) => name == "last-stable-offset",
             Subject::Position { .. } => name == "position",
             Subject::Producer(_) => !["error", "producer-id"].contains(&name),
             Subject::Consumer(_) | Subject::Group(_) | Subject::GroupOffset { .. } => name != "pending",
             _ => false,
         };
-        let recorded = condition
+        let polled = condition
             .facts
             .iter()
-            .filter(|(spec, wanted)| is_recorded(spec.name) && !is_transient(spec.name, &wanted.to_string()));
-        let facts = BTreeMap::from_iter(recorded.map(|(spec, wanted)| (spec.name.into(), wanted.to_string())));
+            .filter(|(spec, wanted)| is_polled(spec.name) && !is_transient(spec.name, &wanted.to_string()));
+        let facts = BTreeMap::from_iter(polled.map(|(spec, wanted)| (spec.name.into(), wanted.to_string())));
         if facts.is_empty() || !self.has_java_clients {
             return Ok(());
         }
         self.wait(WaitCondition::Facts { subject: condition.subject_text.clone(), facts }).await?;
-        self.is_stale = true;
+        self.is_snapshot_stale = true;
         Ok(())
     }
 
     /// Waits until every polling subscriber has joined its group, and the sessions of crashed ones have ended.
-    pub(super) async fn await_members(&mut self) -> LabResult<()> {
+    pub(super) async fn await_group_members(&mut self) -> LabResult<()> {
         if self.cluster.java_clients.is_empty() {
             return Ok(());
         }
@@ -67,7 +67,7 @@ impl Driver<'_> {
                     facts: [("members".into(), format!("{least}..{most}"))].into(),
                 })
                 .await?;
-                self.is_stale = true;
+                self.is_snapshot_stale = true;
             }
         }
         Ok(())

@@ -26,7 +26,7 @@ impl Driver<'_> {
         });
         self.printed_requests = printed.collect();
         for (at, text) in (1..).zip(text.lines()) {
-            self.line = at;
+            self.line_number = at;
             if let Some(result) = self.run_comment(text).await {
                 result.map_err(|error| at_line(at, text, error))?;
             }
@@ -41,7 +41,7 @@ impl Driver<'_> {
             let result = match &line.command {
                 Command::Expect(condition) => self.expect((line, text), condition).await,
                 Command::ExpectPrinted { lines, among_others } => {
-                    let last_act = self.recorder.number();
+                    let last_act = self.recorder.last_number();
                     let expect =
                         expectation::printed::check(story, line, lines, *among_others, self.recorder.lines(), last_act);
                     self.recorder.write(Line::Expect(expect));
@@ -75,10 +75,10 @@ impl Driver<'_> {
     }
 
     async fn run_line(&mut self, line: &StoryLine) -> LabResult<()> {
-        if self.has_java_clients && self.java_line(line).await? || self.throttle_line(line).await? {
+        if self.has_java_clients && self.maybe_run_java_line(line).await? || self.maybe_run_throttle_line(line).await? {
             return Ok(());
         }
-        let (command, is_rack) = (&line.command, !line.racks.is_empty());
+        let (command, names_a_rack) = (&line.command, !line.racks.is_empty());
         // Consecutive `produce` lines may share a batch, so batches are sent only before a line that does more than
         // produce or narrate.
         let is_caption = matches!(
@@ -110,12 +110,12 @@ impl Driver<'_> {
                 self.clients.commit(by, &partition.to_string(), *offset);
                 Ok(())
             }
-            Command::Crash(names) => self.on_nodes(names, is_rack, |node| Act::Crash { node }).await,
-            Command::LoseDisk(names) => self.on_nodes(names, is_rack, |node| Act::LoseDisk { node }).await,
-            Command::Stop(names) => self.on_nodes(names, is_rack, |node| Act::Stop { node }).await,
-            Command::Start(names) => self.on_nodes(names, is_rack, |node| Act::Start { node }).await,
-            Command::Pause(names) => self.on_nodes(names, is_rack, |node| Act::Pause { node }).await,
-            Command::Resume(names) => self.on_nodes(names, is_rack, |node| Act::Resume { node }).await,
+            Command::Crash(names) => self.act_on_nodes(names, names_a_rack, |node| Act::Crash { node }).await,
+            Command::LoseDisk(names) => self.act_on_nodes(names, names_a_rack, |node| Act::LoseDisk { node }).await,
+            Command::Stop(names) => self.act_on_nodes(names, names_a_rack, |node| Act::Stop { node }).await,
+            Command::Start(names) => self.act_on_nodes(names, names_a_rack, |node| Act::Start { node }).await,
+            Command::Pause(names) => self.act_on_nodes(names, names_a_rack, |node| Act::Pause { node }).await,
+            Command::Resume(names) => self.act_on_nodes(names, names_a_rack, |node| Act::Resume { node }).await,
             Command::Roll { brokers, wait, .. } => self.roll(brokers, *wait).await,
             Command::Isolate(names) => {
                 let mut links = Vec::new();
@@ -177,7 +177,7 @@ impl Driver<'_> {
             Command::Run(time) => self.run_for(u32::try_from(time / 1000).unwrap_or(u32::MAX)).await,
             Command::RunUntil { condition, .. } => self.run_until(condition).await,
             Command::Settle { .. } => {
-                self.await_writers_and_moves().await?;
+                self.await_writers_and_reassignments().await?;
                 self.settle().await
             }
             // The cluster was started from this line.

@@ -2,9 +2,9 @@
 //! such as a request or a crash) and wait; `lines` maps the story's lines to the other modules.
 //!
 //! Model time and real time are unrelated, so the lab, which runs stories on a real Kafka, keeps a story's order and
-//! not its times. `settle`, `run` and `run until` let the cluster come to rest and take a snapshot of its state. A
-//! `run` shorter than a broker session does not wait for a dead broker to be fenced, and no snapshot is taken while
-//! such a session is still running.
+//! not its times. The story commands `settle`, `run` and `run until` let the cluster come to rest and take a snapshot
+//! of its state. A `run` shorter than the broker session time-out does not wait for a dead broker to be fenced, and no
+//! snapshot is taken until that broker is fenced.
 
 mod admin;
 mod capacity;
@@ -39,8 +39,8 @@ use crate::support::{has_java_clients, has_throttles};
 
 /// A wait that ends this fast found its condition already true.
 const IMMEDIATE_WAIT: Duration = Duration::from_millis(25);
-/// How long a request is waited for before the story goes on.
-const WAIT_TIMEOUT_MS: u32 = 3_000;
+/// How long the response to a Produce request is waited for. After that the story goes on, and the request is pending.
+const PRODUCE_PATIENCE_MS: u32 = 3_000;
 
 /// A story that is running on a real cluster.
 #[derive(Debug)]
@@ -59,26 +59,26 @@ pub struct Driver<'a> {
     /// The engine runs the story alongside, to recognise expectations about transient states.
     engine: Engine,
     /// The act number of each named request (`as=NAME`).
-    answers: BTreeMap<String, u32>,
+    request_act_numbers: BTreeMap<String, u32>,
     /// The links between nodes that are currently held (their messages wait) or cut.
     held: Vec<Link>,
     cut: Vec<Link>,
     /// The cluster may have changed since the last snapshot.
-    is_stale: bool,
-    /// The last act was a `step`, which lets one message through a held link.
-    just_stepped: bool,
+    is_snapshot_stale: bool,
+    /// The last act was the story command `step`, which lets one message through a held link.
+    was_last_act_step: bool,
     /// Links were healed since the last snapshot.
-    has_healed: bool,
+    has_healed_links: bool,
     /// A process was started since the cluster last settled.
     has_started_node: bool,
     /// A process or link has changed since the quorum was last stable, so an election may be running.
-    may_elect: bool,
+    may_be_electing: bool,
     /// How long the last tool waited for a controller before it timed out.
-    tool_timeout_ms: u32,
+    tool_waited_ms: u32,
     /// The node id of a controller by its role, such as `active`, or by an alias that the story has given it.
     roles: BTreeMap<String, i32>,
     /// The number of the story line that is running, from 1.
-    line: u32,
+    line_number: u32,
     /// Requests that the story prints. Kafka's own tool sends them, so that its output can be compared.
     printed_requests: BTreeSet<String>,
 }
@@ -99,17 +99,17 @@ impl<'a> Driver<'a> {
             recorder,
             engine: Engine::new(story),
             clients: Clients::default(),
-            answers: BTreeMap::new(),
+            request_act_numbers: BTreeMap::new(),
             held: Vec::new(),
             cut: Vec::new(),
-            is_stale: false,
-            just_stepped: false,
-            has_healed: false,
+            is_snapshot_stale: false,
+            was_last_act_step: false,
+            has_healed_links: false,
             has_started_node: false,
-            may_elect: true,
-            tool_timeout_ms: 0,
+            may_be_electing: true,
+            tool_waited_ms: 0,
             roles: BTreeMap::new(),
-            line: 0,
+            line_number: 0,
             printed_requests: BTreeSet::new(),
         }
     }
@@ -118,7 +118,7 @@ impl<'a> Driver<'a> {
     pub async fn act(&mut self, act: Act) -> LabResult<Value> {
         let n = self.recorder.next_number();
         let result = self.cluster.act(n, &act).await?;
-        self.just_stepped = matches!(act, Act::Step { .. });
+        self.was_last_act_step = matches!(act, Act::Step { .. });
         let is_read_only = match &act {
             Act::Tool(tool) => !matches!(
                 tool,
@@ -126,18 +126,18 @@ impl<'a> Driver<'a> {
             ),
             _ => matches!(act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }),
         };
-        self.is_stale |= !is_read_only;
+        self.is_snapshot_stale |= !is_read_only;
         // Acts on processes and links are the ones that have no result.
-        self.may_elect |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
-        self.has_healed |= matches!(act, Act::Heal { .. });
+        self.may_be_electing |= !is_read_only && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
+        self.has_healed_links |= matches!(act, Act::Heal { .. });
         self.has_started_node |= matches!(act, Act::Start { .. });
         self.record_act(n, act, result.clone());
         Ok(result)
     }
 
     fn record_act(&mut self, n: u32, act: Act, result: Value) {
-        let ms = self.recorder.ms();
-        self.recorder.write(Line::Act(RecordedAct { n, line: self.line, act, result, ms }));
+        let ms = self.recorder.elapsed_ms();
+        self.recorder.write(Line::Act(RecordedAct { n, line: self.line_number, act, result, ms }));
     }
 
     async fn wait(&mut self, condition: WaitCondition) -> LabResult<()> {
@@ -145,17 +145,17 @@ impl<'a> Driver<'a> {
         let met = self.cluster.wait(&condition).await?;
         self.has_started_node &= condition != WaitCondition::Rest;
         // A condition that was already true means that nothing has changed.
-        self.is_stale |= begun.elapsed() > IMMEDIATE_WAIT;
+        self.is_snapshot_stale |= begun.elapsed() > IMMEDIATE_WAIT;
         self.record_wait(condition, met);
         Ok(())
     }
 
     fn record_wait(&mut self, condition: WaitCondition, met: bool) {
-        let (n, ms) = (self.recorder.next_number(), self.recorder.ms());
+        let (n, ms) = (self.recorder.next_number(), self.recorder.elapsed_ms());
         let duration_ms = match &condition {
             WaitCondition::Reassigned { partition } => self.cluster.metadata().reassignment_durations.remove(partition),
             _ => None,
         };
-        self.recorder.write(Line::Wait(Wait { n, line: self.line, condition, met, duration_ms, ms }));
+        self.recorder.write(Line::Wait(Wait { n, line: self.line_number, condition, met, duration_ms, ms }));
     }
 }

@@ -14,8 +14,8 @@ use crate::wire::partition_of;
 const CRASH_INTERVAL_MS: u32 = 1_000;
 
 impl Driver<'_> {
-    /// The node id for a name in a story. In a story that declares no quorum, `on_nodes` may replace c1 with another
-    /// controller.
+    /// The node id for a name in a story. In a story that declares no quorum, `act_on_nodes` may replace c1 with
+    /// another controller.
     pub(super) fn node(&self, name: &NodeName) -> LabResult<i32> {
         match name {
             NodeName::Broker(id) => Ok(*id),
@@ -29,16 +29,16 @@ impl Driver<'_> {
 
     /// Applies the action that `act_for` gives to each named process. If the names come from a rack, those already in
     /// the wanted state are skipped.
-    pub(super) async fn on_nodes(
+    pub(super) async fn act_on_nodes(
         &mut self,
         names: &[NodeName],
-        is_rack: bool,
+        names_a_rack: bool,
         act_for: impl Fn(i32) -> Act,
     ) -> LabResult<()> {
         for name in names {
             if let NodeName::Client(name) = name {
                 // For a client only the kind of act matters, so the node id is a dummy.
-                self.on_client(name, &act_for(0)).await?;
+                self.act_on_client(name, &act_for(0)).await?;
                 continue;
             }
             let mut node = self.node(name)?;
@@ -64,7 +64,7 @@ impl Driver<'_> {
                 Act::LoseDisk { .. } => &["up", "paused", "down"],
                 _ => &["up", "paused"],
             };
-            if is_rack && !required_states.contains(&self.cluster.processes.state(node)) {
+            if names_a_rack && !required_states.contains(&self.cluster.processes.state(node)) {
                 continue;
             }
             if matches!(act, Act::Crash { .. } | Act::LoseDisk { .. }) && !self.brokers_awaiting_fencing().is_empty() {

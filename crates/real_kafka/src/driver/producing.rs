@@ -1,6 +1,6 @@
 //! Sends the batches of the story's producers, one request at a time.
 //!
-//! A batch goes to the leader that the controller has on record. While no leader is up, or after a retriable error, it waits
+//! A batch goes to the leader in the controller's metadata. While no leader is up, or after a retriable error, it waits
 //! until the cluster has settled. With acks=0 it goes to the leader the producer last knew, until a broker closes the
 //! connection. An idempotent producer bumps its epoch after a sequence gap that no retry can fill.
 
@@ -8,7 +8,7 @@ use kafka_protocol::ResponseError;
 use lab::act::Act;
 use serde_json::Value;
 
-use super::{Driver, WAIT_TIMEOUT_MS};
+use super::{Driver, PRODUCE_PATIENCE_MS};
 use crate::error::LabResult;
 use crate::requests::init_producer_id;
 use crate::wire::error_name;
@@ -23,15 +23,15 @@ fn is_retriable(name: &str) -> bool {
 }
 
 /// Sends the pending batches in order. A batch that failed blocks the later ones of its partition, and is only retried
-/// if `retry` is set.
-pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
+/// if `retry_failed` is set.
+pub async fn send(driver: &mut Driver<'_>, retry_failed: bool) -> LabResult<()> {
     let names: Vec<String> = driver.clients.producers.keys().cloned().collect();
     for name in names {
         let mut blocked: Vec<String> = Vec::new();
         let mut at = 0;
         while let Some(batch) = driver.clients.producers[&name].batches.get(at) {
             // Skip a batch that is in flight, is behind a blocked one, or has failed and may not be retried yet.
-            if batch.pending_act.is_some() || blocked.contains(&batch.partition) || batch.was_sent && !retry {
+            if batch.pending_act.is_some() || blocked.contains(&batch.partition) || batch.was_sent && !retry_failed {
                 blocked.extend((batch.was_sent && batch.pending_act.is_none()).then(|| batch.partition.clone()));
                 at += 1;
                 continue;
@@ -43,14 +43,12 @@ pub async fn send(driver: &mut Driver<'_>, retry: bool) -> LabResult<()> {
                 continue;
             };
             // A finished batch leaves the queue, so `at` then already points at the next one.
-            match send_one(driver, &name, at, leader).await? {
-                true => {}
-                false => {
-                    if driver.clients.producers[&name].batches[at].pending_act.is_none() {
-                        blocked.push(partition);
-                    }
-                    at += 1;
+            let is_finished = send_one(driver, &name, at, leader).await?;
+            if !is_finished {
+                if driver.clients.producers[&name].batches[at].pending_act.is_none() {
+                    blocked.push(partition);
                 }
+                at += 1;
             }
         }
     }
@@ -85,7 +83,7 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
         driver.clients.producers.get_mut(name).expect("it exists").id = Some(id);
     }
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
-    producer.number(at);
+    producer.prepare_batch(at);
     let batch = &producer.batches[at];
     let act = Act::Produce {
         partition: batch.partition.clone(),
@@ -93,22 +91,22 @@ async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -
         acks: batch.acks,
         records: batch.records.clone(),
         timeout_ms: REQUEST_TIMEOUT_MS,
-        patience_ms: WAIT_TIMEOUT_MS,
+        patience_ms: PRODUCE_PATIENCE_MS,
         numbered: batch.numbered,
         size: batch.size,
     };
     let result = driver.act(act).await?;
-    let n = driver.recorder.number();
-    Ok(handle_answer(driver, name, at, n, &result))
+    let act_number = driver.recorder.last_number();
+    Ok(handle_answer(driver, name, at, act_number, &result))
 }
 
-/// Applies the result of the Produce request with serial number `n` to the batch at index `at`. Returns true if the
+/// Applies the result of the Produce request with this act number to the batch at index `at`. Returns true if the
 /// batch has left the queue.
-fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
+fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, act_number: u32, result: &Value) -> bool {
     let producer = driver.clients.producers.get_mut(name).expect("it exists");
     // `open` means that the response has not arrived yet.
     if result["open"] == true {
-        producer.batches[at].pending_act = Some(n);
+        producer.batches[at].pending_act = Some(act_number);
         return false;
     }
     producer.batches[at].pending_act = None;
@@ -138,18 +136,24 @@ fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result:
     true
 }
 
+/// Handles the responses that have arrived, and then sends the pending batches, including those that have failed.
+pub async fn handle_responses_and_retry(driver: &mut Driver<'_>) -> LabResult<()> {
+    handle_responses(driver).await?;
+    let retry_failed = true;
+    send(driver, retry_failed).await
+}
+
 /// Handles the responses that have arrived for pending Produce requests.
-pub async fn collect(driver: &mut Driver<'_>) -> LabResult<()> {
-    let answered = driver.cluster.pending_produces().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
-    for of in answered.collect::<Vec<_>>() {
+async fn handle_responses(driver: &mut Driver<'_>) -> LabResult<()> {
+    for act_number in driver.cluster.answered_produces() {
         let owner = driver.clients.producers.iter().find_map(|(name, producer)| {
-            let at = producer.batches.iter().position(|batch| batch.pending_act == Some(of))?;
+            let at = producer.batches.iter().position(|batch| batch.pending_act == Some(act_number))?;
             Some((name.clone(), at))
         });
         // A Produce from a story's `request` line has no owner. Its answer is taken when the story asks for it.
         if let Some((name, at)) = owner {
-            let result = driver.act(Act::Answer { of }).await?;
-            handle_answer(driver, &name, at, of, &result);
+            let result = driver.act(Act::Answer { of: act_number }).await?;
+            handle_answer(driver, &name, at, act_number, &result);
         }
     }
     Ok(())

@@ -26,7 +26,7 @@ impl Driver<'_> {
     /// After anything that may have started an election, waits for its end and records who won. Then updates the
     /// roles by which a story names controllers: `active`, `standby1` and so on, and `longest-log`.
     pub(super) async fn await_election(&mut self) -> LabResult<()> {
-        if !self.cluster.processes.spec.has_quorum() || !std::mem::take(&mut self.may_elect) {
+        if !self.cluster.processes.spec.has_quorum() || !std::mem::take(&mut self.may_be_electing) {
             return Ok(());
         }
         let active = self.cluster.await_quorum().await?;
@@ -44,7 +44,7 @@ impl Driver<'_> {
 
     /// The active controller if one is known, or else all controllers: those that a broker's requests may have to
     /// reach.
-    pub(super) fn deciding_controllers(&self) -> Vec<i32> {
+    pub(super) fn possibly_active_controllers(&self) -> Vec<i32> {
         self.roles.get("active").map_or_else(|| self.cluster.processes.spec.controllers.clone(), |active| vec![*active])
     }
 }

@@ -6,7 +6,7 @@ use replication::message::list_offsets::OffsetSpec;
 use scenario::language::command::{ProducerSequence, RawRequest};
 use scenario::language::value::NodeName;
 
-use super::{Driver, WAIT_TIMEOUT_MS};
+use super::{Driver, PRODUCE_PATIENCE_MS};
 use crate::clients::acks_number;
 use crate::error::{LabError, LabResult};
 
@@ -31,8 +31,8 @@ impl Driver<'_> {
                 acks: acks_number(*acks),
                 records: records.texts().collect(),
                 size: records.size.map(|size| size as u32),
-                timeout_ms: timeout_ms(*timeout),
-                patience_ms: WAIT_TIMEOUT_MS,
+                timeout_ms: capped_timeout_ms(*timeout),
+                patience_ms: PRODUCE_PATIENCE_MS,
                 numbered: numbered.map(|numbered| sequence_numbers(numbered, *transactional)),
             },
             RawRequest::Fetch { offset, epoch, isolation, last_fetched_epoch, rack, max_wait, min_bytes, .. } => {
@@ -43,7 +43,7 @@ impl Driver<'_> {
                     epoch: *epoch,
                     last_fetched_epoch: *last_fetched_epoch,
                     rack: rack.clone(),
-                    max_wait_ms: timeout_ms(*max_wait),
+                    max_wait_ms: capped_timeout_ms(*max_wait),
                     min_bytes: *min_bytes as i32,
                     read_committed: *isolation == replication::base::config::Isolation::ReadCommitted,
                 }
@@ -55,20 +55,20 @@ impl Driver<'_> {
                 Act::ListOffsets { partition, to, at: list_offsets_timestamp(*at), epoch: *epoch }
             }
             RawRequest::DeleteRecords { before, timeout } => {
-                Act::DeleteRecords { partition, to, before: *before, timeout_ms: timeout_ms(*timeout) }
+                Act::DeleteRecords { partition, to, before: *before, timeout_ms: capped_timeout_ms(*timeout) }
             }
             RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send WriteTxnMarkers".into())),
         };
         // Note under the request's name the number of the next act, whose result is the answer.
-        self.answers.insert(name.into(), self.recorder.number() + 1);
+        self.request_act_numbers.insert(name.into(), self.recorder.last_number() + 1);
         self.act(act).await.map(drop)
     }
 }
 
-fn timeout_ms(of_story: i64) -> i32 {
-    match of_story > DEFAULT_TIMEOUT_MS {
-        true => i32::try_from(of_story).unwrap_or(i32::MAX),
-        false => of_story.min(LONGEST_TIMEOUT_MS) as i32,
+fn capped_timeout_ms(story_timeout_ms: i64) -> i32 {
+    match story_timeout_ms > DEFAULT_TIMEOUT_MS {
+        true => i32::try_from(story_timeout_ms).unwrap_or(i32::MAX),
+        false => story_timeout_ms.min(LONGEST_TIMEOUT_MS) as i32,
     }
 }
 

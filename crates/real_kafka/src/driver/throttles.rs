@@ -1,6 +1,6 @@
-//! Throttled moves (reassignments) and steady writers (producers that send at a fixed interval).
-//! While either is in progress the logs keep growing, so there is no stable state to wait for. The story command `run`
-//! then waits in real time, and snapshots are marked as unsettled.
+//! Runs the story lines about throttled reassignments, and waits for those and for steady writers (producers that send
+//! at a fixed interval). While either is in progress the logs keep growing, so there is no stable state to wait for.
+//! The story command `run` then waits in real time, and snapshots of the cluster's state are marked as unsettled.
 
 use std::collections::BTreeMap;
 use std::time::Instant;
@@ -23,7 +23,7 @@ const PRESERVE_THROTTLES: &str = " --preserve-throttles";
 
 impl Driver<'_> {
     /// Runs the line with `kafka-reassign-partitions` if it may set or clear throttles, and says whether it did.
-    pub(super) async fn throttle_line(&mut self, line: &Line) -> LabResult<bool> {
+    pub(super) async fn maybe_run_throttle_line(&mut self, line: &Line) -> LabResult<bool> {
         let (options, plan) = match &line.command {
             Command::VerifyReassignment { plan, preserve_throttles } => {
                 (format!("--verify{}", if *preserve_throttles { PRESERVE_THROTTLES } else { "" }), self.targets(plan))
@@ -62,7 +62,7 @@ impl Driver<'_> {
             });
         };
         let mut options = format!("--execute --throttle {rate}");
-        if admin.additional && !self.moves_in_progress().is_empty() {
+        if admin.additional && !self.reassignments_in_progress().is_empty() {
             options += " --additional";
         }
         if !request.allow_replication_factor_change {
@@ -87,7 +87,7 @@ impl Driver<'_> {
     }
 
     /// The partitions that are being reassigned, in a story with throttles.
-    fn moves_in_progress(&mut self) -> Vec<String> {
+    fn reassignments_in_progress(&mut self) -> Vec<String> {
         match self.has_throttles {
             true => self.cluster.metadata().reassigning().cloned().collect(),
             false => Vec::new(),
@@ -95,14 +95,14 @@ impl Driver<'_> {
     }
 
     pub(super) fn are_logs_growing(&mut self) -> bool {
-        Instant::now() < self.writing_until || !self.moves_in_progress().is_empty()
+        Instant::now() < self.writing_until || !self.reassignments_in_progress().is_empty()
     }
 
-    /// Waits for the end of a move if a `run until` asks for that, and so records its duration.
-    pub(super) async fn await_move(&mut self, condition: &Condition) -> LabResult<()> {
+    /// Waits for the end of a reassignment if a `run until` asks for that, and so records its duration.
+    pub(super) async fn await_reassignment_end(&mut self, condition: &Condition) -> LabResult<()> {
         let Subject::Partition(partition) = &condition.subject else { return Ok(()) };
         let mut facts = condition.facts.iter().map(|(spec, wanted)| (spec.name, wanted.to_string()));
-        // A story asks for the end of a move with `reassigning` false, or with an empty list of `adding` replicas.
+        // A story asks for the end of a reassignment with `reassigning=false`, or with an empty `adding` list.
         let asks_for_end =
             facts.any(|(name, wanted)| matches!((name, &*wanted), ("reassigning", "false") | ("adding", "")));
         if asks_for_end && self.has_throttles {
@@ -111,13 +111,13 @@ impl Driver<'_> {
         Ok(())
     }
 
-    /// Waits until steady writers have sent everything and throttled moves have ended.
-    pub(super) async fn await_writers_and_moves(&mut self) -> LabResult<()> {
+    /// Waits until steady writers have sent everything and throttled reassignments have ended.
+    pub(super) async fn await_writers_and_reassignments(&mut self) -> LabResult<()> {
         if let Some(left) = self.writing_until.checked_duration_since(Instant::now()) {
             // The added millisecond rounds up.
             self.wait(WaitCondition::Time { for_ms: left.as_millis() as u32 + 1 }).await?;
         }
-        for partition in self.moves_in_progress() {
+        for partition in self.reassignments_in_progress() {
             self.wait(WaitCondition::Reassigned { partition }).await?;
         }
         Ok(())

@@ -1,23 +1,32 @@
-//! Runs `run`, `run until` and `settle`: waits for a condition, or for sessions and lag times to end, and then takes a
-//! snapshot of the real cluster's state. A link between nodes is *held* if the proxy makes its messages wait.
+//! Runs the three story commands that wait, on a real Kafka cluster: `run TIME`, `run until CONDITION` and `settle`.
+//! After waiting they add a *snapshot*, the state of all partitions and replicas, to the recording of the run.
+//!
+//! - A condition has a *subject*, such as a partition, and *facts*: the values wanted of it, such as `isr=1,2`.
+//! - An *act* is one action on the cluster, such as a request or a crash. Acts and waits are recorded and numbered.
+//! - The cluster is at *rest* when nothing has changed for a short while, the *settle time*.
+//! - A link between two nodes is *held* if the proxy between them makes its messages wait, and *cut* if the proxy
+//!   closes its connections.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
 use lab::act::{Act, Link, Purpose};
-use lab::recording::{Line, WaitCondition};
+use lab::recording::{self, WaitCondition};
 use scenario::language::condition::{Condition, ExpectedValue, Subject};
 use scenario::language::value::NodeName;
 use serde_json::{Value, json};
 
 use super::{Driver, consuming, producing};
 use crate::cluster::observe::{SETTLE_TIME_AFTER_HEAL, SETTLE_TIME_AFTER_STEP};
-use crate::cluster::{NO_LAG, SETTLE_TIME};
+use crate::cluster::{ONE_HOUR_LAG_LIMIT_MS, SETTLE_TIME};
 use crate::error::LabResult;
+use crate::metadata_log::MetadataLog;
 use crate::wire::partition_of;
 
 /// Kafka's default `broker.session.timeout.ms`.
-const SESSION_MS: u32 = 9_000;
+const DEFAULT_SESSION_TIMEOUT_MS: u32 = 9_000;
+/// The leader id of a partition that has no leader.
+const NO_LEADER: i32 = -1;
 
 impl Driver<'_> {
     /// Runs `run TIME`. It sleeps only if the time matters: for the timers of Java clients, of retention and of a
@@ -26,46 +35,49 @@ impl Driver<'_> {
         if self.has_java_clients || self.retention_check_ms().is_some() || self.are_logs_growing() {
             self.wait(WaitCondition::Time { for_ms }).await?;
         } else if self.cluster.processes.spec.has_quorum() && !self.cluster.has_majority() {
-            // In the engine a request line takes no time. Here its tool has run until it timed out, so deduct that.
-            let for_ms = for_ms.saturating_sub(std::mem::take(&mut self.tool_timeout_ms));
+            // A story assumes that an administrative request takes no time. But without a majority, the Kafka tool
+            // that sent the last one has blocked until its time-out, so that much time has already passed.
+            let for_ms = for_ms.saturating_sub(std::mem::take(&mut self.tool_waited_ms));
             self.wait(WaitCondition::Time { for_ms }).await?;
-        } else if for_ms >= SESSION_MS {
+        } else if for_ms >= DEFAULT_SESSION_TIMEOUT_MS {
             return self.settle().await;
         }
         self.snapshot_if_stable().await
     }
 
+    /// Runs `run until CONDITION`. What it waits for depends on the subject of the condition.
     pub(super) async fn run_until(&mut self, condition: &Condition) -> LabResult<()> {
         self.await_election().await?;
-        self.await_facts(condition).await?;
-        self.await_move(condition).await?;
+        self.await_java_client_facts(condition).await?;
+        self.await_reassignment_end(condition).await?;
         match &condition.subject {
             Subject::Partition(partition) => {
                 let facts: BTreeMap<String, Value> =
-                    condition.facts.iter().filter_map(|(spec, wanted)| recorded_field(spec.name, wanted)).collect();
+                    condition.facts.iter().filter_map(|(fact, wanted)| metadata_field(fact.name, wanted)).collect();
                 if !facts.is_empty() {
                     let partition = partition.to_string();
                     self.wait(WaitCondition::Partition { partition, facts }).await?;
                 }
             }
-            Subject::Answer(name) => {
-                if let Some(of) = self.answers.get(name).copied()
-                    && self.cluster.pending_produces().iter().any(|(open, _)| *open == of)
+            // The subject is the response to a named request. Only a Produce request can still be waiting for one.
+            Subject::Answer(request_name) => {
+                if let Some(act_number) = self.request_act_numbers.get(request_name).copied()
+                    && self.cluster.is_produce_pending(act_number)
                 {
-                    self.act(Act::Answer { of }).await?;
+                    self.act(Act::Answer { of: act_number }).await?;
                 }
             }
-            // A replica's view follows the controller's record, so wait for that. "Record" here means the partition's
-            // metadata.
+            // A replica learns its role, ISR and epoch from the controller's metadata, so wait for the metadata.
             Subject::Replica { broker, partition } => {
                 let mut facts: BTreeMap<String, Value> = condition
                     .facts
                     .iter()
-                    .filter(|(spec, _)| ["isr", "epoch"].contains(&spec.name))
-                    .filter_map(|(spec, wanted)| recorded_field(spec.name, wanted))
+                    .filter(|(fact, _)| ["isr", "epoch"].contains(&fact.name))
+                    .filter_map(|(fact, wanted)| metadata_field(fact.name, wanted))
                     .collect();
-                let leads = |wanted: &ExpectedValue| matches!(wanted, ExpectedValue::Text(role) if role == "leader");
-                if condition.facts.iter().any(|(spec, wanted)| spec.name == "role" && leads(wanted)) {
+                let is_leader_role =
+                    |wanted: &ExpectedValue| matches!(wanted, ExpectedValue::Text(role) if role == "leader");
+                if condition.facts.iter().any(|(fact, wanted)| fact.name == "role" && is_leader_role(wanted)) {
                     facts.insert("leader".into(), json!(broker));
                 }
                 let partition = partition.to_string();
@@ -73,9 +85,9 @@ impl Driver<'_> {
                     self.wait(WaitCondition::Partition { partition, facts }).await?;
                 }
             }
-            // A controller's metrics change when sessions end.
+            // A controller's metrics change when the sessions of dead brokers expire.
             Subject::Server(NodeName::Controller(_)) => return self.settle().await,
-            // A broker may be about to halt on a full disk.
+            // A broker whose data is on a tmpfs has a limited disk, and may be about to halt because it is full.
             Subject::Server(_) if !self.cluster.processes.spec.on_tmpfs.is_empty() => return self.settle().await,
             // The producer may be waiting for a dead leader to be fenced.
             Subject::Producer(name) if self.clients.is_waiting(name) => return self.settle().await,
@@ -84,47 +96,43 @@ impl Driver<'_> {
         self.snapshot_if_stable().await
     }
 
-    /// Whether it makes sense to wait for these facts in the controller's record. It does not if the broker is cut off
-    /// from metadata, or the wanted epoch is already past.
+    /// Whether it makes sense to wait for these facts in the controller's metadata. It does not if the broker is cut
+    /// off from metadata, or the wanted epoch is already past.
     fn can_become_true(&mut self, broker: i32, partition: &str, facts: &BTreeMap<String, Value>) -> LabResult<bool> {
         let (topic, number) = partition_of(partition)?;
         let log = self.cluster.metadata();
-        let Some(record) = log.partitions.get(&(topic.to_string(), number)) else {
+        let Some(current) = log.partitions.get(&(topic.to_string(), number)) else {
             return Ok(false);
         };
-        let is_past = |epoch: &Value| epoch.as_i64().is_some_and(|epoch| epoch < record.leader_epoch.into());
+        let is_past = |epoch: &Value| epoch.as_i64().is_some_and(|epoch| epoch < current.leader_epoch.into());
         let blocked_links = || self.cut.iter().chain(&self.held);
-        let controllers = self.deciding_controllers();
+        let controllers = self.possibly_active_controllers();
         let gets_no_metadata =
             controllers.iter().all(|id| blocked_links().any(|link| link.covers(*id, broker, Purpose::Metadata)));
         Ok(!gets_no_metadata && !facts.get("leader_epoch").is_some_and(is_past))
     }
 
-    /// Brokers that are down or cut from every controller, and not yet fenced.
+    /// Brokers that send no heartbeats to a controller, but are not fenced yet.
     pub(super) fn brokers_awaiting_fencing(&mut self) -> Vec<i32> {
-        let is_fenced = false;
-        self.stale_fencing(is_fenced)
+        let Some(log) = self.metadata_if_majority() else { return Vec::new() };
+        let brokers = self.cluster.processes.spec.brokers.clone();
+        brokers.into_iter().filter(|broker| !self.can_heartbeat(*broker) && log.is_unfenced(*broker)).collect()
     }
 
-    /// Brokers that are up and can reach a controller, but are still fenced.
+    /// Brokers that send heartbeats to a controller, but are still fenced.
     fn brokers_awaiting_unfencing(&mut self) -> Vec<i32> {
-        let is_fenced = true;
-        self.stale_fencing(is_fenced)
+        let Some(log) = self.metadata_if_majority() else { return Vec::new() };
+        let brokers = self.cluster.processes.spec.brokers.clone();
+        brokers.into_iter().filter(|broker| self.can_heartbeat(*broker) && log.is_fenced(*broker)).collect()
     }
 
-    /// With `fenced`, the brokers that are fenced although available. Without, those that are unfenced although unavailable.
-    fn stale_fencing(&mut self, fenced: bool) -> Vec<i32> {
-        // Without a majority of controllers nobody is fenced or unfenced.
-        if !self.cluster.has_majority() {
-            return Vec::new();
-        }
-        let log = self.cluster.metadata();
-        let mut brokers = self.cluster.processes.spec.brokers.clone();
-        brokers.retain(|broker| {
-            let is_available = self.cluster.processes.state(*broker) == "up" && !self.is_cut_off(*broker);
-            log.brokers.get(broker) == Some(&fenced) && is_available == fenced
-        });
-        brokers
+    /// The metadata log, or `None` without a majority of controllers, because then no broker is fenced or unfenced.
+    fn metadata_if_majority(&mut self) -> Option<MetadataLog> {
+        self.cluster.has_majority().then(|| self.cluster.metadata())
+    }
+
+    fn can_heartbeat(&mut self, broker: i32) -> bool {
+        self.cluster.processes.state(broker) == "up" && !self.is_cut_off(broker)
     }
 
     /// Takes a snapshot, unless a dead broker is still waiting to be fenced.
@@ -136,11 +144,12 @@ impl Driver<'_> {
         self.snapshot(SETTLE_TIME).await
     }
 
-    /// Waits for sessions and lag times to end, then takes a snapshot.
+    /// Runs `settle`. It waits until the controller has fenced dead brokers and unfenced live ones, lagging followers
+    /// have left the ISR, and consumer groups have their members. Then it takes a snapshot.
     pub(super) async fn settle(&mut self) -> LabResult<()> {
         self.await_election().await?;
         self.send_batches().await?;
-        self.await_halts().await?;
+        self.await_full_disk_halts().await?;
         for broker in self.brokers_awaiting_fencing() {
             self.wait(WaitCondition::Fenced { broker }).await?;
         }
@@ -148,7 +157,7 @@ impl Driver<'_> {
             self.wait(WaitCondition::Unfenced { broker }).await?;
         }
         self.await_isr_shrinks().await?;
-        self.await_members().await?;
+        self.await_group_members().await?;
         self.snapshot(SETTLE_TIME).await
     }
 
@@ -157,35 +166,37 @@ impl Driver<'_> {
         let blocked_links = || self.cut.iter().chain(&self.held);
         let is_unreachable =
             |controller: &i32| blocked_links().any(|link| link.covers(broker, *controller, Purpose::Heartbeat));
-        self.deciding_controllers().iter().all(is_unreachable)
+        self.possibly_active_controllers().iter().all(is_unreachable)
     }
 
     /// Waits until followers that are behind and cannot fetch have left the ISR. If AlterPartition is held, waits until
     /// the leader has sent it.
     async fn await_isr_shrinks(&mut self) -> LabResult<()> {
-        let lag = self.cluster.processes.spec.properties.get("replica.lag.time.max.ms");
-        if self.held.is_empty() && self.cut.is_empty() || lag.is_some_and(|lag| lag == NO_LAG) {
+        let is_any_link_blocked = !self.held.is_empty() || !self.cut.is_empty();
+        let lag_limit = self.cluster.processes.spec.properties.get("replica.lag.time.max.ms");
+        let is_lag_limit_out_of_reach = lag_limit.is_some_and(|limit| limit == ONE_HOUR_LAG_LIMIT_MS);
+        if !is_any_link_blocked || is_lag_limit_out_of_reach {
             return Ok(());
         }
-        let (partitions, _) = self.cluster.settle(SETTLE_TIME).await?;
+        let (partitions, _) = self.cluster.await_settled_state(SETTLE_TIME).await?;
         for (name, partition) in partitions {
-            let leader = partition.leader;
-            let Some(end) =
-                partition.on.get(&leader).filter(|replica| replica.state == "up").map(|replica| replica.leo)
-            else {
+            let (leader, replicas_by_broker) = (partition.leader, &partition.on);
+            let Some(leader_replica) = replicas_by_broker.get(&leader).filter(|replica| replica.state == "up") else {
                 continue;
             };
-            let behind = |id: &i32| partition.on.get(id).is_some_and(|replica| replica.leo < end);
-            let isr: Vec<i32> = partition.isr.iter().copied().filter(|id| !behind(id)).collect();
-            if isr.len() == partition.isr.len() || self.is_cut_off(leader) || !self.cluster.has_majority() {
+            let is_behind =
+                |id: &i32| replicas_by_broker.get(id).is_some_and(|replica| replica.leo < leader_replica.leo);
+            let shrunk_isr: Vec<i32> = partition.isr.iter().copied().filter(|id| !is_behind(id)).collect();
+            if shrunk_isr.len() == partition.isr.len() || self.is_cut_off(leader) || !self.cluster.has_majority() {
                 continue;
             }
-            let controllers = self.deciding_controllers();
-            let held = |link: &Link| controllers.iter().any(|id| link.covers(leader, *id, Purpose::AlterPartition));
-            match self.held.iter().any(held) {
+            let controllers = self.possibly_active_controllers();
+            let carries_alter_partition =
+                |link: &Link| controllers.iter().any(|id| link.covers(leader, *id, Purpose::AlterPartition));
+            match self.held.iter().any(carries_alter_partition) {
                 true => self.wait(WaitCondition::Proposed { broker: leader }).await?,
                 false => {
-                    let facts = [("isr".to_string(), json!(isr))].into();
+                    let facts = [("isr".to_string(), json!(shrunk_isr))].into();
                     self.wait(WaitCondition::Partition { partition: name, facts }).await?;
                 }
             }
@@ -193,54 +204,57 @@ impl Driver<'_> {
         Ok(())
     }
 
+    /// Sends the batches that producers have queued, without retrying those that have failed.
     pub(super) async fn send_batches(&mut self) -> LabResult<()> {
         let retry_failed = false;
         producing::send(self, retry_failed).await
     }
 
-    /// Lets clients retry and read, then records a snapshot once nothing has changed for `quiet`.
-    pub(super) async fn snapshot(&mut self, quiet: Duration) -> LabResult<()> {
+    /// Lets producers retry and consumers read, then records a snapshot once nothing has changed for `settle_time`.
+    /// It does nothing if the last snapshot is still up to date.
+    pub(super) async fn snapshot(&mut self, settle_time: Duration) -> LabResult<()> {
         let has_growth_ended = self.were_logs_growing && !self.are_logs_growing();
-        if !self.is_stale && !has_growth_ended {
+        if !self.is_snapshot_stale && !has_growth_ended {
             return Ok(());
         }
         self.await_election().await?;
         self.await_auto_commit().await?;
         self.await_retention().await?;
-        let quiet = match () {
-            () if self.has_healed => SETTLE_TIME_AFTER_HEAL,
-            () if self.just_stepped => SETTLE_TIME_AFTER_STEP.min(quiet),
-            () => quiet,
+        let settle_time = if self.has_healed_links {
+            // Nodes need time to reconnect.
+            SETTLE_TIME_AFTER_HEAL
+        } else if self.was_last_act_step {
+            // The story command `step` lets only one message through a held link, so little can change.
+            SETTLE_TIME_AFTER_STEP.min(settle_time)
+        } else {
+            settle_time
         };
         if self.clients.have_work(self.cluster) {
             self.wait(WaitCondition::Rest).await?;
-            producing::collect(self).await?;
-            let retry_failed = true;
-            producing::send(self, retry_failed).await?;
+            producing::handle_responses_and_retry(self).await?;
         }
-        if self.clients.any_assigned() {
+        if self.clients.has_assigned_consumer() {
             self.wait(WaitCondition::Rest).await?;
             consuming::read(self).await?;
         }
         self.were_logs_growing = self.are_logs_growing();
-        let quiet = (!self.were_logs_growing).then_some(quiet);
-        let (n, line) = (self.recorder.number(), self.line);
-        let begun = self.recorder.begun();
-        let snapshot = self.cluster.snapshot(n, line, quiet, || begun.elapsed().as_millis() as u64).await?;
-        self.recorder.write(Line::Snapshot(Box::new(snapshot)));
-        self.is_stale = false;
-        self.has_healed = false;
+        // While logs grow, the cluster never comes to rest.
+        let settle_time = (!self.were_logs_growing).then_some(settle_time);
+        let snapshot = self.cluster.snapshot(self.recorder, self.line_number, settle_time).await?;
+        self.recorder.write(recording::Line::Snapshot(Box::new(snapshot)));
+        self.is_snapshot_stale = false;
+        self.has_healed_links = false;
         self.has_started_node = false;
         Ok(())
     }
 }
 
-/// Converts a story's fact (a named value, such as `isr=1,2`) to a field of the recorded `Partition`; `None` if the
-/// controller does not record it.
-fn recorded_field(name: &str, wanted: &ExpectedValue) -> Option<(String, Value)> {
+/// Converts a fact to the name and value of a field of `recording::Partition`. `None` if the fact is not among the
+/// metadata fields below, or wants something other than an exact number, a broker or a set of brokers.
+fn metadata_field(name: &str, wanted: &ExpectedValue) -> Option<(String, Value)> {
     let value = match wanted {
         ExpectedValue::Numbers(from, to) if from == to => json!(from),
-        ExpectedValue::Broker(id) => json!(id.unwrap_or(-1)),
+        ExpectedValue::Broker(id) => json!(id.unwrap_or(NO_LEADER)),
         ExpectedValue::Brokers(ids) => json!(ids.iter().copied().collect::<Vec<i32>>()),
         _ => return None,
     };
