@@ -16,6 +16,9 @@ use super::quorum::Quorum;
 use super::sample::{Event, GivenReplica, PartitionKind, SampleId, Samples, Slot, State, StopKind, TopicSettings};
 use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 
+/// The number of records with which the partition of a sample begins.
+const RECORDS_IN_SAMPLE: u8 = 3;
+
 /// Which broker fills which slot. A reassignment adds slots and removes none.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Placement {
@@ -42,10 +45,10 @@ pub(crate) struct Cluster {
     /// The status of every broker and controller, by id.
     nodes: BTreeMap<i32, Status>,
     /// The nodes that are only controllers.
-    controllers: Vec<i32>,
+    separate_controllers: Vec<i32>,
     /// Replicas on a failed log directory, as broker and partition. In its sample, such a replica's broker is down.
     offline: Rc<BTreeSet<(i32, usize)>>,
-    /// `None` stands for a controller that never fails.
+    /// `None` if no voters are known. The cluster then has a controller that never fails.
     quorum: Option<Quorum>,
     /// Whether some controller is active.
     has_controller: bool,
@@ -70,18 +73,22 @@ fn topic_settings(topic: &Topic, interpretation: &Interpretation) -> TopicSettin
     TopicSettings {
         min_isr: interpretation.min_isr_of(topic),
         unclean_election: topic.settings.get(UNCLEAN_ELECTION).is_some_and(|value| value == "true"),
-        // A sample's partition is given three records, so a value above 3 never causes a flush.
-        flush_messages: topic.settings.get(FLUSH_MESSAGES).and_then(|value| value.parse().ok()).filter(|n| *n <= 3),
+        // A value above the number of records never causes a flush.
+        flush_messages: topic
+            .settings
+            .get(FLUSH_MESSAGES)
+            .and_then(|value| value.parse().ok())
+            .filter(|n| *n <= RECORDS_IN_SAMPLE),
     }
 }
 
 fn given_replica(partition: &layout::Partition, id: &i32, interpretation: &Interpretation, down: bool) -> GivenReplica {
     let leads = partition.leader == Some(*id);
-    let is_doubted =
+    let is_assumed_out_of_sync =
         interpretation.only_leaders_in_sync && partition.isr_unknown && partition.leader.is_some() && !leads;
     GivenReplica {
         leads,
-        in_isr: partition.isr.contains(id) && !is_doubted,
+        in_isr: partition.isr.contains(id) && !is_assumed_out_of_sync,
         in_elr: partition.elr.contains(id),
         in_last_known_elr: partition.last_known_elr.contains(id),
         adding: partition.adding.contains(id),
@@ -101,9 +108,9 @@ impl Cluster {
         placement: Rc<Placement>,
     ) -> Result<Cluster, String> {
         let down = interpretation.nodes_down(layout);
-        // Group the partitions by kind. `kinds` has each kind once, `kind_numbers` maps a kind to its index there, and
+        // Group the partitions by kind. `kinds` has each kind once, `index_by_kind` maps a kind to its index there, and
         // `kind_of` has that index for each partition.
-        let (mut kinds, mut kind_numbers, mut kind) = (Vec::new(), BTreeMap::new(), PartitionKind::default());
+        let (mut kinds, mut index_by_kind, mut kind) = (Vec::new(), BTreeMap::new(), PartitionKind::default());
         let (mut kind_of, mut offline) = (Vec::new(), BTreeSet::new());
         for topic in &layout.topics {
             kind.settings = topic_settings(topic, interpretation);
@@ -114,8 +121,8 @@ impl Cluster {
                 let replicas = partition.replicas.iter();
                 kind.replicas
                     .extend(replicas.map(|id| given_replica(partition, id, interpretation, down.contains(id))));
-                kind_of.push(kind_numbers.get(&kind).copied().unwrap_or_else(|| {
-                    kind_numbers.insert(kind.clone(), kinds.len() as SampleId);
+                kind_of.push(index_by_kind.get(&kind).copied().unwrap_or_else(|| {
+                    index_by_kind.insert(kind.clone(), kinds.len() as SampleId);
                     kinds.push(kind.clone());
                     kinds.len() as SampleId - 1
                 }));
@@ -130,7 +137,13 @@ impl Cluster {
             placement,
             current: kind_of.into_iter().map(|kind| restored[kind as usize]).collect(),
             nodes: existing.map(|id| (id, if down.contains(&id) { Status::Down } else { Status::Running })).collect(),
-            controllers: layout.quorum.voters.iter().copied().filter(|id| layout.broker(*id).is_none()).collect(),
+            separate_controllers: layout
+                .quorum
+                .voters
+                .iter()
+                .copied()
+                .filter(|id| layout.broker(*id).is_none())
+                .collect(),
             offline: Rc::new(offline),
             quorum: None,
             has_controller: true,
@@ -264,7 +277,8 @@ impl Cluster {
 
     /// Stops these nodes simultaneously.
     pub fn stop_nodes(&mut self, stop_kind: StopKind, nodes: &[i32]) -> Result<(), String> {
-        // A combined node shuts its broker down while its controller still votes. A failure takes both at once.
+        // A node that is both broker and controller shuts its broker down first, while its controller still votes. A
+        // failure takes both at once.
         match stop_kind {
             StopKind::Shutdown => {}
             StopKind::Kill | StopKind::PowerLoss => self.operate_voters(nodes, Operation::Crash)?,
@@ -290,9 +304,10 @@ impl Cluster {
     pub fn start(&mut self, node: i32) -> Result<(), String> {
         self.nodes.insert(node, Status::Running);
         self.operate_voters(&[node], Operation::Start)?;
-        if self.controllers.contains(&node) {
+        if self.separate_controllers.contains(&node) {
             return Ok(());
         }
+        // The start of any broker makes the controller retry elections, also where that broker has no replica.
         let leaderless = self.select(&|state| state.leader.is_none());
         for index in self.with_slot_for(&[node]) {
             if let Some(slot) = self.placement.slot(index, node).filter(|_| !self.is_offline(node, index)) {

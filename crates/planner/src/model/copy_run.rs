@@ -1,8 +1,10 @@
-//! Measures in the engine how fast a replica catches up through one broker's throttle and network.
+//! Measures in the engine (the simulator of Kafka) how fast a replica catches up through one broker's throttle and
+//! network.
 //!
-//! The run is scaled, so it costs the same for megabytes and for terabytes. Rates are divided until the tighter of throttle and
-//! bandwidth carries four full fetches a second, and all partitions that pass the broker become one. Time is not scaled, so quota
-//! windows and back-offs have their real effect. A copy that outlasts the run is extrapolated from the progress that was measured.
+//! The *bottleneck* is the lower of throttle and bandwidth. The run is scaled, so it costs the same for megabytes and
+//! for terabytes: rates are divided until the bottleneck carries four full fetches a second, and all partitions that
+//! pass the broker become one. Time is not scaled, so quota windows and back-offs have their real effect. A copy that
+//! outlasts the run is extrapolated from the progress that was measured.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -47,6 +49,11 @@ const MAX_RATIO_TO_BOTTLENECK: u64 = 10;
 const LEADER: BrokerId = BrokerId(0);
 const LAGGING: BrokerId = BrokerId(1);
 const IN_SYNC: BrokerId = BrokerId(2);
+
+/// The partition that the lagging broker copies.
+const COPIED_PARTITION: TopicPartition = TopicPartition { topic: TopicId(0), partition: 0 };
+/// A partition that is in sync, and stands for the traffic of in-sync followers.
+const IN_SYNC_PARTITION: TopicPartition = TopicPartition { topic: TopicId(0), partition: 1 };
 
 /// What has to pass one broker, in bytes and in bytes per second.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -112,29 +119,24 @@ impl CopyRuns {
     }
 }
 
-/// Partition 0 is being copied. Partition 1 is in sync, and stands for the traffic of in-sync followers.
-fn partition(number: usize) -> TopicPartition {
-    TopicPartition::new(TopicId(0), number as i32)
-}
-
 /// Runs the scaled load until the lagging replica joins the ISR, for at most `RUN_TICKS`.
 fn measure(scaled: CopyLoad) -> Result<Measurement, String> {
     let mut run = CopyRun::start()?;
-    (0..scaled.backlog).for_each(|_| run.produce(0));
+    (0..scaled.backlog).for_each(|_| run.produce(COPIED_PARTITION));
     run.engine.settle()?;
     run.set_limits(scaled)?;
-    run.engine.operate(Operation::HoldReplicas { broker: LAGGING, partitions: vec![partition(0)], held: false });
+    run.engine.operate(Operation::HoldReplicas { broker: LAGGING, partitions: vec![COPIED_PARTITION], held: false });
 
     let mut backlogs = Vec::new();
     for tick in 0..RUN_TICKS {
-        if run.engine.cluster().registration(partition(0)).is_some_and(|known| known.isr.contains(&LAGGING)) {
+        if run.engine.cluster().registration(COPIED_PARTITION).is_some_and(|known| known.isr.contains(&LAGGING)) {
             return Ok(Measurement::InSyncAfter { ticks: tick });
         }
         backlogs.push(run.backlog());
-        for (number, share) in [scaled.writes, scaled.in_sync_traffic].into_iter().enumerate() {
+        for (partition, share) in [(COPIED_PARTITION, scaled.writes), (IN_SYNC_PARTITION, scaled.in_sync_traffic)] {
             // Sends a record in `share` out of every `RESOLUTION` ticks, evenly spread.
             if (tick + 1) * share / RESOLUTION > tick * share / RESOLUTION {
-                run.produce(number);
+                run.produce(partition);
             }
         }
         run.engine.run_for(Micros(1_000_000 / TICKS_PER_SECOND));
@@ -148,7 +150,7 @@ fn measure(scaled: CopyLoad) -> Result<Measurement, String> {
 struct CopyRun {
     engine: EngineRun,
     next_record: RecordId,
-    /// The records sent to partition 0.
+    /// The records sent to `COPIED_PARTITION`.
     sent: u64,
 }
 
@@ -172,6 +174,7 @@ impl CopyRun {
             name: "copied".into(),
             configs: vec![
                 (LEADER_THROTTLED_REPLICAS.into(), "*".into()),
+                // Partition 0 on broker 1, which is the lagging replica.
                 (FOLLOWER_THROTTLED_REPLICAS.into(), "0:1".into()),
             ],
             partitions: vec![given(0, LAGGING, vec![LEADER]), given(1, IN_SYNC, vec![LEADER, IN_SYNC])],
@@ -200,16 +203,16 @@ impl CopyRun {
         self.engine.settle()
     }
 
-    fn produce(&mut self, number: usize) {
+    fn produce(&mut self, partition: TopicPartition) {
         let payload = Payload::new(None, Some("assumed")).with_value_size(RECORD_BYTES);
         let record = Record::new(self.next_record, self.engine.cluster().now.as_millis(), payload);
         self.next_record.n += 1;
-        self.sent += u64::from(number == 0);
+        self.sent += u64::from(partition == COPIED_PARTITION);
         let request = Box::new(Request::Produce(ProduceRequest {
             transactional_id: None,
             acks: Acks::Leader,
             timeout: Millis(30_000),
-            batches: [(partition(number), RecordBatch::of([record].into_iter().collect()))].into_iter().collect(),
+            batches: [(partition, RecordBatch::of([record].into_iter().collect()))].into_iter().collect(),
         }));
         let command = Command::Request { to: NodeId::Broker(LEADER), request, tag: 0 };
         self.engine.operate(Operation::Command { client: self.next_record.producer, command });
@@ -217,7 +220,7 @@ impl CopyRun {
 
     /// The records that the lagging replica lacks, including those that still wait for the leader's network.
     fn backlog(&self) -> u64 {
-        let copied = self.engine.cluster().log(LAGGING, partition(0)).map_or(0, |log| log.size_in_bytes());
+        let copied = self.engine.cluster().log(LAGGING, COPIED_PARTITION).map_or(0, |log| log.size_in_bytes());
         self.sent.saturating_sub(copied / u64::from(RECORD_BYTES))
     }
 }

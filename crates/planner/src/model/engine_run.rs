@@ -1,4 +1,5 @@
-//! A run of the engine without history or invariants. Cloning is cheap, because clones share what they have not changed.
+//! A run of the engine (the simulator of Kafka) that keeps no history and checks no invariants. Cloning is cheap,
+//! because clones share what they have not changed.
 
 use replication::base::error_code::ErrorCode;
 use replication::base::id::NodeId;
@@ -13,14 +14,14 @@ use simulation::restore::WRITER;
 use simulation::settle::is_settled;
 use simulation::world::World;
 
-/// The seed of a story that names none.
+/// The default seed of stories (the scripts that the playground plays), so that both run alike.
 const SEED: u64 = 1;
 /// How long to run between two checks whether the cluster has settled.
 const CHECK_INTERVAL: Micros = Micros(100_000);
 /// Ten minutes: twice as long as a broker tries to shut down in a controlled way.
 const SETTLE_TIMEOUT: Micros = Micros(600_000_000);
 
-/// Acts are applied directly to the world's cluster, so the world keeps no account of what became of each record.
+/// A `World` is a cluster with an account of what became of each record. Only the cluster is kept up to date here.
 #[derive(Clone, Debug)]
 pub(super) struct EngineRun(World);
 

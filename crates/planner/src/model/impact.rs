@@ -12,7 +12,7 @@ pub(crate) struct Impact {
     pub leaderless: Vec<usize>,
     /// The leader refuses acks=all. Includes partitions that refused before and now have even fewer replicas in sync.
     pub refusing: Vec<usize>,
-    /// They take writes, and their ISR has shrunk to one replica.
+    /// The partition still takes writes, but its ISR has shrunk to one replica.
     pub single_copy: Vec<usize>,
     /// Partitions whose leader has changed, each with its new leader.
     pub moved: Vec<(usize, i32)>,
@@ -39,24 +39,23 @@ impl Impact {
         let mut impact = Impact::default();
         for index in after.changed_since(before) {
             let (old, new) = (before.partition(index), after.partition(index));
-            let has_shrunk = new.state.isr.len() < old.state.isr.len();
+            let isr_has_shrunk = new.state.isr.len() < old.state.isr.len();
             if new.state.end < old.state.end {
                 impact.lost.push(index);
             }
-            // Also true if the leader is gone and has no successor.
-            let has_other_leader = old.leader().is_some() && old.leader() != new.leader();
+            let lost_old_leader = old.leader().is_some() && old.leader() != new.leader();
             if new.state.refuses
-                && (old.state.is_writable() || has_shrunk || has_other_leader)
+                && (old.state.is_writable() || isr_has_shrunk || lost_old_leader)
                 && old.leader().is_some()
             {
                 impact.refusing.push(index);
             }
-            if new.state.is_writable() && has_shrunk && new.state.isr.len() == 1 {
+            if new.state.is_writable() && isr_has_shrunk && new.state.isr.len() == 1 {
                 impact.single_copy.push(index);
             }
             match new.leader() {
-                Some(leader) if has_other_leader => impact.moved.push((index, leader)),
-                None if has_other_leader => impact.leaderless.push(index),
+                Some(leader) if lost_old_leader => impact.moved.push((index, leader)),
+                None if lost_old_leader => impact.leaderless.push(index),
                 _ => {}
             }
         }

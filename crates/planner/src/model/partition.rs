@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::sample::{Slot, State};
 
 pub(crate) struct Partition<'a> {
-    /// Its position among all partitions of the layout.
+    /// Its position among all partitions of the pasted cluster.
     pub index: usize,
     pub state: Rc<State>,
     /// The broker id of each slot.
@@ -19,7 +19,7 @@ impl Partition<'_> {
         slots.iter().map(|slot| self.brokers[*slot as usize]).collect()
     }
 
-    /// Whether the broker fills one of `slots`, which is a list of the state such as its ISR.
+    /// Whether the broker fills one of `slots`, for example one of `state.isr`.
     pub fn has(&self, slots: &[Slot], broker: i32) -> bool {
         slots.iter().any(|slot| self.brokers[*slot as usize] == broker)
     }
@@ -61,8 +61,8 @@ impl State {
         self.stopped_by[slot as usize].is_none()
     }
 
-    /// The replicas worth waiting for. An observer never joins the ISR, and one that is being removed may go before it does.
-    /// Without a leader, any replica may be the one that is needed.
+    /// The replicas that are down or outside the ISR, and worth waiting for. An observer is not, because it never joins
+    /// the ISR. Nor is a replica that is being removed, unless there is no leader: then it may be needed to lead.
     pub fn out_of_sync(&self) -> impl Iterator<Item = Slot> {
         self.replicas.iter().copied().filter(|slot| {
             let is_exempt = self.observers.contains(slot) || self.removing.contains(slot) && self.leader.is_some();

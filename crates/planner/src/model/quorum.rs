@@ -1,4 +1,4 @@
-//! The controller quorum, in an engine run of its own. Partitions depend only on whether some controller is active.
+//! The controller quorum, simulated apart from the partitions, which depend only on whether some controller is active.
 
 use replication::base::config::ControllerConfig;
 use replication::base::epoch::LeaderEpoch;

@@ -1,6 +1,6 @@
-//! A sample is an engine run of one partition, on a cluster that has only its brokers. The brokers are numbered by their
-//! position in the assignment. Partitions that differ only in their broker ids therefore share a sample, and each event
-//! is run once for all of them.
+//! A *sample* is a run of the engine (the simulator of Kafka) with one partition, on a cluster that has only that
+//! partition's brokers. The brokers are numbered by their position in the assignment. Partitions that differ only in
+//! their broker ids therefore share a sample, and each event is run once for all of them.
 //!
 //! A replica that is out of sync is *held back*: it does not fetch until [`Event::CatchUp`]. So advice that omits a
 //! wait for the ISR fails in the model.
@@ -29,7 +29,7 @@ use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
 const MAX_KINDS: usize = 2_000;
 const TOPIC: &str = "sample";
 const CONTROLLER: ControllerId = ControllerId(0);
-/// Brokers that hold no replica get ids from here on.
+/// Bystanders, the brokers that hold no replica, get ids from here on.
 const FIRST_BYSTANDER: i32 = 10_000;
 /// A broker with a new disk reports it to the controller just after its start. Settling does not wait for that.
 const DIRECTORY_REPORT_WAIT: Micros = Micros(1_000_000);
@@ -97,7 +97,7 @@ pub(crate) enum Event {
     DisableUncleanElection,
 }
 
-/// Everything that the future of a sample depends on. Samples with equal states are merged.
+/// Everything that the future of a sample depends on. Samples with equal states are merged: one stands for all.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(crate) struct State {
     pub settings: TopicSettings,
@@ -128,14 +128,14 @@ struct Sample {
     state: Rc<State>,
     /// No broker has flushed since the pasted state was set up. `State` does not show that, so such a sample is never
     /// merged.
-    is_fresh: bool,
+    is_unflushed: bool,
 }
 
 #[derive(Debug, Default)]
 struct Cache {
     samples: Vec<Sample>,
     /// Clusters without topics, by their number of brokers.
-    empty: BTreeMap<usize, EngineRun>,
+    empty_clusters: BTreeMap<usize, EngineRun>,
     by_kind: BTreeMap<PartitionKind, SampleId>,
     by_state: BTreeMap<Rc<State>, SampleId>,
     results: BTreeMap<(SampleId, Event), Result<SampleId, String>>,
@@ -188,8 +188,8 @@ impl Samples {
             return Ok(*id);
         }
         let size = kind.replicas.len();
-        let mut engine = cache.empty.get(&size).cloned().map_or_else(|| self.empty_cluster(size), Ok)?;
-        cache.empty.insert(size, engine.clone());
+        let mut engine = cache.empty_clusters.get(&size).cloned().map_or_else(|| self.empty_cluster(size), Ok)?;
+        cache.empty_clusters.insert(size, engine.clone());
         let down = kind.brokers(|replica| replica.down);
         for phase in phases(engine.cluster(), &[kind.topic()], &down) {
             phase.into_iter().for_each(|operation| engine.operate(operation));
@@ -203,7 +203,7 @@ impl Samples {
             ..State::default()
         };
         let state = settle_and_read_state(&mut engine, state)?;
-        cache.samples.push(Sample { engine, state, is_fresh: true });
+        cache.samples.push(Sample { engine, state, is_unflushed: true });
         let id = cache.samples.len() as SampleId - 1;
         cache.by_kind.insert(kind.clone(), id);
         Ok(id)
@@ -231,7 +231,7 @@ impl Samples {
         let (_, event) = &key;
         let result = self.run(cache.samples[id as usize].clone(), event).map(|sample| {
             let new = cache.samples.len() as SampleId;
-            let id = if sample.is_fresh { new } else { *cache.by_state.entry(sample.state.clone()).or_insert(new) };
+            let id = if sample.is_unflushed { new } else { *cache.by_state.entry(sample.state.clone()).or_insert(new) };
             cache.samples.extend((id == new).then_some(sample));
             id
         });
@@ -244,7 +244,7 @@ impl Samples {
         refused(self.cache.borrow().samples[id as usize].engine.cluster(), [], false)
     }
 
-    fn run(&self, Sample { mut engine, state, is_fresh }: Sample, event: &Event) -> Result<Sample, String> {
+    fn run(&self, Sample { mut engine, state, is_unflushed }: Sample, event: &Event) -> Result<Sample, String> {
         let mut state = State::clone(&state);
         let named = || NamedPartition { topic: TOPIC.into(), partition: 0 };
         let reassign = |replicas| {
@@ -258,8 +258,8 @@ impl Samples {
             Request::AlterConfigs(AlterConfigsRequest { resource: ConfigResource::Topic(TOPIC.into()), configs })
         };
         match *event {
-            Event::Stop(stop_kind, ref ended) => {
-                for &slot in ended {
+            Event::Stop(stop_kind, ref stopping) => {
+                for &slot in stopping {
                     engine.operate(match stop_kind {
                         StopKind::Shutdown => Operation::Stop(node(slot)),
                         StopKind::Kill => Operation::Crash(node(slot)),
@@ -312,7 +312,8 @@ impl Samples {
             }
         }
         let state = settle_and_read_state(&mut engine, state)?;
-        Ok(Sample { engine, state, is_fresh: is_fresh && *event == Event::ControllerActive(false) })
+        // Any event but the loss of the controller is taken to have made a broker flush.
+        Ok(Sample { engine, state, is_unflushed: is_unflushed && *event == Event::ControllerActive(false) })
     }
 }
 

@@ -35,7 +35,7 @@ impl Comparison<'_> {
             false => {
                 let other = &drafts[*at].answer;
                 other.verdict != likely.verdict
-                    || interpretations[*at].interpretation.combined.is_empty()
+                    || interpretations[*at].interpretation.voting_brokers.is_empty()
                         && harmful_labels(other) != harmful_labels(likely)
             }
         }));
@@ -117,12 +117,15 @@ impl Comparison<'_> {
         // Of several brokers that are down, only one is tried as a voter, and the order of the starts depends on which it is.
         let has_several_down =
             |cluster: &Cluster| self.layout.brokers.iter().filter(|broker| !cluster.runs(broker.id)).count() > 1;
-        let roles = is_repair
+        let voters = is_repair
             && self
                 .interpretations
                 .iter()
-                .any(|case| !case.interpretation.combined.is_empty() && has_several_down(&case.cluster));
-        [isr.then_some(MissingFact::Isr), roles.then_some(MissingFact::Roles)].into_iter().flatten().collect()
+                .any(|case| !case.interpretation.voting_brokers.is_empty() && has_several_down(&case.cluster));
+        [isr.then_some(MissingFact::Isr), voters.then_some(MissingFact::BrokersAreVoters)]
+            .into_iter()
+            .flatten()
+            .collect()
     }
 
     /// In words, what the interpretation at index `at` assumes, where it differs from the one at index `other`.

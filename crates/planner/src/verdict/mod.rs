@@ -118,7 +118,7 @@ impl Planner {
             };
             let mut cluster = self.combined.get_or_init(with_quorum).clone()?;
             cluster.rename_voters(voters.clone());
-            let interpretation = Interpretation { combined: voters, ..interpretation.clone() };
+            let interpretation = Interpretation { voting_brokers: voters, ..interpretation.clone() };
             interpretations.push(Cow::Owned(InterpretedCluster { interpretation, cluster }));
         }
         Ok(interpretations)
@@ -183,7 +183,7 @@ impl Planner {
             }
             MissingFact::MinIsr | MissingFact::Isr => self.tool("topics", "--describe"),
             MissingFact::BrokerState | MissingFact::BrokerExistence => self.list_brokers(),
-            MissingFact::VoterState | MissingFact::Roles => self.describe_quorum(),
+            MissingFact::VoterState | MissingFact::BrokersAreVoters => self.describe_quorum(),
         }
     }
 

@@ -1,4 +1,5 @@
-//! The pastes (output of Kafka's tools) in `tests/advice`, each with its right answer. Tests name them by file.
+//! Checks the planner's answers for the pastes (output of Kafka's tools) in `tests/advice`, which are easy to answer
+//! wrongly. A `name` below is that of such a file, without `.txt`.
 
 use planner::Planner;
 use planner::advice::Action;
@@ -222,12 +223,12 @@ fn no_row_and_no_cell_is_dropped() {
 #[test]
 fn a_minimum_above_the_copies_refused_every_write_in_old_versions() {
     assert_verdict(&ask("18-minimum-above-copies", Question::Health), Harmful, "No: 1 partition refuses writes.");
-    let new = planner(
+    let new_version = planner(
         "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1 Elr:",
     );
-    assert_verdict(&new.answer(&Question::Health).unwrap(), Yes, "Yes.");
+    assert_verdict(&new_version.answer(&Question::Health).unwrap(), Yes, "Yes.");
     assert_eq!(
-        partitions_labelled(&new.answer(&Question::WeakSpots).unwrap(), "min.insync.replicas above the copies"),
+        partitions_labelled(&new_version.answer(&Question::WeakSpots).unwrap(), "min.insync.replicas above the copies"),
         ["t-0"]
     );
 }

@@ -1,4 +1,5 @@
-//! One answer of each kind, with values worked out from the rule of Kafka that each test names.
+//! Tests each kind of question that the planner answers about pasted output of Kafka's tools. The expected values are
+//! worked out from Kafka's rules: the comment on a test names the method in Kafka's source, or the KIP.
 
 use planner::advice::Action;
 use planner::answer::{Answer, Fault, Question, Target};
@@ -20,7 +21,7 @@ fn ask(text: &str, question: Question) -> Answer {
 
 /// `CLUSTER` with a reassignment plan that moves one partition of orders to `replicas`, which is put into the JSON as
 /// it is.
-fn plan(partition: i32, replicas: &str) -> String {
+fn with_plan(partition: i32, replicas: &str) -> String {
     format!(r#"{CLUSTER}{{"partitions":[{{"topic":"orders","partition":{partition},"replicas":[{replicas}]}}]}}"#)
 }
 
@@ -116,9 +117,9 @@ fn a_rolling_restart_waits_where_it_must() {
 /// PartitionReassignmentReplicas.maybeCompleteReassignment: a late replica that stays matters only if the copies shrink.
 #[test]
 fn a_reassignment_waits_for_a_late_replica_only_if_it_lowers_the_copies() {
-    assert_eq!(ask(&plan(1, "1,3,4"), Question::Reassignment).verdict, "Yes.");
+    assert_eq!(ask(&with_plan(1, "1,3,4"), Question::Reassignment).verdict, "Yes.");
     assert_eq!(
-        partitions_labelled(&ask(&plan(1, "1,3"), Question::Reassignment), "Waiting for broker 3"),
+        partitions_labelled(&ask(&with_plan(1, "1,3"), Question::Reassignment), "Waiting for broker 3"),
         ["orders-1"]
     );
     assert_eq!(ask(&form("20-reassignment-with-log-dirs.json"), Question::Reassignment).verdict, "Unknown.");
@@ -247,7 +248,7 @@ fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
 fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
     // The third of these texts closes its JSON entry and opens a second one for the same partition.
     for replicas in ["4,4,1", "", r#"1,2,3]},{"topic":"orders","partition":0,"replicas":[1,2,4"#] {
-        let answer = ask(&plan(0, replicas), Question::Reassignment);
+        let answer = ask(&with_plan(0, replicas), Question::Reassignment);
         assert_eq!(answer.verdict, "No.");
         assert!(answer.steps.is_empty());
     }
@@ -258,7 +259,7 @@ fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
 fn log_directories_of_a_plan_are_kept_or_else_mentioned() {
     for (third, is_mentioned) in [("any", false), ("/data/b", true), ("/data/$(b)", true)] {
         let entry = format!(r#"1,2,4],"log_dirs":["any","any","{third}""#);
-        let answer = ask(&plan(0, &entry), Question::Reassignment);
+        let answer = ask(&with_plan(0, &entry), Question::Reassignment);
         assert_eq!(answer.reason.contains("The plan names log directories."), is_mentioned, "{}", answer.reason);
         assert_eq!(
             format!("{answer:#}").contains(&format!(r#""log_dirs":["any","any","{third}"]"#)),

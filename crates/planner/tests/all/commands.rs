@@ -1,4 +1,5 @@
-//! The commands in answers, and the script that collects a paste (the output of Kafka's tools on a cluster).
+//! Tests the shell commands that the planner advises, and the script with which a user collects a paste (the output of
+//! Kafka's tools on a cluster).
 
 use std::collections::BTreeMap;
 
@@ -24,10 +25,10 @@ fn texts_in(folder: &str) -> Vec<String> {
 fn the_tools_accept_the_arguments_of_every_command() {
     // Rows of kafka-consumer-groups. The numbers are committed offset, log end offset and lag.
     let lags = ["8 9 1", "8 - -", "144 200 56"].map(|numbers| format!("g t 0 {numbers} m /10.0.0.1 c\n"));
-    let hanging = format!("{}Topic Partition ProducerId StartOffset\nt 0 7 144", lags[2]);
-    // Each command line, with the story of a cluster for which it was advised.
+    let hanging_transaction = format!("{}Topic Partition ProducerId StartOffset\nt 0 7 144", lags[2]);
+    // Each command line, with the story (a script for the simulator) that builds a cluster for which it was advised.
     let mut lines = BTreeMap::new();
-    for text in [texts_in("advice"), lags.into(), vec![hanging, "g t 0 5 9 4 - - -".into()]].concat() {
+    for text in [texts_in("advice"), lags.into(), vec![hanging_transaction, "g t 0 5 9 4 - - -".into()]].concat() {
         let pasted = planner(&text);
         let story = setup(&pasted);
         let steps = pasted.questions().into_iter().flat_map(|question| pasted.answer(&question).unwrap().steps);
@@ -37,8 +38,8 @@ fn the_tools_accept_the_arguments_of_every_command() {
     }
     // These act on a machine, or are tools that the model lacks. tools/real_plans runs them on a real Kafka.
     // Commands with a JSON file are left out too, because `sound.rs` runs them.
-    let others = ["echo ", "kafka-server-", "kafka-storage.sh", "kafka-features.sh"];
-    lines.retain(|line, _| !others.iter().any(|start| line.starts_with(start)) && !line.contains("json-file"));
+    let skipped = ["echo ", "kafka-server-", "kafka-storage.sh", "kafka-features.sh"];
+    lines.retain(|line, _| !skipped.iter().any(|start| line.starts_with(start)) && !line.contains("json-file"));
     assert!(lines.len() > 20, "{:?}", lines.keys());
     for (line, story) in lines {
         assert_eq!(Story::parse(&format!("{story}{line}")).err(), None, "{line}");
@@ -48,7 +49,7 @@ fn the_tools_accept_the_arguments_of_every_command() {
 
 /// `tests/collected` has what the script wrote on Kafka 4.3.1, recorded by tools/real_plans.
 #[test]
-fn the_script_leaves_nothing_open() {
+fn the_script_collects_all_that_an_answer_needs() {
     let collected = texts_in("collected");
     assert!(!collected.is_empty());
     for text in collected {

@@ -1,4 +1,5 @@
-//! A pasted quorum runs with its controllers. KIP-595: more than half of the voters elect and commit.
+//! Tests the planner on pasted tool output that shows the controller quorum, and runs the stories (scripts for the
+//! simulator) that it writes. More than half of the voters are needed to elect and to commit (KIP-595).
 
 use planner::answer::{Fault, Question, Target};
 
@@ -10,7 +11,7 @@ const ROW_UP_TO_ISR: &str = "min.insync.replicas=1\nTopic: t Partition: 0 Leader
 const ALL_FETCH: &str = "MaxFollowerLag: 0\nMaxFollowerLagTimeMs: 120\n";
 
 /// A listing in which brokers 1 to `brokers` are alive.
-fn live(brokers: i32) -> String {
+fn live_brokers(brokers: i32) -> String {
     (1..=brokers).map(|id| format!("k:9092 (id: {id} rack: null) -> (\n")).collect()
 }
 
@@ -39,8 +40,8 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
         (status("101,102,103,104", "1,2,3") + ALL_FETCH, "1 at a time."),
         (status("1,2,3,104,105", "1,2,3") + ALL_FETCH, "2 at a time."),
         (status("1,2,3", "1,2"), "Unknown."),
-        (status("1,2,3", "1,2") + &live(2), "None."),
-        (status("1,2,3", "1") + &live(1), "Too many have."),
+        (status("1,2,3", "1,2") + &live_brokers(2), "None."),
+        (status("1,2,3", "1") + &live_brokers(1), "Too many have."),
         (format!("{ROW_UP_TO_ISR}1,2,3\n{replication}"), "None."),
     ] {
         let pasted = planner(&text);
@@ -58,7 +59,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
 
 #[test]
 fn no_new_leader_is_elected_if_the_crash_also_loses_the_quorum() {
-    let crash = |voters| what_if(&planner(&(status(voters, "1,2") + &live(2))), 1, Fault::Crash);
+    let crash = |voters| what_if(&planner(&(status(voters, "1,2") + &live_brokers(2))), 1, Fault::Crash);
     assert_eq!(partitions_labelled(&crash("1,2,3"), "No leader"), ["t-0"]);
     assert_eq!(partitions_labelled(&crash("101,102,103"), "Led by broker 2 instead"), ["t-0"]);
 }

@@ -1,5 +1,7 @@
 //! Follows the planner's advice as an operator would, on the whole cluster in one run of the engine, with its real
 //! quorum and with every invariant checked. The planner itself only runs one partition at a time.
+//!
+//! The run is driven by lines of a *story*, a script for the engine (docs/stories.md).
 
 use std::collections::BTreeMap;
 
@@ -12,10 +14,12 @@ use scenario::runner::Runner;
 use scenario::story::Story;
 use simulation::cluster::Cluster;
 
+/// The story line that runs the cluster until it has finished reacting.
 const SETTLE: &str = "settle max=10min";
 
 pub struct Operator {
     runner: Runner,
+    /// What the story has declared so far, which the parser needs for further lines.
     declared: Declarations,
     /// False alarms: the advice said that a stop would interrupt a partition, but it went on taking writes.
     pub needless_warnings: Vec<String>,

@@ -1,4 +1,4 @@
-//! Why a pasted group's lag does not fall.
+//! Tests the planner's answer to why a consumer group's lag does not fall, given pasted output of Kafka's tools.
 
 use planner::answer::{Answer, Question};
 
@@ -18,9 +18,9 @@ fn answer(text: &str) -> Answer {
 #[test]
 fn each_pattern_of_offsets_has_its_cause() {
     let behind = described("144 200 56");
-    let hanging = |start| format!("{behind}Topic Partition ProducerId StartOffset\nt 0 7 {start}");
+    let hanging_transaction = |start| format!("{behind}Topic Partition ProducerId StartOffset\nt 0 7 {start}");
     // "foo".hashCode() is 101574, so the group is stored in partition 24 of 50.
-    let offsets = |n| {
+    let short_isr_in_offsets_topic = |n| {
         format!(
             "{behind}min.insync.replicas=2\nTopic: __consumer_offsets Partition: {n} Leader: 1 Replicas: 1,2 Isr: 1"
         )
@@ -38,10 +38,10 @@ fn each_pattern_of_offsets_has_its_cause() {
         (behind.clone() + &described("250 260 10"), "It does fall."),
         ("foo t 0 5 9 4 - - -".into(), "No member reads it."),
         ("Warning: Consumer group 'foo' is rebalancing.".into(), "The group is rebalancing."),
-        (hanging(144), "A transaction hangs there."),
-        (hanging(100), "One output cannot tell."),
-        (offsets(24), "Its commits fail."),
-        (offsets(23), "One output cannot tell."),
+        (hanging_transaction(144), "A transaction hangs there."),
+        (hanging_transaction(100), "One output cannot tell."),
+        (short_isr_in_offsets_topic(24), "Its commits fail."),
+        (short_isr_in_offsets_topic(23), "One output cannot tell."),
     ] {
         assert_eq!(answer(&text).verdict, verdict, "{text}");
     }
@@ -57,6 +57,7 @@ fn the_played_story_shows_the_lag_that_the_answer_describes() {
         (described("5 9 4"), "lag=2"),
         ("foo t 0 5 9 4 - - -".into(), "lag=2 owner=none"),
     ] {
+        // `play` is a script for the simulator. An expectation is put before each of two captions (its `say` lines).
         let play = answer(&text).play;
         assert!(play.contains("say answer"), "{text}");
         let checked = play.replace("say answer", &format!("expect foo.t-0 {expected}\nsay answer"));

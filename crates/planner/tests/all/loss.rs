@@ -1,5 +1,8 @@
-//! The search for a lost record. The numbers of faults follow from Kafka's contract: acks=1 promises one copy, and with
-//! acks=all a record is lost only if every replica fails, and a disk or an unclean election does the rest (KIP-966).
+//! Tests the search for the fewest faults that lose an acknowledged record. It reports what it finds as a *story*, a
+//! script for the simulator. A *set-up* is the part of a story that builds the cluster.
+//!
+//! The numbers of faults follow from Kafka's contract: acks=1 promises one copy, and with acks=all a record is lost
+//! only if every replica fails, and a disk or an unclean election does the rest (KIP-966).
 
 use planner::loss::FaultKind::{self, Crash, Isolate, LoseDisk, PowerLoss};
 use planner::loss::{LossOutcome, LossReport, LossRequest, LossSearch, LossSource};
@@ -112,7 +115,8 @@ fn a_rule_that_is_switched_off_gives_a_story_that_lists_its_findings() {
     assert_eq!(fewest(&set_up, 1, &[PowerLoss]), Some(1));
 }
 
-/// The course's last level: any cuts, and one damaged disk. Only `min.insync.replicas=2` both keeps the record
+/// The last level of the playground's course allows network cuts and one damaged disk.
+/// Only `min.insync.replicas=2` both keeps the record
 /// and takes writes with one broker down.
 #[test]
 fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
@@ -131,8 +135,8 @@ fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
 fn many_short_calls_give_the_same_report_as_one_call() {
     let (set_up, request) =
         ("cluster brokers=2\ntopic orders assignment=1,2", request(LossSource::SetUp, 2, &[PowerLoss]));
-    let mut sliced = LossSearch::new(set_up, request.clone()).unwrap();
-    let reports = std::iter::repeat_with(|| sliced.advance(1).unwrap()).enumerate();
+    let mut stepwise = LossSearch::new(set_up, request.clone()).unwrap();
+    let reports = std::iter::repeat_with(|| stepwise.advance(1).unwrap()).enumerate();
     let (calls, last) =
         { reports }.find(|(_, report)| !matches!(report.outcome, LossOutcome::Searching { .. })).unwrap();
     assert!(calls > 1);

@@ -1,4 +1,7 @@
 //! The planner's integration tests, and the helpers that they share.
+//!
+//! The planner reads a *paste*, the output of Kafka's tools on a cluster, and answers questions about that cluster. A
+//! *story* is a script for the simulator (docs/stories.md).
 
 mod advice;
 mod answers;
@@ -41,7 +44,7 @@ fn partitions_labelled<'a>(answer: &'a Answer, label: &str) -> &'a [String] {
     answer.findings.iter().find(|finding| finding.label == label).map_or(&[], |finding| &finding.partitions)
 }
 
-/// The story of the whole cluster, up to `begin`.
+/// The story lines that build the pasted cluster.
 fn setup(planner: &Planner) -> String {
     planner.answer(&Question::Health).unwrap().setup
 }

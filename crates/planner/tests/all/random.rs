@@ -4,7 +4,7 @@ use paste::words::commas;
 use simulation::digest::Digest;
 
 /// Broker ids, as irregular as those of real clusters.
-const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
+pub const BROKER_IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
 /// A deterministic source of random numbers.
 pub struct Random {
@@ -19,6 +19,7 @@ impl Random {
 
     pub fn next_below(&mut self, n: usize) -> usize {
         self.draws += 1;
+        // The number comes from the upper bits of a hash of the seed and the count of draws.
         (Digest::of(&(self.seed, self.draws)) >> 24) as usize % n
     }
 
@@ -37,6 +38,7 @@ impl Random {
     }
 }
 
+/// A partition, which is one row in the output of kafka-topics.
 struct Row {
     leader: Option<i32>,
     replicas: Vec<i32>,
@@ -68,6 +70,7 @@ pub struct RandomCluster {
 /// The parts that are left out of a paste (the printed text). `true` leaves a part out.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Omissions {
+    /// The line of each topic that has its settings.
     headers: bool,
     broker_list: bool,
     /// The state of each voter: kafka-metadata-quorum is run with `--status` in place of `--replication`.
@@ -89,9 +92,9 @@ impl Omissions {
 
 impl RandomCluster {
     pub fn new(random: &mut Random) -> RandomCluster {
-        let brokers = IDS[..random.pick(&[3, 4, 5, 5])].to_vec();
-        let count = random.pick(&[0, 0, 1, 1, 1, 2]);
-        let mut down = random.distinct(&brokers, count);
+        let brokers = BROKER_IDS[..random.pick(&[3, 4, 5, 5])].to_vec();
+        let down_count = random.pick(&[0, 0, 1, 1, 1, 2]);
+        let mut down = random.distinct(&brokers, down_count);
         let running = Vec::from_iter(brokers.iter().copied().filter(|id| !down.contains(id)));
         // One separate controller, voters among the brokers, or three separate controllers of which one may be down.
         let voters = match random.next_below(3) {
@@ -125,6 +128,7 @@ impl RandomCluster {
                     }
                     isr.extend((!has_elr).then(|| elr[0]));
                 }
+                // The eligible leader replicas (ELR) are at most as many as the ISR lacks to reach its minimum.
                 elr.truncate(if has_elr { copies.min(min_isr).saturating_sub(isr.len()) } else { 0 });
                 let moving = adding.map(|id| (id, replicas[copies - 1]));
                 replicas.splice(copies - 1..copies - 1, adding);
@@ -167,8 +171,9 @@ impl RandomCluster {
                 );
                 line.extend(row.moving.map(|(new, old)| format!("\tAdding Replicas: {new}\tRemoving Replicas: {old}")));
                 let elr = if self.has_elr { commas(&row.elr) } else { "N/A".into() };
-                let last = if self.has_elr && row.leader.is_none() { row.elr[0].to_string() } else { String::new() };
-                lines.push(line + &format!("\tElr: {elr}\tLastKnownElr: {last}"));
+                let last_known_elr =
+                    if self.has_elr && row.leader.is_none() { row.elr[0].to_string() } else { String::new() };
+                lines.push(line + &format!("\tElr: {elr}\tLastKnownElr: {last_known_elr}"));
             }
         }
         for id in self.brokers.iter().filter(|_| !without.broker_list) {
@@ -177,6 +182,7 @@ impl RandomCluster {
         // A voter that is down is 120 metadata records behind. Below, each record stands for 500 ms.
         let lag = |id: &i32| if self.down.contains(id) { 120 } else { 0 };
         if without.quorum {
+            // Nothing is printed about the controllers.
         } else if without.voter_states {
             let lag = self.voters.iter().map(lag).max().unwrap();
             lines.push(format!(

@@ -1,4 +1,4 @@
-//! What the `plan` commands print, and their exit status.
+//! Tests what the `highwater plan` commands print, and their exit status. Their options are given as JSON.
 
 use planner::report::{Report, Request};
 use serde_json::{Value, json};

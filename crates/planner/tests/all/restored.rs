@@ -1,4 +1,5 @@
-//! A story that is imported from pasted tool output runs, and its command `describe` then prints what was pasted.
+//! Tests `planner::import`, which turns pasted output of Kafka's tools into a story (a script for the simulator). The
+//! story must run, and its command `describe` must then print what was pasted.
 
 use paste::choices::{CaughtUp, Choices};
 use planner::Planner;
@@ -7,12 +8,12 @@ use planner::answer::Fault;
 use crate::{FORMS, form, planner, run, what_if};
 
 /// The numbered sample pastes of the `paste` crate.
-fn forms() -> impl Iterator<Item = String> {
+fn sample_pastes() -> impl Iterator<Item = String> {
     let names = std::fs::read_dir(FORMS).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap());
     names.filter(|name| name.starts_with(char::is_numeric)).map(|name| form(&name))
 }
 
-/// What `describe` prints a minute after the story. A broker is added to answer, in case all are down.
+/// What `describe` prints a minute after the story. A broker is added to respond, in case all are down.
 fn described(story: &str) -> String {
     run(&format!("{story}add-broker\nrun 1min\ndescribe\n")).executed.pop().unwrap().printed.unwrap()
 }
@@ -20,7 +21,7 @@ fn described(story: &str) -> String {
 #[test]
 fn describe_prints_the_pasted_state_a_minute_later() {
     let sorted = |ids: &Option<Vec<i32>>| ids.clone().map(std::collections::BTreeSet::from_iter);
-    for text in forms() {
+    for text in sample_pastes() {
         let printed = paste::read(&described(&planner::import(&text).unwrap())).unwrap();
         for (topic, pasted) in paste::read(&text).unwrap().topics {
             assert!(printed.topics[&topic].rows.keys().eq(pasted.rows.keys()), "{text}");
@@ -36,7 +37,7 @@ fn describe_prints_the_pasted_state_a_minute_later() {
 
 #[test]
 fn every_answer_can_be_played_and_the_story_reads_as_the_same_cluster() {
-    for text in forms() {
+    for text in sample_pastes() {
         let pasted = planner(&text);
         for question in pasted.questions() {
             let answer = pasted.answer(&question).unwrap();

@@ -1,4 +1,5 @@
-//! Clusters that are larger than a story can be.
+//! Tests pasted clusters that are too large for a story (a script for the simulator). An answer's story, its `setup`
+//! followed by its `play`, then has only an excerpt of the cluster.
 
 use paste::words::commas;
 use planner::Planner;
@@ -25,10 +26,10 @@ pub fn randomly_placed(partitions: usize, brokers: i32) -> String {
 }
 
 #[test]
-fn the_stage_gets_an_excerpt_with_the_affected_partitions() {
-    let late = "Topic: zz PartitionCount: 1 Configs: min.insync.replicas=2\n\
+fn the_story_has_an_excerpt_with_the_affected_partitions() {
+    let one_out_of_sync = "Topic: zz PartitionCount: 1 Configs: min.insync.replicas=2\n\
         Topic: zz Partition: 0 Leader: 250 Replicas: 250,251,252 Isr: 250,251\n";
-    let cluster = planner(&(randomly_placed(3_000, 256) + late));
+    let cluster = planner(&(randomly_placed(3_000, 256) + one_out_of_sync));
     assert_eq!(what_if(&cluster, 252, Fault::Stop).outcome, Outcome::Ok);
     let answer = what_if(&cluster, 251, Fault::Stop);
     assert_eq!(partitions_labelled(&answer, "Refuse acks=all"), ["zz-0"]);

@@ -15,6 +15,7 @@ use crate::{planner, setup, what_if};
 
 /// Seeds for cases that the first seeds miss: unknown racks, an unknown ISR, outages of combined nodes, racks partly down.
 const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1730];
+/// How the errors begin for a question about something that is not in the paste.
 const MISSING_SUBJECT_ERRORS: [&str; 3] =
     ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
 
@@ -62,7 +63,8 @@ fn operator_for(complete: &Planner, question: &Question) -> Operator {
     operator
 }
 
-/// Follows the steps of `answer`, which `asked` gave, on the `complete` cluster, and checks that they reach their goal.
+/// Follows the steps of `answer`, and checks that they reach their goal. `asked` is the planner that gave the answer,
+/// perhaps from a paste with omissions. The steps run on the cluster of `complete`, whose paste has none.
 fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer: &Answer) -> Result<(), String> {
     let mut operator = operator_for(complete, question);
     let before = operator.observe();
@@ -84,6 +86,7 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
             ));
         }
         let must_be_in_sync = match question {
+            // "What if I start …?" is asked in place of a stop or crash of brokers that are down already.
             _ if answer.question.contains("I start") => false,
             Question::Health => partition.adding.is_empty(),
             Question::WhatIf { target, fault: Fault::Crash | Fault::Gone } => partition
