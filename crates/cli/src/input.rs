@@ -7,7 +7,7 @@ use std::path::Path;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use scenario::catalog::{STORIES, find};
 
-use crate::naming;
+use crate::suggestions;
 
 /// Far above any story or tool output; it keeps a wrong file, or an endless pipe, from filling the memory.
 const MAX_MEBIBYTES: u64 = 64;
@@ -67,7 +67,7 @@ pub fn read_story(story: &str, more_names: &[String]) -> Result<String, String> 
         }
         Err(_) => {
             let known = STORIES.iter().map(|listed| listed.name.to_string()).chain(more_names.iter().cloned());
-            Err(naming::unknown_name_error("story", story, &Vec::from_iter(known)))
+            Err(suggestions::unknown_name_error("story", story, &Vec::from_iter(known)))
         }
     }
 }

@@ -1,4 +1,10 @@
-//! The `highwater` command: runs, checks and records stories, and measures the engine. See docs/command-line.md.
+//! The `highwater` command: runs, checks and records stories (Kafka scenarios as text), and measures the simulator.
+//! See docs/command-line.md.
+//!
+//! `command` parses the arguments. Most other modules implement the subcommand of their name, such as `bless`
+//! (regenerate the generated files), `budget` (benchmarks), `lab` (compare with real Kafka) and `why` (answer questions
+//! about a run). `play` has the subcommands that list, run and check stories, and `narrate` has `explain`.
+//! `input`, `output`, `progress` and `suggestions` serve the subcommands.
 
 #![deny(clippy::print_stdout, reason = "println! panics on a closed pipe; outln! does not")]
 
@@ -15,11 +21,11 @@ mod import;
 mod input;
 #[cfg_attr(not(feature = "lab"), path = "no_lab.rs")]
 mod lab;
-mod naming;
 mod narrate;
 mod plan;
 mod play;
 mod progress;
+mod suggestions;
 mod why;
 
 use std::process::ExitCode;

@@ -12,7 +12,7 @@ use view::viewport::Viewport;
 use view::why::Question;
 
 use crate::input::read_story;
-use crate::naming::unknown_name_error;
+use crate::suggestions::unknown_name_error;
 
 #[derive(clap::Args)]
 pub struct Args {

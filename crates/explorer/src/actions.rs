@@ -13,13 +13,16 @@ use replication::base::id::BrokerId;
 use crate::run::{FuzzRun, PartitionState};
 use crate::{group, quorum, txn};
 
+/// The time that the controller is given, beyond the session time-out, to notice the expiry and act on it.
+const FENCING_MARGIN: u64 = 500_000;
+
 /// A short sequence of faults and waits.
 pub type FaultPlan = fn(&mut FuzzRun);
 
 /// Produces a few records, with random waits in between. Plans fall back on this when their preconditions are not met.
 pub fn produce_and_wait(run: &mut FuzzRun) {
     for _ in 0..run.random.between(1, 3) {
-        let picked = run.pick_partition();
+        let picked = run.random_partition();
         produce(run, picked.partition);
         run.wait_random();
     }
@@ -98,6 +101,11 @@ pub fn random_link(run: &mut FuzzRun, picked: &PartitionState) -> String {
     }
 }
 
+/// Waits long enough for the controller to fence a silent broker and elect new leaders.
+pub fn wait_for_fencing(run: &mut FuzzRun) {
+    run.wait(run.session_timeout + FENCING_MARGIN);
+}
+
 /// Waits between 2 ms and 1.6 s.
 pub fn wait_briefly(run: &mut FuzzRun) {
     let micros = run.random.pick(&[2_000, 12_000, 60_000, 300_000, 800_000]);
@@ -151,7 +159,7 @@ pub fn heal_and_wait(run: &mut FuzzRun) {
 
 /// Does one random act, such as a crash, a restart or a link fault, and then waits.
 pub fn single_fault(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     match run.random.between(0, 9) {
         0 => {
             let up = run.brokers_where(FuzzRun::is_up);

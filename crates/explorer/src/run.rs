@@ -261,7 +261,7 @@ impl FuzzRun {
     }
 
     /// A random partition of `t`.
-    pub fn pick_partition(&mut self) -> PartitionState {
+    pub fn random_partition(&mut self) -> PartitionState {
         let partition = self.random.between(0, self.partitions - 1);
         self.state_of(partition)
     }

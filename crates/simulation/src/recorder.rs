@@ -444,7 +444,7 @@ impl Recorder<'_> {
             if let (Effect::Explain(Why::DuplicateBatch { partition, .. }), Input::Message(request)) = (effect, input)
                 && let Some(tracked) = self.truth.raw_batch(request, *partition)
             {
-                tracked.is_raw_copy = true;
+                tracked.is_deduplicated_raw_batch = true;
             }
             if let Effect::Send(Envelope { body: Body::Request(Request::AlterPartition(request)), .. }) = effect {
                 self.truth.on_proposed(request);
@@ -514,7 +514,7 @@ impl Recorder<'_> {
             tracked.attempts += 1;
             // A retry into a new topic of the same name: what the deleted topic did with the batch no longer counts.
             if tracked.partition.replace(*partition).is_some_and(|before| before != *partition) {
-                (tracked.append, tracked.copies, tracked.committed) = (None, Vec::new(), None);
+                (tracked.append, tracked.repeated_appends, tracked.committed) = (None, Vec::new(), None);
             }
             tracked.acks = Some(produce.acks);
             tracked.sent_at.get_or_insert(when.at);

@@ -124,7 +124,7 @@ impl<'a> LedgerReader<'a> {
     /// The entries of one sender's records, oldest first.
     fn entries_of(&self, client: ClientId, sender: &'a Sender, batches: &'a [Cow<'_, BatchTruth>]) -> Vec<Entry<'a>> {
         let of_batch = |batch: &'a BatchTruth| {
-            let is_repeated = !batch.copies.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
+            let is_repeated = !batch.repeated_appends.is_empty() && self.facts.appends_at_leader(batch).count() > 1;
             (batch, self.facts.fate(batch), is_repeated)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();

@@ -168,7 +168,7 @@ pub fn compare(files: &[String]) -> LabResult<()> {
             _ => PathBuf::from(RECORDINGS).join(format!("{file}.jsonl")),
         };
         if !path.is_file() {
-            return Err(LabError(crate::naming::unknown_name_error("recording", file, &recorded_names()?)));
+            return Err(LabError(crate::suggestions::unknown_name_error("recording", file, &recorded_names()?)));
         }
         let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
         let recording = Recording::parse(&text).map_err(|error| LabError(format!("{file}: {error}")))?;

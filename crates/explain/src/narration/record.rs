@@ -114,7 +114,7 @@ impl SentRecord {
             offset: batch.as_ref().and_then(|batch| offset_of(batch, id.n)),
             holders: batch.as_ref().map_or_else(Vec::new, |batch| holders(&ledger, batch)),
             copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.appends_at_leader(batch).count()),
-            is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.copies.is_empty())
+            is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.repeated_appends.is_empty())
                 && is_answer_lost,
             is_streamed: produce.every.is_some(),
             batch,

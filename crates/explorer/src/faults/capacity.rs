@@ -11,7 +11,9 @@
 
 use replication::base::id::BrokerId;
 
-use crate::actions::{FaultPlan, depose, leader_and_follower, restart_all, single_fault, take_down, wait_briefly};
+use crate::actions::{
+    FaultPlan, depose, leader_and_follower, restart_all, single_fault, take_down, wait_briefly, wait_for_fencing,
+};
 use crate::capacity::{change_bandwidth, change_retention, enlarge_disks, set_throttle};
 use crate::run::FuzzRun;
 
@@ -47,7 +49,7 @@ fn produce_bulk(run: &mut FuzzRun, partition: u64) {
 
 /// Changes a rate, or obstructs a connection or a process, while records are being transferred.
 fn interrupted_transfer(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     produce_bulk(run, picked.partition);
     for _ in 0..run.random.between(1, 3) {
         wait_briefly(run);
@@ -77,18 +79,18 @@ fn interrupted_transfer(run: &mut FuzzRun) {
 
 /// Throttles replication on one side or both, and replaces one replica. The throttle often stays for later plans.
 fn throttled_move(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     produce_bulk(run, picked.partition);
     run.wait_random();
     // In bytes per second.
     let rate = run.random.pick(&["20000", "200000", "1000000"]);
-    // The throttle rates of the two sides; an empty one means no throttle.
-    let (leader, follower) = run.random.pick(&[(rate, rate), (rate, ""), ("", rate)]);
+    // An empty rate means no throttle on that side.
+    let (leader_rate, follower_rate) = run.random.pick(&[(rate, rate), (rate, ""), ("", rate)]);
     run.execute(
         "config topic t leader.replication.throttled.replicas=* follower.replication.throttled.replicas=*".into(),
     );
     for broker in run.brokers_where(FuzzRun::is_up) {
-        set_throttle(run, broker, leader, follower);
+        set_throttle(run, broker, leader_rate, follower_rate);
     }
     let mut target = picked.record.replicas.clone();
     let others = run.brokers_where(|_, broker| !target.contains(&broker));
@@ -111,7 +113,7 @@ fn throttled_move(run: &mut FuzzRun) {
 
 /// Leaves little or no space on the disks of some replicas, writes more than that, and restarts whoever has halted.
 fn disk_fills(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     for &broker in &picked.record.replicas {
         if run.random.chance(70) {
             // From 200 KB below the current use to 1.8 MB above it.
@@ -135,7 +137,7 @@ fn disk_fills(run: &mut FuzzRun) {
 
 /// Restarts a broker with a slow disk, and disturbs it while it recovers its logs.
 fn slow_recovery(run: &mut FuzzRun) {
-    let (picked, broker) = (run.pick_partition(), random_broker(run));
+    let (picked, broker) = (run.random_partition(), random_broker(run));
     produce_bulk(run, picked.partition);
     run.wait_random();
     run.execute(format!("bandwidth {broker} 1MB/s only=disk"));
@@ -153,7 +155,7 @@ fn slow_recovery(run: &mut FuzzRun) {
 
 /// Keeps a follower from fetching until retention has deleted what it lacks.
 fn retention_overtakes(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let Some((leader, follower)) = leader_and_follower(run, &picked) else { return };
     change_retention(run);
     run.execute(format!("hold {follower}>{leader}:fetch"));
@@ -171,17 +173,17 @@ fn retention_overtakes(run: &mut FuzzRun) {
 
 /// A rack crashes, or is split from the other racks and perhaps from the controller and a producer.
 fn rack_fails(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let (rack, others) = run.random.pick(&[("a", "rack=b,rack=c"), ("b", "rack=a,rack=c"), ("c", "rack=a,rack=b")]);
     produce_bulk(run, picked.partition);
     wait_briefly(run);
-    let is_up = run.world().cluster.brokers_in_rack(rack).into_iter().any(|broker| run.is_up(broker));
+    let is_any_up = run.world().cluster.brokers_in_rack(rack).into_iter().any(|broker| run.is_up(broker));
     match run.random.between(0, 2) {
-        0 if is_up => run.execute(format!("crash rack={rack}")),
+        0 if is_any_up => run.execute(format!("crash rack={rack}")),
         1 => run.execute(format!("isolate rack={rack}")),
         _ => run.execute(format!("split rack={rack},hasty {others},careful")),
     }
-    run.wait(run.session_timeout + 500_000);
+    wait_for_fencing(run);
     produce_bulk(run, picked.partition);
     run.wait_random();
     if run.random.chance(70) {

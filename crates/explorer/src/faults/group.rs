@@ -4,8 +4,7 @@
 //! `run.execute` runs one story line. Times are in µs, and `chance` takes a percentage.
 //!
 //! In a story line, `a>b:fetch` is one direction of a link, for one kind of traffic. `cut` breaks it, `hold` queues its
-//! messages, `lose` drops the next one, and `reset` closes its connections. The first argument of `wait_until` is a
-//! time limit.
+//! messages, `lose` drops the next one, and `reset` closes its connections.
 
 use replication::base::id::BrokerId;
 use replication::client::consumer::Consumer;
@@ -14,6 +13,10 @@ use simulation::world::World;
 use crate::actions::{FaultPlan, take_down, wait_briefly};
 use crate::group::{GROUP, MEMBERS, commit, consumer, restart, state_of};
 use crate::run::FuzzRun;
+
+// The longest waits for the response to a commit, and for a rebalance to begin or move on.
+const COMMIT_WAIT_LIMIT: u64 = 1_000_000;
+const REBALANCE_WAIT_LIMIT: u64 = 6_000_000;
 
 /// Runs one of the plans below, chosen at random. Sometimes it then makes every member run, poll and subscribe again.
 pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
@@ -56,7 +59,7 @@ fn failover_after_commit(run: &mut FuzzRun) {
         }
     }
     let name = commit(run);
-    run.wait_until(1_000_000, |_, world| {
+    run.wait_until(COMMIT_WAIT_LIMIT, |_, world| {
         consumer(world, name).and_then(Consumer::group).is_none_or(|group| !group.is_committing())
     });
     take_down(run, broker);
@@ -68,7 +71,7 @@ fn failover_in_rebalance(run: &mut FuzzRun) {
     change_member(run);
     let state = |world: &World| world.cluster.coordinated_group(GROUP).map(|group| group.membership.state());
     // `wait_until` looks ahead on a copy, so `run.world()` stays the state before the wait.
-    run.wait_until(6_000_000, |run, later_world| state(later_world) != state(run.world()));
+    run.wait_until(REBALANCE_WAIT_LIMIT, |run, later_world| state(later_world) != state(run.world()));
     if let Some(broker) = coordinator(run) {
         take_down(run, broker);
     }

@@ -7,12 +7,14 @@
 //! `picked` is a partition of the topic `t`. To `depose` its leader is to take it down or ask for an election. In a
 //! story line, `hold a>b:fetch` queues the messages of one kind from `a` to `b`, until `release`.
 
-use crate::actions::{depose, hold_fetches, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
+use crate::actions::{
+    depose, hold_fetches, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly, wait_for_fencing,
+};
 use crate::run::FuzzRun;
 
 /// A follower falls behind, leaves the ISR and catches up again, while AlterPartition messages about it are held.
 pub(crate) fn lagging_follower(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let Some((leader, follower)) = leader_and_follower(run, &picked) else {
         return produce_and_wait(run);
     };
@@ -55,13 +57,12 @@ pub(crate) fn lagging_follower(run: &mut FuzzRun) {
         if run.random.chance(50) {
             hold_fetches(run, &picked, leader);
         }
-        let wait = run.session_timeout + 500_000;
-        run.wait(wait);
+        wait_for_fencing(run);
         if run.random.chance(40) {
-            let next = run.pick_partition();
-            if let Some(leader) = next.leader().filter(|leader| run.is_up(*leader)) {
-                depose(run, &next, leader);
-                run.wait(wait);
+            let target = run.random_partition();
+            if let Some(leader) = target.leader().filter(|leader| run.is_up(*leader)) {
+                depose(run, &target, leader);
+                wait_for_fencing(run);
             }
         }
     }
@@ -69,7 +70,7 @@ pub(crate) fn lagging_follower(run: &mut FuzzRun) {
 
 /// A follower restarts, perhaps without its last records, while a proposal to add it to the ISR is in flight.
 pub(crate) fn restart_during_proposal(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let Some((leader, follower)) = leader_and_follower(run, &picked) else {
         return produce_and_wait(run);
     };
@@ -90,8 +91,7 @@ pub(crate) fn restart_during_proposal(run: &mut FuzzRun) {
         take_down(run, follower);
     }
     if run.random.chance(60) {
-        let wait = run.session_timeout + 500_000;
-        run.wait(wait);
+        wait_for_fencing(run);
     } else {
         wait_briefly(run);
     }

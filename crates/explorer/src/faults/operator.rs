@@ -14,7 +14,7 @@ use crate::run::{FuzzRun, PartitionState};
 /// Reassigns a partition. Meanwhile the new replica or the leader may be slow or down, and the move may be changed or
 /// cancelled.
 pub(crate) fn reassignment(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let Some((leader, _)) = leader_and_follower(run, &picked) else {
         return produce_and_wait(run);
     };
@@ -62,7 +62,7 @@ pub(crate) fn reassignment(run: &mut FuzzRun) {
 /// adds the others again, which have deleted their logs by now.
 pub(crate) fn move_away_and_back(run: &mut FuzzRun) {
     heal_and_wait(run);
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let (partition, replicas) = (picked.partition, &picked.record.replicas);
     let is_healthy = picked.record.isr.len() == replicas.len() && picked.record.adding_replicas.is_empty();
     // The controller takes min ISR from the replica count of partition 0, so its guarantees fail if partitions differ
@@ -101,12 +101,12 @@ fn random_target(run: &mut FuzzRun, picked: &PartitionState) -> Vec<BrokerId> {
         true => picked.record.replicas.clone(),
         false => run.brokers(),
     };
-    let replicas = picked.record.replicas.len().clamp(2, 4).min(candidates.len());
+    let replica_count = picked.record.replicas.len().clamp(2, 4).min(candidates.len());
     let mut target = Vec::new();
-    while target.len() < replicas {
-        let one = run.random.pick(&candidates);
-        candidates.retain(|other| *other != one);
-        target.push(one);
+    while target.len() < replica_count {
+        let broker = run.random.pick(&candidates);
+        candidates.retain(|other| *other != broker);
+        target.push(broker);
     }
     target
 }
@@ -118,7 +118,7 @@ fn reassign(run: &mut FuzzRun, picked: &PartitionState, target: &[BrokerId]) {
 
 /// Deletes a partition's oldest records: by a DeleteRecords request, or on one replica as its retention would.
 pub(crate) fn deletion(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let Some((leader, follower)) = leader_and_follower(run, &picked) else {
         return produce_and_wait(run);
     };
@@ -132,8 +132,8 @@ pub(crate) fn deletion(run: &mut FuzzRun) {
         run.execute(format!("request delete-records {leader} {name} timeout=2s"));
     } else {
         let broker = run.random.pick(&[leader, follower]);
-        let ends = run.batch_ends(broker, picked.partition);
-        if let Some(below) = run.random.pick_if_any(&ends).filter(|_| run.is_up(broker)) {
+        let batch_ends = run.batch_ends(broker, picked.partition);
+        if let Some(below) = run.random.pick_if_any(&batch_ends).filter(|_| run.is_up(broker)) {
             run.execute(format!("retention {broker} {name} below={below}"));
         }
     }

@@ -8,12 +8,14 @@
 //! story line, `lose` drops a link's next message, `hold` queues its messages until `release`, `cut` breaks it, and
 //! `reset` closes its connections.
 
-use crate::actions::{depose, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly};
+use crate::actions::{
+    depose, leader_and_follower, produce, produce_and_wait, take_down, wait_briefly, wait_for_fencing,
+};
 use crate::run::FuzzRun;
 
 /// Batches are appended, but their responses are late or lost. Then the leader may change.
 pub(crate) fn lost_response(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     let Some((leader, follower)) = leader_and_follower(run, &picked) else {
         return produce_and_wait(run);
     };
@@ -45,8 +47,7 @@ pub(crate) fn lost_response(run: &mut FuzzRun) {
     }
     if run.is_up(leader) && run.random.chance(60) {
         depose(run, &picked, leader);
-        let wait = run.session_timeout + 500_000;
-        run.wait(wait);
+        wait_for_fencing(run);
     }
     if run.random.chance(80) {
         run.execute("release all".into());
@@ -61,15 +62,14 @@ pub(crate) fn lost_response(run: &mut FuzzRun) {
     {
         take_down(run, next_leader);
         produce(run, picked.partition);
-        let wait = run.session_timeout + 500_000;
-        run.wait(wait);
+        wait_for_fencing(run);
     }
 }
 
 /// The producer is idle until the brokers' state about it expires, then continues with its next sequence number. In a
 /// run without a short expiration, it only waits a while.
 pub(crate) fn idle_producer(run: &mut FuzzRun) {
-    let picked = run.pick_partition();
+    let picked = run.random_partition();
     produce(run, picked.partition);
     wait_briefly(run);
     if let Some((leader, _)) = leader_and_follower(run, &picked)

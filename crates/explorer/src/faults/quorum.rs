@@ -1,5 +1,5 @@
-//! Fault plans for a controller quorum. They alternate with the plans for brokers, and may leave controllers broken for
-//! those.
+//! Fault plans for a controller quorum. They alternate with the plans for brokers, which may therefore begin while
+//! controllers are down or cut off.
 //!
 //! Static voters never lose a disk here, and dynamic ones only one at a time: KRaft promises nothing beyond that.
 //!
@@ -71,24 +71,24 @@ fn leaders_in_a_row(run: &mut FuzzRun) {
 
 /// The leader still serves the brokers, but reaches no other voter, so that it cannot commit what it writes.
 fn uncommitted_tail(run: &mut FuzzRun) {
-    let old = leader(run);
-    for other in controllers(run).into_iter().filter(|other| *other != old) {
+    let old_leader = leader(run);
+    for other in controllers(run).into_iter().filter(|other| *other != old_leader) {
         let way = run.random.pick(&["cut", "hold"]);
-        run.execute(format!("{way} {old}-{other}"));
+        run.execute(format!("{way} {old_leader}-{other}"));
     }
     write_metadata(run);
     single_fault(run);
     await_election(run);
-    run.execute(format!("heal {old}"));
-    run.execute(format!("release {old}"));
+    run.execute(format!("heal {old_leader}"));
+    run.execute(format!("release {old_leader}"));
     produce_and_wait(run);
 }
 
 /// Slow links make the remaining voters become candidates at the same time.
 fn split_vote(run: &mut FuzzRun) {
-    let by = run.random.pick(&[20, 100, 400]);
+    let delay_ms = run.random.pick(&[20, 100, 400]);
     for pair in controllers(run).windows(2) {
-        run.execute(format!("slow {}-{} by={by}ms", pair[0], pair[1]));
+        run.execute(format!("slow {}-{} by={delay_ms}ms", pair[0], pair[1]));
     }
     take_out(run, leader(run));
     await_election(run);

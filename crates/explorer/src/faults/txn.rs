@@ -20,7 +20,8 @@ pub(crate) fn run_fault_plan(run: &mut FuzzRun) {
     run.random.pick(&plans)(run);
 }
 
-/// The coordinator dies at some point of a commit or an abort, with the copying of its log or its markers held up.
+/// The coordinator goes down during a commit or an abort. The replication of its log, or the transaction markers that
+/// it sends, may be held at that time.
 fn coordinator_fails(run: &mut FuzzRun) {
     let Some(coordinator) = txn::coordinator(&run.world().cluster, "pay").filter(|_| write(run, "pay")) else {
         return;
@@ -65,7 +66,7 @@ fn zombie(run: &mut FuzzRun) {
 /// A leader asks the coordinator whether its partition belongs to the transaction. That request, or its response, is
 /// held until the transaction may be over.
 fn late_verification(run: &mut FuzzRun) {
-    let coordinator_and_leader = txn::coordinator(&run.world().cluster, "pay").zip(run.pick_partition().leader());
+    let coordinator_and_leader = txn::coordinator(&run.world().cluster, "pay").zip(run.random_partition().leader());
     let Some((coordinator, leader)) = coordinator_and_leader.filter(|(coordinator, leader)| coordinator != leader)
     else {
         return;
@@ -80,7 +81,7 @@ fn late_verification(run: &mut FuzzRun) {
     wait_briefly(run);
 }
 
-/// Transactions back to back, and now and then a lost answer.
+/// Runs transactions in quick succession, and sometimes loses a response to the producer.
 fn back_to_back(run: &mut FuzzRun) {
     for _ in 0..run.random.between(3, 8) {
         if run.random.chance(25) {

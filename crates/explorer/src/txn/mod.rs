@@ -99,7 +99,7 @@ pub(crate) fn write(run: &mut FuzzRun, name: &str) -> bool {
     if state == SessionState::Ready && !(run.transactions == Some(TxnKind::Copying) && copy::begin(run, name)) {
         run.execute(format!("transaction begin {name}"));
     }
-    let (partition, count) = (run.pick_partition().partition, run.random.between(1, 2));
+    let (partition, count) = (run.random_partition().partition, run.random.between(1, 2));
     run.execute(format!("produce t x count={count} partition={partition} from={name}"));
     if run.random.chance(60) {
         run.execute(format!("produce u x from={name}"));

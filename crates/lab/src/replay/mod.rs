@@ -49,8 +49,10 @@ use crate::recording::{
 
 /// The cluster counts as settled after this long without a change. It exceeds the longest reconnect backoff.
 const SETTLE_TIME: Millis = Millis(600);
+/// How often the state is read while waiting for the cluster to settle.
+const SETTLE_CHECK_INTERVAL: Millis = Millis(20);
 /// The lab's polling interval. When it notices a change, brokers have had this long to learn of it.
-const POLL: Millis = Millis(30);
+const POLL_INTERVAL: Millis = Millis(30);
 /// How long the lab waits for anything.
 const WAIT_TIMEOUT: Millis = Millis(40_000);
 /// How many seeds are tried until the engine elects the same combined controllers as Kafka did; see `quorum`.
@@ -74,7 +76,7 @@ pub struct Replay {
     controllers: BTreeMap<i32, ControllerId>,
     controller_config: ControllerConfig,
     /// The controllers at Kafka's last snapshot.
-    last_on_kafka: BTreeMap<i32, Controller>,
+    kafka_controllers: BTreeMap<i32, Controller>,
     /// Kafka and the engine elected different but interchangeable combined controllers, so the replay must start again;
     /// see `quorum`.
     needs_another_seed: bool,
@@ -84,7 +86,7 @@ pub struct Replay {
     next_tag: u32,
     answers: BTreeMap<u32, Answer>,
     /// The tags of Produce requests that are still pending, by act number.
-    open: BTreeMap<u32, u32>,
+    pending_produces: BTreeMap<u32, u32>,
     /// The number of metadata records that earlier snapshots have covered.
     metadata_records_read: usize,
     /// The one request that is being let through a held link (one that queues its messages), and its response once it
@@ -95,13 +97,13 @@ pub struct Replay {
     /// AlterPartition requests sent since the last snapshot.
     proposals: Vec<(BrokerId, ProposedIsr)>,
     /// How many AlterPartition requests each broker has sent.
-    proposed: BTreeMap<i32, u32>,
+    proposal_counts: BTreeMap<i32, u32>,
     /// The same counts at the time of the last `hold`.
-    proposed_before: BTreeMap<i32, u32>,
+    proposal_counts_at_hold: BTreeMap<i32, u32>,
     /// How many connections of clients have been closed so far.
     closed_connections: u32,
     /// The number of records produced so far.
-    records: u32,
+    records_produced: u32,
     /// Whether produced records carry the current time, which retention by time needs. Otherwise their timestamp is 0.
     stamps_records: bool,
 }
@@ -141,7 +143,7 @@ fn play(replay: &mut Replay, recording: &Recording) -> ReplayResult<Recording> {
             }),
             Line::Wait(wait) => {
                 let met = replay.wait(&wait.condition)?;
-                replay.run_for(POLL);
+                replay.run_for(POLL_INTERVAL);
                 Line::Wait(Wait { met, duration_ms: replay.move_duration(&wait.condition), ..wait.clone() })
             }
             Line::Snapshot(snapshot) => Line::Snapshot(Box::new(replay.snapshot(snapshot))),
@@ -161,20 +163,20 @@ impl Replay {
             at_last_poll: BTreeMap::new(),
             controllers: BTreeMap::new(),
             controller_config: ControllerConfig::default(),
-            last_on_kafka: BTreeMap::new(),
+            kafka_controllers: BTreeMap::new(),
             needs_another_seed: false,
             partitions: BTreeMap::new(),
             next_tag: 0,
             answers: BTreeMap::new(),
-            open: BTreeMap::new(),
+            pending_produces: BTreeMap::new(),
             metadata_records_read: 0,
             stepped: None,
             fetch_session: SessionId::NONE,
             proposals: Vec::new(),
-            proposed: BTreeMap::new(),
-            proposed_before: BTreeMap::new(),
+            proposal_counts: BTreeMap::new(),
+            proposal_counts_at_hold: BTreeMap::new(),
             closed_connections: 0,
-            records: 0,
+            records_produced: 0,
             stamps_records: recording.header.properties.contains_key(RETENTION_CHECK_INTERVAL),
         };
         if let Some(rule) = without {
@@ -211,8 +213,8 @@ impl Replay {
         found
     }
 
-    /// Runs the act with the number `n` on the engine, and returns its result in the recording's format.
-    fn act(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
+    /// Runs an act on the engine, and returns its result in the recording's format.
+    fn act(&mut self, act_number: u32, act: &Act) -> ReplayResult<Value> {
         match act {
             // Kafka had several controllers where the engine has one, so a fault of one of them is ignored.
             Act::Crash { node } | Act::Stop { node } | Act::Start { node }
@@ -233,18 +235,18 @@ impl Replay {
             Act::Pause { node } => self.operate(Operation::Pause(self.node(*node)))?,
             Act::Resume { node } => self.operate(Operation::Resume(self.node(*node)))?,
             Act::Hold { links } => {
-                self.proposed_before.clone_from(&self.proposed);
+                self.proposal_counts_at_hold.clone_from(&self.proposal_counts);
                 self.for_each_link(links, &[Operation::Hold])?;
             }
             Act::Release { links } => self.for_each_link(links, &[Operation::Release])?,
-            // The proxy closes connections at once. So the engine resets them too, and requests do not wait for a
-            // time-out.
+            // The lab's network proxy closes connections at once. So the engine resets them too, and requests do not
+            // wait for a time-out.
             Act::Cut { links } => self.for_each_link(links, &[Operation::Reset, Operation::Cut])?,
             Act::Heal { links } => self.for_each_link(links, &[Operation::Heal, Operation::Reset])?,
             Act::Reset { links } => self.for_each_link(links, &[Operation::Reset])?,
             Act::Lose { link } => self.for_each_link(&[*link], &[Operation::Lose])?,
             Act::Step { link } => return self.step(*link),
-            _ => return self.request(n, act),
+            _ => return self.request(act_number, act),
         }
         Ok(Value::Null)
     }
@@ -277,7 +279,7 @@ impl Replay {
         self.operate(Operation::Stop(node))?;
         // A combined node is a broker and a controller in one process.
         let nodes_in_process = [Some(node), self.cluster().colocated_node(node)];
-        self.until(|replay| {
+        self.run_until(|replay| {
             nodes_in_process.iter().flatten().all(|node| replay.cluster().slots[node].process.is_none())
         });
         Ok(())
@@ -292,7 +294,7 @@ impl Replay {
         // There is nothing to wait for if the node has no broker, or if no majority can register it.
         let Some(broker) = broker.filter(|_| cluster.quorum.is_none() || cluster.has_majority()) else { return Ok(()) };
         let incarnation = cluster.slots[&NodeId::Broker(broker)].incarnation;
-        self.until(|replay| {
+        self.run_until(|replay| {
             let image = replay.cluster().metadata();
             let registration = image.and_then(|image| image.brokers.get(&broker));
             registration.is_some_and(|registration| registration.incarnation.0 == incarnation && !registration.fenced)
@@ -304,12 +306,13 @@ impl Replay {
         Ok(match condition {
             WaitCondition::Partition { partition, facts } => {
                 let id = self.partition(partition)?;
-                self.until(|replay| replay.record(id).is_some_and(|record| has_facts(&record, facts)))
+                self.run_until(|replay| replay.partition_metadata(id).is_some_and(|record| has_facts(&record, facts)))
             }
             WaitCondition::Reassigned { partition } => {
                 let id = self.partition(partition)?;
-                let has_ended = |replay: &Self| replay.record(id).is_some_and(|record| !record.is_reassigning());
-                self.until_within(Millis(REASSIGNMENT_TIMEOUT_MS.into()), has_ended)
+                let has_ended =
+                    |replay: &Self| replay.partition_metadata(id).is_some_and(|record| !record.is_reassigning());
+                self.run_until_within(Millis(REASSIGNMENT_TIMEOUT_MS.into()), has_ended)
             }
             WaitCondition::Rest => {
                 self.settle();
@@ -319,18 +322,18 @@ impl Replay {
                 self.run_for(Millis((*for_ms).into()));
                 true
             }
-            WaitCondition::Fenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(true)),
-            WaitCondition::Unfenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(false)),
+            WaitCondition::Fenced { broker } => self.run_until(|replay| replay.is_fenced(*broker) == Some(true)),
+            WaitCondition::Unfenced { broker } => self.run_until(|replay| replay.is_fenced(*broker) == Some(false)),
             WaitCondition::Quorum { active } => self.await_quorum(*active),
             WaitCondition::Facts { subject, facts } => {
-                self.until_within(Millis(facts::WAIT_TIMEOUT_MS.into()), |replay| replay.has_facts(subject, facts))
+                self.run_until_within(Millis(facts::WAIT_TIMEOUT_MS.into()), |replay| replay.has_facts(subject, facts))
             }
             WaitCondition::Held { link } => {
                 let links = self.links(&[*link]);
-                self.until(|replay| links.iter().any(|link| replay.held(*link).is_some()))
+                self.run_until(|replay| links.iter().any(|link| replay.first_held_message(*link).is_some()))
             }
             WaitCondition::Proposed { broker } => {
-                self.until(|replay| replay.proposed.get(broker) > replay.proposed_before.get(broker))
+                self.run_until(|replay| replay.proposal_counts.get(broker) > replay.proposal_counts_at_hold.get(broker))
             }
         })
     }
@@ -346,11 +349,11 @@ impl Replay {
     }
 
     /// Runs until a condition holds; false on time-out.
-    fn until(&mut self, condition: impl FnMut(&Self) -> bool) -> bool {
-        self.until_within(WAIT_TIMEOUT, condition)
+    fn run_until(&mut self, condition: impl FnMut(&Self) -> bool) -> bool {
+        self.run_until_within(WAIT_TIMEOUT, condition)
     }
 
-    fn until_within(&mut self, timeout: Millis, mut condition: impl FnMut(&Self) -> bool) -> bool {
+    fn run_until_within(&mut self, timeout: Millis, mut condition: impl FnMut(&Self) -> bool) -> bool {
         let end = self.cluster().now + timeout;
         loop {
             if condition(self) {
@@ -387,7 +390,7 @@ impl Replay {
         }
     }
 
-    /// Runs until nothing that is compared has moved for a while.
+    /// Runs until the state of the partitions has stayed the same for `SETTLE_TIME`.
     fn settle(&mut self) {
         self.settle_with(&Facts::new());
     }
@@ -400,7 +403,7 @@ impl Replay {
         let begin = self.cluster().now;
         let (mut last, mut since) = (state(self), begin);
         while self.cluster().now < begin + WAIT_TIMEOUT {
-            self.run_for(Millis(20));
+            self.run_for(SETTLE_CHECK_INTERVAL);
             let (current, now) = (state(self), self.cluster().now);
             let (_, current_facts) = &current;
             let is_busy = facts::is_busy(current_facts) && now < begin + Millis(facts::BUSY_MS.into());
@@ -418,7 +421,7 @@ impl Replay {
             self.settle_with(&kafka.facts);
         }
         self.name_partitions();
-        self.last_on_kafka = kafka.quorum.iter().flat_map(|quorum| quorum.on.clone()).collect();
+        self.kafka_controllers = kafka.quorum.iter().flat_map(|quorum| quorum.on.clone()).collect();
         Snapshot {
             n: kafka.n,
             line: kafka.line,

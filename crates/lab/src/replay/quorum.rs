@@ -24,7 +24,7 @@ use crate::quorum::{Controller, Quorum};
 impl Replay {
     /// Runs until the quorum is stable; true if its active controller is then Kafka's.
     pub(super) fn await_quorum(&mut self, on_kafka: Option<i32>) -> bool {
-        if !self.until(Self::is_quorum_stable) {
+        if !self.run_until(Self::is_quorum_stable) {
             return false;
         }
         if let Some((kafka, ours)) = on_kafka.zip(self.active())
@@ -62,7 +62,7 @@ impl Replay {
     /// Whether two controllers, given by their recorded ids, had the same changes in their logs at Kafka's last
     /// snapshot, are both voters or both not, and reach the same nodes.
     fn are_interchangeable(&self, one: i32, other: i32) -> bool {
-        let log = |id| self.last_on_kafka.get(&id).map(|of| (of.behind, &of.uncommitted));
+        let log = |id| self.kafka_controllers.get(&id).map(|controller| (controller.behind, &controller.uncommitted));
         let is_voter = |id| self.cluster().voters().contains(&self.controllers[&id]);
         log(one) == log(other)
             && is_voter(one) == is_voter(other)
@@ -112,8 +112,8 @@ impl Replay {
 
     fn read_controller(&self, node: NodeId) -> Option<Controller> {
         let (own_log, committed) = (&self.cluster().raft_disk(node)?.log, &self.cluster().quorum.as_ref()?.committed);
-        // Past this offset, the own log has what is not committed, and the committed log has what this controller
-        // lacks.
+        // The two logs agree up to this offset. After it, this controller's records are uncommitted, and the committed
+        // log's records are those that it lacks.
         let common_end = own_log.common_end(committed);
         let [uncommitted, missing_changes] = [own_log, committed].map(|log| {
             changes(log.records(0, i64::MAX).iter().map(AsRef::as_ref), &BTreeMap::new(), common_end as usize)

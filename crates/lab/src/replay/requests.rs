@@ -35,12 +35,12 @@ fn disconnected() -> Value {
 }
 
 impl Replay {
-    /// Sends the request of act number `n`, and returns its result in the recording's format.
-    pub(super) fn request(&mut self, n: u32, act: &Act) -> ReplayResult<Value> {
+    /// Sends the request of an act, and returns its result in the recording's format.
+    pub(super) fn request(&mut self, act_number: u32, act: &Act) -> ReplayResult<Value> {
         match act {
             Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered, size } => {
                 let partition = self.partition(partition)?;
-                let (client, closed_before) = (self.client(), self.closed_connections);
+                let (client, closed_before) = (self.add_client(), self.closed_connections);
                 let request = Request::Produce(ProduceRequest {
                     transactional_id: None,
                     acks: acks_of(*acks),
@@ -57,11 +57,11 @@ impl Replay {
                     return Ok(produce_result(self.answers.remove(&tag)));
                 }
                 // The request stays pending, until an `Act::Answer` with this act's number collects its response.
-                self.open.insert(n, tag);
+                self.pending_produces.insert(act_number, tag);
                 Ok(json!({"open": true}))
             }
             Act::Answer { of } => {
-                let tag = self.open.remove(of);
+                let tag = self.pending_produces.remove(of);
                 let tag = tag.ok_or_else(|| Unsupported(format!("request {of} is answered already")))?;
                 self.run_until_answered(tag, super::WAIT_TIMEOUT);
                 Ok(produce_result(self.answers.remove(&tag)))
@@ -124,8 +124,8 @@ impl Replay {
                 None => (elected.error, None),
             },
             Response::AlterPartitionReassignments(altered) if matches!(act, Act::ReassignPlan { .. }) => {
-                let parts = altered.partitions.iter().map(|(of, error, message)| {
-                    let name = format!("{}-{}", of.topic, of.partition);
+                let parts = altered.partitions.iter().map(|(partition, error, message)| {
+                    let name = format!("{}-{}", partition.topic, partition.partition);
                     (name, json!({"error": error.name(), "message": message}))
                 });
                 return Ok(Value::Object(parts.collect()));
@@ -164,7 +164,7 @@ impl Replay {
     }
 
     /// Adds a new client to the cluster.
-    pub(super) fn client(&mut self) -> ClientId {
+    pub(super) fn add_client(&mut self) -> ClientId {
         let name = format!("lab-{}", self.next_tag + 1);
         let added = self.operate(Operation::AddClient { name: name.as_str().into(), kind: ClientKind::Admin });
         assert!(added.is_ok());
@@ -192,7 +192,7 @@ impl Replay {
 
     /// Sends a request and waits for the response; `None` if the connection was lost.
     pub(super) fn ask(&mut self, to: NodeId, request: Request) -> Option<Response> {
-        let client = self.client();
+        let client = self.add_client();
         let tag = self.send(client, to, request);
         self.run_until_answered(tag, super::WAIT_TIMEOUT);
         match self.answers.remove(&tag)? {
@@ -212,8 +212,8 @@ impl Replay {
     ) -> RecordBatch {
         let timestamp = if self.stamps_records { self.cluster().now.as_millis() } else { 0 };
         let record = |(key, value): &(Option<String>, Option<String>)| {
-            let n = self.records;
-            self.records += 1;
+            let n = self.records_produced;
+            self.records_produced += 1;
             let mut payload = Payload::new(key.as_deref(), value.as_deref());
             if let Some(size) = size {
                 payload = payload.with_value_size(size);
@@ -292,6 +292,7 @@ impl Replay {
         Ok(json)
     }
 
+    /// `at` is a timestamp, or one of the negative values that have a special meaning in Kafka's protocol.
     fn list_offsets(&mut self, partition: TopicPartition, to: i32, at: i64, epoch: Option<i32>) -> ReplayResult<Value> {
         let request = Request::ListOffsets(ListOffsetsRequest {
             reader: Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: None },

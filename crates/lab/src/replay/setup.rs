@@ -39,7 +39,7 @@ pub fn cluster(replay: &mut Replay, recording: &Recording) -> ReplayResult<()> {
         replay.operate(Operation::AddBroker { id, config })?;
     }
     if replay.cluster().quorum.is_some() {
-        replay.until(|replay| header.brokers.iter().all(|id| replay.is_fenced(*id) == Some(false)));
+        replay.run_until(|replay| header.brokers.iter().all(|id| replay.is_fenced(*id) == Some(false)));
     }
     Ok(())
 }

@@ -22,7 +22,7 @@ impl Replay {
         let named_partitions = self.partitions.iter();
         named_partitions
             .filter_map(|(name, id)| {
-                let mut record = self.record(*id)?;
+                let mut record = self.partition_metadata(*id)?;
                 record.on = record.replicas.iter().map(|broker| (*broker, self.replica(*broker, *id))).collect();
                 Some((name.clone(), record))
             })
@@ -45,7 +45,7 @@ impl Replay {
     }
 
     /// The controller's metadata about a partition. `on`, the state of each replica, is left empty.
-    pub(super) fn record(&self, partition: TopicPartition) -> Option<Partition> {
+    pub(super) fn partition_metadata(&self, partition: TopicPartition) -> Option<Partition> {
         let record = self.cluster().registration(partition)?;
         Some(Partition {
             leader: record.leader.map_or(-1, |leader| leader.0),
@@ -101,7 +101,7 @@ impl Replay {
                 .collect(),
             leo: log.map_or(0, |log| log.log_end_offset().0),
             hw: hosted.map_or(Value::Null, |partition| json!(partition.high_watermark.0)),
-            // It is not compared.
+            // The checkpoint is not compared with Kafka's.
             hw_checkpoint: None,
             epochs: log
                 .into_iter()

@@ -23,8 +23,8 @@ impl Replay {
     pub(super) fn step(&mut self, link: Link) -> ReplayResult<Value> {
         let links = self.links(&[link]);
         let link = *links.first().ok_or_else(|| Unsupported("a step on no link".into()))?;
-        self.until(|replay| replay.held(link).is_some());
-        let Some(envelope) = self.held(link) else {
+        self.run_until(|replay| replay.first_held_message(link).is_some());
+        let Some(envelope) = self.first_held_message(link) else {
             return Err(Unsupported("no message came to be stepped".into()));
         };
         let is_request = matches!(envelope.body, Body::Request(_));
@@ -40,7 +40,7 @@ impl Replay {
             self.stepped = None;
             return Ok(Value::Null);
         }
-        self.until(|replay| replay.stepped.as_ref().is_none_or(|(_, answer)| answer.is_some()));
+        self.run_until(|replay| replay.stepped.as_ref().is_none_or(|(_, answer)| answer.is_some()));
         let reverse_link = LinkSelector { from: link.to, to: link.from, ..link };
         let is_reverse_held = self.cluster().network.conditions().iter().any(|(path, condition)| {
             condition.held
@@ -49,7 +49,7 @@ impl Replay {
         });
         // If the response is held too, no next request can come.
         if !is_reverse_held {
-            self.until(|replay| replay.held(link).is_some());
+            self.run_until(|replay| replay.first_held_message(link).is_some());
         }
         let (_, response) = self.stepped.take().ok_or_else(|| Unsupported("the step was lost".into()))?;
         let mut exchanges = serde_json::Map::new();
@@ -64,7 +64,7 @@ impl Replay {
     }
 
     /// The first message queued on a held link; requests come before responses.
-    pub(super) fn held(&self, link: LinkSelector) -> Option<Envelope> {
+    pub(super) fn first_held_message(&self, link: LinkSelector) -> Option<Envelope> {
         let now = self.cluster().now;
         let mut held_response = None;
         for candidate in self.cluster().network.links() {
@@ -114,7 +114,7 @@ impl Replay {
                 Body::Request(Request::AlterPartition(alter)) => {
                     let proposals = alter.partitions.iter().map(|proposal| (alter.broker, proposal.clone()));
                     self.proposals.extend(proposals);
-                    *self.proposed.entry(alter.broker.0).or_default() += 1;
+                    *self.proposal_counts.entry(alter.broker.0).or_default() += 1;
                 }
                 Body::Response(Response::Fetch(_)) if envelope.connection.purpose == Purpose::Fetch => {
                     if let Some((requested, answer @ None)) = &mut self.stepped

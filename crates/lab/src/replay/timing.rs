@@ -1,13 +1,13 @@
-//! The parts of a replay (of a recording of real Kafka, on the engine) in which time matters: throttled moves and
-//! steady writes.
+//! The parts of a replay in which elapsed time matters: throttled reassignments and steady writes. A replay repeats on
+//! the engine what a recording says was done to real Kafka.
 
 use replication::base::time::{Millis, SimTime};
 
 use super::Replay;
 use crate::recording::{Line, Recording, WaitCondition};
 
-/// Keeps the recorded pauses between acts, if a recording has a snapshot of growing logs. On Kafka, data kept flowing
-/// while a tool started, so the engine has to be given the same time.
+/// Keeps the recorded pauses between acts (operations on the cluster), if the recording has a snapshot that was taken
+/// while logs were growing. On Kafka, data kept flowing while a tool started, so the engine needs the same time.
 pub(super) struct Pacer {
     /// Whether the recording has an `unsettled` snapshot, one of growing logs. If not, the pacer never waits.
     is_active: bool,

@@ -71,7 +71,7 @@ impl Replay {
                 return Some(Printout::of(command, Err(output)));
             }
         }
-        let client = self.client();
+        let client = self.add_client();
         let tag = self.send(client, self.node(FIRST_CONTROLLER), request.clone());
         self.run_until_answered(tag, API_TIMEOUT);
         let answer = self.answers.remove(&tag);

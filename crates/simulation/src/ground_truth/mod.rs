@@ -1,8 +1,11 @@
 //! The ground truth: facts that no Kafka process can know but that the ledger and the invariants need, such as the fate
 //! of each record and the highest offset ever committed.
 //!
-//! It is updated after every input, for the partitions that the input can change, and never influences the run. It
-//! grows by a few bytes per record and some more per batch, and is shared between clones.
+//! The ledger is the report of what became of every record. A `step` is the number of a simulation step: one delivered
+//! message, fired timer or action.
+//!
+//! The truth is updated after every input, for the partitions that the input can change, and never influences the run.
+//! It grows by a few bytes per record and some more per batch, and is shared between clones.
 //!
 //! A *raw* request is one that the admin client sends exactly as given, without a producer. An *exemption* is a period
 //! in which Kafka's guarantees do not hold for a partition (`exemption.rs`); it ends when the partition is *healthy*
@@ -39,7 +42,7 @@ use crate::txn::ground_truth::TxnTruth;
 /// Everything that is recorded about a run besides the cluster's current state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct GroundTruth {
-    /// Per client that sends records.
+    /// The history of the records and batches that each client has sent.
     pub senders: Map<ClientId, Sender>,
     pub partitions: Arc<Map<TopicPartition, Arc<PartitionTruth>>>,
     /// The offset ranges that each consumer has received.
@@ -95,7 +98,9 @@ pub struct RecordTruth {
 /// The history of a batch, which all its records share.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct BatchTruth {
+    /// The id of its first record.
     pub first: RecordId,
+    /// The number of its records.
     pub records: u32,
     /// `None` if the batch failed before it was assigned a partition.
     pub partition: Option<TopicPartition>,
@@ -110,12 +115,12 @@ pub struct BatchTruth {
     pub rejected_by: Option<Rejection>,
     /// This batch came in a raw request and is a copy of an earlier one: it has the same sequence numbers, so the
     /// leader returned that batch's offset and wrote nothing.
-    pub is_raw_copy: bool,
+    pub is_deduplicated_raw_batch: bool,
     pub result: Option<FinalResult>,
     /// Where a leader appended it first.
     pub append: Option<Append>,
     /// Further appends of the same batch, after retries.
-    pub copies: Vec<Append>,
+    pub repeated_appends: Vec<Append>,
     /// The time and step at which a high watermark first passed it.
     pub committed: Option<(SimTime, u64)>,
 }
@@ -194,7 +199,8 @@ pub struct PartitionTruth {
     pub committed_after_drop: bool,
     /// Followers that a leader has proposed for the ISR without a broker epoch, since the controller last changed the partition.
     pub proposed_without_epoch: Set<BrokerId>,
-    /// The gaps in Kafka's guarantees that have opened since the partition was last healthy.
+    /// The situations in which Kafka itself can lose committed records that have arisen since the partition was last
+    /// healthy.
     pub gaps: Gaps,
     /// The leader's state when the latest exemption ended.
     pub recovery: Option<Recovery>,
@@ -206,7 +212,7 @@ pub struct PartitionTruth {
     pub deleted_below: Offset,
     /// When the controller deleted its topic.
     pub deleted_at: Option<SimTime>,
-    /// The controller's record as last written.
+    /// The partition's metadata, as the controller last wrote it.
     pub registration: Arc<PartitionRegistration>,
 }
 

@@ -1,5 +1,10 @@
-//! Column encodings that compress the history of records and batches. They cover only the common case: a batch that was
-//! appended once, committed and acknowledged. Any other batch is stored uncompressed (see `packed.rs`).
+//! Compresses the history of records and batches, by converting each entry to a row of integers and back.
+//!
+//! `RecordTruth` and `BatchTruth` say what really happened to a record and a batch, whatever Kafka believes.
+//! A `step` is the number of the simulation step (a delivered message, fired timer or action) in which it happened.
+//!
+//! The rows cover only the common case: a batch that was appended once, committed and acknowledged. Any other batch is
+//! stored uncompressed (see `packed.rs`).
 
 use replication::base::config::Acks;
 use replication::base::epoch::LeaderEpoch;
@@ -55,25 +60,27 @@ impl Row for BatchTruth {
 
     fn from_columns(columns: &Self::Columns) -> Self {
         // The order is that of `to_columns`. `appended`, `committed` and `result` are µs after `sent_at`.
-        let [producer, n, records, topic, partition, acks, attempts, broker, offset, epoch, times @ ..] = *columns;
+        let [producer, first_record_number, record_count, rest @ ..] = *columns;
+        let [topic, partition, acks, attempts, broker, offset, epoch, times @ ..] = rest;
         let [sent_at, appended, append_step, committed, committed_step, result, result_step] = times;
         let (acks, broker, base_offset) = (ACKS[acks as usize], BrokerId(broker as i32), Offset(offset as i64));
         let after = |micros| SimTime(sent_at + micros);
         let outcome = Outcome::Acknowledged { base_offset: (acks != Acks::None).then_some(base_offset) };
         let epoch = LeaderEpoch(epoch as i32);
         BatchTruth {
-            first: RecordId { producer: ClientId(producer as u16), n: n as u32 },
-            records: records as u32,
+            first: RecordId { producer: ClientId(producer as u16), n: first_record_number as u32 },
+            records: record_count as u32,
             partition: Some(TopicPartition::new(TopicId(topic as u32), partition as i32)),
             acks: Some(acks),
             sent_at: Some(SimTime(sent_at)),
             attempts: attempts as u32,
             sent_to: Some(broker),
+            // The common case has no rejection and no duplicate, so these need no columns.
             rejected_by: None,
-            is_raw_copy: false,
+            is_deduplicated_raw_batch: false,
+            repeated_appends: Vec::new(),
             result: Some(FinalResult { outcome, at: after(result), step: result_step }),
             append: Some(Append { broker, base_offset, epoch, at: after(appended), step: append_step }),
-            copies: Vec::new(),
             committed: Some((after(committed), committed_step)),
         }
     }

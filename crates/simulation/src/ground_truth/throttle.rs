@@ -17,7 +17,7 @@ const MAX_RESPONSES: usize = 256;
 /// The records of one throttled partition in a Fetch response to a follower outside the ISR.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct ThrottledResponse {
-    /// The broker, and which of its starts: a restart resets its quota.
+    /// The leader and the incarnation of its process, because a restart resets its quota.
     pub leader: (BrokerId, IncarnationId),
     pub partition: TopicPartition,
     pub at: SimTime,

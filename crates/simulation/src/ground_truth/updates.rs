@@ -58,10 +58,10 @@ impl Sender {
             attempts: 0,
             sent_to: None,
             rejected_by: None,
-            is_raw_copy: false,
+            is_deduplicated_raw_batch: false,
             result: None,
             append: None,
-            copies: Vec::new(),
+            repeated_appends: Vec::new(),
             committed: None,
         });
         // The records of a raw request have not been through `send()`. The last has the highest number.
@@ -93,7 +93,7 @@ impl GroundTruth {
         }
     }
 
-    /// Counts a batch that was sent.
+    /// Adds one batch of `bytes` to the traffic between the sender and the receiver of a message.
     pub(crate) fn count_traffic(&mut self, envelope: &Envelope, bytes: i64) {
         let traffic = Arc::make_mut(&mut self.traffic);
         let between = traffic.entry((envelope.sender(), envelope.receiver())).or_default();
@@ -104,7 +104,7 @@ impl GroundTruth {
     /// The batch that a raw Produce request carries for a partition.
     pub(crate) fn raw_batch(&mut self, request: &Envelope, partition: TopicPartition) -> Option<&mut BatchTruth> {
         let batches = self.raw.get(&(request.sender().client()?, request.correlation))?;
-        let (_, first) = *batches.iter().find(|(of, _)| *of == partition)?;
+        let (_, first) = *batches.iter().find(|(batch_partition, _)| *batch_partition == partition)?;
         self.batch_mut(first)
     }
 
@@ -129,7 +129,7 @@ impl GroundTruth {
             };
             match tracked.append {
                 None => tracked.append = Some(append),
-                Some(_) => tracked.copies.push(append),
+                Some(_) => tracked.repeated_appends.push(append),
             }
         }
     }
@@ -209,9 +209,12 @@ impl GroundTruth {
         let Some(tracked) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
             return;
         };
-        let mut since = tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > previous_epoch);
+        let mut later_leaderships =
+            tracked.leaderships.iter().rev().take_while(|leadership| leadership.epoch > previous_epoch);
         let is_below_a_follower = |start| leading.followers.iter().any(|follower| follower.log_end_offset > start);
-        if since.any(|other| other.leader != Some(broker) && other.start_offset.is_some_and(is_below_a_follower)) {
+        if later_leaderships
+            .any(|other| other.leader != Some(broker) && other.start_offset.is_some_and(is_below_a_follower))
+        {
             Arc::make_mut(tracked).gaps.stale_follower_state = true;
         }
     }
@@ -307,7 +310,7 @@ impl GroundTruth {
     pub(crate) fn count_broker_failure(&mut self, broker: BrokerId, count: impl Fn(&mut FailureCount)) {
         let hosted = |tracked: &PartitionTruth| tracked.registration.replicas.contains(&broker);
         let partitions: Vec<_> =
-            self.partitions.iter().filter(|(_, tracked)| hosted(tracked)).map(|(p, _)| *p).collect();
+            self.partitions.iter().filter(|(_, tracked)| hosted(tracked)).map(|(partition, _)| *partition).collect();
         for partition in partitions {
             self.count_failure(partition, &count);
         }

@@ -46,7 +46,7 @@ impl AcknowledgedBatch {
 pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Report) -> Vec<AcknowledgedBatch> {
     let mut acknowledged = Vec::new();
     for batch in report.sent_to(world, partition) {
-        if !batch.is_raw_copy
+        if !batch.is_deduplicated_raw_batch
             && batch.acks == Some(Acks::All)
             && let Some(result) = batch.result
             && let Outcome::Acknowledged { base_offset: Some(offset) } = result.outcome

@@ -112,5 +112,5 @@ fn truth_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<std::borrow::Co
 /// Whether a retried batch was acknowledged without being appended twice.
 fn was_recognised(tracked: &BatchTruth) -> bool {
     let acknowledged = tracked.result.is_some_and(|result| matches!(result.outcome, Outcome::Acknowledged { .. }));
-    tracked.attempts >= 2 && acknowledged && tracked.append.is_some() && tracked.copies.is_empty()
+    tracked.attempts >= 2 && acknowledged && tracked.append.is_some() && tracked.repeated_appends.is_empty()
 }

@@ -93,7 +93,7 @@ impl<'a> Ledger<'a> {
         // Never appended, but reported as sent (acks=0), is lost too. Not so a raw request's batch that the leader
         // acknowledged as a copy of an earlier one.
         match batch.append {
-            None if batch.is_raw_copy || !self.is_acknowledged(batch) => Fate::NotStored,
+            None if batch.is_deduplicated_raw_batch || !self.is_acknowledged(batch) => Fate::NotStored,
             _ => Fate::Lost,
         }
     }
@@ -247,7 +247,7 @@ impl<'a> Ledger<'a> {
 /// Every append of a batch by a leader, oldest first.
 pub fn appends(batch: &BatchTruth) -> impl DoubleEndedIterator<Item = &Append> + Clone {
     // Like `chain`, with less code in each caller.
-    chunks::Iter::new(batch.append.as_slice(), &[], &batch.copies)
+    chunks::Iter::new(batch.append.as_slice(), &[], &batch.repeated_appends)
 }
 
 /// The first append of a batch that this log holds.

@@ -16,11 +16,11 @@ use crate::failure::{Failure, Outcome};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Syntax {
-    /// Also stands for Perl's, as in `grep -P`.
+    /// The syntax of java.util.regex. It also serves for Perl's, as in `grep -P`.
     Java,
-    /// `|`, `+`, `?`, parentheses and braces are operators only after a backslash.
+    /// POSIX basic syntax: `|`, `+`, `?`, parentheses and braces are operators only after a backslash.
     Basic,
-    /// Also has Java's `(?…)` groups, which POSIX leaves undefined.
+    /// POSIX extended syntax, and also Java's `(?…)` groups, which POSIX leaves undefined.
     Extended,
     /// Plain text.
     Fixed,

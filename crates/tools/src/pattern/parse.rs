@@ -1,10 +1,16 @@
-//! Compiles the text of a pattern. Source: java.util.regex.Pattern; POSIX.1-2017, chapter 9; the manual of GNU grep.
+//! Compiles the text of a regular expression to a program, a list of `Op`.
+//!
+//! An atom is what a quantifier can repeat: a character, a class or a group. A slot is a variable in which a search
+//! stores a position in the text. A list of ranges has the first and last character of each range in turn.
+//!
+//! Source: java.util.regex.Pattern; POSIX.1-2017, chapter 9; the manual of GNU grep.
 
 use replication::base::collect::collect;
 
 use super::{Assertion, Class, Inner, Op, Pattern, PatternError, Slot, Syntax};
 use crate::text::{is_word_char, split_while};
 
+/// The limits on a pattern: its length in bytes, the size of its program, and the nesting of its groups.
 const MAX_LENGTH: usize = 60_000;
 const MAX_OPERATIONS: usize = 20_000;
 const MAX_DEPTH: usize = 32;
@@ -24,7 +30,7 @@ const NAMED_CLASSES: [(&str, &str, &str); 9] = [
     ("XDigit", "xdigit", "09AFaf"),
 ];
 
-/// What follows `(?`.
+/// Look-around and atomic groups, by the characters that follow `(?`.
 const INNER_GROUPS: [(&str, Inner); 5] = [
     ("=", Inner::LookAhead { must_match: true }),
     ("!", Inner::LookAhead { must_match: false }),
@@ -155,7 +161,7 @@ impl<'a> Parser<'a> {
         Ok(atom)
     }
 
-    /// An atom that jumps back to the fork before it.
+    /// Makes an atom the body of a loop, by adding a jump back to the fork that will precede it.
     fn loop_body(&mut self, mut atom: Vec<Op>) -> Vec<Op> {
         if matches!(atom[..], [Op::Class(_)]) {
             // A class always consumes a character, so the loop needs no check for an empty round.
@@ -207,26 +213,27 @@ impl<'a> Parser<'a> {
         }
         let (c, is_basic) = (self.next()?, self.syntax == Syntax::Basic);
         Ok(vec![match c {
-            _ if self.syntax == Syntax::Fixed => self.class(vec![c, c], false),
+            _ if self.syntax == Syntax::Fixed => self.literal(c),
             // The negation of the empty class matches any character.
-            '.' => self.class(Vec::new(), true),
+            '.' => self.class(Vec::new(), /* is_negated */ true),
             '^' if is_first || !is_basic => Op::Assert(Assertion::Start),
             '$' if self.ends_sequence() || !is_basic => Op::Assert(Assertion::End),
             '[' => self.brackets()?,
             '\\' if self.syntax == Syntax::Java && self.eat("Q") => {
                 let (text, rest) = self.rest.split_once("\\E").unwrap_or((self.rest, ""));
                 self.rest = rest;
-                return Ok(collect(text.chars().map(|c| self.class(vec![c, c], false))));
+                return Ok(collect(text.chars().map(|c| self.literal(c))));
             }
             '\\' => self.escape()?,
             '*' | '+' | '?' | '{' if self.syntax == Syntax::Java => return Err(PatternError::Invalid),
-            _ => self.class(vec![c, c], false),
+            _ => self.literal(c),
         }])
     }
 
     /// Parses a group whose opening parenthesis has been read.
     fn group(&mut self, depth: usize) -> Compiled {
         let outer_ignores_case = self.ignores_case;
+        // `kind` is set for a look-around or atomic group. `name` is set for a capturing one, and empty if it has none.
         let (mut kind, mut name) = (None, None);
         if self.syntax == Syntax::Basic || !self.eat("?") {
             name = Some("");
@@ -234,8 +241,10 @@ impl<'a> Parser<'a> {
             kind = Some(*found);
         } else if self.rest.starts_with('<') {
             let new_name = self.group_name()?;
-            name =
-                Some(if self.group_number(new_name).is_none() { new_name } else { return Err(PatternError::Invalid) });
+            if self.group_number(new_name).is_some() {
+                return Err(PatternError::Invalid);
+            }
+            name = Some(new_name);
         } else if self.flags()? == ')' {
             // These flags hold until the enclosing group ends.
             return Ok(Vec::new());
@@ -303,7 +312,7 @@ impl<'a> Parser<'a> {
             _ => {
                 self.rest = before;
                 let ranges = self.escaped_ranges()?;
-                self.class(ranges, false)
+                self.class(ranges, /* is_negated */ false)
             }
         })
     }
@@ -404,6 +413,10 @@ impl<'a> Parser<'a> {
         } else {
             self.next().map(|c| vec![c, c])
         }
+    }
+
+    fn literal(&mut self, c: char) -> Op {
+        self.class(vec![c, c], /* is_negated */ false)
     }
 
     fn class(&mut self, ranges: Vec<char>, is_negated: bool) -> Op {

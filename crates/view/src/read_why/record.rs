@@ -175,7 +175,7 @@ impl<'a> WhyContext<'a> {
             offset,
             epoch: append.epoch.0,
             ago: self.time_since(append.at),
-            again: batch.copies.len() as u32,
+            again: batch.repeated_appends.len() as u32,
         };
         let holders: Vec<(BrokerId, bool)> = ledger
             .holders(batch)
