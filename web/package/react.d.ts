@@ -1,4 +1,6 @@
-// The element in the JSX of React: `import type {} from 'highwater-playground/react'`.
+// Type declarations for the element `<highwater-playground>` in the JSX of React.
+// To use them: `import type {} from 'highwater-playground/react'`.
+// A listener's name is `on` and the event's exact name, in lower case: `onhighwater-ready`.
 
 import type { DetailedHTMLProps, HTMLAttributes } from 'react';
 import type { HighwaterAttributes, HighwaterListeners, HighwaterPlayground } from './highwater-playground.js';

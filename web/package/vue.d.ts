@@ -1,4 +1,6 @@
-// The element in the templates of Vue: `import type {} from 'highwater-playground/vue'`.
+// Type declarations for the element `<highwater-playground>` in the templates of Vue.
+// To use them: `import type {} from 'highwater-playground/vue'`.
+// Vue checks the listener `@highwater-ready` as the prop `onHighwaterReady`.
 
 import type { HTMLAttributes, PublicProps } from 'vue';
 import type { HighwaterAttributes, HighwaterPlayground, HighwaterPlaygroundEventMap } from './highwater-playground.js';

@@ -53,8 +53,8 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
 
     // Free play (the run without a story) never pauses, so there the address is updated after each act and each new caption.
     const latestAct = lastUserAct(shownRun.timeline);
-    const hasNewAct =
-      latestAct?.position !== (before.shownRun ? lastUserAct(before.shownRun.timeline)?.position : undefined);
+    const previousAct = before.shownRun && lastUserAct(before.shownRun.timeline);
+    const hasNewAct = latestAct?.position !== previousAct?.position;
     const hasNewCaption = shownRun.caption?.headline !== before.shownRun?.caption?.headline;
     // Only the engine can make a link, so an act that was made before it had loaded gets its link afterwards.
     const hasNewEngine = store.engine !== previousEngine;

@@ -27,7 +27,6 @@ interface DialogKind<Request> {
   intent(request: Request | null): Intent;
 }
 
-/** `onLinkCopied` is called with each link that the user copies. */
 export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store, onLinkCopied: (link: string) => void) {
   return [
     lazyDialog<Editing>(store, {

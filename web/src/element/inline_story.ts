@@ -84,9 +84,8 @@ function isStoryScript(node: MarkupNode): boolean {
 }
 
 function isMarkedAsStory(node: MarkupNode): boolean {
-  const names = ['class', 'data-language', 'data-lang'].flatMap((name) =>
-    attribute(node, name).toLowerCase().split(/\s+/),
-  );
+  const wordsOfAttribute = (name: string) => attribute(node, name).toLowerCase().split(/\s+/);
+  const names = ['class', 'data-language', 'data-lang'].flatMap(wordsOfAttribute);
   if (names.includes('language-highwater') || names.includes('highlight-highwater')) return true;
   return ['pre', 'code'].includes(tag(node)) && names.includes('highwater');
 }

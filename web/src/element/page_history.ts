@@ -28,9 +28,8 @@ export class PageHistory {
   /** `onNavigate` is called when the user goes to an address that shows something else. */
   constructor(element: HTMLElement, onNavigate: () => void, signal: AbortSignal) {
     this.#element = element;
-    this.#mirroredParameters = PARAMETERS.filter(
-      (name) => element.getAttribute(name) === this.#address.searchParams.get(name),
-    );
+    const agreesWithQuery = (name: string) => element.getAttribute(name) === this.#address.searchParams.get(name);
+    this.#mirroredParameters = PARAMETERS.filter(agreesWithQuery);
     // Browsers also fire this when only the fragment is changed.
     addEventListener('popstate', () => this.#followAddress(onNavigate), { signal });
   }

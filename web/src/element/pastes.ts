@@ -1,11 +1,12 @@
-// Sends a text that is pasted, or a file that is dropped, anywhere on the playground to the page "Your cluster".
-// `host` is the custom element. With the attribute `fragment` it is the full page, and takes pastes from the whole document.
+// Sends pasted text and dropped files to the page "Your cluster". `host` is the custom element. If it has the attribute `fragment`,
+// it fills the page and takes them from the whole document. Otherwise it is embedded, and takes only those aimed at itself.
 
 import type { Send } from '../model/intent';
 
 export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSignal): void {
   const isForPlayground = (event: Event, hasFiles: boolean) => {
-    if (event.defaultPrevented || host.getAttribute('controls') === 'minimal') return false;
+    const acceptsPastes = host.getAttribute('controls') !== 'minimal';
+    if (event.defaultPrevented || !acceptsPastes) return false;
     const path = event.composedPath();
     // Dialogs handle text and files themselves, and text fields handle text.
     const otherHandlers = hasFiles ? 'dialog' : 'dialog, input, textarea, [contenteditable]';

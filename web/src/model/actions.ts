@@ -111,16 +111,12 @@ export class Actions extends StorePart {
     const { run, host, state } = this.presenter;
     if (run === null) return;
     const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
-    this.rerun(
-      { text, userActsText: run.session.userActsText() },
-      metadataOfChangedStory(state.story),
-      'here',
-      (error) => {
-        const { menu, shownRun } = this.presenter.state;
-        if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
-        else if (shownRun?.isFreePlay) this.player.play('forwards');
-      },
-    );
+    const source = { text, userActsText: run.session.userActsText() };
+    this.rerun(source, metadataOfChangedStory(state.story), 'here', (error) => {
+      const { menu, shownRun } = this.presenter.state;
+      if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
+      else if (shownRun?.isFreePlay) this.player.play('forwards');
+    });
   }
 
   /** Goes to another branch; the one on screen is kept. */

@@ -87,7 +87,6 @@ export class Branches {
     return end;
   }
 
-  /** The run of a branch, unless it is the one on screen. */
   runOffScreen(id: number | null): Run | undefined {
     return id === this.#current?.id ? undefined : this.#find(id)?.run;
   }
@@ -172,9 +171,8 @@ export class Branches {
     this.free();
     const { engine } = this.presenter.host;
     // The page may be in another language now, so shipped stories get their titles anew.
-    const stories = heads.map(
-      (head) => head && { ...head, ...engine.stories().find(({ name }) => name === head.name) },
-    );
+    const listingOf = (story: StoryMetadata) => engine.stories().find(({ name }) => name === story.name);
+    const stories = heads.map((head) => head && { ...head, ...listingOf(head) });
     this.#all = all.map(({ head, text, byHand, played, parted: forkPoint, ...fields }) => ({
       ...fields,
       forkPoint,

@@ -48,7 +48,7 @@ function extendAndPlan(presenter: Presenter, micros: number): Place | null {
   run.extendToTime(targetTime + SECOND);
   const { end } = run.timeline;
   const time = Math.max(shownRun.time, Math.min(targetTime, end.time));
-  const target = { position: run.positionAt(time, shownRun.position, end.position), time };
+  const target = { position: run.positionAtTimeWithin(time, shownRun.position, end.position), time };
   presenter.replan(target);
   presenter.refresh();
   return target;

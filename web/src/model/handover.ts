@@ -31,11 +31,11 @@ export class Handover {
   placeOfPrecomputedAct(intent: Intent): Place | null {
     const { run, host, shownRun, state } = this.presenter;
     if (host.reel === undefined || shownRun === null || this.#queue.some(isAct)) return null;
-    const startOf = (line: string) => run?.session.placeOfPrecomputedAct?.(line) ?? null;
-    if (intent.kind === 'act') return startOf(intent.line);
+    const placeOf = (line: string) => run?.session.placeOfPrecomputedAct?.(line) ?? null;
+    if (intent.kind === 'act') return placeOf(intent.line);
     if (intent.kind !== 'send-record' || intent.losesAnswer) return null;
     const partition = shownRun.board.partitions.find(({ name }) => name === intent.partition);
-    return partition ? startOf(lineOfDraft(shownRun.board, singleRecordDraft(state.draft, partition))) : null;
+    return partition ? placeOf(lineOfDraft(shownRun.board, singleRecordDraft(state.draft, partition))) : null;
   }
 
   /** The queued acts, with the changes of the produce form (`draft` intents) that they depend on. */
@@ -74,7 +74,6 @@ export class Handover {
     return intent.kind === 'go' ? hasPosition(intent.position) : SERVED_BY_REEL.includes(intent.kind);
   }
 
-  /** Empties the queue, and returns what was in it. */
   takeQueue(): readonly Intent[] {
     this.presenter.set({ isWaitingForDownload: false, queuedActCount: 0 });
     return this.#queue.splice(0);

@@ -116,7 +116,6 @@ export type Intent =
   | { kind: 'idle-messages' | 'disk-layer'; isOn: boolean }
   /** Closes the message or notice on screen. */
   | { kind: 'dismiss' }
-  /** Cancels a long computation. */
   | { kind: 'stop-computing' }
   /** The button of an error message: try again, play anyway, or open another story. */
   | { kind: 'recover' };

@@ -84,9 +84,8 @@ export function storyLineOf(entry: MenuEntry, formValues: FormValues): string {
   // An argument that may be positional or named is written named.
   const positional = command.words.filter(({ name }) => !command.keys.some((key) => key.name === name));
   const words = positional.flatMap(({ name, many }) => (many ? values[name]?.split(' ') : values[name]) ?? []);
-  const keys = [...command.keys, ...command.settings].flatMap(({ name }) =>
-    values[name] ? `${name}=${quoted(values[name])}` : [],
-  );
+  const named = [...command.keys, ...command.settings];
+  const keys = named.flatMap(({ name }) => (values[name] ? `${name}=${quoted(values[name])}` : []));
   return [command.name, ...words.filter(Boolean).map(quoted), ...keys].join(' ');
 }
 
@@ -133,9 +132,8 @@ function connectionsOf(board: Board, target: MenuTarget): Connection[] {
   const node = nodeOf(board, target);
   if (node === null) return [];
   const clients = nodesOf(board.producers, board.consumers);
-  const peers = clients.includes(node)
-    ? nodesOf(board.brokers)
-    : [...nodesOf(board.brokers, board.controllers), ...clients];
+  const servers = nodesOf(board.brokers, board.controllers);
+  const peers = clients.includes(node) ? nodesOf(board.brokers) : [...servers, ...clients];
   return [...peers.filter((peer) => peer !== node), null].map((to) => ({ kind: 'connection', from: node, to }));
 }
 
@@ -169,18 +167,16 @@ function entriesForSeveral(context: MenuContext, command: CommandListing, select
   const label = menuLabel(command, 'broker');
   const processes = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
   if (label === undefined || processes === undefined) return [];
-  const nodes = selected.name
-    .split(' ')
-    .filter((name) => isApplicable(context.board, command, { kind: 'broker', name }));
+  const selectedNodes = selected.name.split(' ');
+  const nodes = selectedNodes.filter((name) => isApplicable(context.board, command, { kind: 'broker', name }));
   if (nodes.length === 0) return [];
   const subject = { kind: 'several', name: nodes.join(' ') };
   const applicableNodes = subject.name === selected.name ? [] : nodes;
   const openArguments = [...command.words, ...command.keys].filter((argument) => argument !== processes);
   const fields = fieldsOf(context, command, subject, openArguments);
   const fixedValues = { [processes.name]: subject.name };
-  return [
-    { key: `${command.name} several`, label, choice: '', applicableNodes, command, subject, fixedValues, fields },
-  ];
+  const key = `${command.name} several`;
+  return [{ key, label, choice: '', applicableNodes, command, subject, fixedValues, fields }];
 }
 
 /** For each kind of subject, the arguments that its name fills: those of these kinds, and those with these names. */

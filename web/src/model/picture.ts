@@ -1,5 +1,5 @@
-// Decides what is drawn besides the stage: the overview (a grid of all partitions, for large clusters), and the stage's extension,
-// a separate download for the less common features.
+// Decides what is drawn besides the stage (the picture of the logs): the overview, a grid of all partitions for large clusters,
+// and the stage's extension, a separate download for the less common features.
 
 import type { Board } from '../engine/view';
 import { isInternal } from './partition_name';
@@ -31,10 +31,8 @@ export function offersOverview(state: State): boolean {
  * The engine sets fields only when they apply: a client's `state` while it is not running, a record's `nature` in a transaction.
  */
 export function needsExtension({ quorum, groups, producers, consumers, partitions }: Board): boolean {
-  return (
-    (quorum ?? groups) !== undefined ||
-    producers.some(({ transaction, state }) => transaction ?? state) ||
-    consumers.some(({ isolation, state }) => state ?? isolation === 'read_committed') ||
-    partitions.some(({ replicas }) => replicas.some(({ records }) => records.some(({ nature }) => nature)))
-  );
+  if (quorum !== undefined || groups !== undefined) return true;
+  if (producers.some(({ transaction, state }) => transaction ?? state)) return true;
+  if (consumers.some(({ isolation, state }) => state ?? isolation === 'read_committed')) return true;
+  return partitions.some(({ replicas }) => replicas.some(({ records }) => records.some(({ nature }) => nature)));
 }

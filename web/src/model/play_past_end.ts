@@ -1,6 +1,7 @@
-// Computes more of the run, a short slice at a time, when playback reaches its end. How depends on the pace that the user chose.
-// At event pace, which lingers on notable moments, a copy of the run is searched for the next one. If none comes in six minutes,
-// playback stops and reports the pending timers. At steady pace, a fixed ratio of model time to time on screen, time just goes on.
+// Computes more of the run, a short slice at a time, when playback reaches its end. A run is a series of steps in model time (the
+// simulated clock), and a moment is a step that is worth showing. What is computed depends on the pace that the user chose:
+// - Event pace lingers on each moment, so the next one is searched for. If none comes within `MAX_SEARCH_MICROS`, playback stops.
+// - Steady pace keeps a fixed ratio of model time to time on screen, so the run is simply made longer.
 
 import type { NextTimer } from '../engine/explain';
 import type { Place, ScheduledEvent } from '../engine/view';
@@ -13,16 +14,17 @@ export interface IdleNotice {
   time: number;
   /** How far the search went. Null if the run is at its limit or nothing is scheduled. */
   searchedMicros: number | null;
-  /** The earliest pending timer of each kind, and in `next` the most notable of them in words. */
+  /** The earliest pending timer of each kind. */
   scheduled: readonly ScheduledEvent[];
+  /** The most notable of those timers, described in words. */
   next: NextTimer | null;
 }
 
-/** Steady pace extends the run by this much time on screen at once, and by at least this much model time. */
+/** At steady pace, a slice lasts `STEADY_SLICE_MS` on screen, but covers at least `MIN_STEADY_SLICE_MICROS` of model time. */
 const STEADY_SLICE_MS = 50;
 const MIN_STEADY_SLICE_MICROS = 1_000_000;
 
-/** Extends the run by one slice; if no step occurs in it, by six minutes. `rate` is model seconds per second. False if still none. */
+/** Returns whether the run gained a step. If one slice has none, it looks further. `rate` is model seconds per second on screen. */
 export function extendAtSteadyPace(run: Run, rate: number): boolean {
   const sliceMicros = Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000);
   return run.extendBy(sliceMicros) || run.extendBy(MAX_SEARCH_MICROS);
@@ -38,6 +40,7 @@ export function searchNextMoment(run: Run, openPartition: string | null): Search
   });
 }
 
+/** The notice for a stop at `position`, the number of steps so far. A session is the run's instance in the engine. */
 export function idleNoticeAt(run: Run, { position, time }: Place): IdleNotice {
   const session = run.sessionAt(position);
   const [scheduled, next] = [session.scheduled(), session.nextTimer(time)];

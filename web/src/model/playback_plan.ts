@@ -95,7 +95,6 @@ export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonl
   return isAcknowledged && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
 }
 
-/** A plan together with the place on screen. */
 type PlanAtPlace = PlaybackPlan & Place;
 
 /** The moment after the place on screen (`by` is 1), or before it (-1). */

@@ -192,7 +192,7 @@ export class Player {
   }
 
   #showPoint({ time, minPosition, maxPosition }: SchedulePoint): void {
-    const position = this.presenter.run?.positionAt(time, minPosition, maxPosition);
+    const position = this.presenter.run?.positionAtTimeWithin(time, minPosition, maxPosition);
     if (position !== undefined) this.presenter.showAt({ position, time });
   }
 
@@ -202,7 +202,7 @@ export class Player {
     if (pace.kind === 'event' && !shownRun?.isFreePlay) this.#showPoint({ ...point, time: point.segment.from.time });
     else if (now - this.#lastRedrawMs >= REDUCED_MOTION_INTERVAL_MS) {
       this.#lastRedrawMs = now;
-      const position = run.positionAt(point.time, point.minPosition, point.maxPosition);
+      const position = run.positionAtTimeWithin(point.time, point.minPosition, point.maxPosition);
       this.presenter.showAt(shownRun?.isFreePlay ? { position, time: point.time } : this.presenter.placeOf(position));
     }
   }

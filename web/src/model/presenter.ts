@@ -204,7 +204,6 @@ export class Presenter {
     return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-past-end';
   }
 
-  /** The side panel's content. */
   #sidePanel({ session, timeline }: Run, board: Board, partition: string | null): SidePanel {
     const { selected, userQuestion, sideOpen, shownRun } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };

@@ -1,7 +1,9 @@
-// A run: an engine session, with the story and the user's acts that are needed to rebuild it. The session is rebuilt when the
-// engine takes over from a reel (a recording), after a panic of the engine, and after it was unloaded to save memory.
-// A run is computed only up to its end, and the `extend…` methods compute more. The generator methods yield often, so that the
-// caller can let the page draw. Times are model time in µs, and a `Place` is a position with its time.
+// A run is a story played together with the user's acts. Its session is its instance in the engine. This class rebuilds the session
+// when the engine takes over from a reel (a recording), after a panic of the engine, and after it was unloaded to save memory.
+// A run is computed only up to its end; the `extend…` methods compute more. Generator methods yield often, so that the page can draw.
+//
+// A position is the number of steps so far, and a `Place` is a position with its model time (µs). A moment is a step that is worth
+// showing. A board is the engine's view of the cluster at one position.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 import { mergeTimeline, type Timeline } from '../engine/timeline';
@@ -15,6 +17,9 @@ export interface RunSource {
   text: string;
   userActsText: string;
 }
+
+/** The stored form of a run, whose names are fixed: `byHand` is the user's acts as text, and `played` the position of its end. */
+export type SavedRun = { byHand: string; played: number };
 
 type LineAtPosition = { position: number; line: string };
 /** A call that changes the run: a story line at a position, or playing until a time. */
@@ -60,15 +65,15 @@ export class Run {
     this.#loadedSession = session;
   }
 
-  /** A run that is computed only when it is needed, from what `toSaved` gave. */
-  static fromSaved(engine: Engine, story: string, { byHand, played }: ReturnType<Run['toSaved']>): Run {
+  /** A run that is computed only when it is needed. */
+  static fromSaved(engine: Engine, story: string, { byHand, played }: SavedRun): Run {
     const run = new Run(engine, story, byHand, null);
     [run.#savedUserActsText, run.#replayEnd] = [byHand, played];
     return run;
   }
 
-  /** For storage: `byHand` is the user's acts as text, and `played` the position of the run's end. An unloaded run stays unloaded. */
-  toSaved(): { byHand: string; played: number } {
+  /** An unloaded run stays unloaded. */
+  toSaved(): SavedRun {
     if (this.#loadedSession === null && this.#savedUserActsText !== null)
       return { byHand: this.#savedUserActsText, played: this.#replayEnd };
     return { byHand: this.session.userActsText(), played: this.timeline.end.position };
@@ -113,8 +118,8 @@ export class Run {
   }
 
   /**
-   * The act that undo goes back before. One press of a button can run several story lines, and this is the first of them. A run
-   * that was opened from text does not know which lines belong together, so there it is the user's last act.
+   * The first act that undo removes. One press of a button can cause several acts, which are undone together. The user's acts that
+   * came as text, as from a link, are undone one at a time, because the text does not say which of them belong together.
    */
   get actToUndo(): ActView | undefined {
     const lastAct = lastUserAct(this.timeline);
@@ -130,14 +135,14 @@ export class Run {
   }
 
   /** The last position whose time is not after `time`, clamped to a range of positions. */
-  positionAt(time: number, minPosition: number, maxPosition: number): number {
+  positionAtTimeWithin(time: number, minPosition: number, maxPosition: number): number {
     if (minPosition >= maxPosition) return minPosition;
     return Math.min(maxPosition, Math.max(minPosition, this.session.positionAt(Math.floor(time)).position));
   }
 
   /** The last position whose time is not after `time`, from the story's begin to the run's end. It seeks the session there. */
   positionAtTime(time: number): number {
-    return this.positionAt(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
+    return this.positionAtTimeWithin(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
   }
 
   /** Limits a time to the last µs at which the board at `position` is valid. Only a reel has such a limit: it may lack the next board. */
@@ -145,10 +150,10 @@ export class Run {
     return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
   }
 
-  /** The hash of leaders, logs and client results at a place. `back` is the number of later positions that have the same time. */
+  /** For a link: a hash of leaders, logs and client results, and how many steps `back` the place is from the last one at its time. */
   outcomeAt({ position, time }: Place): { outcome: string; back: number } {
-    const last = this.session.positionAt(Math.floor(time)).position;
-    return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, last - position) };
+    const lastAtTime = this.session.positionAt(Math.floor(time)).position;
+    return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, lastAtTime - position) };
   }
 
   /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */
@@ -189,7 +194,6 @@ export class Run {
     }
   }
 
-  /** Drops what is cached from this position on. */
   #invalidateFrom(position: number, cannotExtend = false): void {
     this.cancelSearch();
     this.cannotExtend = cannotExtend;
@@ -203,7 +207,7 @@ export class Run {
     return this.#extend(end, end.time + micros).end.position > end.position;
   }
 
-  /** Plays from the run's end towards the time `until`, for a bounded number of steps. */
+  /** Plays from the run's end towards the time `until`, for a bounded number of steps. The result is `over` if the run cannot go on. */
   #extend(end: Place, until: number): RunExtension {
     const extension = this.#callEngine({ until }, () => this.session.extendBy(Math.max(0, until - end.time)));
     this.#invalidateFrom(end.position, extension.over);
@@ -221,7 +225,7 @@ export class Run {
   *extendInSlices(time: number): Computation {
     const { end: start } = this.timeline;
     let progress: RunExtension = { end: start, time: start.time, over: false };
-    // The stride of model time adapts, so that one round takes about `UNITS_PER_YIELD` steps. It yields its progress in percent.
+    // A step is about one unit of work. The stride adapts, so that a round does the work allowed between two yields of the progress.
     for (let strideMicros = 100_000; progress.time < time && !progress.over; ) {
       const { end } = progress;
       progress = this.#extend(end, Math.ceil(Math.min(time, progress.time + strideMicros)));

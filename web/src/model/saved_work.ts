@@ -5,7 +5,7 @@
 import type { ActView, Place } from '../engine/view';
 import { type Branch, lastUserAct, type StoryMetadata } from './branch';
 import type { Intent } from './intent';
-import type { Run } from './run';
+import type { SavedRun } from './run';
 import type { State } from './state';
 
 /** What a branch has besides its story, its fork point and its run. */
@@ -19,7 +19,7 @@ export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
   isPrefix: boolean;
 }
 
-export interface SavedBranch extends BranchFields, ReturnType<Run['toSaved']> {
+export interface SavedBranch extends BranchFields, SavedRun {
   /** Where the branch forked from its parent. */
   parted: Branch['forkPoint'];
   /** Indexes into `heads` (a story's name and title) and `texts` (its text) of `SavedBranches`. Most branches share both. */

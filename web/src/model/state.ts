@@ -142,9 +142,8 @@ export class State {
   /** The ids of the branch on screen, and of the one of the same story that was shown before it. */
   currentBranch: number | null = null;
   comparedBranch: number | null = null;
-  /** The act that undo goes back before. If one click ran several acts, it is the first of them. */
+  /** The first act that undo removes. One click may have run several acts, which are undone together. */
   actToUndo: ActView | null = null;
-  /** The branch that redo returns to. */
   branchToRedo: number | null = null;
   /** The record in the produce form. */
   draft: Draft = { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' };

@@ -34,7 +34,6 @@ export class StoryOpener extends StorePart {
     } else this.#openText(text, { name: null, title, summary: '', ...(level !== undefined && { level }) }, at);
   }
 
-  /** A null `name` means the first shipped story. */
   #openShipped(name: string | null, at: string | null): void {
     const { engine, storyLibrary } = this.presenter.host;
     if (storyLibrary?.needsDownload(name)) {

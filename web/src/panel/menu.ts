@@ -88,7 +88,7 @@ function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, send: Sen
 function menuTitle(target: MenuTarget, { sections: [firstSection] }: Menu): string {
   if (target.kind === 'cluster') return pageWords.cluster;
   if (target.kind === 'connection') return words.connection(target.from, target.to);
-  if (target.kind === 'several') return words.processList(target.nodes);
+  if (target.kind === 'several') return words.joinProcessNames(target.nodes);
   if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(target.kind, target.name);
   if ('node' in target) return nodeTitle(target.node);
   return firstSection === undefined ? words.actions : nodeTitle(firstSection.subject.name);
@@ -184,8 +184,8 @@ export function selectionBar({ shownRun, selected, alsoSelected, isAddingToSelec
   if (shownRun === null || selected === null) return nothing;
   const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shownRun.board, entity) ?? []);
   const openMenu = (event: Event) => send({ kind: 'menu', target: { kind: 'several', nodes }, at: controlRect(event) });
-  return html`<div class="selection" part="selection" role="group" aria-label=${words.processList(nodes)}>
-    <p role="status"><strong>${words.processList(nodes)}</strong> ${isAddingToSelection ? words.chooseMore : nothing}</p>
+  return html`<div class="selection" part="selection" role="group" aria-label=${words.joinProcessNames(nodes)}>
+    <p role="status"><strong>${words.joinProcessNames(nodes)}</strong> ${isAddingToSelection ? words.chooseMore : nothing}</p>
     ${alsoSelected.length === 0 ? nothing : html`<button type="button" class="primary" aria-haspopup="dialog" @click=${openMenu}>${words.actOnAll}</button>`}
     ${button(words.clearSelection, () => send({ kind: 'select', entity: null }))}
   </div>`;

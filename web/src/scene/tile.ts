@@ -1,5 +1,5 @@
-// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The overview (the grid of all
-// partitions) consists of tiles, and the stage uses them for partitions whose logs do not fit.
+// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The grid of all partitions
+// consists of tiles. The main picture also uses them, for partitions whose logs it has no room to draw.
 
 import type { PartitionView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';
@@ -8,7 +8,7 @@ import { epochColorOf } from './replica';
 export interface TileScene {
   partition: string;
   broker: number;
-  /** `believes` is a broker that acts as leader in an outdated epoch. */
+  /** Leader, follower, offline, or `believes`: a former leader that still believes that it leads. */
   role: keyof typeof text.tileRole;
   epochColor: number;
   /** From 0 to 1. The farther the replica is behind, the emptier its tile. */
@@ -23,21 +23,22 @@ export interface TileScene {
   description: string;
 }
 
-/** The filled share of a tile that is at most 0, 2, 10, 100 or any number of records behind. */
+/** The first limit that a replica's lag (in records) does not exceed selects the filled share with the same index. */
 const LAG_LIMITS = [0, 2, 10, 100, Number.POSITIVE_INFINITY];
 const FILLED_SHARES = [1, 0.84, 0.66, 0.46, 0.26];
 
-function symbolOf({ membership, inElr, preferred }: ReplicaView, role: TileScene['role']): string {
+function symbolOf({ membership: isrStatus, inElr, preferred }: ReplicaView, role: TileScene['role']): string {
   if (role === 'leader' || role === 'believes') return text.tileSymbols[role];
-  if (membership === 'joining') return text.tileSymbols.joining;
+  if (isrStatus === 'joining') return text.tileSymbols.joining;
   if (inElr) return text.tileSymbols.eligible;
   return preferred ? text.tileSymbols.preferred : '';
 }
 
 export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene {
-  const { broker, behind, membership, logEndOffset, preferred, inElr } = replica;
+  const { broker, behind, membership: isrStatus, logEndOffset, preferred, inElr } = replica;
+  // `replica.role` is only the broker's own view; `standing` also tells a stale leader from the real one.
   const role = replica.standing === 'believes-to-lead' ? 'believes' : replica.role;
-  const facts = [text.tileRole[role], preferred && text.preferred, text.membership[membership], inElr && text.inElr];
+  const facts = [text.tileRole[role], preferred && text.preferred, text.membership[isrStatus], inElr && text.inElr];
   const trueFacts = facts.filter((fact) => fact !== false);
   return {
     partition: name,
@@ -45,7 +46,7 @@ export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene
     role,
     epochColor: epochColorOf(replica.leaderEpoch),
     filledShare: FILLED_SHARES[LAG_LIMITS.findIndex((limit) => behind <= limit)] ?? 0,
-    isOutOfIsr: membership === 'out' || membership === 'leaving',
+    isOutOfIsr: isrStatus === 'out' || isrStatus === 'leaving',
     diverges: replica.divergesAt !== null,
     symbol: symbolOf(replica, role),
     logEndOffset,

@@ -1,4 +1,4 @@
-// Texts of the action menus and the inspector. The entries' labels come from the engine's command list.
+// Texts of the action menus and the inspector; the engine labels the entries. A `node` is a process's name in a story, such as b1.
 
 import { joinWithAnd, nodeName, sentenceCase } from './quantity';
 
@@ -9,7 +9,7 @@ export function nodeTitle(node: string): string {
 }
 
 /** Capitalises only the first name: "Broker 1, broker 2 and broker 3". */
-const processList = (nodes: readonly string[]) =>
+const joinProcessNames = (nodes: readonly string[]) =>
   joinWithAnd(nodes.map((node, index) => (index === 0 ? nodeTitle(node) : nodeName(node))));
 
 export const menuWords = {
@@ -21,27 +21,29 @@ export const menuWords = {
   connectionWith: (node: string | null) => (node === null ? 'all its connections' : `with ${nodeName(node)}`),
   connection: (from: string, to: string | null) =>
     to === null ? `All connections of ${nodeName(from)}` : `Between ${nodeName(from)} and ${nodeName(to)}`,
-  processList,
-  appliesOnlyTo: (nodes: readonly string[]) => `${processList(nodes)} only`,
-  /** Here and below, a pair is a menu entry: [label, line of help]. */
+  joinProcessNames,
+  appliesOnlyTo: (nodes: readonly string[]) => `${joinProcessNames(nodes)} only`,
+  /** Every array of two texts in this object is a menu entry: its label, then its line of help. */
   selectMore: ['Select others as well', 'The next action then applies to all of them.'],
   chooseMore: 'Now choose the others.',
   actOnAll: 'Act on all of them',
   clearSelection: 'Clear selection',
   nothingToDo: 'No action is available for this.',
   back: 'Back',
-  storyLine: 'Story line:',
+  storyLine: 'Story line:', // Precedes the command that a form will run, as it would be written in a story.
   options: 'More options',
   optionsOf: (action: string) => `Options for “${action}”`,
   presets: 'Common values',
   brokers: 'Brokers',
   direction: 'Direction',
+  /** The choices for a connection: `there` is from `from` to `to`, and `back` is the reverse. */
   directions: (from: string, to: string) => ({ both: 'both ways', there: `${from} → ${to}`, back: `${to} → ${from}` }),
   traffic: 'Traffic',
   allTraffic: 'all traffic',
   addMember: ['Add a group member', 'Members of a group share the partitions.'],
   addTransactionalProducer: ['Add a transactional producer', 'Send records, then commit or abort.'],
   controllersLabel: 'Controllers (runs the story again)',
+  /** A choice of how many controllers there are. `combined` ones run in the brokers' processes. */
   quorum: ({ count, combined }: { count: number; combined: boolean }) => `${count}${combined ? ' in the brokers' : ''}`,
   electionHelp: {
     preferred: 'The first replica of the assignment leads again.',
@@ -49,9 +51,9 @@ export const menuWords = {
   } as Readonly<Record<string, string>>,
 } as const;
 
-/** Labels of form fields. A key is "command argument" or just "argument". Fields that are not listed show their name. */
+/** Labels of form fields. A key's last word is an argument's name. Any words before it limit the label to that command. */
 const fieldLabels: Readonly<Record<string, string>> = {
-  by: 'Extra latency',
+  by: 'Extra latency', // As in `slow … by=1s`.
   'bandwidth rate': 'Bytes per second',
   'bandwidth only': 'Limit only',
   'capacity size': 'Disk capacity',
@@ -67,9 +69,9 @@ const fieldLabels: Readonly<Record<string, string>> = {
   'transaction copy to': 'Target topic',
   'per-second': 'Records per second',
   below: 'Delete below offset',
-  max: 'Time limit',
+  max: 'Time limit', // As in `settle max=1s`.
   wait: 'Wait for',
-  to: 'New offset',
+  to: 'New offset', // As in `groups reset-offsets … to=earliest`.
   name: 'Name',
   key: 'Key',
   value: 'Value',
@@ -84,7 +86,7 @@ const fieldLabels: Readonly<Record<string, string>> = {
   from: 'From',
 };
 
-/** The label of the form field for the argument `name`. The name of a Kafka setting is shown as it is. */
+/** The label for the argument `name`. One that is not listed above is made from the name; a Kafka setting keeps its spelling. */
 export function fieldLabel(command: string, name: string): string {
   const isSetting = name.includes('.') || name === 'acks' || name === 'retries';
   const fromName = isSetting ? name : sentenceCase(name.replaceAll('-', ' '));
@@ -104,9 +106,8 @@ const sectionNames: Readonly<Record<string, string>> = {
 /** The heading of a menu section: `Topic orders.placed`. */
 export function sectionTitle(kind: string, name: string): string {
   if (kind === 'controller') return 'Quorum';
-  return kind === 'broker' || kind === 'connection'
-    ? nodeTitle(name)
-    : `${sectionNames[kind] ?? sentenceCase(kind)} ${name}`;
+  if (kind === 'broker' || kind === 'connection') return nodeTitle(name);
+  return `${sectionNames[kind] ?? sentenceCase(kind)} ${name}`;
 }
 
 /** A command with variants has an entry for each: "Elect a leader: unclean". */

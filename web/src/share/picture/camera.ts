@@ -87,7 +87,7 @@ export class RunCamera implements Camera {
   }
 
   positionOf({ time, minPosition, maxPosition }: SchedulePoint): number {
-    return this.run.positionAt(time, minPosition, maxPosition);
+    return this.run.positionAtTimeWithin(time, minPosition, maxPosition);
   }
 
   /** One place for each caption: where playback pauses for a story's caption, or where a sentence about the user's act first appears. */
