@@ -18,14 +18,15 @@ import { wasmTools } from './wasm_tools.mjs';
 const profile = process.argv[2];
 const folder = join(root, 'web/engine');
 
+const WASM_OPT = 'node_modules/binaryen/bin/wasm-opt';
 const withoutNames = ['--remove-name-section', '--remove-producers-section'];
 
-/** These passes of `-Oz` save bytes by making equal code differ, so the packed module grows. */
-const harmfulPasses = ['inlining-optimizing', 'local-cse', 'merge-similar-functions', 'merge-locals'];
+/** Passes of `-Oz`. Inlining makes equal code differ, so the packed module grows. The others gain nothing once it is packed. */
+const skippedPasses = ['inlining-optimizing', 'local-cse', 'merge-similar-functions', 'merge-locals'];
 const enginePasses = [
   '--low-memory-unused',
   '-Oz',
-  ...harmfulPasses.map((pass) => `--skip-pass=${pass}`),
+  ...skippedPasses.map((pass) => `--skip-pass=${pass}`),
   // The alignment of a load or store is only a hint, and compresses better if it is the same everywhere.
   '--dealign',
   // Runs of zeros cost less than the addresses of the many data segments that would leave them out.
@@ -74,8 +75,7 @@ async function finish({ name, crate, glue, passes, rewrites }) {
   await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
   if (profile !== 'quick') {
     const file = join(folder, `${name}_bg.wasm`);
-    if (passes)
-      await run(process.execPath, ['node_modules/binaryen/bin/wasm-opt', ...passes, ...features, file, '-o', file]);
+    if (passes) await run(process.execPath, [WASM_OPT, ...passes, ...features, file, '-o', file]);
     writeFileSync(file, rewritten(readFileSync(file), rewrites));
   }
   writeFileSync(stamp, hash);
