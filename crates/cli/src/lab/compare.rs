@@ -168,7 +168,12 @@ pub fn compare(files: &[String]) -> LabResult<()> {
             _ => PathBuf::from(RECORDINGS).join(format!("{file}.jsonl")),
         };
         if !path.is_file() {
-            return Err(LabError(crate::suggestions::unknown_name_error("recording", file, &recorded_names()?)));
+            let names = recorded_names().map_err(|error| {
+                LabError(format!(
+                    "there is no file {file}, and recordings are found by name only in a checkout: {error}"
+                ))
+            })?;
+            return Err(LabError(crate::suggestions::unknown_name_error("recording", file, &names)));
         }
         let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
         let recording = Recording::parse(&text).map_err(|error| LabError(format!("{file}: {error}")))?;
@@ -189,6 +194,13 @@ pub fn compare(files: &[String]) -> LabResult<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    /// Cargo runs tests in the crate's folder, from which the recordings cannot be found.
+    #[test]
+    fn a_name_outside_a_checkout_is_refused_with_its_cause() {
+        let LabError(message) = compare(&["the_life_of_a_batch".into()]).unwrap_err();
+        assert!(message.contains("the_life_of_a_batch") && message.contains("only in a checkout"), "{message}");
+    }
 
     /// A real recording whose last leader epoch and partition epoch are raised by these amounts.
     fn recording_with_raised_epochs(leader_epoch: i32, partition_epoch: i32) -> Recording {
