@@ -1,10 +1,9 @@
 // @ts-check
 // How Cargo compiles the engine to WebAssembly. The build and the bindings' tests use the same settings, and so share the libraries.
 
-import { spawnSync } from 'node:child_process';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { root } from './command.mjs';
+import { output, root } from './command.mjs';
 
 /** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
 const quick = process.env.HIGHWATER_QUICK === '1';
@@ -40,15 +39,12 @@ const shortCopies = '-Cllvm-args=-max-store-memcpy=1';
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
-/** What rustc prints, or nothing if it is not installed; tools/setup.mjs reports that. @param {string[]} args */
-const rustc = (...args) => spawnSync('rustc', args, { cwd: root, encoding: 'utf8' }).stdout?.trim() ?? '';
-
 /** Names that do not depend on where this machine keeps things, so that everybody ships the same bytes. */
 function remapped() {
   const cargo = process.env.CARGO_HOME ?? join(homedir(), '.cargo');
   // Where rustup's component `rust-src` is installed, the compiler names its files in place of the standard library's own paths.
-  const librarySource = join(rustc('--print', 'sysroot'), 'lib/rustlib/src/rust');
-  const commit = rustc('-vV').match(/^commit-hash: (\w+)/m)?.[1];
+  const librarySource = join(output('rustc', ['--print', 'sysroot']) ?? '', 'lib/rustlib/src/rust');
+  const commit = output('rustc', ['-vV'])?.match(/^commit-hash: (\w+)/m)?.[1];
   const prefixes = [
     `${join(cargo, 'registry/src')}=/crates`,
     `${root}=/highwater/`,
