@@ -85,7 +85,8 @@ await script(async () => {
   mkdirSync(folder, { recursive: true });
   const site = await openSite();
   try {
-    const [{ page }, sheet] = [await openPage(site, { ...screen, driven: true }), await site.newPage({})];
+    const { page } = await openPage(site, { ...screen, driven: true });
+    const sheet = await site.newPage({});
     await page.goto(site.firstStory);
     await waitForEngine(page);
     await provideChecks(page);

@@ -40,7 +40,8 @@ function installDriver() {
 
 await script(async () => {
   setup({ tests: true });
-  const [browser, driver] = [installFirefox(), installDriver()];
+  const browser = installFirefox();
+  const driver = installDriver();
   const env = { GECKODRIVER: driver, FIREFOX: browser };
   build();
   const failed = [];

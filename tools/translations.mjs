@@ -56,7 +56,8 @@ function update(code, sources) {
   updateFluent(messages, code);
   for (const [file, texts] of sources) {
     const path = join(messages, code, file);
-    const [before, after] = [readJson(path), {}];
+    const before = readJson(path);
+    const after = {};
     for (const { context, english } of texts) {
       after[context] ??= {};
       after[context][english] = before[context]?.[english] ?? null;

@@ -38,7 +38,10 @@ async function acts(site) {
 /** @param {Site} site */
 async function seeks(site) {
   const farApart = Array.from({ length: 25 }, (_, index) => ({ scrubTo: (((index * 11) % 25) + 0.5) / 25 }));
-  const [plain, detailed] = /** @type {[Figure[], Figure[]]} */ ([[], []]);
+  /** @type {Figure[]} */
+  const plain = [];
+  /** @type {Figure[]} */
+  const detailed = [];
   for (const seconds of [4.5, 45, 450]) {
     const tab = await site.newTab();
     await tab.goto(site.hosting(element(steady(seconds))));

@@ -74,7 +74,10 @@ function firstPlay(engine, { allSizes }) {
 
 /** @param {Build} build @returns {Promise<Figure[]>} */
 async function history(build) {
-  const [seeks, sizes] = /** @type {[Figure[], Figure[]]} */ ([[], []]);
+  /** @type {Figure[]} */
+  const seeks = [];
+  /** @type {Figure[]} */
+  const sizes = [];
   let perSecond = 0;
   for (const seconds of [6, 60, 600]) {
     const { engine, memory } = await start(build);

@@ -20,7 +20,8 @@ export const figures = (build) =>
       const { processInfo } = await session.send('SystemInfo.getProcessInfo');
       return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
     };
-    const [before, began] = [await seconds(), performance.now()];
+    const before = await seconds();
+    const began = performance.now();
     await tab.waitForTimeout(WATCH_MS);
     const share = (1000 * ((await seconds()) - before)) / (performance.now() - began);
     return [{ what: 'free play, nobody acts', value: 100 * share, unit: '% of a core' }];

@@ -91,10 +91,8 @@ async function natively(program, small, large, tooLarge) {
   /** @type {Figure[]} */
   const all = [];
   for (const question of ['--restart 1', '--gone 1', '--rolling-restart']) {
-    const [few, many] = [
-      await timed(program, [small, ...question.split(' ')]),
-      await timed(program, [large, ...question.split(' ')]),
-    ];
+    const few = await timed(program, [small, ...question.split(' ')]);
+    const many = await timed(program, [large, ...question.split(' ')]);
     if (few.status > 1 || many.status > 1) throw new Error(`plan ${question} gave no verdict`);
     all.push(
       { what: `plan ${question}, 8,000 partitions`, value: few.time, unit: 'ms' },
@@ -139,7 +137,8 @@ async function onPage(site, file, size, hasTargets) {
     all.push({ what: `page, ${size}: ${what}`, value, unit, ...(hasTargets && target ? { target } : {}) });
   const tasks = await traced(site, tab, ['toplevel'], 'ThreadControllerImpl::RunTask', async () => {
     for (const [what, act] of Object.entries(actions)) {
-      const [before, start] = [await renderer(), performance.now()];
+      const before = await renderer();
+      const start = performance.now();
       await act();
       await tab.locator('.cluster[aria-busy=false] .headline').waitFor();
       add(what, performance.now() - start, 'ms', '≤ 3,000 ms');

@@ -31,7 +31,8 @@ export function table(title, ours, theirs) {
   const valuesOf = (rounds, what) => rounds.flat().flatMap((figure) => (figure.what === what ? [figure.value] : []));
   let previous = Number.NaN;
   const rows = (ours[0] ?? []).map(({ what, unit, target = '', grown }) => {
-    const [now, before] = [valuesOf(ours, what), valuesOf(theirs, what)];
+    const now = valuesOf(ours, what);
+    const before = valuesOf(theirs, what);
     const ratios = before.map((value, round) => (now[round] ?? Number.NaN) / value).filter(Number.isFinite);
     const growth = grown ? `× ${(median(now) / previous).toFixed(1)}` : '';
     previous = median(now);

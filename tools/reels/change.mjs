@@ -31,7 +31,8 @@ function same(a, b) {
   if (a === b) return true;
   if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return false;
   if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, i) => same(item, b[i]));
-  const [names, others] = [Object.keys(a), Object.keys(b)];
+  const names = Object.keys(a);
+  const others = Object.keys(b);
   if (Array.isArray(b) || names.length !== others.length) return false;
   return names.every((name, i) => name === others[i] && same(a[name], b[name]));
 }

@@ -156,7 +156,8 @@ function positions(
   const positions = new Set();
   for (const [i, mark] of marks.entries()) {
     for (let position = at(mark - before); position <= at(mark + after); position++) positions.add(position);
-    const [from, wait] = [mark + after, (marks[i + 1] ?? mark) - before - mark - after];
+    const from = mark + after;
+    const wait = (marks[i + 1] ?? mark) - before - mark - after;
     const times = Math.min(OF_A_WAIT, Math.floor(wait / APART));
     for (let time = 1; time <= times; time++) positions.add(at(from + Math.floor((wait * time) / (times + 1))));
   }

@@ -36,7 +36,8 @@ export function entriesOf(file, texts, translations) {
   const entries = [...unique.values()].map((text) => {
     const translation = translations[text.context]?.[text.english];
     if (typeof translation !== 'string') return { ...text, file, state: 'missing' };
-    const [expected, found] = [placeholders(text.english), placeholders(translation)];
+    const expected = placeholders(text.english);
+    const found = placeholders(translation);
     if (found === expected) return { ...text, file, translation, state: 'current' };
     return { ...text, file, state: 'broken', problem: `it has the placeholders ${found}; expected ${expected}` };
   });

@@ -51,7 +51,8 @@ export function translateSource(file, source, translate) {
 
   /** The source of a node in which each of `parts` is replaced. */
   function spliced(node, parts, replacement) {
-    let [code, from] = ['', node.start];
+    let code = '';
+    let from = node.start;
     for (const part of parts) {
       code += source.slice(from, part.start) + replacement(part);
       from = part.end;

@@ -57,7 +57,8 @@ const PARSER_OPTIONS = { extensions: [{ disable: { null: ['codeIndented', 'htmlF
 function markdownCode(text: string, offset = 0): CodeSpan[] {
   const visit = (node: MarkdownNode): CodeSpan[] => {
     if ('children' in node) return node.children.flatMap(visit);
-    const [from, to] = [node.position?.start.offset ?? 0, node.position?.end.offset ?? 0];
+    const from = node.position?.start.offset ?? 0;
+    const to = node.position?.end.offset ?? 0;
     const span = { start: offset + from, end: offset + to };
     if (node.type === 'inlineCode') return [span];
     if (node.type !== 'code') return [];

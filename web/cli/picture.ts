@@ -35,7 +35,8 @@ const options = {
 } as const;
 
 /** In px. A narrower stage would switch to its phone layout, which pictures do not support. */
-const [MIN_WIDTH, MAX_WIDTH] = [600, 1232];
+const MIN_WIDTH = 600;
+const MAX_WIDTH = 1232;
 
 function parseRequest(args: string[]) {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });

@@ -15,11 +15,13 @@ export function separatorIndex(story: WrittenStory): number {
 /** The first line of the file at which the recorded output (`expected`) differs from the run's (`found`), or null. */
 export function firstDifference(story: WrittenStory, output: string) {
   const outputStart = separatorIndex(story) + 1;
-  const [recorded, actual] = [linesOf(story.text).slice(outputStart), linesOf(output)];
+  const recorded = linesOf(story.text).slice(outputStart);
+  const actual = linesOf(output);
   const describeLine = (line: string | undefined) =>
     line === undefined ? 'the end of the output' : `"${line.trim()}"`;
   for (let i = 0; i < Math.max(recorded.length, actual.length); i++) {
-    const [expected, found] = [describeLine(recorded[i]), describeLine(actual[i])];
+    const expected = describeLine(recorded[i]);
+    const found = describeLine(actual[i]);
     if (expected !== found) return { line: story.line + outputStart + i, expected, found };
   }
   return null;

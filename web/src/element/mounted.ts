@@ -334,7 +334,8 @@ export class MountedPlayground {
   readonly draw = (): void => {
     const { store } = this;
     if (store === null) return;
-    const [before, { state }] = [this.#drawnState, store];
+    const before = this.#drawnState;
+    const { state } = store;
     this.#drawnState = state;
     if (lazyPanels !== null) adoptStyle(this.#root, lazyPanels.style);
     const onOpenInFull = canOpenInFull(this.#host) ? () => void openInFull(this.#host, store) : null;

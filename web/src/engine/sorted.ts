@@ -2,7 +2,8 @@
 
 /** The index of the first item for which a predicate holds, or else the length. The predicate must hold for all later items too. */
 export function firstIndexWhere<T>(items: readonly T[], predicate: (item: T) => boolean): number {
-  let [low, high] = [0, items.length];
+  let low = 0;
+  let high = items.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (predicate(items[middle] as T)) high = middle;

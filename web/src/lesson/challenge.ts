@@ -119,7 +119,8 @@ export class ChallengePlay {
   /** Starts over; the user can return to the old run later. Resolves to whether the restart succeeded. */
   async restart({ showsSolution = false, userActsText = '' } = {}): Promise<boolean> {
     const { store } = this.context;
-    const [text, story] = [store.read((run) => run.story), store.state.story];
+    const text = store.read((run) => run.story);
+    const story = store.state.story;
     if (text === null || story === null) return false;
     const error = await store.rerun({ text, userActsText }, { ...story, showsSolution }, 'begin');
     this.showNotice(error?.reason ?? '');

@@ -57,7 +57,8 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
   const score = `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim();
   const solvedText = () => (play.isOwnWork ? score : words.solutionWasShown);
   const outcome = isSolved ? solvedText() : failed && words.failed;
-  return html`<div class="goal" data-news=${outcome ? (isSolved ? 'solved' : 'failed') : nothing}>
+  const news = isSolved ? 'solved' : 'failed';
+  return html`<div class="goal" data-news=${outcome ? news : nothing}>
     <h3>${words.goal}</h3>
     <div role="status" aria-atomic="false">
       <ul>${goals.map(goalItem)}</ul>

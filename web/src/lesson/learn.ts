@@ -151,7 +151,8 @@ export class Learn {
     this.#lessonText = text;
     this.#lesson = null;
     if (text === null) return;
-    const [store, { progress }] = [this.#store, this.#course];
+    const store = this.#store;
+    const { progress } = this.#course;
     const context: LessonContext = {
       store,
       notes: { hints: 0, answers: {}, ...(store.storage.read(notesKey(text)) as Notes | null) },
@@ -196,7 +197,9 @@ export class Learn {
   }
 
   readonly #draw = (): void => {
-    const [lesson, container, { shownRun, whatIf }] = [this.#lesson, this.#container, this.#store.state];
+    const lesson = this.#lesson;
+    const container = this.#container;
+    const { shownRun, whatIf } = this.#store.state;
     if (lesson === null || shownRun === null || whatIf !== null) {
       container.remove();
       return;
@@ -213,7 +216,8 @@ export class Learn {
   };
 
   #levelNavigation(): unknown {
-    const [level, course] = [this.#level, this.#course];
+    const level = this.#level;
+    const course = this.#course;
     const chapter = level && course.chapters.find(({ levels }) => levels.includes(level));
     if (!level || !chapter) return nothing;
     const { title, levels } = chapter;

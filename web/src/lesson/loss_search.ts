@@ -82,7 +82,8 @@ export class LossSearch {
   }
 
   #result(noLossHeadline: string): unknown {
-    const [request, report] = [this.#request, this.#report];
+    const request = this.#request;
+    const report = this.#report;
     if (this.#error !== null) return html`<p class="error">${this.#error}</p>`;
     if (request === null) return nothing;
     if (report === null || report.outcome.kind === 'searching') return html`<p>${words.stopped(report?.runs ?? 0)}</p>`;

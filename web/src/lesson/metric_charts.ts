@@ -42,7 +42,8 @@ export class MetricCharts extends TabbedDialog<Tab> {
 
   /** Reads the metrics at many times of the run, a slice at a time, until that is done or the dialog is closed. */
   async open(): Promise<void> {
-    const [store, history] = [this.#store, new MetricHistory()];
+    const store = this.#store;
+    const history = new MetricHistory();
     this.#history = history;
     const times = store.read(readingTimes) ?? [];
     do {
@@ -74,7 +75,9 @@ export class MetricCharts extends TabbedDialog<Tab> {
     // One bar per value, lasting until the next change. The chart is 100 wide; y runs from 0 (the peak) down to 1 (zero).
     const bars = changes.map(({ time: from, value }, i) => {
       if (value === null) return '';
-      const [left, right, top] = [xOf(from), xOf(changes[i + 1]?.time ?? end.time), 1 - value / (peak.value || 1)];
+      const left = xOf(from);
+      const right = xOf(changes[i + 1]?.time ?? end.time);
+      const top = 1 - value / (peak.value || 1);
       return `M${left} 1V${top}H${right}V1`;
     });
     const goToPeak = () => {

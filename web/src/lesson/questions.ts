@@ -72,7 +72,8 @@ export class Questions {
   /** One press of *Next* may both reveal an outcome and ask the next question. That question is queued until the learner continues. */
   #queuedQuestion(shownRun: ShownRun): Ask | undefined {
     const index = this.#questions.findLastIndex(({ at }) => at.position === shownRun.position);
-    const [previous, ask] = [this.#questions[index - 1], this.#questions[index]];
+    const previous = this.#questions[index - 1];
+    const ask = this.#questions[index];
     if (!previous || !ask || ask.id === this.#dequeuedId || !this.#isUnanswered(ask)) return undefined;
     const isOutcomeNew = previous.reveal.position > previousStop(shownRun).position;
     return isOutcomeNew ? ask : undefined;

@@ -93,7 +93,8 @@ export class Branches {
 
   /** The time up to which a branch must have been played before `goTo`. Zero if it will be shown where it was left. */
   timeNeededIn(id: number): number {
-    const [target, time] = [this.#find(id), this.presenter.shownRun?.time ?? 0];
+    const target = this.#find(id);
+    const time = this.presenter.shownRun?.time ?? 0;
     const isSameStoryShown = target && this.#current && isSameStory(this.#current.story, target.story);
     return isSameStoryShown && target.at.time !== time ? time : 0;
   }
@@ -108,7 +109,8 @@ export class Branches {
 
   /** Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was left. */
   goTo(id: number): Destination | null {
-    const [target, previous] = [this.#find(id), this.#current];
+    const target = this.#find(id);
+    const previous = this.#current;
     const { shownRun } = this.presenter;
     if (target === undefined || target === previous) return null;
     this.leave();
@@ -222,7 +224,8 @@ export class Branches {
   }
 
   #add(run: Run, story: StoryMetadata | null, forkPoint: ForkPoint | null): BranchRecord {
-    const [acts, at] = [userActsAfter(run.timeline, forkPoint?.position), run.timeline.begin];
+    const acts = userActsAfter(run.timeline, forkPoint?.position);
+    const at = run.timeline.begin;
     const branch = { id: ++this.#lastId, story, title: null, forkPoint, run, acts, at, seen: 0, isPrefix: false };
     this.#all.push(branch);
     return branch;

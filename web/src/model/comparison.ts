@@ -45,7 +45,8 @@ export class Comparison {
   ) {
     this.runs = report.sides.map(({ story }) => new Run(engine, story)) as [Run, Run];
     this.partition = report.partition;
-    const [original, changed] = [this.runs[0].timeline, this.runs[1].timeline];
+    const original = this.runs[0].timeline;
+    const changed = this.runs[1].timeline;
     this.time = this.end = original.end.time;
     const usedProcesses = original.acts.flatMap(({ processes }) => processes);
     this.#unusedProducers = isFreePlay ? FREE_PLAY_PRODUCERS.filter((name) => !usedProcesses.includes(name)) : [];
@@ -60,7 +61,8 @@ export class Comparison {
       .map((moment) => ({ ...moment, position: moment.time }))
       .concat(stopMoment(report.differenceTime ?? this.end), stopMoment(this.end))
       .sort((a, b) => a.time - b.time);
-    const [begin, end] = [placeAtTime(0), placeAtTime(this.end)];
+    const begin = placeAtTime(0);
+    const end = placeAtTime(this.end);
     const shared: Timeline = { ...original, begin, end, moments, captions: [], acts: [] };
     // Repeated moments, such as one for each replica, are merged into groups. Playback stops at the important groups.
     const groups = groupMoments(shared, end, this.partition);

@@ -45,7 +45,8 @@ export function freePlaySchedule(begin: Place, end: Place, groups: readonly Mome
   groups.forEach(({ place, kind }, index) => {
     // On the way to the group only the time is known. Playback looks up the position, between `position` and `maxPosition`.
     const { position, time } = schedule.end;
-    const [waitMicros, maxPosition] = [place.time - time, place.position - 1];
+    const waitMicros = place.time - time;
+    const maxPosition = place.position - 1;
     if (waitMicros > LONG_WAIT.aboveMicros) {
       playTo({ position, time: time + LONG_WAIT.keptBeforeMicros }, 0, maxPosition);
       // Skipping ends before the arriving message's flight, or else 1 µs before the moment.

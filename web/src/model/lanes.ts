@@ -63,7 +63,8 @@ export function joinRecreatedTopic(all: Lanes, { openIndex, successors }: LaneRo
   const isOpen = ({ partition }: { partition: number | null }) =>
     [openIndex, ...successors].some((i) => i === partition);
   const parts = all.lanes.filter(isOpen);
-  const [bands, offsets] = [parts.flatMap((lane) => lane.bands), parts.flatMap((lane) => lane.offsets)];
+  const bands = parts.flatMap((lane) => lane.bands);
+  const offsets = parts.flatMap((lane) => lane.offsets);
   return {
     lanes: [{ partition: openIndex, bands, offsets }, ...all.lanes.filter((lane) => !isOpen(lane))],
     clients: all.clients.map((event) => (isOpen(event) ? { ...event, partition: openIndex } : event)),

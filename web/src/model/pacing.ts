@@ -132,7 +132,8 @@ function playTo(schedule: ScheduleBuilder, to: Place, minWallMs: number, maxPosi
 /** For each group, whether the window around it is dense. `first` and `last` slide along with the window. */
 function findDenseGroups(groups: readonly MomentGroup[]): boolean[] {
   const timeOf = (index: number) => groups[index]?.place.time ?? Number.POSITIVE_INFINITY;
-  let [first, last] = [0, 0];
+  let first = 0;
+  let last = 0;
   return groups.map(({ place: { time } }) => {
     while (timeOf(first) < time - DENSE.windowMicros / 2) first++;
     while (timeOf(last) <= time + DENSE.windowMicros / 2) last++;

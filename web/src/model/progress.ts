@@ -54,7 +54,8 @@ function isLevel({ done, solutions, answers }: LevelProgress): boolean {
 
 export function mergeProgress(first: Progress, second: Progress): Progress {
   const mergeLevel = (name: string): LevelProgress => {
-    const [a, b] = [progressOf(first, name), progressOf(second, name)];
+    const a = progressOf(first, name);
+    const b = progressOf(second, name);
     const solutions = new Map([...a.solutions, ...b.solutions].map((solution) => [solution.text, solution]));
     const rightAnswers = Object.entries(a.answers).filter(([, isRight]) => isRight);
     return {

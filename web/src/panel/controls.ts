@@ -84,7 +84,8 @@ export function collapsible(summary: string, content: unknown): TemplateResult {
 /** Moves the focus by `stepByKey[event.key]` among the items that match `selector`. Returns the newly focused item. */
 export function moveFocus(event: KeyboardEvent, selector: string, stepByKey: Record<string, number>) {
   const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>(selector)];
-  const [index, step] = [items.indexOf(event.target as HTMLElement), stepByKey[event.key]];
+  const index = items.indexOf(event.target as HTMLElement);
+  const step = stepByKey[event.key];
   if (index < 0 || step === undefined) return undefined;
   event.preventDefault();
   event.stopPropagation();
@@ -102,9 +103,11 @@ export function tabList<T extends string>(label: string, tabs: Options<T>, chose
 
 /** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
 export function placeNear(element: HTMLElement, anchor: ScreenRect): void {
-  const [gapPx, marginPx] = [4, 8];
+  const gapPx = 4;
+  const marginPx = 8;
   const { width, height } = element.getBoundingClientRect();
-  const [maxLeft, maxTop] = [innerWidth - width - marginPx, innerHeight - height - marginPx];
+  const maxLeft = innerWidth - width - marginPx;
+  const maxTop = innerHeight - height - marginPx;
   const top = [anchor.bottom + gapPx, anchor.top - gapPx - height].find((top) => top >= marginPx && top <= maxTop);
   const left = top === undefined ? anchor.right + marginPx : anchor.left;
   element.style.setProperty('--left', `${Math.max(marginPx, Math.min(left, maxLeft))}px`);

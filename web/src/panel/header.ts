@@ -62,7 +62,8 @@ function toolEntries(state: State, send: Send): TemplateResult {
     html`<button type="button" class=${className} aria-pressed=${isPressed ?? nothing} @click=${() => send(intent)}>${label}</button>`;
   const openClusterMenu = (event: Event) =>
     send({ kind: 'menu', target: { kind: 'cluster' }, at: toolsButtonOf(event)?.getBoundingClientRect() ?? null });
-  const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
+  const hasConsole = state.console !== null;
+  const hasLedger = state.ledger !== null;
   return html`${entry(words.share, { kind: 'share', open: true }, 'narrow-only')}
     ${viewSwitches(state, 'narrow-only', send)}
     ${entry(words.produce, { kind: 'tab', tab: 'produce' }, 'acts')}

@@ -123,7 +123,8 @@ function bands(kind: 'leader' | 'isr', { lane, xOf, partition }: LaneData, send:
   const intervals = intervalsOf(lane?.bands ?? [], xOf, bandLabel[kind]);
   const states = intervals.map(({ state }) => state);
   const nodes = intervals.map(({ state, from, to }, i) => {
-    const [label, endTime] = [bandLabel[kind](state), states[i + 1]?.time];
+    const label = bandLabel[kind](state);
+    const endTime = states[i + 1]?.time;
     const description = kind === 'isr' ? describe.isr(label, state.time, endTime) : describe.leader(state, endTime);
     // A nested svg clips a label that does not fit.
     return svg`<svg class="band ${kind === 'isr' ? kind : epochColourClass(state)}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1}

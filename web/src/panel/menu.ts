@@ -134,7 +134,8 @@ function commandRow(entry: MenuEntry, send: Send): TemplateResult {
 
 /** Console tools, settings and producing open their own panels. Other entries run at once or open a form. Controllers are named `c…`. */
 function intentOf(entry: MenuEntry): Intent {
-  const [command, { kind, name }] = [entry.command.name, entry.subject];
+  const command = entry.command.name;
+  const { kind, name } = entry.subject;
   const inConsole = (view: Partial<OpenConsole>): Intent => ({ kind: 'console', view: { ...initialConsole, ...view } });
   const inSettings = (scope: ConfigOwner['scope']): Intent => ({
     kind: 'edit',

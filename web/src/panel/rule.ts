@@ -9,7 +9,8 @@ import { closeButton, placeNear, whenChanged } from './controls';
 
 /** All events share this one popover. `state.rule` says which rule to show and where; it is null while the popover is closed. */
 export function rulePopover(state: State, send: Send): TemplateResult {
-  const [request, eventRules] = [state.rule, state.rules.statement];
+  const request = state.rule;
+  const eventRules = state.rules.statement;
   const rule = eventRules.find(({ name }) => name === request?.name);
   const onToggle = ({ newState }: ToggleEvent) => newState === 'closed' && send({ kind: 'rule', rule: null });
   return html`<div class="definition rule" popover role="dialog" aria-label=${words.title} @toggle=${onToggle}

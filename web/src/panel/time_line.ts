@@ -84,7 +84,8 @@ function pointerOnAxis(event: PointerEvent): { x: number; share: number; width: 
 }
 
 function seekAndScrub(event: PointerEvent, { shownRun, laneData, spanShare, spanMs }: Track, send: Send): void {
-  const [target, trackElement] = [event.target as Element, event.currentTarget as HTMLElement];
+  const target = event.target as Element;
+  const trackElement = event.currentTarget as HTMLElement;
   const { x, share, width } = pointerOnAxis(event);
   const isOnAxis = x >= -SNAP_PX.mouse && target.closest('button, .legend') === null;
   if (event.button !== 0 || !isOnAxis) return;

@@ -38,8 +38,9 @@ const NAMES_WIDTH = { narrow: 6.3, wide: 14 };
 const MIN_WIDE_WIDTH = 50;
 /** CSS counts grid columns from 1, and the first has the brokers' names. */
 const FIRST_GRID_COLUMN = 2;
-/** The size in px of a cell in a topic's health map, for a mouse and for touch. */
-const [MAP_CELL_PX, TOUCH_MAP_CELL_PX] = [10, 24];
+/** The size of a cell in a topic's health map. */
+const MAP_CELL_PX = 10;
+const TOUCH_MAP_CELL_PX = 24;
 
 export class OverviewView {
   readonly #content = createElement('div', '');

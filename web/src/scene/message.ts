@@ -40,7 +40,8 @@ export function routeProgress(flight: Flight, time: number, reducedMotion: boole
 }
 
 export function positionAt(flight: Flight, time: number, reducedMotion: boolean): ReturnType<typeof pointAlong> {
-  const [progress, isReversed] = [routeProgress(flight, time, reducedMotion), isResponse(flight.view)];
+  const progress = routeProgress(flight, time, reducedMotion);
+  const isReversed = isResponse(flight.view);
   const { x, y, angle } = pointAlong(flight.route, isReversed ? 1 - progress : progress);
   return { x: roundPx(x), y: roundPx(y), angle: isReversed ? angle + 180 : angle };
 }

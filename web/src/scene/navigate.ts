@@ -17,7 +17,8 @@ export function nearestInDirection<Key>(targets: ReadonlyMap<Key, Rect>, from: K
   const { x, y } = middle(start);
   const isHorizontal = direction === 'left' || direction === 'right';
   const candidates = [...targets].flatMap(([key, rect]) => {
-    const [dx, dy] = [middle(rect).x - x, middle(rect).y - y];
+    const dx = middle(rect).x - x;
+    const dy = middle(rect).y - y;
     const ahead = { right: dx, left: -dx, down: dy, up: -dy }[direction];
     const aside = isHorizontal ? Math.max(0, rect.y - y, y - bottom(rect)) : Math.max(0, rect.x - x, x - right(rect));
     const cost = ahead + aside * SIDEWAYS_WEIGHT + (isHorizontal && aside > 0 ? OFF_ROW_COST : 0);

@@ -67,7 +67,8 @@ function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: Part
 export function tileLabel({ symbol, logEndOffset, recordsBehind }: TileScene, columnWidth: number): string {
   const lag = recordsBehind > 0 ? text.recordsBehind(recordsBehind) : '';
   const wordings = [[symbol, logEndOffset, lag && `(${lag})`], [symbol, lag || logEndOffset], [symbol || lag]];
-  const [charWidth, padding] = [0.6, 0.5];
+  const charWidth = 0.6;
+  const padding = 0.5;
   const labels = wordings.map((parts) => parts.join(' ').trim());
   return labels.find(({ length }) => charWidth * length + padding <= columnWidth) ?? symbol;
 }
@@ -88,9 +89,11 @@ const cellPaths: Record<Health, (size: number) => string> = {
 /** A topic's map with one cell for each partition, as one SVG path for each state of health. */
 export function healthMapPaths({ health }: TopicView, cellsPerRow: number, cellPx: number): Record<Health, string> {
   const paths = { w: '', u: '', m: '', n: '' };
-  const [insetPx, gapPx] = [1, 3];
+  const insetPx = 1;
+  const gapPx = 3;
   for (const [index, letter] of ([...health] as Health[]).entries()) {
-    const [x, y] = [(index % cellsPerRow) * cellPx, Math.floor(index / cellsPerRow) * cellPx];
+    const x = (index % cellsPerRow) * cellPx;
+    const y = Math.floor(index / cellsPerRow) * cellPx;
     paths[letter] += `M${x + insetPx} ${y + insetPx}${cellPaths[letter](cellPx - gapPx)}`;
   }
   return paths;

@@ -12,7 +12,8 @@ export interface Route {
 /** A route through `corners`, each rounded with at most `radius` px. */
 export function roundedRoute(corners: readonly Point[], radius: number): Route {
   const rounded = corners.flatMap((corner, index) => {
-    const [before, after] = [corners[index - 1], corners[index + 1]];
+    const before = corners[index - 1];
+    const after = corners[index + 1];
     if (!before || !after) return corner;
     const cornerRadius = Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2);
     const towards = (end: Point) => between(corner, end, cornerRadius / (distance(corner, end) || 1));
@@ -63,7 +64,8 @@ export const routeVia = (from: Point, x: number, to: Point, radius: number): Rou
 export function trimRoute(route: Route, start: number, end: number): Route {
   const { points, lengths } = route;
   const total = lengths.at(-1) || 1;
-  const [from, to] = [Math.min(start, total * 0.45), Math.max(total - end, total * 0.55)];
+  const from = Math.min(start, total * 0.45);
+  const to = Math.max(total - end, total * 0.55);
   const innerPoints = points.filter((_, index) => (lengths[index] ?? 0) > from && (lengths[index] ?? 0) < to);
   return roundedRoute([pointAlong(route, from / total), ...innerPoints, pointAlong(route, to / total)], 0);
 }

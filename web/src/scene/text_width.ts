@@ -3,8 +3,10 @@
 
 export const MONO_CHAR_WIDTH = 0.61;
 /** Chinese, Japanese and Korean characters begin here, and are full width. */
-const [FIRST_CJK_CHAR, CJK_CHAR_WIDTH] = ['\u2e80', 1.05];
-const [LOWER_CASE_WIDTH, BOLD_FACTOR] = [0.56, 1.05];
+const FIRST_CJK_CHAR = '\u2e80';
+const CJK_CHAR_WIDTH = 1.05;
+const LOWER_CASE_WIDTH = 0.56;
+const BOLD_FACTOR = 1.05;
 const CHAR_CLASSES = [
   { pattern: /[iIjlt.,;:'|!()[\] f·]/, width: 0.32 },
   { pattern: /[mwMW@%—…★☆✓✕]/, width: 0.92 },

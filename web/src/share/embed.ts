@@ -38,7 +38,8 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
   // Base64 has no character that Markdown or a template would interpret.
   const pictureUrl = `data:image/svg+xml;base64,${toBase64(new TextEncoder().encode(picture))}`;
   const image = `<img alt="${escapeText(description)}" width="100%" src="${pictureUrl}" />`;
-  const [startTag, endTag] = [`<highwater-playground${attribute('link', link)}${options}>`, '</highwater-playground>'];
+  const startTag = `<highwater-playground${attribute('link', link)}${options}>`;
+  const endTag = '</highwater-playground>';
   switch (format) {
     case 'html': {
       // The width is an attribute, because a strict content security policy refuses inline style.

@@ -41,7 +41,8 @@ export class SharedRun {
     const untitled = onScreen.isFreePlay ? pageWords.freePlay : shareWords.ownStory;
     const isShippedOrCourseLevel = story?.name || story?.level;
     this.title = isShippedOrCourseLevel ? storyTitle(story.title) : untitled;
-    const [begin, now] = [timeline.begin.time, Math.floor(time)];
+    const begin = timeline.begin.time;
+    const now = Math.floor(time);
     const starts = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const earlierStarts = starts.filter((start) => start.position < position && start.time < board.time);
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));

@@ -131,7 +131,8 @@ function lostInColours(signs) {
   });
   for (const element of find('.main').querySelectorAll(':is(.st-stage, .ov) *')) {
     if (![...element.childNodes].some((node) => node instanceof Text && node.data.trim() !== '')) continue;
-    let [ground, under] = [paper, /** @type {Element | null} */ (element)];
+    let ground = paper;
+    let under = /** @type {Element | null} */ (element);
     while (under !== null && isClear(getComputedStyle(under).backgroundColor)) under = under.parentElement;
     if (under !== null) ground = getComputedStyle(under).backgroundColor;
     if (getComputedStyle(element).color === ground) lost.push(`"${element.textContent}" is ${ground} on ${ground}`);

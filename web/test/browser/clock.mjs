@@ -18,11 +18,14 @@ const MOST_LOOKS = 2000;
  */
 export function driveClock(page) {
   return page.addInitScript(() => {
-    const [PROMPT_FRAMES, LATE_FRAME_MS] = [3, 500];
-    const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame];
+    const PROMPT_FRAMES = 3;
+    const LATE_FRAME_MS = 500;
+    const request = requestAnimationFrame;
+    const cancel = cancelAnimationFrame;
     /** @type {Map<number, { callback: FrameRequestCallback, framesBefore: number, frame?: number, timer?: number }>} */
     const pending = new Map();
-    let [now, lastId] = [0, 0];
+    let now = 0;
+    let lastId = 0;
     /** During a callback, how many frames its animation has had. Otherwise 0. */
     let framesSoFar = 0;
     /** @param {number} id */

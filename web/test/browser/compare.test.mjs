@@ -33,7 +33,8 @@ test('a change is chosen from the menu, and its link and embeds show the same co
   const { page, problems } = await openPage(site, desktop);
   await page.goto(`${site.address}?story=${STORY}`);
   await shown(page);
-  const [caption, position] = [await page.locator('#headline').textContent(), await of(page, 'position')];
+  const caption = await page.locator('#headline').textContent();
+  const position = await of(page, 'position');
   await openTool(page, 'What if …?');
   await control(page, 'acks=all').click();
   assert.deepEqual(await outcomes(page), OUTCOMES);

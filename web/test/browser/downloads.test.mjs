@@ -230,7 +230,8 @@ async function withoutUncaughtErrors(work) {
 }
 
 const stepOf = await tour();
-const [packed, plain] = ['highwater-playground.wasm.xz', 'highwater-playground.wasm'];
+const packed = 'highwater-playground.wasm.xz';
+const plain = 'highwater-playground.wasm';
 /** Other pages and their files. All stories' reels are loaded alike, so one test below stands for them. */
 const notOfThePage = /\.html$|^gallery\.|^stories$|^stories\/(?!free_play).*\.reel$/;
 /** These take the place of English files. */

@@ -44,7 +44,8 @@ test('two elements on one page do not disturb each other', async () => {
       .locator('highwater-playground')
       .nth(nth)
       .evaluate((element) => element.position);
-  const [first, second] = [await position(0), await position(1)];
+  const first = await position(0);
+  const second = await position(1);
   await page
     .locator('highwater-playground')
     .nth(1)

@@ -76,11 +76,9 @@ test('a page written for version 0.1.0 gets the same from attributes, properties
 
 test('every part of version 0.1.0 can still be styled', async () => {
   const always = ['header', 'caption', 'time-bar', 'not-kafka', 'side', 'what-happened', 'why', 'positions', 'produce'];
-  const [afterActing, afterSelecting, tools] = [
-    ['past', 'branches'],
-    ['inspector', 'selection'],
-    ['Console', 'Ledger'],
-  ];
+  const afterActing = ['past', 'branches'];
+  const afterSelecting = ['inspector', 'selection'];
+  const tools = ['Console', 'Ledger'];
   const rules = [...always, ...afterActing, ...afterSelecting, ...tools].map((part) => `::part(${part.toLowerCase()})`);
   const body = `<style>${rules} { outline-offset: 7px }</style><highwater-playground story="without_emptying_the_elr_a_stale_replica_leads" at="full"></highwater-playground>`;
   const { page } = await openEmbed(site, body, desktop);

@@ -68,7 +68,8 @@ export async function goToStep(story, id) {
  * @returns {string[]}
  */
 export function faultsOfStep(story, offArrows) {
-  const [stage, caption] = [find('.st-stage'), find('.caption-words').textContent ?? ''];
+  const stage = find('.st-stage');
+  const caption = find('.caption-words').textContent ?? '';
   return [...illegibleTexts(stage, offArrows), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
 }
 
@@ -94,8 +95,10 @@ export function illegibleTexts(stage, offArrows) {
   const lineage = (element) => [element, ...(element === stage ? [] : lineage(element.parentElement ?? stage))];
   /** @type {(a: Box, b: Box) => { x: number, y: number } | null} The middle of what they share. */
   const shared = (a, b) => {
-    const [left, right] = [Math.max(a.left, b.left), Math.min(a.right, b.right)];
-    const [top, bottom] = [Math.max(a.top, b.top), Math.min(a.bottom, b.bottom)];
+    const left = Math.max(a.left, b.left);
+    const right = Math.min(a.right, b.right);
+    const top = Math.max(a.top, b.top);
+    const bottom = Math.min(a.bottom, b.bottom);
     return left < right && top < bottom ? { x: (left + right) / 2, y: (top + bottom) / 2 } : null;
   };
 
@@ -103,7 +106,8 @@ export function illegibleTexts(stage, offArrows) {
   const range = document.createRange();
   for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
     const node = /** @type {Text} */ (walker.currentNode);
-    const [words, parent] = [node.data.trim(), node.parentElement];
+    const words = node.data.trim();
+    const parent = node.parentElement;
     if (words === '' || parent === null || !isVisible(parent) || parent.matches('details:not([open])')) continue;
     range.setStart(node, node.data.indexOf(words));
     range.setEnd(node, node.data.indexOf(words) + words.length);
@@ -124,7 +128,8 @@ export function illegibleTexts(stage, offArrows) {
     .map((path) => {
       const { fill, strokeWidth, d } = /** @type {CSSStyleDeclaration} */ (styleOf(path));
       // A canvas tests the whole line, also where it is dashed. The value of `d` is `path("…")`.
-      const [local, outline] = [new Path2D(d.slice(6, -2)), new Path2D()];
+      const local = new Path2D(d.slice(6, -2));
+      const outline = new Path2D();
       if (path instanceof SVGCircleElement) local.arc(0, 0, path.r.baseVal.value, 0, 2 * Math.PI);
       outline.addPath(local, path.getScreenCTM() ?? undefined);
       const width = Number.parseFloat(strokeWidth);
@@ -147,7 +152,8 @@ export function illegibleTexts(stage, offArrows) {
   const pen = /** @type {OffscreenCanvasRenderingContext2D} */ (new OffscreenCanvas(1, 1).getContext('2d'));
   /** @type {(wire: (typeof wires)[number], ink: Box) => { x: number, y: number } | undefined} */
   const crossing = ({ outline, width, isSolid }, { left, right, top, bottom }) => {
-    const [height, middle] = [bottom - top, (top + bottom) / 2];
+    const height = bottom - top;
+    const middle = (top + bottom) / 2;
     // A few probes with a broad pen rule out most lines.
     pen.lineWidth = width + 2 * height;
     let isNear = isSolid;

@@ -17,7 +17,8 @@ const moving = { ...desktop, reducedMotion: 'no-preference' };
 
 test('the first story plays to its end and back to its beginning, to the same state', async () => {
   await withDetails(site, moving, async (page) => {
-    const [position, digest] = [await of(page, 'position'), await of(page, 'digest')];
+    const position = await of(page, 'position');
+    const digest = await of(page, 'digest');
     await page.getByLabel('Pace').selectOption('event 4');
     await control(page, 'Play').click();
     await control(page, 'Pause').waitFor();

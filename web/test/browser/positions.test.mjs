@@ -30,7 +30,8 @@ test('beside the board it is whole and stays in its place at every moment of a s
   await page.getByRole('tab', { name: 'Why' }).click();
   await page.getByLabel('Place in the run').focus();
   const tops = new Set();
-  let [moments, before] = [0, -1];
+  let moments = 0;
+  let before = -1;
   while ((await of(page, 'position')) !== before) {
     before = await of(page, 'position');
     const { top, bottom, from, to, rows } = await places(page);

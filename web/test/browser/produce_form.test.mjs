@@ -79,7 +79,8 @@ test('keys count on with their leading zeros', () =>
 
 test('long text is sent whole or refused, never cut, and a header may have a blank', () =>
   withForm(async (page) => {
-    const [key, value] = ['k'.repeat(300), 'v'.repeat(1500)];
+    const key = 'k'.repeat(300);
+    const value = 'v'.repeat(1500);
     await field(page, 'key').fill(key);
     await field(page, 'value').fill(value);
     await field(page, 'headers').pressSequentially('by:a b');

@@ -132,7 +132,8 @@ for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) 
   test(`logs and arrows are drawn in their rows under ${scaled}`, async (t) => {
     const page = await embed(t, { story: THREE, attributes: `style="width:1280px;height:800px;${scaled}"` });
     const assertWithin = async (inner, outer) => {
-      const [a, b] = [await inner.boundingBox(), await outer.boundingBox()];
+      const a = await inner.boundingBox();
+      const b = await outer.boundingBox();
       assert.ok(
         a.x >= b.x && a.y >= b.y && a.x + a.width <= b.x + b.width && a.y + a.height <= b.y + b.height,
         `${inner}`,

@@ -66,7 +66,8 @@ async function walk({ name, text, andBack, offArrows }) {
   const faults = [];
   let picture = '';
   for (const [, id = ''] of text.matchAll(/^say (\S+)/gm)) {
-    const [before, presses] = [picture, await goToStep(text, id)];
+    const before = picture;
+    const presses = await goToStep(text, id);
     picture = looks();
     const found = [
       ...(presses === Number(before !== '') ? [] : [`${presses} presses of Next lead here`]),
@@ -83,7 +84,9 @@ async function walk({ name, text, andBack, offArrows }) {
     const hasAlert = [...element.shadowRoot.querySelectorAll('[role=alert]')].some((alert) => alert.checkVisibility());
     return { position: element.position, digest: element.digest, hasAlert };
   };
-  const [start, end, again] = [await stateAfter('Home'), await stateAfter('End'), await stateAfter('Home')];
+  const start = await stateAfter('Home');
+  const end = await stateAfter('End');
+  const again = await stateAfter('Home');
   if (end.position <= start.position || end.hasAlert) faults.push(`${name}: End does not lead to a quiet end`);
   if (JSON.stringify(again) !== JSON.stringify(start)) faults.push(`${name}: Home does not restore the first state`);
   return faults;

@@ -63,7 +63,8 @@ test('where nothing happens for six minutes playing stops, says what is schedule
 
 test('a run may be played on at steady pace, and back again to its very beginning', async () => {
   await withStory('run 1s\n', async (page) => {
-    const [position, digest] = [await of(page, 'position'), await of(page, 'digest')];
+    const position = await of(page, 'position');
+    const digest = await of(page, 'digest');
     await page.getByLabel('Pace').selectOption('steady 100');
     await control(page, 'Play').click();
     await playUntil(page, async () => (await seconds(page)) > 60);
@@ -221,7 +222,8 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     await page.locator('dialog.menu').waitFor({ state: 'hidden' });
     await slider(page).focus();
     await page.keyboard.press(' ');
-    const [time, crashed] = [await seconds(page), await of(page, 'text')];
+    const time = await seconds(page);
+    const crashed = await of(page, 'text');
     assert.match(crashed, /crash b1\n$|crash b1\nrun to/);
     await page.keyboard.press('\\');
     assert.equal(await seconds(page), time);

@@ -102,16 +102,17 @@ test(`${MUTATED_LINKS} mutated links neither panic the engine nor exceed the wor
     return JSON.stringify({ ...of, text, ...(mutations.random(3) ? {} : { done: mutations.story(done, lines) }) });
   };
 
+  /** @param {number} kind From 0 to 49. */
+  const mutatedLink = async (kind) => {
+    if (kind < 40) return mutations.letters(mutations.one(links), mutations.one(links));
+    if (kind < 47) return packed(mutations.json(mutations.one(jsons), mutations.one(jsons)));
+    return packed(withStory());
+  };
+
   let slowest = '';
   const begun = processorMs();
   for (let i = 0; i < MUTATED_LINKS; i++) {
-    const kind = i % 50;
-    const link =
-      kind < 40
-        ? mutations.letters(mutations.one(links), mutations.one(links))
-        : kind < 47
-          ? await packed(mutations.json(mutations.one(jsons), mutations.one(jsons)))
-          : await packed(withStory());
+    const link = await mutatedLink(i % 50);
     const from = processorMs();
     const opened = await share.openLink(link, engine);
     if ('trouble' in opened) counts[/read/.test(opened.trouble.title) ? 'unreadable' : 'refused'] += 1;

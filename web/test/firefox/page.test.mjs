@@ -81,7 +81,8 @@ test('the main path of the page', async () => {
   await until(() => of('digest'), 'the engine is there');
 
   await firefox.click(button('Details'));
-  const [position, digest] = [await of('position'), await of('digest')];
+  const position = await of('position');
+  const digest = await of('digest');
   await firefox.click(button('Step'));
   await until(async () => (await of('position')) === position + 1, 'one step on');
   await firefox.click(button('Step back'));

@@ -30,7 +30,8 @@ export function difference(one, other) {
 
 /** Each block of `by` times `by` pixels becomes one, of their mean colour. */
 function smaller(picture, by) {
-  const [width, height] = [Math.floor(picture.width / by), Math.floor(picture.height / by)];
+  const width = Math.floor(picture.width / by);
+  const height = Math.floor(picture.height / by);
   const small = new PNG({ width, height });
   for (let y = 0; y < height; y++) {
     for (let x = 0; x < width; x++) {

@@ -79,7 +79,8 @@ describe('switching branches', () => {
     act(store, 'crash b1');
     pause(store);
     const crashedText = store.storyText;
-    const [stepsBefore, timeBefore] = [stepsShown(store), store.state.shownRun?.time];
+    const stepsBefore = stepsShown(store);
+    const timeBefore = store.state.shownRun?.time;
     // The new branch is compared with the original one, which is the one without an act.
     expect(store.state.branches.find(({ id }) => id === store.state.comparedBranch)?.firstAct).toBeNull();
     switchTo(store, 'original');

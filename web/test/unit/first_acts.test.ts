@@ -20,7 +20,8 @@ import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 const RECORDED_ACT_MICROS = 50_000;
 
 let host: EngineHost;
-let [reelText, actsText] = ['', ''];
+let reelText = '';
+let actsText = '';
 
 beforeAll(async () => {
   const { engine, files }: { engine: Engine; files: Map<string, Uint8Array<ArrayBuffer>> } = await engineAndReels();

@@ -40,7 +40,8 @@ describe('the overview of 1,024 partitions in four topics on 32 brokers', () => 
 
   it('a topic’s health map has a cell for each partition, line by line', () => {
     const [topic] = paginatedBoard(32, 1024).topics;
-    const [cellsPerRow, cellPx] = [100, 10];
+    const cellsPerRow = 100;
+    const cellPx = 10;
     const paths = topic && healthMapPaths(topic, cellsPerRow, cellPx);
     // `w` is the SVG path of the healthy partitions, `u` of the under-replicated ones. Each cell begins with an M.
     expect(paths?.w.match(/M/g)).toHaveLength(251);

@@ -118,7 +118,8 @@ describe('a picture of a moment', () => {
       const [, , width = 0, height = 0] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number);
       for (const { attributes } of allElements(root)) {
         if (!attributes.has('x') || !attributes.has('y')) continue;
-        const [x, y] = [Number(attributes.get('x')), Number(attributes.get('y'))];
+        const x = Number(attributes.get('x'));
+        const y = Number(attributes.get('y'));
         expect(x).toBeLessThanOrEqual(width);
         expect(y).toBeLessThanOrEqual(height);
       }

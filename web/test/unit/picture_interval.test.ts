@@ -53,7 +53,8 @@ it('draws a controller that is not running', () => {
 
 describe('a storyboard', () => {
   it('has one picture for each caption, and refuses more than twelve', () => {
-    const [few, many] = [cameraOf(storyWithCaptions(3)), cameraOf(storyWithCaptions(13))];
+    const few = cameraOf(storyWithCaptions(3));
+    const many = cameraOf(storyWithCaptions(13));
     const headlines = captureStoryboard(few, wholeRun(few)).map(({ caption }) => caption?.headline);
     expect(headlines).toEqual(['Step 0.', 'Step 1.', 'Step 2.']);
     expect(() => captureStoryboard(many, wholeRun(many))).toThrow(/at most 12 captions/);

@@ -28,17 +28,16 @@ test('version 1 is read completely, and saving keeps levels that the course no l
 
 test('two tabs do not undo each other', () => {
   const { openTab } = fakeBrowser();
-  const [firstTab, secondTab] = [openTab(), openTab()];
+  const firstTab = openTab();
+  const secondTab = openTab();
   firstTab.record('a', { done: true });
   secondTab.record('b', { done: true });
   expect(Object.keys(openTab().all)).toEqual(['a', 'b']);
 });
 
 test('merging keeps every solution, the shortest first, and every right answer', () => {
-  const [short, long] = [
-    { text: 'crash b1', moves: 1 },
-    { text: 'crash b2\ncrash b1', moves: 2 },
-  ];
+  const short = { text: 'crash b1', moves: 1 };
+  const long = { text: 'crash b2\ncrash b1', moves: 2 };
   const left: Progress = { a: { done: true, solutions: [long], answers: { x: true, y: false } } };
   const right: Progress = { a: { done: false, solutions: [short, long], answers: { x: false, z: false } } };
   const merged = { a: { done: true, solutions: [short, long], answers: { x: true, y: false, z: false } } };

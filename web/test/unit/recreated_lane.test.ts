@@ -11,8 +11,11 @@ test('a topic created again continues the lane of the deleted one', () => {
     offsets: [],
   });
   const names = ['t-0', 'u-0', 't-0'];
-  const [deleted, unrelated, recreated] = [0, 1, 2];
-  const [openPartition, firstVisibleRow] = ['t-0', 0];
+  const deleted = 0;
+  const unrelated = 1;
+  const recreated = 2;
+  const openPartition = 't-0';
+  const firstVisibleRow = 0;
   const rows = laneRowsOf(names, openPartition, firstVisibleRow);
   expect(rows.otherIndexes).toEqual([unrelated]);
   const separateLanes = [lane(deleted, [1, null]), lane(recreated, [3]), lane(unrelated, [2])];

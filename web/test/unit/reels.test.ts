@@ -57,7 +57,8 @@ it('a reel shows what the engine shows, at every position that it has and at eve
   for (const [i, listing] of listings.entries()) {
     const { name } = listing;
     const reel = await reelOf(name);
-    const [reelSession, engineSession] = [sessionForReel(reel), engine.open(engine.storyText(name))];
+    const reelSession = sessionForReel(reel);
+    const engineSession = engine.open(engine.storyText(name));
     expectEqual(reel.listing, listing, name);
     expectEqual(reel.next, listings[i + 1] ?? null, name);
     const timeline = engineSession.timeline(0);
@@ -101,7 +102,8 @@ it('a reel shows what the engine shows, at every position that it has and at eve
 
 it('a position before omitted ones is valid only until the time of the first omitted one', async () => {
   const reel = await reelOf('a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time');
-  const [reelSession, engineSession] = [sessionForReel(reel), engine.open(reel.text)];
+  const reelSession = sessionForReel(reel);
+  const engineSession = engine.open(reel.text);
   // `validUntil` is the time of the next position if the reel omits that one, and otherwise infinity.
   const gaps = reel.frames.filter(({ validUntil }) => Number.isFinite(validUntil));
   expect(gaps.length).toBeGreaterThan(3);

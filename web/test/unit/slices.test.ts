@@ -15,7 +15,8 @@ const untilSlicesEnd = (store: Store) =>
 const snapshot = (store: Store) => [store.storyText, store.state.shownRun?.position, store.digest];
 
 test('a long line acts at the position where it was entered, even if the user seeks meanwhile', async () => {
-  const [{ store }, { store: unslicedStore }] = [openTerminal(`${STORY}\nrun 2s`), openTerminal(`${STORY}\nrun 2s`)];
+  const { store } = openTerminal(`${STORY}\nrun 2s`);
+  const { store: unslicedStore } = openTerminal(`${STORY}\nrun 2s`);
   unslicedStore.act(LONG_LINE);
   store.send({ kind: 'act', line: LONG_LINE });
   expect(store.state.progressPercent).not.toBeNull();
@@ -67,7 +68,8 @@ test('the console reports a long line that fails or is interrupted', async () =>
 test('a branch that was left long ago is replayed in slices, also after a cancelled attempt', async () => {
   const { store } = openTerminal(STORY);
   store.act(`crash b1\n${LONG_LINE}`);
-  const [branch, before] = [store.state.currentBranch ?? 0, snapshot(store)];
+  const branch = store.state.currentBranch ?? 0;
+  const before = snapshot(store);
   // Only three branches stay in the engine's memory, so these push the first one out.
   for (const seconds of [1, 2, 3, 4, 5]) {
     store.open({ text: `${STORY}\nrun ${seconds}s`, title: `Story ${seconds}` });

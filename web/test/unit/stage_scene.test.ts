@@ -31,7 +31,8 @@ const desktop = { width: 1232, height: 600, fontSize: 14 };
 const phone = { width: 366, height: 560, fontSize: 14 };
 
 /** Values for the parameter `reducedMotion`. */
-const [FULL_MOTION, REDUCED_MOTION] = [false, true];
+const FULL_MOTION = false;
+const REDUCED_MOTION = true;
 
 const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) =>
   stageScene(frame(board, more), stageLayout(room, contentsOf(frame(board, more))));

@@ -75,7 +75,8 @@ describe('an interval of the first story', () => {
   it('begins and ends where it was asked to', () => {
     const run = openStory('the_life_of_a_batch');
     const { end, captions } = run.timeline;
-    const [from, to] = [captions[2]?.position ?? 0, captions[4]?.position ?? 0];
+    const from = captions[2]?.position ?? 0;
+    const to = captions[4]?.position ?? 0;
     const lines = run.session.exportText(from, to).map(say);
     expect(captions.filter(({ headline }) => lines.includes(headline))).toEqual(captions.slice(2, 5));
     const logged = run.session.log(end.position, 10_000).filter(({ position }) => position > from && position <= to);

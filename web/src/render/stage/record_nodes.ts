@@ -15,7 +15,8 @@ export const recordNodes = directive(
     #keyShift = 0;
 
     render(records: Records, template: (record: Records[number]) => unknown) {
-      const [oldFirst, newFirst] = [this.#drawnRecords[0], records[0]];
+      const oldFirst = this.#drawnRecords[0];
+      const newFirst = records[0];
       const offsetChange = oldFirst === undefined || newFirst === undefined ? 0 : newFirst.offset - oldFirst.offset;
       const areAllRecordsNew = offsetChange >= this.#drawnRecords.length || -offsetChange >= records.length;
       // Shifting the keys lets the new records take over the old nodes.

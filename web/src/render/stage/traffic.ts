@@ -39,7 +39,8 @@ const arrowHead = ({ x, y, angle }: ReturnType<typeof pointAlong>, em: number) =
   svg`<path class="st-arrow-head" d=${ARROW_HEAD} transform="translate(${roundPx(x)} ${roundPx(y)}) rotate(${roundPx(angle)}) scale(${em / SYMBOL_FONT_SIZE})" />`;
 
 export function arrow({ route, phase, linkFault, faultSymbol, entity }: ArrowLine, em: number) {
-  const [line, scale] = [svgPath(route), em / SYMBOL_FONT_SIZE];
+  const line = svgPath(route);
+  const scale = em / SYMBOL_FONT_SIZE;
   return svg`<g class="st-arrow" data-phase=${phase} data-link=${linkFault ?? nothing} .interaction=${{ entity }}>
     <path class="st-arrow-hit" d=${line} /><path class="st-arrow-line" d=${line} />
     ${arrowHead(pointAlong(route, 1), em)}

@@ -37,12 +37,20 @@ export interface ArrowScene extends ArrowLine {
 }
 
 const MIN_CLICKABLE_PX = 24;
-/** In multiples of the small font size: the largest size of a connection's buttons, and the height of the line with the role. */
-const [MAX_CONTROLS_WIDTH, MAX_CONTROLS_HEIGHT, ROLE_HEIGHT] = [6.4, 1.9, 1.8];
+/** In multiples of the small font size: the largest size of a connection's buttons. */
+const MAX_CONTROLS_WIDTH = 6.4;
+const MAX_CONTROLS_HEIGHT = 1.9;
+/** In multiples of the small font size: the height of the line with the role. */
+const ROLE_HEIGHT = 1.8;
 /** How far into the leader's cell an arrow points: a share of the cell's width, but at least a minimum in em. */
-const [TIP_SHARE, MIN_TIP_EM, DETOUR_TIP_SHARE, MIN_DETOUR_TIP_EM] = [0.45, 1.1, 0.8, 2];
-/** In em: the size of a fault's symbol with a gap around it, and the space between an arrow and a text beside it. */
-const [SYMBOL_SIZE, CLEARANCE] = [1.6, 0.3];
+const TIP_SHARE = 0.45;
+const MIN_TIP_EM = 1.1;
+const DETOUR_TIP_SHARE = 0.8;
+const MIN_DETOUR_TIP_EM = 2;
+/** In em: the size of a fault's symbol with a gap around it. */
+const SYMBOL_SIZE = 1.6;
+/** In em: the space between an arrow and a text beside it. */
+const CLEARANCE = 0.3;
 
 /** One arrow for each follower whose leader is on the stage and online. */
 export function arrowsOf(scene: BaseScene): ArrowScene[] {
@@ -51,7 +59,8 @@ export function arrowsOf(scene: BaseScene): ArrowScene[] {
     const fetch = fetchOf(scene, follower);
     const leader = findPanel(panels, fetch?.node, follower.partition.name);
     if (fetch === null || leader === undefined || leader === follower || leader.replica.role === 'offline') return [];
-    const [from, to] = [follower.broker, leader.broker];
+    const from = follower.broker;
+    const to = leader.broker;
     const label = text.fetch(fetch.offset);
     const routes = arrowRoutes(scene, follower, leader, fetch.offset);
     return {
@@ -127,14 +136,16 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
 /** An arrow to a neighbouring row goes directly. Others detour around the rows between, so that no follower seems to relay records. */
 function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader: PanelScene, offset: number) {
   const { grid, em, rect: panel, replica, truncatedRecords } = follower;
-  const [followerCell, leaderCell] = [cellRect(follower, offset), cellRect(leader, offset)];
+  const followerCell = cellRect(follower, offset);
+  const leaderCell = cellRect(leader, offset);
   const { y } = middle(followerCell);
   const height = clamp(grid.cellHeight, MIN_CLICKABLE_PX, 1.9 * em);
   const afterLog = grid.xOf(replica.logEndOffset) + truncatedRecords.length * grid.cellWidth + 0.35 * em;
   const labelX = Math.min(afterLog, right(panel) - grid.fetchLabelWidth);
   const labelRect = { x: labelX, y: y - height / 2, width: grid.fetchLabelWidth, height };
   // The arrow turns between the rows, and leaves a straight piece for its head.
-  const [goesUp, headLength] = [leader.row < follower.row, 1.4 * em];
+  const goesUp = leader.row < follower.row;
+  const headLength = 1.4 * em;
   // A note below the leader's cell would hide the head.
   const noteHeight = leader.notes.some(({ x, endsAtX }) => x === leaderCell.x && !endsAtX) ? smallFontSize(em) : 0;
   const tipY = goesUp ? bottom(leaderCell) + noteHeight + 1 : leaderCell.y - 1;

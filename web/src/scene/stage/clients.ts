@@ -58,10 +58,17 @@ export interface ClientsContext {
 
 /** Heights in em on a wide stage. */
 const SEND_FORM_HEIGHT = { buttonOnly: 3.4, withAcks: 14.6, minInFreePlay: 13, maxInFreePlay: 17.3 };
-/** In em: the gaps between two clients and between producers and brokers, and the controller's width. */
-const [CLIENT_GAP, COLUMN_GAP, CONTROLLER_WIDTH] = [0.3, 1.1, 10.6];
-/** In em of the small text: the height of a line of text, and a client's vertical and horizontal padding. */
-const [LINE_HEIGHT, PADDING_Y, PADDING_X] = [1.3, 1.2, 0.6];
+/** In em: the gap between two clients. */
+const CLIENT_GAP = 0.3;
+/** In em: the gap between producers and brokers. */
+const COLUMN_GAP = 1.1;
+/** In em. */
+const CONTROLLER_WIDTH = 10.6;
+/** In em of the small text. */
+const LINE_HEIGHT = 1.3;
+/** In em of the small text: a client's padding. */
+const PADDING_Y = 1.2;
+const PADDING_X = 0.6;
 const MAX_RECORD_LINES = 8;
 /** Text widths are estimates, so they are enlarged by this factor. */
 const WIDTH_SAFETY_FACTOR = 1.07;
@@ -173,7 +180,8 @@ function placeBeside(context: ClientsContext, producers: Client[], consumers: Cl
     defaultAnchor: { x: body.x - COLUMN_GAP * em, y: body.y + (buttonOnly / 2) * em },
   });
   if (frame.isFreePlay && frame.canAct) {
-    const [minResultsHeight, gap] = [5 * em, 0.8 * em];
+    const minResultsHeight = 5 * em;
+    const gap = 0.8 * em;
     const rect = column(body.y, clamp(body.height - 1.1 * minResultsHeight, minInFreePlay * em, maxInFreePlay * em));
     const freeHeight = bottom(body) - bottom(rect) - gap;
     const resultsHeight = producers.length === 0 ? freeHeight : Math.min(minResultsHeight, freeHeight);
@@ -195,9 +203,11 @@ function placeBelow({ frame, layout, groupsBottom = 0 }: ClientsContext, clients
   const { body, em, width, height } = layout;
   const hasForm = frame.isFreePlay && frame.canAct;
   const top = Math.max(bottom(body), groupsBottom);
-  const [y, formY] = [top + 0.2 * em, top + CLIENTS_HEIGHT * em];
+  const y = top + 0.2 * em;
+  const formY = top + CLIENTS_HEIGHT * em;
   const line = { x: 0, y, width, height: hasForm ? (CLIENTS_HEIGHT - 0.1) * em : height - y };
-  const [clientsWidth, minClientWidth] = [hasForm ? 9.5 * em : width, 5.8 * em];
+  const clientsWidth = hasForm ? 9.5 * em : width;
+  const minClientWidth = 5.8 * em;
   const visible = clients.slice(-Math.max(1, Math.floor(clientsWidth / minClientWidth)));
   // Each client gets a share of the width in proportion to its longest text.
   const weights = visible.map(({ name, lines, records = [] }) => {

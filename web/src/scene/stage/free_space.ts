@@ -45,7 +45,8 @@ export function freeSpace({ layout: { width, height, em }, arrowBoxes, panels }:
         misleading.push(...panels.flatMap(({ partition, rect }) => (partition.name === part.partition ? [] : rect)));
       const fullSize = claimFirstFree(box, nearestFirst.filter(isNear), misleading);
       if (fullSize) return fullSize;
-      const [small, centres] = [boxAround(origin, shrink()), SHIFTS_EM.flatMap(shiftedBy)];
+      const small = boxAround(origin, shrink());
+      const centres = SHIFTS_EM.flatMap(shiftedBy);
       return claimFirstFree(small, centres, misleading) ?? claimFirstFree(small, centres);
     },
     /** A free place for a label next to its message, off the arrows if possible. */

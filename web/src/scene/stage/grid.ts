@@ -10,17 +10,23 @@ import { MONO_CHAR_WIDTH } from '../text_width';
 import { labelWidth, type StageLayout, smallFontSize } from './layout';
 
 /** In px: the width of a cell's margins, borders and padding, and the minimum height for two lines of text. */
-export const [CELL_EDGES, TWO_LINES_HEIGHT] = [12, 37];
+export const CELL_EDGES = 12;
+export const TWO_LINES_HEIGHT = 37;
 /** In em: the panel heights that have space for one and two lines of notes, and the widths of kinds of panel. */
 const MIN_PANEL_HEIGHT = { oneNote: 5.7, twoNotes: 8.4 };
 /** In em: the limits of a cell's size, by the width of the stage or the panel. */
-const [MIN_SIDE, MIN_SIDE_IN_NARROW_PANEL, MAX_CELL_HEIGHT] = [3.25, 2.4, 4.4];
-const [MIN_SIDE_ON_NARROW_STAGE, MAX_SIDE_ON_NARROW_STAGE] = [1.9, 3.6];
+const MIN_SIDE = 3.25;
+const MIN_SIDE_IN_NARROW_PANEL = 2.4;
+const MAX_CELL_HEIGHT = 4.4;
+const MIN_SIDE_ON_NARROW_STAGE = 1.9;
+const MAX_SIDE_ON_NARROW_STAGE = 3.6;
 const PANEL_WIDTH = { narrow: 17, wide: 28, withWaitLabel: 34 };
 /** Cells shrink, and long names are shortened, until this many cells fit into a panel, or else the whole log. */
 const MIN_CELLS = 4;
-/** The font size in a cell as a share of its height, and the share of a panel's spare height that goes above the cells. */
-const [FONT_SHARE, SPARE_SHARE_ABOVE] = [0.34, 0.6];
+/** The font size in a cell as a share of its height. */
+const FONT_SHARE = 0.34;
+/** The share of a panel's spare height that goes above the cells. */
+const SPARE_SHARE_ABOVE = 0.6;
 export const MAX_NAME_LENGTH = 10;
 
 /** Shortens a name to `maxLength` characters. A name that ends in a digit keeps its end, which tells neighbours apart. */
@@ -68,9 +74,12 @@ export interface PlacedReplica {
 
 /** The heights above and below the cells, for the role, notes, and marks (labels that point at offsets). */
 function marginsOf({ height }: Rect, { em, markLines }: StageLayout): [above: number, below: number] {
-  const [compactRoleHeight, bottomPadding] = [1.65 * em, 0.3 * em];
+  const compactRoleHeight = 1.65 * em;
+  const bottomPadding = 0.3 * em;
   if (height < MIN_PANEL_HEIGHT.oneNote * em) return [compactRoleHeight, bottomPadding];
-  const [roleHeight, roleAndMarkHeight, noteHeight] = [2.05 * em, 3.7 * em, 1.55 * em];
+  const roleHeight = 2.05 * em;
+  const roleAndMarkHeight = 3.7 * em;
+  const noteHeight = 1.55 * em;
   if (markLines === 0) return [roleHeight, noteHeight];
   const marksHeight = (markLines > 1 && height >= MIN_PANEL_HEIGHT.twoNotes * em ? 3.8 : 2) * smallFontSize(em);
   const hasSpaceForMarkAbove = height - marksHeight >= 6.5 * em;
@@ -109,7 +118,8 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   // A cell also fits a word for the kind of a coordinator's record (`gist`) and, in a wide panel, of a transaction's (`nature`).
   const widthFor = ({ name = '', gist, nature }: RecordView) => {
     const widthOf = (maxLength: number) => Math.min(name.length, maxLength) * charWidth + widthBesideName;
-    const [whole, short] = [widthOf(MAX_NAME_LENGTH), Math.min(widthOf(maxNameLength), maxShortWidth)];
+    const whole = widthOf(MAX_NAME_LENGTH);
+    const short = Math.min(widthOf(maxNameLength), maxShortWidth);
     const staysWhole = name.length <= 2 || Math.ceil(whole) * (endOffset - startOffset) <= logWidth;
     return Math.max(staysWhole ? whole : short, (gist ?? (isWide && nature)) ? kindLabelWidth : 0);
   };

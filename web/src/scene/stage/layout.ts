@@ -86,15 +86,19 @@ const MIN_STAGE_WIDTH = { wide: 57, medium: 36, narrow: 21 };
 /** A panel may be narrower if that shows all three partitions, or makes space for slim columns. */
 const MIN_PANEL_WIDTH = { usual: 17.5, oneOfThree: 15, besideSlim: 13.5 };
 const SLIM_COLUMN_WIDTH = 2.4;
-export const [BAND_HEIGHT, HEADING_HEIGHT, CLIENTS_HEIGHT] = [2.6, 2.1, 3.2];
+export const BAND_HEIGHT = 2.6;
+export const HEADING_HEIGHT = 2.1;
+export const CLIENTS_HEIGHT = 3.2;
 const TOPIC_BAR_HEIGHT = 3.2;
 const FREE_PLAY_INITIAL_BROKERS = 3;
 const ROW_HEIGHT = { min: 4.5, minIfNarrow: 5.6, comfortable: 6, compactBelow: 6.4, max: 17 };
 const PREFERRED_ROW_HEIGHT = { usual: 8.4, withMarks: 11, ofFiveOrMore: 5.5 };
-const [ROW_GAP, COMPACT_ROW_GAP] = [0.8, 0.4];
+const ROW_GAP = 0.8;
+const COMPACT_ROW_GAP = 0.4;
 const NAME_WIDTH = { narrow: 6.3, withoutButton: 9, buttonBelow: 10.2, buttonBeside: 15.5 };
 /** In multiples of `smallFontSize`. */
-const [PRODUCERS_WIDTH, CONSUMERS_WIDTH] = [14, 9.2];
+const PRODUCERS_WIDTH = 14;
+const CONSUMERS_WIDTH = 9.2;
 
 const hasFreePlayControls = ({ isFreePlay, canAct }: StageContents) => isFreePlay && canAct;
 const topicBarHeight = (contents: StageContents) => (hasFreePlayControls(contents) ? TOPIC_BAR_HEIGHT : 0);
@@ -104,7 +108,8 @@ function spaceFor(width: number, contents: StageContents) {
   const shape = (['wide', 'medium'] as const).find((name) => width >= MIN_STAGE_WIDTH[name]) ?? ('narrow' as Shape);
   const reserved = contents.reserve?.(shape, width) ?? {};
   const { top = 0, belowRows = 0, dividerHeights = [], gaugeHeights = [] } = reserved;
-  const [extraForClients, sendFormHeight] = [1.9, shape === 'narrow' ? 6.9 : 3.4];
+  const extraForClients = 1.9;
+  const sendFormHeight = shape === 'narrow' ? 6.9 : 3.4;
   const clientsHeight = CLIENTS_HEIGHT + (hasFreePlayControls(contents) ? sendFormHeight : extraForClients);
   return {
     ...reserved,

@@ -87,7 +87,8 @@ export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] 
 /** A follower's fetch or its response, drawn once on the arrow of each partition that it covers. */
 function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readonly ArrowScene[]): MessageScene[] {
   const { requester, responder } = endpointsOf(message);
-  const [{ em }, isAnswer] = [scene.layout, isResponse(message)];
+  const { em } = scene.layout;
+  const isAnswer = isResponse(message);
   const arrows = allArrows.filter(
     ({ follower, leader, phase }) =>
       follower.broker.node === requester && leader.broker.node === responder && phase !== 'resting',
@@ -106,7 +107,8 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
     // The engine adds a slow disk's delay to the response's travel time. The records spend that time at the follower.
     const isAtSlowDisk = follower.broker.slowDisk > 0 && !linkFault && !message.transfer;
     if (drawn.recordLabels.length > 0 && isAtSlowDisk) {
-      const [x, y] = [right(labelRect) + drawn.cell.width / 2 + em / 2, middle(labelRect).y];
+      const x = right(labelRect) + drawn.cell.width / 2 + em / 2;
+      const y = middle(labelRect).y;
       const besideLog = [x, x + em].map((x) => ({ x, y }));
       return [{ ...drawn, route: roundedRoute(besideLog, 0), label: text.beingWritten }];
     }
@@ -131,7 +133,8 @@ function clientMessage(scene: BaseScene, message: MessageView, part: MessagePart
   const { em, shape, body } = scene.layout;
   const target = findPanel(scene.panels, responder, part.partition);
   if (target === undefined) return [];
-  const [anchor, cornerRadius] = [clientAnchor(scene, requester), 2.5 * em];
+  const anchor = clientAnchor(scene, requester);
+  const cornerRadius = 2.5 * em;
   const drawAlong = (route: Route) => {
     const drawn = messageScene(scene, message, part, target, route);
     return [message.held ? inQueue(scene, drawn) : drawn];
@@ -167,7 +170,8 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   const { frame, clients, cards } = scene;
   const { em, body } = scene.layout;
   const { requester, responder } = endpointsOf(message);
-  const [{ idle, kind, api }, error] = [message, responseError(message)];
+  const { idle, kind, api } = message;
+  const error = responseError(message);
   const isDrawn = (node: string) => cards.has(node) || clients.some((box) => box.node === node);
   const isOffStage = (node: string) => /^[bc]\d+$/.test(node) && !isDrawn(node);
   // A greeting says nothing, and neither does the plain answer to an operator's tool, which is not drawn.

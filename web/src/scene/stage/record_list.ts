@@ -42,7 +42,8 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
     const { name, epoch, result, error, mark } = record;
     const acks = acksOf?.(record);
     const label = resultLabel(record) + (acks ? ` (${boardText.acks(acks)})` : '');
-    const [isWarning, isDone] = [mark !== null || result === 'failed', result === 'written'];
+    const isWarning = mark !== null || result === 'failed';
+    const isDone = result === 'written';
     return { name, epochColor: epoch === null ? null : epochColorOf(epoch), mark, label, error, isWarning, isDone };
   });
 }

@@ -45,8 +45,10 @@ export interface ResourceScene extends StageScene {
   gauges: (Gauge & { broker: number; rect: Rect; label: string; indent: number; description: string })[];
 }
 
-/** In em. `CLIENTS_WIDTH` is roughly what the clients take beside the rows of a wide stage. */
-const [DIVIDER_HEIGHT, CLIENTS_WIDTH] = [2.1, 23];
+/** In em. */
+const DIVIDER_HEIGHT = 2.1;
+/** In em: roughly what the clients take beside the rows of a wide stage. */
+const CLIENTS_WIDTH = 23;
 const GAUGE = { height: 1.8, minWidth: 24, gap: 0.8 };
 const MAX_GAUGE_LINES = 2;
 const DISK_WARNING_SHARE = 0.8;
@@ -159,7 +161,8 @@ export function withResourceSpace(contents: StageContents, resources: Resources)
 /** Arranges as many gauges as fit in the strip at the bottom of a row. A label moves right, past arrows, if it fits there. */
 function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxes }: StageScene) {
   const { broker, gaugeStrip: strip } = row;
-  const [height, gap] = [GAUGE.height * em, GAUGE.gap * em];
+  const height = GAUGE.height * em;
+  const gap = GAUGE.gap * em;
   const lines = Math.round(strip.height / height);
   const columns = clamp(Math.ceil(gauges.length / lines), 1, Math.round(strip.width / (GAUGE.minWidth * em)));
   const width = (strip.width - gap) / columns - gap;

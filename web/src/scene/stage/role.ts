@@ -18,8 +18,10 @@ export interface RoleLine extends PlacedReplica {
   obstacles: readonly Rect[];
 }
 
-/** In em: the space between the panel's edges and the text's box, and the padding in that box. Both sides are added up. */
-const [MARGIN, PADDING] = [0.8, 0.6];
+/** In em: the space between the panel's edges and the text's box. Both sides are added up. */
+const MARGIN = 0.8;
+/** In em: the padding in the text's box. Both sides are added up. */
+const PADDING = 0.6;
 /** Text widths are estimates, so they are enlarged by these factors. */
 export const SAFETY_FACTOR = { role: 1.15, line: 1.05 };
 

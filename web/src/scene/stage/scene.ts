@@ -65,14 +65,19 @@ export interface StageScene extends BaseScene {
 }
 
 /** A broker's header has its name, a text about its state, and a button (see rows.css). Heights are multiples of `smallFontSize`. */
-const [MIN_BUTTON_PX, BUTTON_HEIGHT, STATE_LINE_HEIGHT, MAX_STATE_LINES] = [44, 2.9, 1.3, 3];
+const MIN_BUTTON_PX = 44;
+const BUTTON_HEIGHT = 2.9;
+const STATE_LINE_HEIGHT = 1.3;
+const MAX_STATE_LINES = 3;
 /** In em: the space in the header that the name and the padding take from the state's text. */
 const HEADER_USED = { width: 1.8, height: 1.9 };
 const NARROW_HEADER_USED = { width: 0.4, height: 1.6 };
-const [ONE_LINE_PADDING, ONE_LINE_NAME_OR_BUTTON] = [2, 7];
+const ONE_LINE_PADDING = 2;
+const ONE_LINE_NAME_OR_BUTTON = 7;
 const MIN_HEIGHT_OF_NAME_AND_STATE = 2.5;
 /** In em: the width in a partition's heading that is not for text. */
-const [HEADING_PADDING, HEADING_PADDING_WITH_BUTTON] = [2, 5.5];
+const HEADING_PADDING = 2;
+const HEADING_PADDING_WITH_BUTTON = 5.5;
 /** Shorter times between two captions are not mentioned. */
 const MIN_ELAPSED_MICROS = 400_000;
 
@@ -80,7 +85,8 @@ const MIN_ELAPSED_MICROS = 400_000;
 export function contentsOf(frame: Frame): StageContents {
   const { board, canAct, isFreePlay, internals: showsInternals } = frame;
   const partitionCount = board.brokers.length > MAX_STAGE_BROKERS ? 1 : partitionsOnStage(frame).length;
-  const [brokerCount, hasConsumers] = [brokersOnStage(frame).length, board.consumers.length > 0];
+  const brokerCount = brokersOnStage(frame).length;
+  const hasConsumers = board.consumers.length > 0;
   return { brokerCount, partitionCount, hasConsumers, canAct, isFreePlay, showsInternals };
 }
 
@@ -100,7 +106,8 @@ export function composeStage<T extends ClientsScene>(
     const place = layout.rows[row] as RowPlace;
     const replicaOf = ({ replicas }: PartitionView) => replicas.find((replica) => replica.broker === broker.id);
     const replicas = partitions.map((partition, column) => {
-      const [replica, rect] = [replicaOf(partition), place.panels[column] as Rect];
+      const replica = replicaOf(partition);
+      const rect = place.panels[column] as Rect;
       if (replica === undefined) return null;
       const grid = gridOf(partition, rect, layout, frame.focus);
       return panelScene({ frame, em: layout.em, partition, replica, broker, row, rect, grid });

@@ -44,8 +44,10 @@ function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof 
     else runs.push([record]);
   }
   return runs.map((run) => {
-    const [names, from] = [[...new Set(run.map(({ name = '' }) => name))], run[0]?.offset ?? 0];
-    const [label, isReused] = [text.span[kind](names), kind === 'lost' && from < replica.logEndOffset];
+    const names = [...new Set(run.map(({ name = '' }) => name))];
+    const from = run[0]?.offset ?? 0;
+    const label = text.span[kind](names);
+    const isReused = kind === 'lost' && from < replica.logEndOffset;
     if (isReused) return { kind: 'reused', label: text.reused(names, from), shortLabel: label, from, to: from };
     return { kind, label, from, to: (run.at(-1)?.offset ?? 0) + 1 };
   });
@@ -79,7 +81,8 @@ export function spansOf(placed: PlacedReplica, notesBelow: readonly { isWarning:
   const flagX = grid.xOf(replica.highWatermark ?? 0);
   const occupiedRangesAbove = arrowXs.map((x) => ({ start: x + em / 2, end: x + arrowWidth }));
   occupiedRangesAbove.unshift({ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight });
-  const [hasLineAbove, gap] = [grid.cellsTop >= ROLE_AND_LABEL_HEIGHT * smallFontSize(em), 0.3 * em];
+  const hasLineAbove = grid.cellsTop >= ROLE_AND_LABEL_HEIGHT * smallFontSize(em);
+  const gap = 0.3 * em;
   // The label for `behind` may go right of the log, unless free play's controls, or an arrow to this row or one below, are there.
   const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader) && replica.role !== 'leader';
   return rangesOf(placed).map(({ kind, label, shortLabel = label, from, to }) => {

@@ -27,10 +27,14 @@ export interface WaitScene extends Point {
 
 /** With more than this many em above the cells, a produce ring may get a label. On a narrow stage it also moves up. */
 const MIN_SPACE_ABOVE_CELLS = 2.6;
-/** As fractions of a cell's height: the outermost fetch ring's radius, and the range over which the inner rings shrink. */
-const [OUTER_FETCH_RADIUS, FETCH_RADIUS_RANGE] = [0.34, 0.26];
-/** In em: how far a timer in a corner is from the edge to its right, and the gap that it needs between role and arrows. */
-const [CORNER_INSET, MIN_GAP_BEFORE_ARROWS] = [3.8, 3.4];
+/** As a fraction of a cell's height: the outermost fetch ring's radius. */
+const OUTER_FETCH_RADIUS = 0.34;
+/** As a fraction of a cell's height: the range over which the inner rings shrink. */
+const FETCH_RADIUS_RANGE = 0.26;
+/** In em: how far a timer in a corner is from the edge to its right. */
+const CORNER_INSET = 3.8;
+/** In em: the gap that a timer in a corner needs between role and arrows. */
+const MIN_GAP_BEFORE_ARROWS = 3.4;
 const WIDEST_SECONDS = '00 s';
 
 export const waitsOf = (scene: BaseScene, arrowBoxes: readonly Rect[]): WaitScene[] =>
@@ -88,7 +92,8 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
       const y = cell.y + (shape === 'narrow' && hasSpaceAbove ? 0 : 0.2 * em);
       return { ...wait, kind, x: cell.x - 0.3 * em, y, radius: 0.4 * em, label };
     }
-    const [index, label] = [fetches.indexOf(request), text.fetchesWait(fetches.length)];
+    const index = fetches.indexOf(request);
+    const label = text.fetchesWait(fetches.length);
     const radius = cell.height * (OUTER_FETCH_RADIUS - (FETCH_RADIUS_RANGE * index) / Math.max(2, fetches.length));
     const hasLabel = index === 0 && isRightFree && fitsAt(label, right(cell), panel);
     return { ...wait, kind: 'fetch', ...middle(cell), radius, label: hasLabel ? label : '' };

@@ -10,7 +10,8 @@ import { HIGHLIGHT, type Pen } from './pen';
 /** On a wide stage, clients stand beside the brokers. Otherwise they stand below them, with producers left and consumers right. */
 export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean): void {
   const { kind, name, lines, recordLines = [], rect, isHighlighted, variant = '' } = client;
-  const [isGroupMember, isDown] = [variant.startsWith('member'), variant.endsWith('down')];
+  const isGroupMember = variant.startsWith('member');
+  const isDown = variant.endsWith('down');
   const colour = isDown ? 'warning' : 'quiet';
   const [linesBelowName, afterName] = isWideStage ? [lines, ''] : [[], ` ${lines.join(' · ')}`];
   const nameLine = { text: name, colour: 'ink', bold: true, suffix: { text: afterName, colour } };
@@ -39,7 +40,8 @@ export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: C
 
 /** Draws a chip for each record, then their common result. An ellipsis marks records that are left out. */
 function drawRecordLine(pen: Pen, { records, label, isWarning, ellipsis }: RecordLine, { x, y }: Point): void {
-  const [labelStyle, height] = [{ colour: isWarning ? 'error' : 'quiet' }, CHIP.size * pen.small];
+  const labelStyle = { colour: isWarning ? 'error' : 'quiet' };
+  const height = CHIP.size * pen.small;
   if (ellipsis === 'before') x += pen.text('…', { x, y }, labelStyle);
   for (const { shortName: text = '', epochColor, mark, isDone } of records) {
     const isGone = mark === 'lost' || mark === 'missed';

@@ -14,7 +14,8 @@ import { truncate, wrapLines } from './text';
 /** The triangle at the top of a mark's stem, as an SVG path from its tip. */
 const POINTER = 'l7 9h-14z';
 const MARK_COLOURS = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' };
-const [MAX_STATUS_LINES, GAUGE_BAR_PX] = [2, 4];
+const MAX_STATUS_LINES = 2;
+const GAUGE_BAR_PX = 4;
 
 export function drawQuorum(pen: Pen, { heading, voters, placement }: QuorumScene): void {
   const { rect, title, stateLabel, isWarning } = heading;
@@ -73,7 +74,8 @@ export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
     if (kind !== 'stable') pen.path(`M${middle(stem).x} ${stem.y - stem.width}${POINTER}`, { fill });
   }
   for (const { kind, label, rect } of marks) {
-    const [stroke, isFilled] = [MARK_COLOURS[kind], kind === 'saved' || kind === 'stable'];
+    const stroke = MARK_COLOURS[kind];
+    const isFilled = kind === 'saved' || kind === 'stable';
     const style = { fill: isFilled ? stroke : 'card', stroke, strokeWidth: 2, dashed: kind === 'pending' };
     pen.badge(rect, 'chip', style, { text: label, colour: isFilled ? 'on-epoch' : stroke });
   }

@@ -10,7 +10,9 @@ export const DOWN_CARD = { stroke: 'wire', strokeWidth: 1.5, dashed: true };
 export const DOOMED_RECORD = { fill: 'card', stroke: 'error', strokeWidth: 2, dashed: true, colour: 'error' };
 const HATCH_SPACING_PX = 14;
 /** A flag rises above its cell by a share of the cell's height. Its triangle's width and height are multiples of that rise. */
-export const [FLAG_RISE, FLAG_WIDTH, FLAG_HEIGHT] = [0.2, 1.4, 1.1];
+export const FLAG_RISE = 0.2;
+export const FLAG_WIDTH = 1.4;
+export const FLAG_HEIGHT = 1.1;
 
 type Process = { name: TextLine; isRunning: boolean; isHighlighted: boolean; outline?: string };
 
@@ -35,7 +37,8 @@ export function drawHatching(pen: Pen, rect: Rect): void {
   let path = '';
   // Each stripe runs from the left or bottom edge to the top or right edge.
   for (let along = HATCH_SPACING_PX; along < width + height; along += HATCH_SPACING_PX) {
-    const [down, across] = [Math.min(along, height), Math.min(along, width)];
+    const down = Math.min(along, height);
+    const across = Math.min(along, width);
     path += `M${x + along - down} ${y + down}L${x + across} ${y + along - across}`;
   }
   pen.path(path, { stroke: 'hatch' });

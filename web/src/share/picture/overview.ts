@@ -11,7 +11,12 @@ import { overviewText } from '../../text/overview';
 import { inset, type Pen, translation } from './pen';
 
 /** Sizes in px. */
-const [FONT_SIZE, ROW_HEIGHT, NAMES_WIDTH, MAX_COLUMN_WIDTH, MAP_CELL, MAP_GAP] = [13, 22, 130, 150, 10, 7];
+const FONT_SIZE = 13;
+const ROW_HEIGHT = 22;
+const NAMES_WIDTH = 130;
+const MAX_COLUMN_WIDTH = 150;
+const MAP_CELL = 10;
+const MAP_GAP = 7;
 const TOPIC_STYLE = { size: FONT_SIZE, colour: 'ink', bold: true, mono: true };
 
 /** The part of the overview's row at `y` that begins at `x`. */
@@ -62,7 +67,9 @@ export function drawTileGrid(pen: Pen, board: Board, width: number): number {
 /** The role `believes` is a former leader that still believes that it leads. */
 export function drawTile(pen: Pen, tile: TileScene, rect: Rect, lines: string[]): void {
   const { role, isOutOfIsr, diverges, recordsBehind, epochColor } = tile;
-  const [box, isLeader, dashed] = [inset(rect, 1), role === 'leader', isOutOfIsr || role === 'believes'];
+  const box = inset(rect, 1);
+  const isLeader = role === 'leader';
+  const dashed = isOutOfIsr || role === 'believes';
   const bar = recordsBehind > 0 ? { fill: 'warning', opacity: 0.35 } : { fill: `epoch-${epochColor}`, opacity: 0.2 };
   if (role === 'offline') bar.fill = 'wire';
   pen.box({ ...box, width: box.width * tile.filledShare }, 'chip', isLeader ? { fill: bar.fill } : bar);

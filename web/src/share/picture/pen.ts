@@ -10,7 +10,9 @@ import { type FontStyle, measureText, truncate } from './text';
 /** The background of what the caption mentions. */
 export const HIGHLIGHT = 'accent 16% paper';
 /** As multiples of the font size: the line spacing, the letters' height, and the distance from their middle to the baseline. */
-export const [LINE_HEIGHT, TEXT_HEIGHT, BASELINE] = [1.3, 1.2, 0.35];
+export const LINE_HEIGHT = 1.3;
+export const TEXT_HEIGHT = 1.2;
+export const BASELINE = 0.35;
 /** The share of a badge's height that its text may fill. */
 const BADGE_TEXT_SHARE = 0.8;
 const ANCHOR_SHARE = { start: 0, middle: 0.5, end: 1 };
@@ -96,19 +98,22 @@ export class Pen {
     const measuringPen = new Pen(this.theme, this.em);
     draw(measuringPen);
     const rects = measuringPen.occupied;
-    const [x, y] = [Math.min(...rects.map(({ x }) => x)), Math.min(...rects.map(({ y }) => y))];
+    const x = Math.min(...rects.map(({ x }) => x));
+    const y = Math.min(...rects.map(({ y }) => y));
     return { x, y, width: Math.max(...rects.map(right)) - x, height: Math.max(...rects.map(bottom)) - y };
   }
 
   /** Writes one line, centred vertically in a rectangle or on a point, and returns its width. It is shortened to fit a rectangle. */
   text(fullText: string, area: Point & Partial<Rect>, style: TextStyle = {}): number {
     const { size = this.small, colour = 'quiet', anchor = 'start', indent = 0, background, suffix } = style;
-    const [x, y] = [area.x + indent + ANCHOR_SHARE[anchor] * (area.width ?? 0), area.y + (area.height ?? 0) / 2];
+    const x = area.x + indent + ANCHOR_SHARE[anchor] * (area.width ?? 0);
+    const y = area.y + (area.height ?? 0) / 2;
     const maxWidth = (area.width ?? Infinity) - indent;
     const text = truncate(fullText, maxWidth, size, style);
     const textWidth = measureText(text, size, style);
     const suffixText = suffix && text === fullText ? truncate(suffix.text.trimEnd(), maxWidth - textWidth, size) : '';
-    const [width, height] = [textWidth + measureText(suffixText, size), TEXT_HEIGHT * size];
+    const width = textWidth + measureText(suffixText, size);
+    const height = TEXT_HEIGHT * size;
     if (width === 0) return 0;
     const box = { x: x - ANCHOR_SHARE[anchor] * width, y: y - height / 2, width, height };
     if (background) this.box(inset(box, -this.gap, 0), 'chip', { fill: background });

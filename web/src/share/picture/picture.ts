@@ -17,7 +17,11 @@ type Pane = { frame: Frame; hasOverview: boolean; label?: Heading };
 export type Shot = { storyTitle: string; caption: Heading | null; panes: Pane[]; note?: string };
 export type Picture = { svg: string; width: number; height: number };
 
-const [MARGIN, PANE_GAP, PART_GAP, FOOTER_HEIGHT, COMPARED_PANE_WIDTH] = [24, 32, 16, 44, 700];
+const MARGIN = 24;
+const PANE_GAP = 32;
+const PART_GAP = 16;
+const FOOTER_HEIGHT = 44;
+const COMPARED_PANE_WIDTH = 700;
 const FONT_SIZES = { caption: { headline: 26, text: 17 }, label: { headline: 18, text: 15 }, footer: 13 };
 /** Longer lines are hard to read. */
 const MAX_LINE_EM = 70;
@@ -26,7 +30,8 @@ const MAX_TITLE_SHARE = 0.4;
 
 /** The widths of a pane and a shot, and the heights of a shot's parts. They fit all shots, so that nothing jumps in an animation. */
 export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number) {
-  const [panes, isComparison] = [shots.flatMap((shot) => shot.panes), shots[0]?.panes.length === 2];
+  const panes = shots.flatMap((shot) => shot.panes);
+  const isComparison = shots[0]?.panes.length === 2;
   const largest = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
   const usualWidth = isComparison ? COMPARED_PANE_WIDTH : largest(panes, ({ frame }) => stageWidth(frame));
   const paneWidth = requestedPaneWidth ?? usualWidth;
@@ -39,9 +44,11 @@ export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number)
 
 /** Renders the shots one below the other. */
 export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = commonSizes(shots)): Picture {
-  const [pen, { storyTitle, caption, panes }] = [new Pen(theme), shots[0] as Shot];
+  const pen = new Pen(theme);
+  const { storyTitle, caption, panes } = shots[0] as Shot;
   const shotHeight = MARGIN + sizes.caption + sizes.paneHeader + sizes.stage + FOOTER_HEIGHT;
-  const [width, height] = [sizes.width + 2 * MARGIN, shots.length * shotHeight];
+  const width = sizes.width + 2 * MARGIN;
+  const height = shots.length * shotHeight;
   pen.box({ x: 0, y: 0, width, height }, 'square', { fill: 'paper' });
   const sentences = shots.flatMap((shot, index) => {
     const y = index * shotHeight;
@@ -57,10 +64,12 @@ export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = comm
 
 /** Returns the shot's sentences for screen readers. */
 function drawShot(pen: Pen, { storyTitle, caption, panes, note = '' }: Shot, sizes: ReturnType<typeof commonSizes>) {
-  const [{ width, paneWidth }, stageTop] = [sizes, sizes.caption + sizes.paneHeader];
+  const { width, paneWidth } = sizes;
+  const stageTop = sizes.caption + sizes.paneHeader;
   drawHeading(pen, 'caption', caption, width);
   const paneSentences = panes.flatMap((pane, column) => {
-    const [{ frame, hasOverview, label }, x] = [pane, column * (paneWidth + PANE_GAP)];
+    const { frame, hasOverview, label } = pane;
+    const x = column * (paneWidth + PANE_GAP);
     pen.group(translation({ x, y: sizes.caption }), () => drawPaneHeader(pen, pane, paneWidth));
     const aboutStage = pen.group(translation({ x, y: stageTop }), () => drawStage(pen, frame, paneWidth, sizes.stage));
     const clusterSize = pictureWords.clusterSize(frame.board.partitionCount, frame.board.brokers.length);

@@ -10,7 +10,8 @@ import { HIGHLIGHT } from './pen';
 import { commonSizes, type Picture, renderPicture, type Shot } from './picture';
 
 /** Safari cannot draw a canvas above the PNG limit. */
-const [MAX_PNG_PIXELS, MAX_GIF_PIXELS] = [16e6, 4e6];
+const MAX_PNG_PIXELS = 16e6;
+const MAX_GIF_PIXELS = 4e6;
 
 /** The share of a GIF's progress bar that capturing its shots (the moments to draw) takes. The rest is for encoding. */
 const CAPTURE_SHARE = 0.1;
@@ -42,13 +43,16 @@ export async function encodeGif({ count, shotAt }: AnimationFrames, options: Gif
     shots.push(shotAt(shots.length));
     await options.onProgress((CAPTURE_SHARE * shots.length) / count);
   }
-  const [sizes, colours, encoder] = [commonSizes(shots, options.width), colourTable(options.theme), GIFEncoder()];
+  const sizes = commonSizes(shots, options.width);
+  const colours = colourTable(options.theme);
+  const encoder = GIFEncoder();
   const draw = (index: number) => renderPicture(shots.slice(index, index + 1), options.theme, sizes);
   const toIndexes = frameIndexer(colours);
   let next = draw(0);
   checkSize(next, MAX_GIF_PIXELS);
   for (let index = 0; index < count; ) {
-    const [picture, first] = [next, index];
+    const picture = next;
+    const first = index;
     // Advances to the next frame that differs. The identical ones before it are written as one, which is shown for longer.
     while (next.svg === picture.svg && ++index < count) next = draw(index);
     encoder.writeFrame(toIndexes(await options.rasterise(picture)), picture.width, picture.height, {

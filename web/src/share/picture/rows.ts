@@ -14,7 +14,10 @@ import { drawTile } from './overview';
 import { HIGHLIGHT, inset, LINE_HEIGHT, type Pen, rotation, TEXT_HEIGHT, type TextLine } from './pen';
 import { measureText, wrapLines } from './text';
 
-const [MAX_STATE_LINES, MIN_PARTITION_NAME_EM, CELL_MARGIN_PX, TRUNCATED_TILT_DEGREES] = [3, 3.5, 2, 12];
+const MAX_STATE_LINES = 3;
+const MIN_PARTITION_NAME_EM = 3.5;
+const CELL_MARGIN_PX = 2;
+const TRUNCATED_TILT_DEGREES = 12;
 /** Transaction markers are grey, whatever their epoch. */
 const MARKER_COLOUR = 'epoch-4';
 const STRIKE_OUT = { stroke: 'error', strokeWidth: 1.5 };
@@ -53,7 +56,8 @@ function panelBackground({ replica: { standing }, epochColor }: PanelScene): str
 
 function drawLog(pen: Pen, panel: PanelScene): void {
   const { rect, grid, replica, highWatermarkX, lastStableX } = panel;
-  const [epoch, firstCell] = [`epoch-${panel.epochColor}`, cellRect(panel, grid.firstOffset)];
+  const epoch = `epoch-${panel.epochColor}`;
+  const firstCell = cellRect(panel, grid.firstOffset);
   const isStaleLeaderOrMoving = replica.standing === 'believes-to-lead' || replica.adding || replica.removing;
   const leaderStroke = replica.standing === 'leads' ? epoch : undefined;
   const outline = isStaleLeaderOrMoving ? { stroke: 'warning', dashed: true } : { stroke: leaderStroke };
@@ -83,7 +87,8 @@ function drawRecord(pen: Pen, panel: PanelScene, record: RecordScene): void {
   const isMarker = nature?.endsWith('marker');
   const epoch = isMarker ? MARKER_COLOUR : `epoch-${record.epochColor}`;
   const style = { ...(record.isDoomed ? DOOMED_RECORD : recordStyle(epoch, record.state)) };
-  const [rect, corners] = [inset(cellRect(panel, record.offset), CELL_MARGIN_PX), isMarker ? 'card' : 'cell'] as const;
+  const rect = inset(cellRect(panel, record.offset), CELL_MARGIN_PX);
+  const corners = isMarker ? 'card' : 'cell';
   const hasDoubleOutline = nature === 'open' || mark === 'duplicate' || mark === 'reordered';
   if (hasDoubleOutline) style.stroke = nature === 'open' ? 'warning' : 'error';
   if (nature === 'aborted') Object.assign(style, { fill: `${epoch} 8% card`, colour: 'quiet' });
@@ -106,8 +111,10 @@ function cellLines({ grid }: PanelScene, record: CellName & { offset: number }, 
 /** Draws a log's role, brackets and notes. Call it after the arrows, so that no line crosses the text. */
 export function drawLogText(pen: Pen, panel: PanelScene, isWatermarkHighlighted: boolean): void {
   const { rect, grid, replica } = panel;
-  const [cell, lineHeight] = [cellRect(panel, grid.firstOffset), LINE_HEIGHT * pen.small];
-  const [isLeader, background] = [replica.standing === 'leads', panelBackground(panel)];
+  const cell = cellRect(panel, grid.firstOffset);
+  const lineHeight = LINE_HEIGHT * pen.small;
+  const isLeader = replica.standing === 'leads';
+  const background = panelBackground(panel);
   const colour = panel.isWarning ? 'warning' : 'quiet';
   const roleColour = isLeader ? `epoch-${panel.epochColor}` : colour;
   const roleBackground = panel.isHighlighted ? HIGHLIGHT : background;
@@ -120,7 +127,8 @@ export function drawLogText(pen: Pen, panel: PanelScene, isWatermarkHighlighted:
       background: roleBackground,
     });
   }
-  const [aboveCells, belowCells] = [cell.y - pen.gap - lineHeight / 2, bottom(cell) + lineHeight / 2];
+  const aboveCells = cell.y - pen.gap - lineHeight / 2;
+  const belowCells = bottom(cell) + lineHeight / 2;
   const bracketAbove = { endsY: cell.y, barY: cell.y - pen.gap, y: aboveCells, bold: true };
   const bracketBelow = { endsY: bottom(cell) - pen.gap, barY: bottom(cell), y: belowCells + pen.gap / 2, bold: false };
   // A span is a bracket over some records. The one that shows how far a follower is behind lies below the cells.

@@ -16,8 +16,11 @@ import { Pen } from './pen';
 import { drawLogText, drawPartitionHeading, drawRow } from './rows';
 import { drawArrow, drawArrowsAndTrails, drawMessages, drawWait } from './traffic';
 
+/** In px. */
+const FONT_SIZE = 16;
 /** In px. At these widths the clients fit beside the brokers, as on a laptop. */
-const [FONT_SIZE, PLAIN_STAGE_WIDTH, FULL_STAGE_WIDTH] = [16, 1000, 1232];
+const PLAIN_STAGE_WIDTH = 1000;
+const FULL_STAGE_WIDTH = 1232;
 
 /** Removes the buttons. Free play has a producer for each acks value; they are shown as one, with the acks used last. */
 function withoutControls(frame: Frame): Frame {
@@ -51,7 +54,8 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
   const extended = needsExtension(frame.board) ? extendedScene(frame, layout) : null;
   const scene = withResources(extended ?? stageScene(frame, layout), resourcesOf(frame));
   const pen = new Pen(picturePen.theme, layout.em);
-  const [isWide, highlights] = [layout.shape === 'wide', scene.highlightedSubjects];
+  const isWide = layout.shape === 'wide';
+  const highlights = scene.highlightedSubjects;
   // While playback fast-forwards, parked fetches and messages would only flicker. Held messages and slow transfers stay.
   const messages = scene.messages.filter(({ view }) => view.held || view.transfer || !frame.skipsWait);
   const countdownRings = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);

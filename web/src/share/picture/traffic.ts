@@ -20,8 +20,11 @@ const STROKE_EM = { arrow: 0.11, highlightedArrow: 0.2, ring: 0.16, timerRing: 0
 const FAULT_SYMBOL_PX = 22;
 /** A ring empties in this many steps, so that consecutive frames of an animation stay identical and can be merged. */
 const RING_STEPS = 50;
-/** The size of a message's symbol (a glyph), and the height of a message that had to shrink to find a free place. */
-const [GLYPH_EM, SHRUNK_GLYPH_EM, SHRUNK_RECORD_EM] = [1.8, 1.2, 1.5];
+/** The size of a message's symbol (a glyph). */
+const GLYPH_EM = 1.8;
+/** The height of a message that had to shrink to find a free place. */
+const SHRUNK_GLYPH_EM = 1.2;
+const SHRUNK_RECORD_EM = 1.5;
 /** Glyphs are designed for a square of this size. `GLYPH_STYLES` zooms or recolours some, or puts them on a disc. */
 const GLYPH_DESIGN_PX = 20;
 const ON_DISC = { colour: 'on-accent', zoom: 0.6, hasDisc: true };
@@ -64,7 +67,8 @@ export function drawArrowsAndTrails(pen: Pen, arrows: ArrowScene[], messages: Me
   for (const arrow of arrows) drawArrow(pen, arrow, isHighlighted);
   // The labels come last, so that no arrow crosses one.
   for (const arrow of arrows) {
-    const [stroke, fill] = [arrowColour(arrow, isHighlighted), isHighlighted ? HIGHLIGHT : 'card'];
+    const stroke = arrowColour(arrow, isHighlighted);
+    const fill = isHighlighted ? HIGHLIGHT : 'card';
     const style = { fill, stroke, strokeWidth: 1.3, dashed: arrow.phase === 'resting' };
     pen.badge(arrow.labelRect, 'card', style, { text: arrow.label, colour: stroke, bold: true });
   }
@@ -73,7 +77,8 @@ export function drawArrowsAndTrails(pen: Pen, arrows: ArrowScene[], messages: Me
 /** Draws the countdown ring of a parked request or a timer: a full grey circle, and over it an arc from the top for the time left. */
 export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlighted: boolean): void {
   const { kind, x, y, radius } = wait;
-  const [isTimer, circumference] = [kind === 'timer', 2 * Math.PI * radius];
+  const isTimer = kind === 'timer';
+  const circumference = 2 * Math.PI * radius;
   const stroke = { fetch: isFetchHighlighted ? 'accent' : 'quiet', produce: 'good', timer: 'warning' }[kind];
   const strokeWidth = STROKE_EM[isTimer ? 'timerRing' : 'ring'] * pen.em;
   const arcLength = (Math.round(RING_STEPS * remainingShare(wait, time)) / RING_STEPS) * circumference;
@@ -93,7 +98,8 @@ export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlig
 export function drawMessages(pen: Pen, messages: MessageScene[], frame: Frame, scene: StageScene): void {
   const space = frame.animates ? null : freeSpace(scene, pen.occupied);
   for (const message of messages.toSorted((a, b) => placementPriority(b) - placementPriority(a))) {
-    const [position, hasRecords] = [messagePosition(message, frame), message.recordLabels.length > 0];
+    const position = messagePosition(message, frame);
+    const hasRecords = message.recordLabels.length > 0;
     const [fullBox, shrunkBox] = boxesOf(pen, message, position);
     const box = space ? (space.placeMessage(message, fullBox, () => shrunkBox) ?? shrunkBox) : fullBox;
     if (hasRecords) drawRecords(pen, message, box, box.height === fullBox.height ? message.cell.fontSize : pen.small);
@@ -131,7 +137,8 @@ function drawRecords(pen: Pen, { recordState, epochColor, recordLabels }: Messag
 function drawGlyph(pen: Pen, glyph: Glyph, box: Rect, angle: number): void {
   const { colour = 'ink', zoom = 1, hasDisc } = GLYPH_STYLES[glyph] ?? {};
   if (hasDisc) pen.box(box, 'card', { fill: 'accent' });
-  const [degrees, scale] = [glyph === 'request' ? angle : 0, (zoom * box.width) / GLYPH_DESIGN_PX];
+  const degrees = glyph === 'request' ? angle : 0;
+  const scale = (zoom * box.width) / GLYPH_DESIGN_PX;
   const transform = `${translation(middle(box))} rotate(${degrees}) scale(${scale})`;
   for (const [kind, path] of Object.entries(glyphs[glyph])) {
     const outline = { stroke: colour, strokeWidth: 1.6, fill: kind === 'stroke' ? undefined : 'card' };

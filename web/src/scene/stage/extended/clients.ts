@@ -20,8 +20,10 @@ const VERBS_BY_STATE: Partial<Record<NonNullable<TransactionView['state']>, read
   'in-transaction': ['commit', 'abort'],
   'abortable-error': ['abort'],
 };
-/** In em: the height of a producer's buttons, and what the groups leave for each of up to two consumers outside them. */
-const [BUTTONS_HEIGHT, CONSUMER_HEIGHT] = [3.4, 4.8];
+/** In em: the height of a producer's buttons. */
+const BUTTONS_HEIGHT = 3.4;
+/** In em: what the groups leave for each of up to two consumers outside them. */
+const CONSUMER_HEIGHT = 4.8;
 
 /** Like `clientsScene`, but puts group members into their group's card and adds buttons to transactional producers. */
 export function extendedClients(context: ClientsContext): ExtendedClients {

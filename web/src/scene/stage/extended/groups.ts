@@ -74,7 +74,8 @@ export function groupScenes(frame: Frame, { body, em, quorumWidth, width, shape 
 
 /** A tall card with its members one below the other, and a button to add one if there is space. */
 function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: number): CardLayout {
-  const [gap, buttonHeight] = [GAP * fontSize, HEIGHT_BESIDE.button * fontSize];
+  const gap = GAP * fontSize;
+  const buttonHeight = HEIGHT_BESIDE.button * fontSize;
   const head = { ...column, height: HEIGHT_BESIDE.head * fontSize };
   const inner = { x: column.x + gap, width: column.width - 2 * gap };
   const slot = (y: number, height: number) => ({ ...inner, y, height: height - gap });
@@ -99,7 +100,8 @@ function placeBeside(frame: Frame, group: GroupView, column: Rect, fontSize: num
 
 /** A wide card with its members side by side. */
 function placeBelow(frame: Frame, group: GroupView, card: Rect, em: number): CardLayout {
-  const [head, padding] = [{ ...card, height: SIZE_BELOW.head * em }, SIZE_BELOW.padding * em];
+  const head = { ...card, height: SIZE_BELOW.head * em };
+  const padding = SIZE_BELOW.padding * em;
   const fittingMembers = membersOf(frame, group, Math.floor(card.width / (SIZE_BELOW.minMemberWidth * em)));
   const step = (card.width - padding) / fittingMembers.length;
   const slot = { y: bottom(head), width: step - padding, height: card.height - head.height - padding };

@@ -32,8 +32,12 @@ export interface MarkScene extends Pick<MarkRequest, 'key' | 'kind' | 'question'
 }
 
 /** In em of the small text. */
-const [LINE_HEIGHT, MARK_HEIGHT, GAP_ABOVE_CELLS, GAP_BELOW_CELLS] = [1.75, 1.55, 0.6, 0.3];
-const [STEM_PX, EDGE_GAP_PX] = [2, 4];
+const LINE_HEIGHT = 1.75;
+const MARK_HEIGHT = 1.55;
+const GAP_ABOVE_CELLS = 0.6;
+const GAP_BELOW_CELLS = 0.3;
+const STEM_PX = 2;
+const EDGE_GAP_PX = 4;
 
 /** The marks below a log. With too few lines, consumers outside any group are left out: their own text has their position. */
 function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCount: number): MarkRequest[] {
@@ -59,7 +63,8 @@ function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCo
 function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel: PanelScene, y: number): MarkScene[] {
   const { grid, partition, em } = panel;
   const cell = cellRect(panel, offset);
-  const [isVisible, height] = [offset >= grid.firstOffset, MARK_HEIGHT * smallFontSize(em)];
+  const isVisible = offset >= grid.firstOffset;
+  const height = MARK_HEIGHT * smallFontSize(em);
   const [stemTop, stemBottom] = y < cell.y ? [y, bottom(cell)] : [bottom(cell) - STEM_PX, y + height];
   const stem = isVisible ? { x: cell.x - STEM_PX / 2, y: stemTop, width: STEM_PX, height: stemBottom - stemTop } : null;
   const placesOn = (side: 'left' | 'right') =>
@@ -86,7 +91,8 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
   const { grid, replica, partition } = panel;
   const smallEm = smallFontSize(panel.em);
   const cells = cellRect(panel, 0);
-  const [lineHeight, firstY] = [LINE_HEIGHT * smallEm, bottom(cells) + GAP_BELOW_CELLS * smallEm];
+  const lineHeight = LINE_HEIGHT * smallEm;
+  const firstY = bottom(cells) + GAP_BELOW_CELLS * smallEm;
   const lineCount = Math.floor((bottom(panel.rect) - firstY + STEM_PX) / lineHeight);
   const lineYs = Array.from({ length: lineCount }, (_, index) => firstY + index * lineHeight);
   const marks: MarkScene[] = [];

@@ -98,7 +98,9 @@ export function quorumScene(scene: StageScene, quorum: QuorumView): QuorumScene 
   const end = right(body) + quorumWidth;
   const routesWidth = (shape === 'narrow' ? 0.7 : 1) * COLUMN_WIDTH.forRoutes * em;
   const topLine = { x, y: 0, width: end - x - routesWidth, height: HEADING_HEIGHT * em };
-  const [count, titleWidth, inset] = [quorum.members.length, COLLAPSED_WIDTH.title * em, 0.4 * em];
+  const count = quorum.members.length;
+  const titleWidth = COLLAPSED_WIDTH.title * em;
+  const inset = 0.4 * em;
   const cardOf = (row: number): Rect => {
     const brokerCard = brokerCards[row];
     if (placement === 'within' && brokerCard)
@@ -146,7 +148,8 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
 
   const role = controllerRoleLabel(controller, member, quorum);
   const epoch = boardText.epoch(member.epoch);
-  const [cutOff, isStuck] = [cutOffLabel(board, node), isStuckWithUncommitted(board, member)];
+  const cutOff = cutOffLabel(board, node);
+  const isStuck = isStuckWithUncommitted(board, member);
   const fullRole = shape === 'narrow' ? role : `${role} · ${cutOff !== '' && !hasNote ? text.isolated : epoch}`;
   const logLabel = isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset);
   const label = [cutOff, logLabel].filter(Boolean).join(' · ');
@@ -218,7 +221,8 @@ function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect
 /** All controllers use the same columns, so the copies of a batch line up vertically. */
 function placeCells(board: Board, member: QuorumMemberView, log: Rect, em: number): BatchScene[] {
   const count = clamp(Math.floor(log.width / (CELL.minWidth * smallFontSize(em))), 1, MAX_CELLS);
-  const [step, gap] = [Math.min(log.width / count, CELL.maxWidth * em), 4];
+  const step = Math.min(log.width / count, CELL.maxWidth * em);
+  const gap = 4;
   const height = Math.min(CELL.maxHeight * em, log.height - 0.2 * em);
   const voters = board.quorum?.members ?? [];
   const lastIndex = Math.max(0, ...voters.map((voter) => cellsOf(board, voter).at(-1)?.index ?? 0));

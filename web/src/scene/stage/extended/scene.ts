@@ -22,8 +22,10 @@ export interface ExtendedScene extends StageScene, ExtendedClients {
   marks: MarkScene[];
 }
 
-/** Widths in em: of the producers, broker names and one log together; and of a consumer that shows its isolation level. */
-const [PLAIN_WIDTH, CONSUMER_WIDTH] = [40.5, 10];
+/** In em: the width of the producers, broker names and one log together. */
+const PLAIN_WIDTH = 40.5;
+/** In em: the width of a consumer that shows its isolation level. */
+const CONSUMER_WIDTH = 10;
 const CELL_PADDING_PX = 8;
 
 /** Adds the partitions of topics that the caption names, such as internal ones, to `focus`: what the stage must keep in view. */

@@ -71,18 +71,21 @@ export function coordinationMessages(scene: StageScene, quorum: QuorumScene | nu
 function routeOf(message: MessageView, scene: StageScene, quorum: QuorumScene | null): Route | null {
   const { requester, responder } = endpointsOf(message);
   const { body, em, shape, quorumWidth } = scene.layout;
-  const [from, to] = [findVoter(quorum, requester), findVoter(quorum, responder)];
+  const from = findVoter(quorum, requester);
+  const to = findVoter(quorum, responder);
   if (quorum && from && to) return quorum.placement === 'collapsed' ? null : voterRoute(quorum, from, to, em);
   // The route runs along the brokers' right side if a consumer or controller is there, and otherwise along their left side.
   const isConsumer = scene.clients.some(({ node, kind }) => node === requester && kind === 'consumer');
   const isOnTheRight = shape === 'wide' && (isConsumer || (to !== undefined && quorumWidth > 0));
   const x = isOnTheRight ? right(body) + 0.5 * em : Math.max(0.3 * em, body.x - 0.5 * em);
   const endOf = (node: string): Point | null => {
-    const [voterCard, brokerCard] = [findVoter(quorum, node)?.card, scene.cards.get(node)];
+    const voterCard = findVoter(quorum, node)?.card;
+    const brokerCard = scene.cards.get(node);
     if (voterCard) return { x: voterCard.x, y: middle(voterCard).y };
     if (brokerCard) return { x: isOnTheRight ? right(body) - 2 * em : brokerCard.x + em, y: brokerCard.y + 1.4 * em };
     return scene.clients.some((client) => client.node === node) ? clientAnchor(scene, node) : null;
   };
-  const [start, end] = [endOf(requester), endOf(responder)];
+  const start = endOf(requester);
+  const end = endOf(responder);
   return start && end && requester !== responder ? trimRoute(routeVia(start, x, end, em), 0.8 * em, 0.8 * em) : null;
 }
