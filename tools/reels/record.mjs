@@ -1,4 +1,4 @@
-// Records reels: the engine's views of a shipped story, which play before the engine has loaded. web/src/engine/reel.ts
+// Records reels. web/src/engine/reel.ts
 // defines the format.
 //
 // A reel holds every position near an event, and only a few of each wait in between.

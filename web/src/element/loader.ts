@@ -1,5 +1,4 @@
-// Downloads what plays a story. A shipped story has a reel, a small recording that arrives quickly and stands in for the engine
-// until that has loaded; an `EngineHost` wraps either. The engine has no story texts: a shipped story's text comes with its reel,
+// Downloads what plays a story. An `EngineHost` wraps either its reel, which arrives quickly, or the engine. The engine has no story texts: a shipped story's text comes with its reel,
 // or with the script that has all of them. This file also loads the story finder's cards, each of which has a story's listing
 // (name and title), a picture and search words.
 

@@ -2,7 +2,7 @@
 // into the shadow root. The main script begins here; the small entry script (highwater_playground.ts) downloads it.
 //
 // `#host` is the custom element. With the attribute `fragment` it is the full page, and otherwise an embed in another site.
-// A story first plays from its reel, a recording, if it has one; an `EngineHost` wraps either that or the engine.
+// A story first plays from its reel, if it has one; an `EngineHost` wraps either that or the engine.
 // An `Intent` is a request to the store, and a level is a story of the course.
 
 import { html, render } from 'lit/html.js';

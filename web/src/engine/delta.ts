@@ -1,4 +1,4 @@
-// A reel, the recording of a story, stores each frame (one recorded position) as a JSON delta against the frame before.
+// A reel stores each frame (one recorded position) as a JSON delta against the frame before.
 // This file applies those deltas. tools/reels/change.mjs writes them and describes the format.
 
 type Value = null | boolean | number | string | Value[] | Fields;

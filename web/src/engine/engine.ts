@@ -1,5 +1,5 @@
 // The engine's interface. crates/bindings implements it in Rust, and web/test/fixtures has a small fake. While the engine is
-// loading, a reel (a recording of one story) implements part of it; see reel_engine.ts.
+// loading, a reel implements part of it; see reel_engine.ts.
 // Times are in µs of model time, and a `Place` is a position with its time. `begin` is the point at which a story starts to be shown.
 // Each `free` method releases its object's WebAssembly memory.
 

@@ -1,4 +1,4 @@
-// A reel is a recording of a shipped story, which lets the page play it before the engine has loaded. The engine records it
+// The format of a reel. The engine records it
 // at build time (tools/reels/record.mjs).
 
 import { createDeltaReader } from './delta';

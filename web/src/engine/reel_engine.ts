@@ -1,4 +1,4 @@
-// An engine that plays one story from its reel, a recording with one frame for each recorded position. It implements only part of
+// An engine that plays one story from its reel, which has one frame for each recorded position. It implements only part of
 // the engine's interface: the page queues whatever needs the other methods until the real engine has loaded.
 
 import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type Session } from './engine';

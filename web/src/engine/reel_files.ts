@@ -1,4 +1,4 @@
-// Fetches the files that describe shipped stories without the engine: `NAME.reel` is the recording of one story, and `all.stories`
+// Fetches the files that describe shipped stories without the engine: `NAME.reel` is one story's reel, and `all.stories`
 // is the list. This is part of the entry script, which a page loads before the main script, so it is kept small.
 
 /** The entry script passes this object to the main script. If both imported it, the bundler would make it a third file. */

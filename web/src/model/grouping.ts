@@ -1,4 +1,4 @@
-// Chooses which moments (the notable steps of a run) playback shows, and groups the repeated ones. A cluster does most things once
+// Chooses which moments playback shows, and groups the repeated ones. A cluster does most things once
 // per replica, per partition or per retry; each such series is shown as one moment with a count.
 // A moment is chosen by its `weight`, which is its importance from 1 to 10, and by whether its partition is in focus. The focus is
 // what the current caption or the user's last act is about, or by default `openPartition`, the one that the user is looking at.

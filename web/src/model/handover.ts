@@ -1,5 +1,4 @@
-// Switches from a reel to the engine. A reel is a recording of a shipped story, which plays while the engine is still loading;
-// `host.reel` is defined for that time. An intent (a request of the user) that the reel cannot serve is queued until the engine has
+// Switches from a reel to the engine. Until then, `host.reel` is defined. An intent (a request of the user) that the reel cannot serve is queued until the engine has
 // taken over at the position on screen. Free play's reel can serve a few acts too, because it has their results precomputed.
 
 import type { EngineHost } from '../engine/engine';

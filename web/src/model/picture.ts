@@ -1,4 +1,4 @@
-// Decides what is drawn besides the stage (the picture of the logs): the overview, a grid of all partitions for large clusters,
+// Decides what is drawn besides the stage: the overview, a grid of all partitions for large clusters,
 // and the stage's extension, a separate download for the less common features.
 
 import type { Board } from '../engine/view';

@@ -1,5 +1,4 @@
-// Computes more of the run, a short slice at a time, when playback reaches its end. A run is a series of steps in model time (the
-// simulated clock), and a moment is a step that is worth showing. What is computed depends on the pace that the user chose:
+// Computes more of the run, a short slice at a time, when playback reaches its end. What is computed depends on the pace that the user chose:
 // - Event pace lingers on each moment, so the next one is searched for. If none comes within `MAX_SEARCH_MICROS`, playback stops.
 // - Steady pace keeps a fixed ratio of model time to time on screen, so the run is simply made longer.
 

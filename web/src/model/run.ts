@@ -1,9 +1,8 @@
 // A run is a story played together with the user's acts. Its session is its instance in the engine. This class rebuilds the session
-// when the engine takes over from a reel (a recording), after a panic of the engine, and after it was unloaded to save memory.
+// when the engine takes over from a reel, after a panic of the engine, and after it was unloaded to save memory.
 // A run is computed only up to its end; the `extend…` methods compute more. Generator methods yield often, so that the page can draw.
 //
-// A position is the number of steps so far, and a `Place` is a position with its model time (µs). A moment is a step that is worth
-// showing. A board is the engine's view of the cluster at one position.
+// A `Place` is a position with its model time (µs).
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 import { mergeTimeline, type Timeline } from '../engine/timeline';

@@ -4,7 +4,7 @@
 // - Branches are the versions of the run that the user can return to, such as the one before an undo.
 // - The slice runner splits a long computation into slices, between which the page can draw.
 // - The handover queues the intents that a reel cannot serve, until the engine has loaded and takes over.
-// A reel is a recording of a story. While it stands in for the engine, `host.reel` is defined. After a panic the run is rebuilt.
+// While a reel stands in for the engine, `host.reel` is defined. After a panic the run is rebuilt.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';

@@ -1,4 +1,4 @@
-// A frame is the input of rendering: the engine's snapshot of the cluster (the board), a time, and the user's selection and
+// A frame is the input of rendering: the board, a time, and the user's selection and
 // options. `internals` and `diskLayer` switch on layers of detail, and `idleMessages` shows routine traffic such as heartbeats.
 
 import type { Board } from '../engine/view';

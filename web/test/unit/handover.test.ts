@@ -1,4 +1,4 @@
-// Tests the switch from a reel (a recording of a story) to the engine: which intents (requests of the user) the reel serves by
+// Tests the switch from a reel to the engine: which intents (requests of the user) the reel serves by
 // itself, and which wait for the engine. The engine is a fake whose story begins at `firstPosition`. The store gets either of the two
 // wrapped in a host.
 

@@ -1,4 +1,4 @@
-// Tests the texts in the ledger, the table of what became of each record, on prepared rows. Times are in µs. A row's fields:
+// Tests the texts in the ledger on prepared rows. Times are in µs. A row's fields:
 // - `n` numbers the records of one producer.
 // - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0), `after` µs after sending.
 // - `places` are the offsets at which it was appended; `holds` says that the current leader still has it there.

@@ -1,4 +1,4 @@
-// Checks that every reel (the recording of a shipped story) shows what the engine shows, by comparing the two at every position
+// Checks that every reel shows what the engine shows, by comparing the two at every position
 // that the reel has. A reel omits most positions inside long waits, which playback skips.
 
 import { beforeAll, expect, it } from 'vitest';
