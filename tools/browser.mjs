@@ -25,7 +25,8 @@ const UNUSED_FEATURES = [
   // For each new page Chromium would render the popups of an address bar and start a spare process. That takes as much
   // processor time as loading the playground does.
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess'],
-  // Only the last `--disable-features` counts, so these repeat Playwright's: no traffic of the browser's own, no delayed input.
+  // Only the last `--disable-features` counts, so these repeat Playwright's: no traffic of the browser's own, no
+  // delayed input.
   ...[
     'AimEnabled',
     'MediaRouter',
@@ -41,7 +42,9 @@ const UNUSED_FEATURES = [
 /** For Playwright's `chromium.launch`. */
 export const launchOptions = () => ({ executablePath: chromium(), args: [`--disable-features=${UNUSED_FEATURES}`] });
 
-/** Chromium takes these separated by commas. With blanks, one flag that V8 does not know would void all that follow it. */
+/**
+ * Chromium takes these separated by commas. With blanks, one flag that V8 does not know would void all that follow it.
+ */
 const V8_FLAGS_FOR_TESTS = [
   // A test's page does not live long enough to repay optimising its code.
   ...['--liftoff-only', '--no-maglev', '--no-turbofan'],
@@ -51,8 +54,8 @@ const V8_FLAGS_FOR_TESTS = [
 ];
 
 /**
- * For tests. Chromium's headless shell has the same web engine without the browser around it, and without a GPU to emulate
- * it paints directly. Together they save a fifth of the processor time.
+ * For tests. Chromium's headless shell has the same web engine without the browser around it, and without a GPU to
+ * emulate it paints directly. Together they save a fifth of the processor time.
  */
 export const testLaunchOptions = () => ({
   executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium() ?? 'chromium',

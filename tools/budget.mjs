@@ -10,7 +10,9 @@ import { build } from './build.mjs';
 import { must, root, Stop, script } from './command.mjs';
 import { setup } from './setup.mjs';
 
-/** @typedef {{ folder: string, isOurs: boolean, allSizes: boolean }} Build A checkout in which `npm run build` has run. */
+/**
+ * @typedef {{ folder: string, isOurs: boolean, allSizes: boolean }} Build A checkout in which `npm run build` has run.
+ */
 
 const sections = [
   'bytes',

@@ -3,8 +3,8 @@
 //
 //   node tools/contact_sheets.mjs FOLDER [--phone] [STORY | STORY/CAPTION]…
 //
-// It plays the story files in the page of dist/, so a changed caption needs no new build. Without names it takes all shipped
-// stories. What the test over all steps would find is printed below each picture.
+// It plays the story files in the page of dist/, so a changed caption needs no new build. Without names it takes all
+// shipped stories. What the test over all steps would find is printed below each picture.
 
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -5,7 +5,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 const folder = new URL('../crates/scenario/stories/', import.meta.url);
 
-/** Questions appear only in the course. They are removed here, so that embeds and links of a story play without them. */
+/**
+ * Questions appear only in the course. They are removed here, so that embeds and links of a story play without them.
+ */
 const QUESTION_LINE = /^(ask|answer|reveal)\b.*\n/gm;
 
 /**

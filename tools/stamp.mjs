@@ -23,7 +23,10 @@ export function isUpToDate(stamp, inputs) {
   return existsSync(path) && readFileSync(path, 'utf8') === hashOf(inputs);
 }
 
-/** Does the work unless it was done with the same inputs. @param {string} stamp @param {string[]} inputs @param {() => void} work */
+/**
+ * Does the work unless it was done with the same inputs. @param {string} stamp @param {string[]} inputs @param
+ * {() => void} work
+ */
 export function once(stamp, inputs, work) {
   if (isUpToDate(stamp, inputs)) return;
   const hash = hashOf(inputs);

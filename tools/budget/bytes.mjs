@@ -8,8 +8,8 @@
 // - other_on_demand: the ceiling for each later file that has none of its own
 // - all_on_demand: the later files together, without WebAssembly
 //
-// Reels and xz files are compressed already, and count as they are. The scripts of translations take the place of the English
-// ones, and are not counted.
+// Reels and xz files are compressed already, and count as they are. The scripts of translations take the place of the
+// English ones, and are not counted.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -12,7 +12,8 @@ import '../node20.mjs';
 /** @import { Figure } from './report.mjs' */
 /** @typedef {typeof import('../../web/engine/engine.js')} Engine */
 
-// Optimise a function when it is first called. Otherwise the compiler's threads would count towards what is being measured.
+// Optimise a function when it is first called. Otherwise the compiler's threads would count towards what is being
+// measured.
 setFlagsFromString('--no-liftoff');
 
 /** @type {Map<string, WebAssembly.Module>} */

@@ -1,10 +1,13 @@
 // @ts-check
-// "Can my settings lose a record?" on the page: from the press on Search to the answer. Each search starts a fresh worker, and
-// the first also compiles its module.
+// "Can my settings lose a record?" on the page: from the press on Search to the answer. Each search starts a fresh
+// worker, and the first also compiles its module.
 
 import { element, engineReady, withSite } from './site.mjs';
 
-/** The name, the pasted settings, the faults that are not allowed, and the answer. @type {[string, string, string[], string][]} */
+/**
+ * The name, the pasted settings, the faults that are not allowed, and the answer. @type
+ * {[string, string, string[], string][]}
+ */
 const SEARCHES = [
   ['acks=1', 'acks=1', ['Lost disk'], 'lost with 1 fault'],
   ['min ISR 1', 'min.insync.replicas=1', ['Lost disk'], 'lost with 3 faults'],

@@ -1,6 +1,6 @@
 // @ts-check
-// The longest task of the page's thread, in processor time, from loading a page with a long story to its first picture, and
-// while a long line that was typed into the console is played.
+// The longest task of the page's thread, in processor time, from loading a page with a long story to its first picture,
+// and while a long line that was typed into the console is played.
 
 import { element, traced, withSite } from './site.mjs';
 import { singleRecords } from './stories.mjs';
@@ -50,6 +50,8 @@ async function longLine(site) {
 
 /**
  * Unlike the scheduler's own event, `RunTask` includes the microtasks that follow a task.
- * @param {import('./site.mjs').Site} site @param {import('playwright-core').Page} tab @param {() => Promise<unknown>} work
+ * @param {import('./site.mjs').Site} site
+ * @param {import('playwright-core').Page} tab
+ * @param {() => Promise<unknown>} work
  */
 const tasksDuring = (site, tab, work) => traced(site, tab, ['disabled-by-default-devtools.timeline'], 'RunTask', work);

@@ -1,6 +1,6 @@
 // @ts-check
-// Your cluster with randomly placed partitions: one answer from `highwater plan`, and the same on the page. Processor time
-// and peak memory are read from /proc, so they are reported on Linux only.
+// Your cluster with randomly placed partitions: one answer from `highwater plan`, and the same on the page. Processor
+// time and peak memory are read from /proc, so they are reported on Linux only.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,7 +15,10 @@ const SMALL = { partitions: 8_000, brokers: 24 };
 const LARGE = { partitions: 80_000, brokers: 96 };
 const TOO_LARGE = { partitions: 200_010, brokers: 96 };
 
-/** As kafka-topics prints it: ten partitions to a topic, three copies, and one in a thousand with a late replica. @param {typeof SMALL} size */
+/**
+ * As kafka-topics prints it: ten partitions to a topic, three copies, and one in a thousand with a late replica. @param
+ * {typeof SMALL} size
+ */
 function described({ partitions, brokers }) {
   let seed = 1;
   const random = () => {

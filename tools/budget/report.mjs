@@ -21,7 +21,8 @@ export const median = (numbers) => quantile(numbers, 0.5);
 const format = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 }).format;
 
 /**
- * Medians over the rounds. A ratio is taken within each pair of rounds; its spread is the least and the greatest of them.
+ * Medians over the rounds. A ratio is taken within each pair of rounds; its spread is the least and the greatest of
+ * them.
  * @param {string} title
  * @param {Figure[][]} ours
  * @param {Figure[][]} theirs Empty without a second build.

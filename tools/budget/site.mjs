@@ -7,7 +7,10 @@ import { serveBuilt } from './served.mjs';
 
 /** @import { Browser, Page } from 'playwright-core' */
 /** @import { Build } from '../budget.mjs' */
-/** @typedef {HTMLElement & { shadowRoot: ShadowRoot, digest?: string, play(): void, pause(): void, seek(at: string): void }} Playground */
+/**
+ * @typedef {HTMLElement & { shadowRoot: ShadowRoot, digest?: string, play(): void, pause(): void, seek(at: string): void }}
+ *   Playground
+ */
 /**
  * @typedef {object} Site
  * @property {Browser} browser
@@ -79,7 +82,11 @@ export async function toggleDetails(tab) {
 
 /**
  * The processor time in ms of each trace event of this name on the page's thread during `work`.
- * @param {Site} site @param {Page} tab @param {string[]} categories @param {string} event @param {() => Promise<unknown>} work
+ * @param {Site} site
+ * @param {Page} tab
+ * @param {string[]} categories
+ * @param {string} event
+ * @param {() => Promise<unknown>} work
  */
 export async function traced({ browser }, tab, categories, event, work) {
   await browser.startTracing(tab, { categories });

@@ -1,5 +1,6 @@
 // @ts-check
-// How soon the page shows its first picture, answers a first act and runs its engine, with an empty cache. Times are by the clock.
+// How soon the page shows its first picture, answers a first act and runs its engine, with an empty cache. Times are by
+// the clock.
 
 import { element, engineReady, withSite } from './site.mjs';
 

@@ -17,7 +17,8 @@ export async function figures(build) {
     { brokers: 32, partitions: 1024, seconds: 30 },
   ];
   return shapes.map(({ brokers, partitions, seconds, ...rest }) => {
-    // Not timed: it compiles the functions that only this shape calls, which would make the set-up look longer than it is.
+    // Not timed: it compiles the functions that only this shape calls, which would make the set-up look longer than it
+    // is.
     engine.steadyProduce(brokers, partitions, WARM_UP);
     const setUp = timed(() => engine.steadyProduce(brokers, partitions, WARM_UP));
     const whole = timed(() => engine.steadyProduce(brokers, partitions, WARM_UP + seconds));

@@ -1,7 +1,7 @@
 // Checks that a layer imports only layers before it, and that no files or modules import each other in a cycle.
 //
-// The orders are those of docs/architecture.md and docs/front-end.md. Layers in one pair of braces have the same rank, and
-// do not import each other.
+// The orders are those of docs/architecture.md and docs/front-end.md. Layers in one pair of braces have the same rank,
+// and do not import each other.
 
 import { execFileSync } from 'node:child_process';
 import { posix } from 'node:path';
@@ -120,8 +120,8 @@ function typeScriptImports() {
 
 /**
  * The uses of `crate::` and `super::` in a crate, each as an import between two modules that have the same parent: if
- * `driver::lines` uses `cluster::observe`, then `driver` imports `cluster`. A module and its own submodules are one unit,
- * since these hold `impl` blocks of its types.
+ * `driver::lines` uses `cluster::observe`, then `driver` imports `cluster`. A module and its own submodules are one
+ * unit, since these hold `impl` blocks of its types.
  * @returns {Import[]}
  */
 function rustImports(crate) {

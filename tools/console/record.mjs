@@ -1,6 +1,7 @@
 // @ts-check
-// Runs the commands of crates/scenario/tests/console/kafka_session.txt with Kafka's real tools against a real cluster on loopback, and
-// writes their output back into that file. Needs Java and the jars that `npm run lab -- run STORY` fetches.
+// Runs the commands of crates/scenario/tests/console/kafka_session.txt with Kafka's real tools against a real cluster
+// on loopback, and writes their output back into that file. Needs Java and the jars that `npm run lab -- run STORY`
+// fetches.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -103,7 +104,10 @@ function runProcess(program, args) {
   return cleaned(stdout + stderr, status);
 }
 
-/** Without stack frames, usage tables, and this run's port and folder. @param {string} output @param {number | null} status */
+/**
+ * Without stack frames, usage tables, and this run's port and folder. @param {string} output @param {number | null}
+ * status
+ */
 function cleaned(output, status) {
   const text = output
     .replace(/^\t+(at |\.\.\. ).*\n/gm, '')

@@ -1,6 +1,6 @@
 // @ts-check
-// A real Kafka on loopback, operated only through shell commands. Each node has a folder that stands for its machine, and
-// Kafka's scripts are small wrappers around the jars that the lab has downloaded.
+// A real Kafka on loopback, operated only through shell commands. Each node has a folder that stands for its machine,
+// and Kafka's scripts are small wrappers around the jars that the lab has downloaded.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 // @ts-check
-// The cards by which people choose a story: the words of crates/scenario/stories.json, with a picture and a length taken from
-// the story's run. They are a file beside the page, so the WebAssembly module does not grow with them.
+// The cards by which people choose a story: the words of crates/scenario/stories.json, with a picture and a length
+// taken from the story's run. They are a file beside the page, so the WebAssembly module does not grow with them.
 
 import groups from '../../crates/scenario/stories.json' with { type: 'json' };
 import { thumbnail } from './thumbnail.mjs';
@@ -15,7 +15,8 @@ const WORDS_PER_MINUTE = 180;
 const SECONDS_PER_STEP = 4;
 
 /**
- * Every story of the engine, in the order of the catalogue. Those without an entry there come last, as the engine lists them.
+ * Every story of the engine, in the order of the catalogue. Those without an entry there come last, as the engine lists
+ * them.
  * @param {Engine} engine
  * @returns {ListedStory[]}
  */

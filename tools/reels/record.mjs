@@ -31,7 +31,9 @@ const times = [
   'lagEnds',
 ];
 
-/** The lines that the stage's buttons make as the first act of free play. web/test/unit/first_acts.test.ts checks them. */
+/**
+ * The lines that the stage's buttons make as the first act of free play. web/test/unit/first_acts.test.ts checks them.
+ */
 const FIRST_ACTS = [
   ...Object.entries({ all: 'producer', 1: 'producer-acks-1', 0: 'producer-acks-0' }).map(
     ([acks, from]) => `produce orders value=OrderPlaced partition=0 acks=${acks} from=${from}`,

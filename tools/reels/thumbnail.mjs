@@ -1,6 +1,6 @@
 // @ts-check
-// A board as a small SVG with the signs of the stage: brokers are rows, records are boxes in the colour of their leader epoch,
-// filled once they are below the flag of the high watermark.
+// A board as a small SVG with the signs of the stage: brokers are rows, records are boxes in the colour of their leader
+// epoch, filled once they are below the flag of the high watermark.
 
 /** @import { Board, BrokerView, PartitionView, QuorumView, RecordView } from '../../web/src/engine/view' */
 
@@ -84,7 +84,8 @@ function row(name, isDown, panels) {
 }
 
 /**
- * @param {{ role: string | null, membership?: string, highWatermark: number | null, records: Pick<RecordView, 'offset' | 'epoch' | 'committed' | 'nature'>[] }} log
+ * @param {{ role: string | null, membership?: string, highWatermark: number | null, records: Pick<RecordView, 'offset' | 'epoch' | 'committed' | 'nature'>[] }}
+ *   log
  * @param {number} first The first offset to draw.
  * @param {number} width
  */

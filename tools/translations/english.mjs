@@ -1,5 +1,6 @@
 // Collects the English texts that can be translated, by the file of a language's folder that holds their translations.
-// Each is `{ context, english }`. Those that the page looks up while it runs also have a `scope`: see web/src/text/translation.ts.
+// Each is `{ context, english }`. Those that the page looks up while it runs also have a `scope`: see
+// web/src/text/translation.ts.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -27,8 +27,8 @@ export function languages() {
 }
 
 /**
- * Pairs English texts with a JSON file of translations, which is keyed by context and then by the English.
- * An entry's `state` is `current` (only then it has a `translation`), `missing`, `broken` (with a `problem`), or `unused`: the
+ * Pairs English texts with a JSON file of translations, which is keyed by context and then by the English. An entry's
+ * `state` is `current` (only then it has a `translation`), `missing`, `broken` (with a `problem`), or `unused`: the
  * English has changed or is gone.
  */
 export function entriesOf(file, texts, translations) {

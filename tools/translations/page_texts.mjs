@@ -1,7 +1,7 @@
 // Finds the texts in a file of web/src/text, and writes the file again in another language.
 //
-// A text is a string or template literal with a word in it. `broker ${id}` is listed as "broker {id}", and plural(n, 'record')
-// as "{count} record | {count} records". Its context is the file and the top-level declaration.
+// A text is a string or template literal with a word in it. `broker ${id}` is listed as "broker {id}", and plural(n,
+// 'record') as "{count} record | {count} records". Its context is the file and the top-level declaration.
 
 import { parseAst } from 'vite';
 

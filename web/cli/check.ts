@@ -1,6 +1,7 @@
 // `highwater-playground/check`: runs the stories in a site's documentation with the packaged engine. An example is a
-// <highwater-playground> element or a code block with a story. A story may end with a `---` line and the recorded output of its
-// run, which is compared too. Line numbers count from 0 here, except in the engine's errors and in the result.
+// <highwater-playground> element or a code block with a story. A story may end with a `---` line and the recorded
+// output of its run, which is compared too. Line numbers count from 0 here, except in the engine's errors and in the
+// result.
 
 import { relative } from 'node:path';
 import type { CheckOptions, CheckResult, Problem } from '../package/check';
@@ -72,7 +73,10 @@ class Checker {
     return { ...this.#result, updated: [...this.#edits.keys()].map(({ path }) => relative(this.cwd, path)) };
   }
 
-  /** Picks the story as the element does: from `link`, else `src`, else the element's content, else the attribute `story`. */
+  /**
+   * Picks the story as the element does: from `link`, else `src`, else the element's content, else the attribute
+   * `story`.
+   */
   async #checkExample(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
     const { link, src, at, story: shippedName } = attributes;
     // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.

@@ -30,7 +30,8 @@ export function blankOut(text: string): string {
   return text.replace(/[^\n]/g, ' ');
 }
 
-// In both patterns, `head` is everything before the code (with `info`, the language and options), and `body` is the code.
+// In both patterns, `head` is everything before the code (with `info`, the language and options), and `body` is the
+// code.
 /** An optional `[source,LANGUAGE]` line and title, then code between two equal rows of dashes. */
 const ASCIIDOC = /^(?<head>(?:\[[^,\n]*, *(?<info>.*)\]\n(?:\..*\n)?)?(?<rule>-{4,})\n)(?<body>[\s\S]*?)^\k<rule>$/gm;
 /** A `.. code-block:: LANGUAGE` directive with its `:option:` lines, then the more deeply indented code. */
@@ -48,8 +49,8 @@ function blocksMatching(text: string, pattern: RegExp): CodeSpan[] {
 type MarkdownNode = ReturnType<typeof fromMarkdown>['children'][number];
 
 /**
- * Switches off Markdown's rules for indented code and HTML, so that fences are also found inside HTML (as in MDX) and when
- * indented (as in MkDocs' tabs). The key `null` is the parser's convention for "everywhere".
+ * Switches off Markdown's rules for indented code and HTML, so that fences are also found inside HTML (as in MDX) and
+ * when indented (as in MkDocs' tabs). The key `null` is the parser's convention for "everywhere".
  */
 const PARSER_OPTIONS = { extensions: [{ disable: { null: ['codeIndented', 'htmlFlow', 'htmlText'] } }] };
 

@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { packageUrl } from '../src/engine/package_url';
 
-/** Not copied: the README, of which site generators would make a page, and what a site does not need, such as types and tools. */
+/**
+ * Not copied: the README, of which site generators would make a page, and what a site does not need, such as types and
+ * tools.
+ */
 const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|tgz)$/;
 
 export function copy(folder: string): void {

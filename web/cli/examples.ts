@@ -96,8 +96,8 @@ function maskCode(text: string, code: CodeSpan[]): string {
     return text.slice(code[i - 1]?.end ?? 0, start) + mask;
   });
   const comment = /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g;
-  // Also blanked out is whatever would make the parser skip the tags that follow: an unclosed comment, `a<b` or an unclosed
-  // `<title>` in prose, and the `<textarea>` tags in which slide decks keep their Markdown.
+  // Also blanked out is whatever would make the parser skip the tags that follow: an unclosed comment, `a<b` or an
+  // unclosed `<title>` in prose, and the `<textarea>` tags in which slide decks keep their Markdown.
   const misleadingMarkup = /<!--|<(?=\w[^<>]*<)|<(title|style|xmp|script)>(?![^<]*<\/)|<\/?textarea\b/gi;
   const withoutCode = parts.join('') + text.slice(code.at(-1)?.end ?? 0);
   return withoutCode.replace(comment, blankOut).replace(misleadingMarkup, blankOut);

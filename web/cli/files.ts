@@ -24,7 +24,8 @@ export function resolveStorySrc(src: string, page: string): string | undefined {
   const folder = dirname(page);
   const enclosingFolders = ancestors(folder);
   const isFromSiteRoot = name.startsWith('/');
-  // The site's root is unknown, so each enclosing folder is tried: `docs/guide/page.md` may be published in `guide/` or in `docs/guide/`.
+  // The site's root is unknown, so each enclosing folder is tried: `docs/guide/page.md` may be published in `guide/` or
+  // in `docs/guide/`.
   const publishedPaths = isFromSiteRoot ? [name] : enclosingFolders.map((root) => join(relative(root, folder), name));
   const besidePage = (isFromSiteRoot ? enclosingFolders : [folder]).map((root) => join(root, name));
   // A site may publish `page.md` as the folder `page/`. Then `../a.story` means a file beside `page.md`.

@@ -1,6 +1,6 @@
-// `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the same code as in the page.
-// A camera plays the run and takes shots; a shot is the stage with its caption at one moment.
-// The user names a point in the run by a time or a caption (see `PICTURE_HELP`). A `Place` is that point's position and time.
+// `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the same code as in
+// the page. A camera plays the run and takes shots; a shot is the stage with its caption at one moment. The user names
+// a point in the run by a time or a caption (see `PICTURE_HELP`). A `Place` is that point's position and time.
 
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname } from 'node:path';
@@ -95,7 +95,9 @@ function loadStory(engine: Engine, story: string): { text: string; title: string
   throw new Error(`${story} is neither a file nor the name of a shipped story, such as ${nearest.join(', ')}.`);
 }
 
-/** A caption's id resolves to the point at which playback pauses for that caption. A time counts from the story's begin. */
+/**
+ * A caption's id resolves to the point at which playback pauses for that caption. A time counts from the story's begin.
+ */
 function resolvePlace(run: Run, typed: string): Place {
   const { begin, end, captions } = run.timeline;
   const wanted = typed.trim().toLowerCase();

@@ -1,5 +1,6 @@
-// `highwater-playground plan`: passes the output of Kafka's tools to the planner, the WebAssembly module that answers questions
-// about a real cluster. The planner composes the output and decides the exit status, as it does for the native `highwater plan`.
+// `highwater-playground plan`: passes the output of Kafka's tools to the planner, the WebAssembly module that answers
+// questions about a real cluster. The planner composes the output and decides the exit status, as it does for the
+// native `highwater plan`.
 
 import { createReadStream, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';

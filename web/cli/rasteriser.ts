@@ -1,4 +1,5 @@
-// Turns an SVG into pixels without a browser. The system's fonts are never read, so the pixels are the same on every machine.
+// Turns an SVG into pixels without a browser. The system's fonts are never read, so the pixels are the same on every
+// machine.
 
 import { readFileSync } from 'node:fs';
 import { initWasm, Resvg, type ResvgRenderOptions } from '@resvg/resvg-wasm';

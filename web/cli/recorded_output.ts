@@ -1,11 +1,14 @@
-// A story may end with a `---` line and the recorded output of its run. This file compares that with a new run, and rewrites it.
+// A story may end with a `---` line and the recorded output of its run. This file compares that with a new run, and
+// rewrites it.
 
 import type { WrittenStory } from './examples';
 import type { Edit, SourceFile } from './source_file';
 
 const linesOf = (text: string) => (text.trim() === '' ? [] : text.trimEnd().split('\n'));
 
-/** The index of the `---` line, or -1. Like the engine, this also accepts the long dash into which editors turn `---`. */
+/**
+ * The index of the `---` line, or -1. Like the engine, this also accepts the long dash into which editors turn `---`.
+ */
 export function separatorIndex(story: WrittenStory): number {
   return linesOf(story.text).findIndex((line) =>
     /^(-{3,}|-*[\u2010-\u2015\u2212][-\u2010-\u2015\u2212]*)$/.test(line.trim()),
@@ -32,13 +35,17 @@ const escapes = {
   template: (line: string) => line.replace(/[\\`$]/g, '\\$&'),
 };
 
-/** The edit that records the output. Null where the story's lines are not plain lines of the file, as in highlighted HTML. */
+/**
+ * The edit that records the output. Null where the story's lines are not plain lines of the file, as in highlighted
+ * HTML.
+ */
 export function recordingEdit(file: SourceFile, story: WrittenStory, output: string): Edit | null {
   const lines = linesOf(story.text);
   const lastIndex = story.line + lines.length - 1;
   const lastLine = file.lines[lastIndex] ?? '';
   const separator = separatorIndex(story);
-  // Without a `---` line the output is appended. That happens only in a .story file, which needs no indenting or escaping.
+  // Without a `---` line the output is appended. That happens only in a .story file, which needs no indenting or
+  // escaping.
   if (separator < 0) return { from: lastIndex, count: 1, lines: [lastLine, '---', ...linesOf(output)] };
 
   const from = story.line + separator;

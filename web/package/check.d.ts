@@ -1,7 +1,10 @@
 // Types of `highwater-playground/check`.
 
 export interface CheckOptions {
-  /** A story may end with a `---` line and the output expected of its run. With `update` that output is rewritten, not compared. */
+  /**
+   * A story may end with a `---` line and the output expected of its run. With `update` that output is rewritten, not
+   * compared.
+   */
   update?: boolean;
   /** What patterns and reported paths are relative to. The working directory by default. */
   cwd?: string;
@@ -23,7 +26,10 @@ export interface CheckResult {
   /** How many stories were checked. */
   stories: number;
   problems: Problem[];
-  /** The `<highwater-playground>` tags that were not checked: their story is on another server, or is filled in by a template. */
+  /**
+   * The `<highwater-playground>` tags that were not checked: their story is on another server, or is filled in by a
+   * template.
+   */
   skipped: Problem[];
   /** The files that `update` changed. */
   updated: string[];

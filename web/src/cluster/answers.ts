@@ -1,6 +1,7 @@
-// The results on the page "Your cluster": the answer as a headline, the question buttons, the recommended steps and the grid of
-// replicas. All come from one `Analysis` of a pasted cluster. It includes two story texts that the stage can play: `setup` builds
-// that cluster, and `play`, which may be empty, demonstrates the answer. A `tone` is a CSS class that says how bad something is.
+// The results on the page "Your cluster": the answer as a headline, the question buttons, the recommended steps and the
+// grid of replicas. All come from one `Analysis` of a pasted cluster. It includes two story texts that the stage can
+// play: `setup` builds that cluster, and `play`, which may be empty, demonstrates the answer. A `tone` is a CSS class
+// that says how bad something is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
@@ -76,7 +77,10 @@ function questionButtons(model: ClusterModel, { overview, question }: Analysis):
     ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(rackFailureButton)}`;
 }
 
-/** Buttons that ask what a fault of `target` (a broker's id or a rack) does. `stop` is a restart, or a start if it is down. */
+/**
+ * Buttons that ask what a fault of `target` (a broker's id or a rack) does. `stop` is a restart, or a start if it is
+ * down.
+ */
 function faultButtons(model: ClusterModel, { overview, question }: Analysis): TemplateResult | typeof nothing {
   if (question.kind !== 'what-if') return nothing;
   const { target } = question;

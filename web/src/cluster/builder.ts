@@ -1,6 +1,7 @@
-// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. It does not change the pasted text: each
-// edit goes into `input.choices`, and the planner (the module that analyses the cluster) returns an `overview` with the edits applied.
-// An edit is pending until the planner accepts it. A topic's `copies` is its replication factor.
+// The dialog of the page "Your cluster" that adds and removes brokers, racks and topics. It does not change the pasted
+// text: each edit goes into `input.choices`, and the planner (the module that analyses the cluster) returns an
+// `overview` with the edits applied. An edit is pending until the planner accepts it. A topic's `copies` is its
+// replication factor.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -18,7 +19,8 @@ const MAX_TOPIC_ROWS = 300;
 export function builderForm(model: ClusterModel, analysis: Analysis): TemplateResult {
   const { overview, input } = analysis;
   const { addedBrokers, addedTopics } = input.choices;
-  // Added brokers follow the pasted ones (index -1) in the order of adding, so that a row stays in place when its id changes.
+  // Added brokers follow the pasted ones (index -1) in the order of adding, so that a row stays in place when its id
+  // changes.
   const addedIndex = ({ id }: Broker) => addedBrokers.indexOf(id);
   const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => addedIndex(a) - addedIndex(b));
   const pastedTopics = overview.topics
@@ -64,7 +66,9 @@ function quorumDropDown(model: ClusterModel, { controllers: chosenQuorum }: Choi
   return titledDropDown(clusterWords.controllers, labels, chosenIndex, choose);
 }
 
-/** Adds a topic with the usual settings: three replicas and min.insync.replicas=2, or less if fewer brokers are running. */
+/**
+ * Adds a topic with the usual settings: three replicas and min.insync.replicas=2, or less if fewer brokers are running.
+ */
 function withNewTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
   const takenNames = new Set([...overview.topics, ...addedTopics].map(({ name }) => name));
   let number = takenNames.size + 1;
@@ -77,7 +81,10 @@ function withNewTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview)
   };
 }
 
-/** Only an added broker can be renumbered or removed. For a pasted one, the page's button "Gone for good" shows what its loss does. */
+/**
+ * Only an added broker can be renumbered or removed. For a pasted one, the page's button "Gone for good" shows what its
+ * loss does.
+ */
 function brokerRow(model: ClusterModel, { input, overview }: Analysis, { id, rack }: Broker): TemplateResult {
   const name = clusterWords.broker(id);
   const index = input.choices.addedBrokers.indexOf(id);
@@ -104,7 +111,9 @@ function brokerRow(model: ClusterModel, { input, overview }: Analysis, { id, rac
   </tr>`;
 }
 
-/** An edit looks up an added topic by index, not by name, because an earlier edit that is still pending may rename it. */
+/**
+ * An edit looks up an added topic by index, not by name, because an earlier edit that is still pending may rename it.
+ */
 function topicRow(model: ClusterModel, { input, overview }: Analysis, name: string): TemplateResult {
   const index = input.choices.addedTopics.findIndex((topic) => topic.name === name);
   const newTopic = input.choices.addedTopics[index];

@@ -1,6 +1,6 @@
-// The details of an answer on the page "Your cluster": the steps with their commands, the findings, and notes on what was read
-// from the paste or guessed. A finding is a statement with the partitions that it applies to; its `tone` says how bad it is.
-// `input.choices` holds what the user has added to the paste or corrected.
+// The details of an answer on the page "Your cluster": the steps with their commands, the findings, and notes on what
+// was read from the paste or guessed. A finding is a statement with the partitions that it applies to; its `tone` says
+// how bad it is. `input.choices` holds what the user has added to the paste or corrected.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

@@ -1,6 +1,6 @@
-// The replica grid of the page "Your cluster": brokers are rows and partitions are columns. Partitions with a finding come first.
-// A finding is a statement that the answer makes about some partitions; its `tone` says how bad it is. A broker or replica is
-// called late if it is running but out of the ISR. The user can declare that it has caught up.
+// The replica grid of the page "Your cluster": brokers are rows and partitions are columns. Partitions with a finding
+// come first. A finding is a statement that the answer makes about some partitions; its `tone` says how bad it is. A
+// broker or replica is called late if it is running but out of the ISR. The user can declare that it has caught up.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';
@@ -73,7 +73,10 @@ function partitionHeader({ name, number, description, finding }: GridColumn): Te
 /** A `new` replica is one that a reassignment is adding. */
 const isBehind = (role: Role | undefined) => role === 'late' || role === 'new';
 
-/** `verdict` says what restarting the broker would do. `isInvented` marks a broker that must exist, but is not in the paste. */
+/**
+ * `verdict` says what restarting the broker would do. `isInvented` marks a broker that must exist, but is not in the
+ * paste.
+ */
 function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, columns: GridColumn[]): TemplateResult {
   const { broker, verdict, tone, isLate } = row;
   const { id, rack, down, guessed: isDownGuessed, madeUp: isInvented } = broker;

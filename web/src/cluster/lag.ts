@@ -1,5 +1,5 @@
-// The lag table of the page "Your cluster": a consumer group's partitions and offsets. The rows are ordered by the findings of the
-// answer shown. Each finding lists some partitions, and has a `tone` that says how bad their lag is.
+// The lag table of the page "Your cluster": a consumer group's partitions and offsets. The rows are ordered by the
+// findings of the answer shown. Each finding lists some partitions, and has a `tone` that says how bad their lag is.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Finding, LagRow } from '../engine/plan';

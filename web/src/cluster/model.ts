@@ -1,6 +1,6 @@
-// The state of the page "Your cluster" and the actions that change it. The planner is the module, run in a worker, that reads a
-// paste and answers questions about it. Its input is the pasted text with `Choices`: what the user has added or corrected.
-// The analysis is replaced only after the planner has accepted a change.
+// The state of the page "Your cluster" and the actions that change it. The planner is the module, run in a worker, that
+// reads a paste and answers questions about it. Its input is the pasted text with `Choices`: what the user has added or
+// corrected. The analysis is replaced only after the planner has accepted a change.
 
 import type { AnswerView, Choices, Columns, Overview, Question } from '../engine/plan';
 import { PlannerClient } from '../engine/planner';
@@ -17,7 +17,10 @@ const MAX_EDITABLE_CHARACTERS = 300_000;
 /** The grid shows this many partitions at first, and this many more on request. */
 export const PARTITIONS_PER_PAGE = 40;
 
-/** The planner's answer with what it was made from. `overview` lists the brokers, topics and groups; `columns` are the grid's partitions. */
+/**
+ * The planner's answer with what it was made from. `overview` lists the brokers, topics and groups; `columns` are the
+ * grid's partitions.
+ */
 export interface Analysis extends AnswerView {
   input: PlannerInput;
   overview: Overview;
@@ -98,7 +101,10 @@ export class ClusterModel {
     if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.analysis?.input.text}` });
   }
 
-  /** Shows a new input, with the question that the planner suggests for it. `stateOnSuccess` is merged into the state if the planner accepts the input. */
+  /**
+   * Shows a new input, with the question that the planner suggests for it. `stateOnSuccess` is merged into the state if
+   * the planner accepts the input.
+   */
   open(input: PlannerInput, stateOnSuccess: Partial<ClusterState> = {}): void {
     // If the planner rejects the text, it stays in the field so that the user can correct it.
     const isEditable = input.text.length <= MAX_EDITABLE_CHARACTERS;
@@ -106,7 +112,9 @@ export class ClusterModel {
     void this.#request(input, null, { notesOpen: true, filter: '', ...stateOnSuccess }, stateOnFailure);
   }
 
-  /** Changes which partitions the grid shows. If a request is under way, that request catches up on a changed filter. */
+  /**
+   * Changes which partitions the grid shows. If a request is under way, that request catches up on a changed filter.
+   */
   async showColumns(change: Partial<Pick<ClusterState, 'filter' | 'partitionLimit'>>): Promise<void> {
     this.set(change);
     const { analysis, filter, partitionLimit, pendingInput } = this.state;
@@ -146,7 +154,10 @@ export class ClusterModel {
     if (previous) void this.#request(previous, analysis?.question ?? null, { undoStack: undoStack.slice(0, -1) });
   }
 
-  /** Shows the planner's answer, unless a newer request starts. If `requested` is null or does not apply, the planner picks the question. */
+  /**
+   * Shows the planner's answer, unless a newer request starts. If `requested` is null or does not apply, the planner
+   * picks the question.
+   */
   async #request(
     input: PlannerInput,
     requested: Question | null,

@@ -1,5 +1,5 @@
-// The page "Your cluster", which fills the window below the header. It has its own shadow root and state. The planner is the
-// module that reads a paste and answers questions about it.
+// The page "Your cluster", which fills the window below the header. It has its own shadow root and state. The planner
+// is the module that reads a paste and answers questions about it.
 
 import { html, nothing, render } from 'lit/html.js';
 import type { Question } from '../engine/plan';
@@ -41,7 +41,10 @@ export class ClusterPage {
     void loadPlanner();
   }
 
-  /** `true` opens the page without a paste. The first call shows the tab's saved cluster; with a paste, Undo leads to it instead. */
+  /**
+   * `true` opens the page without a paste. The first call shows the tab's saved cluster; with a paste, Undo leads to it
+   * instead.
+   */
   open(pasted: PastedContent | true): void {
     const restored = !this.#wasOpened && this.#store.isFullPage ? loadSavedInput() : null;
     this.#wasOpened = true;

@@ -7,9 +7,13 @@ import { button, copyableCommand, errorNote, linkButton } from './controls';
 import { BUILDER_START, EXAMPLE_PASTE } from './inputs';
 import type { ClusterModel } from './model';
 
-/** If the playground is showing a story that was made from a real cluster, `importedStory` is its text, offered as an input. */
+/**
+ * If the playground is showing a story that was made from a real cluster, `importedStory` is its text, offered as an
+ * input.
+ */
 export function pasteForm(model: ClusterModel, importedStory: string | null): TemplateResult {
-  // `analysis` is that of an earlier paste, if any. If that paste is too long to edit, the field's text is appended to it.
+  // `analysis` is that of an earlier paste, if any. If that paste is too long to edit, the field's text is appended to
+  // it.
   const { pasteFieldText, error, analysis, isAppendingToPaste } = model.state;
   // A paste that replaces all of the field is read at once. Any other paste is an ordinary edit.
   const onPaste = (event: ClipboardEvent) => {

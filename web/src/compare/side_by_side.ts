@@ -1,6 +1,6 @@
-// The What-if panel: the user picks a change, then sees the original and the changed run side by side, on one time line.
-// While it is open, it replaces the caption, the stage and the time bar. `element/dialogs.ts` opens and closes it.
-// `state.shownRun` is the original run at the position on screen. An intent is a request to the store.
+// The What-if panel: the user picks a change, then sees the original and the changed run side by side, on one time
+// line. While it is open, it replaces the caption, the stage and the time bar. `element/dialogs.ts` opens and closes
+// it. `state.shownRun` is the original run at the position on screen. An intent is a request to the store.
 
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
@@ -72,7 +72,10 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
     render(nothing, panel);
   }
 
-  /** Shows both runs at `time`: 'shown' is the time on screen, null their end. Without a valid change, lists the changes. */
+  /**
+   * Shows both runs at `time`: 'shown' is the time on screen, null their end. Without a valid change, lists the
+   * changes.
+   */
   function compare({ change, time }: WhatIfRequest, shownRun: ShownRun): void {
     const focused = root.activeElement;
     if (!panel.isConnected) {

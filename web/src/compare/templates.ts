@@ -1,5 +1,6 @@
-// The templates of the What-if panel: the list of changes to pick from, and the comparison of the original and the changed run.
-// `send` passes an intent, which is a request, to the store. `say` turns a message of the engine into text.
+// The templates of the What-if panel: the list of changes to pick from, and the comparison of the original and the
+// changed run. `send` passes an intent, which is a request, to the store. `say` turns a message of the engine into
+// text.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -73,7 +74,10 @@ function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = 
   </div>`;
 }
 
-/** The slider counts ms of playback, into which `wallMsAtTime` converts model time. A tick shows where the runs first differ. */
+/**
+ * The slider counts ms of playback, into which `wallMsAtTime` converts model time. A tick shows where the runs first
+ * differ.
+ */
 function timeBar(comparison: Comparison, send: Send): TemplateResult {
   const { time, playing, schedule, report } = comparison;
   const { differenceTime } = report;

@@ -1,4 +1,5 @@
-// The dialog "Change the run", with a tab each for the settings, Kafka's rules and the story text. It is loaded on demand.
+// The dialog "Change the run", with a tab each for the settings, Kafka's rules and the story text. It is loaded on
+// demand.
 
 import { html } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
@@ -42,7 +43,9 @@ export function createEditDialog(root: ShadowRoot, store: Store) {
   });
 
   return {
-    /** `owner` is the topic or process whose settings are to be shown. Each tab marks its first field with `data-first`. */
+    /**
+     * `owner` is the topic or process whose settings are to be shown. Each tab marks its first field with `data-first`.
+     */
     open({ tab, owner }: Editing): void {
       if (owner !== null) tabs.settings.showOwner(owner);
       showTab(tab);

@@ -1,5 +1,5 @@
-// Reads the current values of settings, and turns a new value into a story line.
-// A setting's owner is a topic or a process. A `ConfigView` lists what is set explicitly for one owner, named in its field `of`.
+// Reads the current values of settings, and turns a new value into a story line. A setting's owner is a topic or a
+// process. A `ConfigView` lists what is set explicitly for one owner, named in its field `of`.
 
 import type { ConfigListing, ConfigScope, ConfigView } from '../engine/view';
 import { quoted } from '../text/story_line';
@@ -7,7 +7,9 @@ import { quoted } from '../text/story_line';
 /** The owner that stands for the whole cluster: the default for all topics, or all brokers together. */
 const CLUSTER = '';
 
-/** The owners in a scope. For topics and brokers the first is `CLUSTER`; among topics it has a view of its own already. */
+/**
+ * The owners in a scope. For topics and brokers the first is `CLUSTER`; among topics it has a view of its own already.
+ */
 export function ownersIn(views: readonly ConfigView[], scope: ConfigScope): string[] {
   const names = views.filter((view) => view.scope === scope).map(({ of }) => of);
   return scope === 'broker' && names.length > 0 ? [CLUSTER, ...names] : names;
@@ -21,7 +23,9 @@ function explicitValues(views: readonly ConfigView[], { scope, name }: ConfigLis
   return viewsOfOwner.map((view) => view?.values.find((value) => value.name === name)?.value);
 }
 
-/** The distinct values in effect. A topic's value overrides the cluster's default; brokers may differ from each other. */
+/**
+ * The distinct values in effect. A topic's value overrides the cluster's default; brokers may differ from each other.
+ */
 export function effectiveValues(views: readonly ConfigView[], setting: ConfigListing, owner: string): string[] {
   const [clusterDefault] = setting.scope === 'topic' ? explicitValues(views, setting, CLUSTER) : [];
   const values = explicitValues(views, setting, owner).map((value) => value ?? clusterDefault ?? setting.default);
@@ -35,7 +39,10 @@ export function isSetExplicitly(views: readonly ConfigView[], setting: ConfigLis
   return explicitValues(views, setting, owner).some((value) => value !== undefined);
 }
 
-/** The story line that changes the setting mid-run; null if only a rerun can change it. An empty value restores the default. */
+/**
+ * The story line that changes the setting mid-run; null if only a rerun can change it. An empty value restores the
+ * default.
+ */
 export function configLine({ scope, name }: ConfigListing, owner: string, value: string): string | null {
   const change = `${name}=${value === '' ? '' : quoted(value)}`;
   if (owner === CLUSTER) return scope === 'topic' ? `config cluster ${change}` : null;

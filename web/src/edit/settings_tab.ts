@@ -1,5 +1,6 @@
-// The settings tab. It has a section for each scope (topic, broker, …), which shows the settings of one owner: a topic, a process,
-// or with '' the whole cluster. A dynamic setting is changed by an act; any other by rerunning the story with the new value.
+// The settings tab. It has a section for each scope (topic, broker, …), which shows the settings of one owner: a topic,
+// a process, or with '' the whole cluster. A dynamic setting is changed by an act; any other by rerunning the story
+// with the new value.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../engine/engine';
@@ -17,7 +18,10 @@ import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner 
 
 const SCOPES = ['topic', 'broker', 'controller', 'producer', 'consumer'] as const;
 
-/** The settings that are never collapsed, keyed by scope and name, with values to suggest. With `[]`, its own choices are offered. */
+/**
+ * The settings that are never collapsed, keyed by scope and name, with values to suggest. With `[]`, its own choices
+ * are offered.
+ */
 const COMMON_SETTINGS: Readonly<Record<string, readonly string[]>> = {
   'topic min.insync.replicas': ['1', '2', '3'],
   'topic unclean.leader.election.enable': [],
@@ -129,7 +133,8 @@ export function createSettingsTab(
     const isReadOnly = setting.name === 'broker.rack' && owner !== '';
     const presets = COMMON_SETTINGS[`${setting.scope} ${setting.name}`] ?? [];
     const choices = presets.length > 0 ? [] : setting.choices;
-    // `fallback` is shown while the field is empty (''), as it is when brokers differ. The default would be misleading then.
+    // `fallback` is shown while the field is empty (''), as it is when brokers differ. The default would be misleading
+    // then.
     const field = { label: setting.name, presets, choices, fallback: doBrokersDiffer ? '' : setting.default };
     const defaultNote = `${words.defaultIs(setting.default)} ${setting.unit}`.trim();
     const defaultAndRange = [defaultNote, rangeLabel(setting)].filter(Boolean).join(', ');
@@ -192,7 +197,10 @@ export function createSettingsTab(
     }
   }
 
-  /** Runs the changed story and stays at the current point ('here'). If its `expect` lines fail, runs it again without them. */
+  /**
+   * Runs the changed story and stays at the current point ('here'). If its `expect` lines fail, runs it again without
+   * them.
+   */
   async function rerun(row: Row, source: RunSource): Promise<void> {
     // The name and title for the rerun. Once changed, a shipped story counts as the user's own.
     const storyHeading = metadataOfChangedStory(store.state.story);

@@ -1,5 +1,5 @@
-// The story editor: a transparent text area over a syntax-highlighted copy of its text. Errors are marked in the text and
-// listed below it. What was typed is never discarded: it survives closing the dialog and reloading the page.
+// The story editor: a transparent text area over a syntax-highlighted copy of its text. Errors are marked in the text
+// and listed below it. What was typed is never discarded: it survives closing the dialog and reloading the page.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -25,7 +25,9 @@ const askBeforeLeaving = (event: Event) => event.preventDefault();
 /** `onRunStarted` is called when the text has been run without an error. */
 export function createStoryTab(store: Store, redraw: () => void, onRunStarted: () => void) {
   let text = '';
-  /** The current run's story as it was last loaded into the editor; null if `text` was restored from storage instead. */
+  /**
+   * The current run's story as it was last loaded into the editor; null if `text` was restored from storage instead.
+   */
   let loadedRunText: string | null = '';
   let errors: readonly StoryError[] = [];
   /** Whether `errors` comes from running the text, rather than from checking it. */
@@ -85,7 +87,9 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
   // ── the text ──
 
-  /** A text that has not been run is stored for a reload. If storing fails, the user is warned before leaving the page. */
+  /**
+   * A text that has not been run is stored for a reload. If storing fails, the user is warned before leaving the page.
+   */
   function setText(newText: string): void {
     text = newText;
     fileMessage = '';
@@ -104,7 +108,10 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     setAndCheckText(loadedRunText);
   }
 
-  /** Remembers the rendered text area, and moves its caret to the top, because setting the value leaves the caret at the end. */
+  /**
+   * Remembers the rendered text area, and moves its caret to the top, because setting the value leaves the caret at the
+   * end.
+   */
   function adoptTextArea(element: Element | undefined): void {
     textArea = element as HTMLTextAreaElement | undefined;
     textArea?.setSelectionRange(0, 0);
@@ -159,7 +166,10 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     hasRunFailed = true;
   }
 
-  /** The tokens of each line. The words at `errorsToMark` get the style `error`. Without the engine, the text is one plain token. */
+  /**
+   * The tokens of each line. The words at `errorsToMark` get the style `error`. Without the engine, the text is one
+   * plain token.
+   */
   function highlight(errorsToMark: readonly StoryError[]): Token[][] {
     const linesAndColumns = Uint32Array.from(errorsToMark.flatMap(({ line, column }) => [line, column]));
     return store.read(() => store.engine.highlight(text, linesAndColumns)) ?? [[['', text]]];

@@ -1,5 +1,6 @@
-// Keeps the address in step with the state: whenever playback pauses, the URL's fragment becomes a link to the moment shown.
-// `host` is the custom element. Only with the attribute `fragment` is it the full page, which may change the address.
+// Keeps the address in step with the state: whenever playback pauses, the URL's fragment becomes a link to the moment
+// shown. `host` is the custom element. Only with the attribute `fragment` is it the full page, which may change the
+// address.
 
 import type { Engine } from '../engine/engine';
 import { lastUserAct } from '../model/branch';
@@ -51,7 +52,8 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
     if (needsEntryId) history.updateEntryState({ entryId: Math.random().toString(36).slice(2) });
     if (clusterOpen !== before.clusterOpen) history.updateEntryState({ clusterOpen });
 
-    // Free play (the run without a story) never pauses, so there the address is updated after each act and each new caption.
+    // Free play (the run without a story) never pauses, so there the address is updated after each act and each new
+    // caption.
     const latestAct = lastUserAct(shownRun.timeline);
     const previousAct = before.shownRun && lastUserAct(before.shownRun.timeline);
     const hasNewAct = latestAct?.position !== previousAct?.position;
@@ -71,7 +73,9 @@ export function createAddressSync(host: LinkedElement, history: PageHistory, sig
   };
 }
 
-/** True if another story has opened or the run has restarted, unless a link did that: the link has its entry already. */
+/**
+ * True if another story has opened or the run has restarted, unless a link did that: the link has its entry already.
+ */
 function needsHistoryEntry(before: State, after: State): boolean {
   const isLinkOpening = after.isFromLink && !after.hasInteracted;
   const isRestart = after.currentBranch !== before.currentBranch && !after.hasInteracted;

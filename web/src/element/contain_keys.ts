@@ -1,5 +1,6 @@
-// Stops the key events that the playground uses from reaching the page around it. Outside the shadow root every key seems to be pressed on
-// the element itself, so a site cannot tell that its "/" shortcut was typed into a field, or that Space pressed a button.
+// Stops the key events that the playground uses from reaching the page around it. Outside the shadow root every key
+// seems to be pressed on the element itself, so a site cannot tell that its "/" shortcut was typed into a field, or
+// that Space pressed a button.
 
 import { isTyping } from '../panel/keys';
 

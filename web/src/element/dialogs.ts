@@ -1,5 +1,5 @@
-// The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is open.
-// `host` is the custom element, and an `Intent` is a message that asks the store to change the state.
+// The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is
+// open. `host` is the custom element, and an `Intent` is a message that asks the store to change the state.
 
 import type { Editing, Intent, PastedContent } from '../model/intent';
 import type { State } from '../model/state';
@@ -18,8 +18,8 @@ interface DialogKind<Request> {
   /** Names the dialog's script in messages about its download. */
   part: LazyPart;
   /**
-   * What the dialog is to show: null while it is closed, `true` if it is open and needs no argument. `open` is called whenever
-   * this value changes, so a dialog that must follow every change of the state returns the whole state here.
+   * What the dialog is to show: null while it is closed, `true` if it is open and needs no argument. `open` is called
+   * whenever this value changes, so a dialog that must follow every change of the state returns the whole state here.
    */
   request(state: State): Request | null;
   load(): Promise<Dialog<Request>>;
@@ -92,7 +92,8 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
 
 /** Whether the story is a level of the course, or the user's own story with a question or challenge. */
 function needsLesson({ story, shownRun, problem }: State): boolean {
-  // A failed download appears as a `link` problem that offers another try. Requesting the script meanwhile would retry endlessly.
+  // A failed download appears as a `link` problem that offers another try. Requesting the script meanwhile would retry
+  // endlessly.
   const hasDownloadFailed = problem?.kind === 'link' && problem.words.recovery === 'try-again';
   const isShipped = story?.name !== null;
   return !isShipped && Boolean(story.level || shownRun?.lesson) && !hasDownloadFailed;

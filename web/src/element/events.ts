@@ -1,4 +1,5 @@
-// Dispatches `highwater-position` and `highwater-trouble` on `host`, the custom element. `shownRun` is the run as it is on screen.
+// Dispatches `highwater-position` and `highwater-trouble` on `host`, the custom element. `shownRun` is the run as it is
+// on screen.
 
 import type { State } from '../model/state';
 import { type Problem, problemText } from '../text/problem';

@@ -1,6 +1,6 @@
-// The custom element, which is the small entry script. Until it scrolls into view it only shows its fallback content (its
-// children). It then downloads the main script, `mounted.ts`, and passes method calls on to it as messages called intents.
-// With the attribute `fragment` the element is the full page, and takes its story from the page's address.
+// The custom element, which is the small entry script. Until it scrolls into view it only shows its fallback content
+// (its children). It then downloads the main script, `mounted.ts`, and passes method calls on to it as messages called
+// intents. With the attribute `fragment` the element is the full page, and takes its story from the page's address.
 
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
@@ -16,13 +16,21 @@ const LOADING_NOTICE_DELAY_MS = 2_000;
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
-/** Highwater's own page (`data-free-play`) opens in free play, a run without a story, unless one of these attributes is set. */
+/**
+ * Highwater's own page (`data-free-play`) opens in free play, a run without a story, unless one of these attributes is
+ * set.
+ */
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
-/** Matches most elements whose story is not shipped. Such a story has no reel (recording), so it needs the engine from the start. */
+/**
+ * Matches most elements whose story is not shipped. Such a story has no reel (recording), so it needs the engine from
+ * the start.
+ */
 const NEEDS_ENGINE = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
-/** The function that loads a language's main script. Undefined for English, and for a language without a translation. */
+/**
+ * The function that loads a language's main script. Undefined for English, and for a language without a translation.
+ */
 const mainScriptLoaderFor = (lang: string | null) => translatedScripts[`${lang}`.slice(0, 2).toLowerCase()];
 
 export class HighwaterPlayground extends Base {
@@ -141,7 +149,9 @@ export class HighwaterPlayground extends Base {
     root.append(document.createElement('slot'));
   }
 
-  /** Copies query parameters to attributes, so that an iframe can choose a story. Only `lang` overrides an attribute. */
+  /**
+   * Copies query parameters to attributes, so that an iframe can choose a story. Only `lang` overrides an attribute.
+   */
   #readAddress(): void {
     const query = new URLSearchParams(location.search);
     for (const name of [...addressAttributes, 'lang']) {

@@ -1,5 +1,6 @@
-// Reads the story that is written inside the custom element (`host`): a script, or what a site generator made of a Markdown fence.
-// Most generators mark the code with its language, `highwater`. Some do not, so an unmarked `<pre>` is judged by its text.
+// Reads the story that is written inside the custom element (`host`): a script, or what a site generator made of a
+// Markdown fence. Most generators mark the code with its language, `highwater`. Some do not, so an unmarked `<pre>` is
+// judged by its text.
 
 /** What a DOM node has in common with a node of the HTML parser that the package's `check` command uses. */
 export interface MarkupNode {
@@ -16,8 +17,8 @@ const NOT_CODE_TAGS = ['button', 'style', 'svg'];
 /** A fence that the generator passed through as text. */
 const UNCONVERTED_FENCE = /^[ \t]*(```+|~~~+) *highwater\b.*\n([\s\S]*?)^[ \t]*\1/im;
 /**
- * Tells a story from other text in an unmarked `<pre>`. It matches `cluster` with a setting, a bare `cluster` followed by a
- * `topic` line, or any word before `brokers=3`, so that the author of a misspelt `cluster` gets to see the error.
+ * Tells a story from other text in an unmarked `<pre>`. It matches `cluster` with a setting, a bare `cluster` followed
+ * by a `topic` line, or any word before `brokers=3`, so that the author of a misspelt `cluster` gets to see the error.
  */
 const LOOKS_LIKE_STORY =
   /^[ \t]*(cluster[ \t]+[\w.-]+=|[a-z]+[ \t]+brokers=\d|cluster[ \t]*(#.*)?\n(\s*#.*\n)*\s*topic \w)/im;

@@ -1,6 +1,7 @@
-// Downloads what plays a story. An `EngineHost` wraps either its reel, which arrives quickly, or the engine. The engine has no story texts: a shipped story's text comes with its reel,
-// or with the script that has all of them. This file also loads the story finder's cards, each of which has a story's listing
-// (name and title), a picture and search words.
+// Downloads what plays a story. An `EngineHost` wraps either its reel, which arrives quickly, or the engine. The engine
+// has no story texts: a shipped story's text comes with its reel, or with the script that has all of them. This file
+// also loads the story finder's cards, each of which has a story's listing (name and title), a picture and search
+// words.
 
 import { loadOnce, withTimeout } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
@@ -27,14 +28,19 @@ interface LoaderCallbacks {
   requestEngine(): void;
   /** The user has chosen a story that has to be downloaded. Null means the first one. */
   requestStory(name: string | null): void;
-  /** The precomputed first acts of free play (the run without a story) have arrived, so they need not wait for the engine. */
+  /**
+   * The precomputed first acts of free play (the run without a story) have arrived, so they need not wait for the
+   * engine.
+   */
   onPrecomputedActsLoaded(): void;
 }
 
 /** Cached separately, so that the module is not downloaded again if only the engine's script fails. */
 const loadModule = loadOnce(compileEngine);
 
-/** Starts the engine once per page, for all elements. It lacks `stories` and `storyText` until `withStories` adds them. */
+/**
+ * Starts the engine once per page, for all elements. It lacks `stories` and `storyText` until `withStories` adds them.
+ */
 const loadEngine = loadOnce(async () => {
   if (typeof WebAssembly !== 'object') throw new Error('this browser has no WebAssembly');
   const script = withTimeout("the engine's script", import('../engine/start'));
@@ -61,7 +67,10 @@ export class Loader {
     this.#callbacks = callbacks;
   }
 
-  /** Loads a shipped story's reel; a null name means the first story. Resolves to null if the reel is missing or too slow. */
+  /**
+   * Loads a shipped story's reel; a null name means the first story. Resolves to null if the reel is missing or too
+   * slow.
+   */
   async loadReel(storyName: string | null): Promise<EngineHost | null> {
     const name = storyName ?? this.#reelFiles.first;
     const parsed = this.#reelFiles.fetch(`${name}.reel`).then((json) => (json === null ? null : parseReel(json)));
@@ -72,7 +81,10 @@ export class Loader {
     return hostForReel(reel, this.#cards, this.#callbacks);
   }
 
-  /** Resolves to the engine, or to why this attempt failed. Also loads the text of `storyName`; null means the first story. */
+  /**
+   * Resolves to the engine, or to why this attempt failed. Also loads the text of `storyName`; null means the first
+   * story.
+   */
   async loadEngine(storyName?: string | null): Promise<EngineHost | Problem> {
     const needsText = storyName !== undefined && this.#lacksText(storyName);
     try {

@@ -1,9 +1,10 @@
-// The playground inside an element that has scrolled into view. It loads the story, owns the store, and renders each state
-// into the shadow root. The main script begins here; the small entry script (highwater_playground.ts) downloads it.
+// The playground inside an element that has scrolled into view. It loads the story, owns the store, and renders each
+// state into the shadow root. The main script begins here; the small entry script (highwater_playground.ts) downloads
+// it.
 //
-// `#host` is the custom element. With the attribute `fragment` it is the full page, and otherwise an embed in another site.
-// A story first plays from its reel, if it has one; an `EngineHost` wraps either that or the engine.
-// An `Intent` is a request to the store, and a level is a story of the course.
+// `#host` is the custom element. With the attribute `fragment` it is the full page, and otherwise an embed in another
+// site. A story first plays from its reel, if it has one; an `EngineHost` wraps either that or the engine. An `Intent`
+// is a request to the store, and a level is a story of the course.
 
 import { html, render } from 'lit/html.js';
 import { takeOverDownloads, withTimeout } from '../engine/download';
@@ -173,7 +174,10 @@ export class MountedPlayground {
     else void this.#openFromAttributes();
   };
 
-  /** Restores what the user had done before a reload. That is newer than the link in the address, and has the other branches too. */
+  /**
+   * Restores what the user had done before a reload. That is newer than the link in the address, and has the other
+   * branches too.
+   */
   async #restoreWork(work: SavedWork): Promise<void> {
     const loadNumber = ++this.#latestLoad;
     const shippedStoryName = work.branches.heads.find((head) => head?.name)?.name ?? undefined;
@@ -201,7 +205,9 @@ export class MountedPlayground {
     else await this.#openStory(request, this.#host.getAttribute('at'));
   }
 
-  /** Opens a story from its reel if it has one, otherwise in the engine. A null request means the first shipped story. */
+  /**
+   * Opens a story from its reel if it has one, otherwise in the engine. A null request means the first shipped story.
+   */
   async #openStory(request: StoryRequest, at: string | null): Promise<void> {
     const loadNumber = ++this.#latestLoad;
     const isGivenAsText = request !== null && 'text' in request;
@@ -260,7 +266,10 @@ export class MountedPlayground {
     this.#finishLoad(loadNumber);
   }
 
-  /** `Loader.loadEngine`, with a note while it loads and a message if it fails. Null if it fails, or a newer load has begun. */
+  /**
+   * `Loader.loadEngine`, with a note while it loads and a message if it fails. Null if it fails, or a newer load has
+   * begun.
+   */
   async #awaitEngine(loadNumber: number, storyName: string | null | undefined, retry: () => void) {
     this.#showLoadingNote();
     const result = await this.#loader.loadEngine(storyName);
@@ -296,7 +305,10 @@ export class MountedPlayground {
     this.#prefetchWhenIdle(loadNumber);
   }
 
-  /** Dispatches `highwater-ready` and sends the queued intents. If the story is still being computed, `draw` calls this again. */
+  /**
+   * Dispatches `highwater-ready` and sends the queued intents. If the story is still being computed, `draw` calls this
+   * again.
+   */
   #announceReady(): void {
     const { shownRun, problem, progressPercent } = this.store?.state ?? initialState;
     this.#isReadyPending = progressPercent !== null;

@@ -1,6 +1,7 @@
-// The button "Open in full" opens the playground's own page (the full page) in a new tab, at the point of the run that is on screen.
-// `host` is the custom element. It is the full page itself if it has the attribute `fragment`, and otherwise an embed in another
-// site. An embed has a full page to open only if its script is served from the npm package, which includes that page.
+// The button "Open in full" opens the playground's own page (the full page) in a new tab, at the point of the run that
+// is on screen. `host` is the custom element. It is the full page itself if it has the attribute `fragment`, and
+// otherwise an embed in another site. An embed has a full page to open only if its script is served from the npm
+// package, which includes that page.
 
 import { withTimeout } from '../engine/download';
 import { isServedFromPackage } from '../engine/package_url';
@@ -13,12 +14,15 @@ const POPUP_DEADLINE_MS = 3_000;
 const isFullPage = (host: HTMLElement) => host.hasAttribute('fragment');
 
 export function canOpenInFull(host: HTMLElement): boolean {
-  // The full page offers the button only in a frame, or if it has the attribute `controls`, which is there to hide some controls.
+  // The full page offers the button only in a frame, or if it has the attribute `controls`, which is there to hide some
+  // controls.
   if (isFullPage(host)) return host.hasAttribute('controls') || window !== window.top;
   return isServedFromPackage || (document.fullscreenEnabled && document.fullscreenElement !== host);
 }
 
-/** Opens the playground's page in a new tab. Without that page, or without a link to this run, goes full screen instead. */
+/**
+ * Opens the playground's page in a new tab. Without that page, or without a link to this run, goes full screen instead.
+ */
 export async function openInFull(host: HTMLElement, store: Store): Promise<void> {
   store.send({ kind: 'pause' });
   const hasFullPage = isServedFromPackage || isFullPage(host);
@@ -31,7 +35,8 @@ export async function openInFull(host: HTMLElement, store: Store): Promise<void>
 async function addressOf(host: HTMLElement, store: Store): Promise<string | null> {
   const address = new URL(pageAddress(host));
   const { story, shownRun } = store.state;
-  // A link needs the engine. Until that has loaded, the page plays a recording of a built-in story, so a name and a time suffice.
+  // A link needs the engine. Until that has loaded, the page plays a recording of a built-in story, so a name and a
+  // time suffice.
   const hasEngine = store.digest !== null; // Only the engine can compute this hash of the cluster's state.
   if (!hasEngine) {
     if (story?.name && shownRun !== null) {

@@ -1,6 +1,6 @@
-// Reads and writes the address of the full page, which is an element with the attribute `fragment`; for an embed it does nothing.
-// Each story gets an entry in the browser's history, so Reload, Back and Forward show what the address says. Within a story,
-// the entry's fragment is replaced by a link (`#v1.…`) to the moment shown.
+// Reads and writes the address of the full page, which is an element with the attribute `fragment`; for an embed it
+// does nothing. Each story gets an entry in the browser's history, so Reload, Back and Forward show what the address
+// says. Within a story, the entry's fragment is replaced by a link (`#v1.…`) to the moment shown.
 
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
 const PARAMETERS = ['story', 'at', 'learn'];
@@ -13,7 +13,10 @@ interface EntryState {
   privateLink?: string | null;
   /** Whether the page "Your cluster" is open. */
   clusterOpen?: boolean;
-  /** Ties the entry to the runs saved in the tab's storage. A reload keeps the id; a new visit to the same address does not. */
+  /**
+   * Ties the entry to the runs saved in the tab's storage. A reload keeps the id; a new visit to the same address does
+   * not.
+   */
   entryId?: string | null;
 }
 
@@ -21,7 +24,10 @@ export class PageHistory {
   /** True while the element is opening what its address or attributes say. The address is not changed meanwhile. */
   isOpening = false;
   readonly #element: HTMLElement;
-  /** The parameters that are copied to attributes. Excludes attributes that the page's author wrote, which win over the query. */
+  /**
+   * The parameters that are copied to attributes. Excludes attributes that the page's author wrote, which win over the
+   * query.
+   */
   readonly #mirroredParameters: readonly string[];
   #address = new URL(location.href);
 
@@ -39,7 +45,9 @@ export class PageHistory {
     return !this.#mirroredParameters.includes('story') && name !== this.#element.getAttribute('story');
   }
 
-  /** Starts an entry for another story. `name` is null unless the story is shipped; `level` is its level in the course. */
+  /**
+   * Starts an entry for another story. `name` is null unless the story is shipped; `level` is its level in the course.
+   */
   pushStory(name: string | null, level?: string): void {
     const address = new URL(location.href);
     address.hash = '';
@@ -57,7 +65,10 @@ export class PageHistory {
     return (this.#element.hasAttribute('fragment') && history.state) || {};
   }
 
-  /** Chromium drops `history.state` if the address is updated while a reload waits for the server. This puts the id back. */
+  /**
+   * Chromium drops `history.state` if the address is updated while a reload waits for the server. This puts the id
+   * back.
+   */
   recoverEntryId(entryId: unknown): void {
     const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
     if (navigation?.type === 'reload' && history.state === null && typeof entryId === 'string')

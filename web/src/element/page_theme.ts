@@ -1,5 +1,5 @@
-// The element inherits light or dark from the page's `color-scheme`. Some sites go dark without declaring one (Sphinx with Furo,
-// reveal.js); there, light text around the element means a dark page.
+// The element inherits light or dark from the page's `color-scheme`. Some sites go dark without declaring one (Sphinx
+// with Furo, reveal.js); there, light text around the element means a dark page.
 
 /** Text counts as light if its red, green and blue are all at least this, of 255. */
 const MIN_LIGHT_CHANNEL = 160;
@@ -18,7 +18,8 @@ export function followPageTheme(root: ShadowRoot, signal: AbortSignal): void {
   };
   update();
 
-  // Check again whenever the site's theme may have changed: an attribute, the system's scheme, a new style sheet, a finished fade.
+  // Check again whenever the site's theme may have changed: an attribute, the system's scheme, a new style sheet, a
+  // finished fade.
   const observer = new MutationObserver(update);
   for (const element of [document.documentElement, document.body]) observer.observe(element, { attributes: true });
   signal.addEventListener('abort', () => observer.disconnect());

@@ -1,5 +1,6 @@
-// Puts the picture of the cluster into the page, and turns clicks and drags on it into intents, which are requests to the store.
-// The picture is the stage plus, for a large cluster, the overview: a compact grid of partitions, loaded on demand.
+// Puts the picture of the cluster into the page, and turns clicks and drags on it into intents, which are requests to
+// the store. The picture is the stage plus, for a large cluster, the overview: a compact grid of partitions, loaded on
+// demand.
 
 import type { Viewport } from '../engine/viewport';
 import { hasOverview } from '../model/picture';
@@ -58,7 +59,8 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
     }
     const frame = frameOf(state, state.shownRun, canAct());
     stage.update(frame);
-    // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then stale.
+    // Updating the stage can change the viewport, which calls `draw` again with a newer state. This frame is then
+    // stale.
     if (store.state === state) overview?.update(frame, stage.partitions);
   }
 

@@ -1,5 +1,5 @@
-// Keeps the user's work (all versions of the run that they can return to, and what is on screen) in the tab's storage, so that
-// it survives a reload. The work belongs to one entry of the browser's history.
+// Keeps the user's work (all versions of the run that they can return to, and what is on screen) in the tab's storage,
+// so that it survives a reload. The work belongs to one entry of the browser's history.
 
 import { isSavedWork, type SavedWork } from '../model/saved_work';
 import type { Store } from '../model/store';

@@ -7,7 +7,10 @@ import { decodeText } from '../text/file_text';
 import { partMissing, problemText } from '../text/problem';
 import { inlineStory } from './inline_story';
 
-/** The story from the attribute `src`, else from the element's content, else from the attribute `story`. Null without any. */
+/**
+ * The story from the attribute `src`, else from the element's content, else from the attribute `story`. Null without
+ * any.
+ */
 export async function loadOwnStory(element: HTMLElement): Promise<StoryRequest | { problem: string }> {
   const src = element.getAttribute('src');
   if (src) return fetchStoryFile(src);
@@ -23,7 +26,8 @@ async function fetchStoryFile(src: string): Promise<{ text: string } | { problem
   const isAbsolute = /^(\/|\w+:)/.test(src);
   const isPageAFolder = /\/(index\.html)?$/.test(location.pathname);
   if ('text' in fromGivenAddress || isAbsolute || !isPageAFolder) return fromGivenAddress;
-  // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside `page.md` is one folder up.
+  // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside `page.md` is one folder
+  // up.
   const fromParentFolder = await fetchText(`../${src}`);
   return 'text' in fromParentFolder ? fromParentFolder : fromGivenAddress;
 }
@@ -47,7 +51,10 @@ export async function loadLevel(name: string | null) {
   return course === null ? { problem: problemText(partMissing('course')).text } : course.storyOfLevel(name);
 }
 
-/** Calls `onChange` when the element's content becomes another story: frameworks reuse an element from one page to the next. */
+/**
+ * Calls `onChange` when the element's content becomes another story: frameworks reuse an element from one page to the
+ * next.
+ */
 export function watchInlineStory(element: HTMLElement, onChange: () => void, signal: AbortSignal): void {
   reclaimContent(element);
   let text = inlineStory<Node>(element)?.text;
@@ -62,9 +69,10 @@ export function watchInlineStory(element: HTMLElement, onChange: () => void, sig
 }
 
 /**
- * Some Markdown converters take an unknown tag for inline text and write `<p><highwater-playground></p> code
- * <p></highwater-playground></p>`. Browsers close the element with the first paragraph, which leaves the code outside it and an
- * empty paragraph after the code. This moves the code back in, with the picture that may follow it. It requires the empty paragraph.
+ * Some Markdown converters take an unknown tag for inline text and write
+ * `<p><highwater-playground></p> code <p></highwater-playground></p>`. Browsers close the element with the first
+ * paragraph, which leaves the code outside it and an empty paragraph after the code. This moves the code back in, with
+ * the picture that may follow it. It requires the empty paragraph.
  */
 function reclaimContent(element: HTMLElement): void {
   const endsAParagraph = element.matches('p > :last-child:not([story], [link], [src])');

@@ -3,7 +3,10 @@
 import generated from '../../engine/course.json';
 
 export interface Level {
-  /** In the `search` level the learner chooses settings, and the engine searches for faults that lose a record under them. */
+  /**
+   * In the `search` level the learner chooses settings, and the engine searches for faults that lose a record under
+   * them.
+   */
   kind: 'story' | 'challenge' | 'search';
   /** The name must not change, because URLs and stored progress contain it. */
   name: string;

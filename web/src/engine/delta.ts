@@ -11,7 +11,9 @@ const isPrimitive = (value: Value) => value === null || typeof value !== 'object
  * `timeFields` names the fields that hold a model time. They are stored relative to the time of their frame.
  */
 export function createDeltaReader(timeFields: readonly string[]) {
-  /** The array items decoded so far. A similar item is stored as a delta against one of them, given by its index here. */
+  /**
+   * The array items decoded so far. A similar item is stored as a delta against one of them, given by its index here.
+   */
   const earlierItems: Value[] = [];
   let frameTime = 0;
 
@@ -19,7 +21,8 @@ export function createDeltaReader(timeFields: readonly string[]) {
     // Where there was no object or array before, the delta is the new value in full.
     if (isPrimitive(delta) || isPrimitive(before)) return readLiteral(delta);
     if (Array.isArray(delta)) {
-      // If the old value is an array, the delta is an edit (see `editArray`). If it is an object, the delta is `[replacement]`.
+      // If the old value is an array, the delta is an edit (see `editArray`). If it is an object, the delta is
+      // `[replacement]`.
       return Array.isArray(before) ? editArray(before, delta) : readLiteral(delta[0] as Value);
     }
     // A delta that is an object holds a further delta for each changed field or array index of the old value.

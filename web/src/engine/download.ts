@@ -1,5 +1,5 @@
-// Downloads with a time limit. A download that makes no progress counts as failed, so that the page can offer another try;
-// a browser alone would wait for minutes. The entry script is the small script that a page loads before this one.
+// Downloads with a time limit. A download that makes no progress counts as failed, so that the page can offer another
+// try; a browser alone would wait for minutes. The entry script is the small script that a page loads before this one.
 
 import type { StartedDownloads } from './early_download';
 

@@ -1,7 +1,9 @@
-// Requests the xz-compressed engine before the main script has loaded, for a story that has no recording to play meanwhile.
-// This file is part of the small entry script. `download.ts`, in the main script, takes the request over.
+// Requests the xz-compressed engine before the main script has loaded, for a story that has no recording to play
+// meanwhile. This file is part of the small entry script. `download.ts`, in the main script, takes the request over.
 
-/** By address, the requests that the entry script has started. Null marks an address that the main script has requested. */
+/**
+ * By address, the requests that the entry script has started. Null marks an address that the main script has requested.
+ */
 export const startedDownloads = new Map<string, { response: Promise<Response>; request: AbortController } | null>();
 
 export type StartedDownloads = typeof startedDownloads;

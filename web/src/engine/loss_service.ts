@@ -1,4 +1,5 @@
-// The worker's script that searches for faults that lose a record. Each call computes a slice of the search and reports the progress.
+// The worker's script that searches for faults that lose a record. Each call computes a slice of the search and reports
+// the progress.
 
 import init, { LossSearch } from '../../engine/loss.js';
 import type { LossRequest } from './plan';

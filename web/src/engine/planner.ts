@@ -1,5 +1,6 @@
-// The page's client for the planner, a WebAssembly module that runs in a worker. The planner reads pasted output of Kafka's tools,
-// and answers questions about that cluster, such as whether a broker can be restarted safely and by which steps.
+// The page's client for the planner, a WebAssembly module that runs in a worker. The planner reads pasted output of
+// Kafka's tools, and answers questions about that cluster, such as whether a broker can be restarted safely and by
+// which steps.
 
 import { loadOnce } from './download';
 import type { AnswerView, Columns, Overview } from './plan';
@@ -9,8 +10,9 @@ import { compilePlanner } from './wasm_modules';
 import { WorkerClient } from './worker_client';
 
 /**
- * What each kind of call returns: whether the paste is a story to play instead; the cluster's brokers, topics and groups; the
- * verdict on a question, with the steps to take; and the partitions for the grid beside that verdict, one for each column.
+ * What each kind of call returns: whether the paste is a story to play instead; the cluster's brokers, topics and
+ * groups; the verdict on a question, with the steps to take; and the partitions for the grid beside that verdict, one
+ * for each column.
  */
 type PlannerResults = { 'is-story': boolean; overview: Overview; answer: AnswerView; columns: Columns };
 

@@ -1,5 +1,5 @@
-// The worker's script for the planner, a WebAssembly module. The planner reads pasted output of Kafka's tools, and plans
-// maintenance of that cluster: whether a broker can be restarted safely, for example, and by which steps.
+// The worker's script for the planner, a WebAssembly module. The planner reads pasted output of Kafka's tools, and
+// plans maintenance of that cluster: whether a broker can be restarted safely, for example, and by which steps.
 
 import init, { isPlainStory, Planner } from '../../engine/planner.js';
 import type { Choices, Question } from './plan';
@@ -12,13 +12,19 @@ export interface PlannerInput {
 }
 
 export type PlannerCall =
-  /** Whether the text is a story to play (`isPlainStory`), rather than tool output or a story that was made from such output. */
+  /**
+   * Whether the text is a story to play (`isPlainStory`), rather than tool output or a story that was made from such
+   * output.
+   */
   | { kind: 'is-story' }
   /** A summary of the pasted cluster. */
   | { kind: 'overview' }
   /** The verdict on one of the page's fixed questions, such as "What if broker 2 crashes?", with the steps to take. */
   | { kind: 'answer'; question: Question }
-  /** The partitions for the grid beside that verdict, one for each column: at most `limit` of those whose name matches `filter`. */
+  /**
+   * The partitions for the grid beside that verdict, one for each column: at most `limit` of those whose name matches
+   * `filter`.
+   */
   | { kind: 'columns'; question: Question; filter: string; limit: number };
 
 export const serve = createService<PlannerInput, PlannerCall, Planner>(

@@ -1,6 +1,9 @@
 // The questions that the Why panel can ask. crates/explain answers them.
 
-/** A `broker` is an id, a `node` a process's name, and a `key` the board's name for a message or a parked (purgatory) request. */
+/**
+ * A `broker` is an id, a `node` a process's name, and a `key` the board's name for a message or a parked (purgatory)
+ * request.
+ */
 export type Question =
   /** Is the record at this offset committed? */
   | { kind: 'record'; partition: string; offset: number }

@@ -37,7 +37,10 @@ export interface PrecomputedAct {
 
 /** One recorded position with its time. Most idle positions are left out. */
 export interface ReelFrame extends Place {
-  /** Until when (µs) this frame is right: the time of the next position if the reel lacks that position, otherwise infinity. */
+  /**
+   * Until when (µs) this frame is right: the time of the next position if the reel lacks that position, otherwise
+   * infinity.
+   */
   validUntil: number;
   /** Decodes the frame when it is first called. */
   content(): FrameContent;
@@ -64,7 +67,9 @@ export function parseReel(text: string): Reel {
   return decodeReel(JSON.parse(text));
 }
 
-/** Reads free play's precomputed first acts. Their file omits the frames before each act, which `storyReel` supplies. */
+/**
+ * Reads free play's precomputed first acts. Their file omits the frames before each act, which `storyReel` supplies.
+ */
 export function parsePrecomputedActs(text: string, storyReel: Reel): PrecomputedAct[] {
   const acts = JSON.parse(text) as (Omit<PrecomputedAct, 'reel'> & { reel: EncodedReel })[];
   return acts.map(({ reel, ...act }) => ({

@@ -1,5 +1,5 @@
-// An engine that plays one story from its reel, which has one frame for each recorded position. It implements only part of
-// the engine's interface: the page queues whatever needs the other methods until the real engine has loaded.
+// An engine that plays one story from its reel, which has one frame for each recorded position. It implements only part
+// of the engine's interface: the page queues whatever needs the other methods until the real engine has loaded.
 
 import { type Engine, type EngineHost, hostWithoutRestart, type PendingRun, type Session } from './engine';
 import type { LogLine } from './explain';
@@ -8,7 +8,10 @@ import { lastWhere } from './sorted';
 import type { Board, StoryListing } from './view';
 import type { Viewport } from './viewport';
 
-/** `stories` is the list of shipped stories, empty until it is loaded. `requests` fetch the real engine or another story. */
+/**
+ * `stories` is the list of shipped stories, empty until it is loaded. `requests` fetch the real engine or another
+ * story.
+ */
 export function hostForReel(reel: Reel, stories: StoryListing[], requests: Required<EngineHost>['reel']): EngineHost {
   const listedOnReel = reel.next === null ? [reel.listing] : [reel.listing, reel.next];
   const engine: Partial<Engine> = {
@@ -55,7 +58,10 @@ export function sessionForReel(reel: Reel) {
     explainMetrics: () => [],
     free() {},
 
-    /** A lane is one partition's history on the time line. Shipped stories are short, so no changes are merged to save space. */
+    /**
+     * A lane is one partition's history on the time line. Shipped stories are short, so no changes are merged to save
+     * space.
+     */
     lanes(_edges, _columnsPerMark, detailed, others) {
       const { lanes, clients } = reel.lanes;
       const lanesOf = (indexes: Uint32Array) =>
@@ -107,10 +113,13 @@ export function sessionForReel(reel: Reel) {
   } satisfies Partial<Session>;
 }
 
-/** Trims a reel's full board to what the engine would return for this viewport (the part of the board that the page asks for). */
+/**
+ * Trims a reel's full board to what the engine would return for this viewport (the part of the board that the page asks
+ * for).
+ */
 export function clipToViewport(board: Board, viewport: Viewport): Board {
-  // Some fields describe single records: results (`told`, `rawClients`), `read`, `lost`, truncated (`cut`) and carried (`names`).
-  // They are present only if records are requested; those about a partition, only if its log is shown.
+  // Some fields describe single records: results (`told`, `rawClients`), `read`, `lost`, truncated (`cut`) and carried
+  // (`names`). They are present only if records are requested; those about a partition, only if its log is shown.
   const hasRecords = viewport.records > 0;
   const showsLog = (partition: string) => hasRecords && viewport.open.includes(partition);
   const showsAnyLog = board.partitions.some(({ name }) => showsLog(name));

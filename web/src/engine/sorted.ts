@@ -1,6 +1,9 @@
 // Binary search, for the lists that grow with a run.
 
-/** The index of the first item for which a predicate holds, or else the length. The predicate must hold for all later items too. */
+/**
+ * The index of the first item for which a predicate holds, or else the length. The predicate must hold for all later
+ * items too.
+ */
 export function firstIndexWhere<T>(items: readonly T[], predicate: (item: T) => boolean): number {
   let low = 0;
   let high = items.length;

@@ -1,4 +1,5 @@
-// Starts the engine, and restarts it after a Rust panic. This file is downloaded with the glue, the script that wasm-bindgen generates.
+// Starts the engine, and restarts it after a Rust panic. This file is downloaded with the glue, the script that
+// wasm-bindgen generates.
 
 import * as glue from '../../engine/engine.js';
 import type { Engine, EngineHost } from './engine';

@@ -1,5 +1,5 @@
-// The page's copy of a run's time line. A long run has tens of thousands of moments, so the engine sends only the new part,
-// with moments as plain numbers.
+// The page's copy of a run's time line. A long run has tens of thousands of moments, so the engine sends only the new
+// part, with moments as plain numbers.
 
 import type { Caption, MomentKindView, Place, TimelinePart } from './view';
 
@@ -14,10 +14,15 @@ export interface Moment extends Place {
   partition: string | null;
 }
 
-/** The run's `begin` and `end`, its partitions' names, captions, acts and violated invariants (`findings`), and its moments. */
+/**
+ * The run's `begin` and `end`, its partitions' names, captions, acts and violated invariants (`findings`), and its
+ * moments.
+ */
 export type Timeline = Readonly<Omit<TimelinePart, 'moments'> & { moments: readonly Moment[] }>;
 
-/** Where playback stops for a caption: at its later `stop`, where what it describes is visible, or else where it begins. */
+/**
+ * Where playback stops for a caption: at its later `stop`, where what it describes is visible, or else where it begins.
+ */
 export const captionStop = ({ stop, position, time }: Caption): Place => stop ?? { position, time };
 
 /** The caption that begins at a position, or for which playback stops there. */

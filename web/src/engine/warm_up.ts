@@ -1,5 +1,5 @@
-// Browsers compile a WebAssembly function when it is first called, which adds tens of milliseconds to the user's first action.
-// A small run that nobody sees makes those calls beforehand, while the page is idle.
+// Browsers compile a WebAssembly function when it is first called, which adds tens of milliseconds to the user's first
+// action. A small run that nobody sees makes those calls beforehand, while the page is idle.
 
 import type { Engine, EngineHost } from './engine';
 import { emptyViewport } from './viewport';
@@ -9,7 +9,10 @@ const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
 /** Long enough for an election. */
 const RUN_AFTER_ACT_MICROS = 11_000_000;
 
-/** Makes the engine calls of a typical first action, and yields between them. The numbers in the calls are arbitrary small amounts. */
+/**
+ * Makes the engine calls of a typical first action, and yields between them. The numbers in the calls are arbitrary
+ * small amounts.
+ */
 function* typicalCalls(engine: Engine): Generator<void> {
   const session = engine.open(STORY, '');
   let { position } = session.timeline(0).end;

@@ -1,13 +1,14 @@
-// Downloads and compiles the three WebAssembly modules: the engine, the planner (for pasted clusters) and the search for a
-// lost record. The build of `highwater.html` replaces this file and inlines the modules (web/one_file.config.mjs).
-// Each `new URL` has a literal file name, by which an embedder's bundler finds and publishes the file.
+// Downloads and compiles the three WebAssembly modules: the engine, the planner (for pasted clusters) and the search
+// for a lost record. The build of `highwater.html` replaces this file and inlines the modules
+// (web/one_file.config.mjs). Each `new URL` has a literal file name, by which an embedder's bundler finds and publishes
+// the file.
 
 import { download, withTimeout } from './download';
 import { isServedFromPackage, packageUrl } from './package_url';
 
 /**
- * Prefers the engine packed with xz, which is a quarter smaller than with a server's gzip. Only the package's own folder has
- * that file; a bundler publishes only the plain one.
+ * Prefers the engine packed with xz, which is a quarter smaller than with a server's gzip. Only the package's own
+ * folder has that file; a bundler publishes only the plain one.
  */
 export function compileEngine(): Promise<WebAssembly.Module> {
   return isServedFromPackage ? compilePackedEngine().catch(compilePlainEngine) : compilePlainEngine();

@@ -8,7 +8,9 @@ import type { Service, WorkerReply, WorkerRequest } from './worker_service';
 /** The module rejected the input. The message says why. */
 export class InvalidInputError extends Error {}
 
-/** Calls with the same input are queued. A call with another input cancels the queued ones, whose promises never settle. */
+/**
+ * Calls with the same input are queued. A call with another input cancels the queued ones, whose promises never settle.
+ */
 export abstract class WorkerClient<Input, Call> {
   protected abstract loadModule: () => Promise<WebAssembly.Module>;
   protected abstract WorkerScript: new () => Worker;

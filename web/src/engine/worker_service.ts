@@ -1,5 +1,5 @@
-// The worker's side of a call from `worker_client.ts`: starts the WebAssembly module, and turns its result or error into a reply.
-// Where workers are forbidden, the same code runs on the page's thread.
+// The worker's side of a call from `worker_client.ts`: starts the WebAssembly module, and turns its result or error
+// into a reply. Where workers are forbidden, the same code runs on the page's thread.
 
 export interface WorkerRequest<Input, Call> {
   module: WebAssembly.Module;
@@ -14,7 +14,8 @@ export type WorkerReply = { json: string } | { invalidInput: string } | { intern
 export type Service<Input, Call> = (request: WorkerRequest<Input, Call>) => Promise<WorkerReply>;
 
 /**
- * Returns the function that serves one request. In a worker, that function is also made the handler of incoming messages.
+ * Returns the function that serves one request. In a worker, that function is also made the handler of incoming
+ * messages.
  * @param init The function by which wasm-bindgen's script starts the module.
  * @param createSolver Builds the solver, the WebAssembly object that answers calls. Costly, so cached per input.
  * @param answer Returns the JSON for one call. The solver is created when `getSolver()` is first called.

@@ -1,6 +1,7 @@
-// A challenge being played. The learner makes moves, which are acts from a fixed list, and decides when time passes. The engine
-// judges the goals at the position on screen. Some challenges have an ending: a story line that puts the moves to the test.
-// The store holds the page's state; an intent is a user's request to it. `store.read` queries the run; `store.withPlayer` moves playback.
+// A challenge being played. The learner makes moves, which are acts from a fixed list, and decides when time passes.
+// The engine judges the goals at the position on screen. Some challenges have an ending: a story line that puts the
+// moves to the test. The store holds the page's state; an intent is a user's request to it. `store.read` queries the
+// run; `store.withPlayer` moves playback.
 
 import type { Challenge, Verdict } from '../engine/view';
 import { letItRun, playFor, playToNextMoment } from '../model/challenge_time';
@@ -37,7 +38,10 @@ export class ChallengePlay {
     if (this.verdict?.solvedAt && this.isOwnWork) this.#reportSolution(this.verdict.moves);
   }
 
-  /** False while a solution is being demonstrated, and in a run opened from a link until the learner has made a move in it. */
+  /**
+   * False while a solution is being demonstrated, and in a run opened from a link until the learner has made a move in
+   * it.
+   */
   get isOwnWork(): boolean {
     const { story, isFromLink } = this.context.store.state;
     return this.context.store.read((run) => !story?.showsSolution && (!isFromLink || run.isChanged)) ?? false;
@@ -54,7 +58,10 @@ export class ChallengePlay {
     queueMicrotask(() => this.context.dispatch('highwater-solved', detail));
   }
 
-  /** Turns *Next* into one step and *Play* into letting time run, and keeps menus from opening. Returns whether it took the intent. */
+  /**
+   * Turns *Next* into one step and *Play* into letting time run, and keeps menus from opening. Returns whether it took
+   * the intent.
+   */
   intercept(intent: Intent): boolean {
     if (intent.kind === 'next') this.oneStep();
     else if (intent.kind === 'play' && intent.direction === 'forwards') this.letItRun();

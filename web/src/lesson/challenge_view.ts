@@ -1,6 +1,7 @@
-// Draws a challenge: the task above the stage, and beside the stage the goals, the moves, the time controls and the hints.
-// A verdict is the engine's judgement of the goals. An ending is a story line that puts the learner's moves to the test.
-// An element with `data-news` is scrolled into view when that attribute changes. `navigation` has the links to other levels.
+// Draws a challenge: the task above the stage, and beside the stage the goals, the moves, the time controls and the
+// hints. A verdict is the engine's judgement of the goals. An ending is a story line that puts the learner's moves to
+// the test. An element with `data-news` is scrolled into view when that attribute changes. `navigation` has the links
+// to other levels.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -35,7 +36,10 @@ export function challengeView(play: ChallengePlay, shownRun: ShownRun, navigatio
     ${timeControls(play, shownRun)}`;
 }
 
-/** After a move the caption is the engine's narration of it. Only its headline is shown, since the rest assumes free play. */
+/**
+ * After a move the caption is the engine's narration of it. Only its headline is shown, since the rest assumes free
+ * play.
+ */
 function statusLine({ context, challenge, verdict }: ChallengePlay, { caption, narration }: ShownRun): unknown {
   const hasStoppedForIdleness = context.store.state.idleNotice !== null;
   const isStuck = hasStoppedForIdleness && !isDecided(verdict) && challenge.ending === null;
@@ -70,7 +74,10 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
   </div>`;
 }
 
-/** Compares `moves` with `fewest`, the length of the best known solution; `isShortest` says that none shorter exists. Null only states it. */
+/**
+ * Compares `moves` with `fewest`, the length of the best known solution; `isShortest` says that none shorter exists.
+ * Null only states it.
+ */
 function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | null): string {
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';

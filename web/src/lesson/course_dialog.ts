@@ -113,7 +113,8 @@ export class CourseDialog extends Modal {
     const { done, solutions, answers } = progressOf(this.progress.all, name);
     const [best] = solutions;
     const verdicts = Object.values(answers); // For each answered question, whether the answer was right.
-    // In a `search` level the learner chooses settings instead of making moves, so the solution's text is those settings.
+    // In a `search` level the learner chooses settings instead of making moves, so the solution's text is those
+    // settings.
     const solutionText = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
     const scoreText = verdicts.length > 0 && words.predicted(verdicts.filter(Boolean).length, verdicts.length);
     const onClick = (event: MouseEvent) => {

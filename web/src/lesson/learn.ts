@@ -1,6 +1,7 @@
-// The Learn feature. It follows the store (the page's state), and shows the course's list of levels or a lesson: a story with a
-// challenge or with questions. A level is a lesson of the course, which is a separate download. An intent is a user's request.
-// `state.coursePage` is null while the list is closed, '' for the list, or the name of a level to open.
+// The Learn feature. It follows the store (the page's state), and shows the course's list of levels or a lesson: a
+// story with a challenge or with questions. A level is a lesson of the course, which is a separate download. An intent
+// is a user's request. `state.coursePage` is null while the list is closed, '' for the list, or the name of a level to
+// open.
 
 import { html, nothing, render } from 'lit/html.js';
 import type { Level } from '../engine/course';
@@ -93,7 +94,10 @@ export class Learn {
     return this.#course.levels.find(({ name, text }) => name === story?.level && text === this.#lessonText);
   }
 
-  /** Opens a level or the list, which reports an unknown name. This runs during a redraw, so intents wait for a microtask. */
+  /**
+   * Opens a level or the list, which reports an unknown name. This runs during a redraw, so intents wait for a
+   * microtask.
+   */
   #showPage(page: string | null): void {
     this.#handledPage = page;
     const level = this.#course.levels.find(({ name }) => name === page);
@@ -110,7 +114,10 @@ export class Learn {
     }
   }
 
-  /** Imports the progress in the URL, and removes it so that it is not shared by accident. Opening the list calls this again. */
+  /**
+   * Imports the progress in the URL, and removes it so that it is not shared by accident. Opening the list calls this
+   * again.
+   */
   #importProgressLink(): void {
     const fragment = location.hash;
     if (!this.#isFullPage || !fragment.startsWith(PROGRESS_LINK)) return;
@@ -209,7 +216,8 @@ export class Learn {
     const navigation = this.#levelNavigation();
     container.dataset.kind = isChallenge ? 'challenge' : 'questions';
     render(isChallenge ? challengeView(lesson, shownRun, navigation) : lesson.view(shownRun, navigation), container);
-    // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its page.
+    // On a phone a new question, outcome or verdict (marked `data-news`) may be out of view. An embed never scrolls its
+    // page.
     const news = container.querySelector<HTMLElement>('[data-news]');
     if (news?.dataset.news !== this.#lastNewsKey && this.#isFullPage) news?.scrollIntoView({ block: 'nearest' });
     this.#lastNewsKey = news?.dataset.news;

@@ -1,5 +1,5 @@
-// What a lesson gets from the Learn feature. A lesson is a story with a challenge or with questions. It is either a level of
-// the course or a story that a user wrote.
+// What a lesson gets from the Learn feature. A lesson is a story with a challenge or with questions. It is either a
+// level of the course or a story that a user wrote.
 
 import type { LevelProgress } from '../model/progress';
 import type { Store } from '../model/store';

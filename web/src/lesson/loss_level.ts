@@ -1,4 +1,5 @@
-// The course's last level: the learner chooses settings, and a search tries faults to make those settings lose a record.
+// The course's last level: the learner chooses settings, and a search tries faults to make those settings lose a
+// record.
 
 import { html, nothing } from 'lit/html.js';
 import type { LossRequest } from '../engine/plan';

@@ -1,5 +1,6 @@
-// Runs the search for a lost record in a worker, and draws its progress and result inside a dialog. The search tries faults
-// on copies of a cluster. Topics and producers may differ in their settings; each combination is a case, searched separately.
+// Runs the search for a lost record in a worker, and draws its progress and result inside a dialog. The search tries
+// faults on copies of a cluster. Topics and producers may differ in their settings; each combination is a case,
+// searched separately.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { LossClient, loadLossSearch } from '../engine/loss';
@@ -67,7 +68,10 @@ export class LossSearch {
     this.#stop();
   }
 
-  /** One button both starts and stops the search, so that the focus stays on it. `noLossHeadline` is shown if no loss is found. */
+  /**
+   * One button both starts and stops the search, so that the focus stays on it. `noLossHeadline` is shown if no loss is
+   * found.
+   */
   view(startLabel: string, start: () => void, noLossHeadline = words.notFound): TemplateResult {
     const { outcome, runs: runCount = 0 } = this.#report ?? {};
     const progress = outcome?.kind === 'searching' ? outcome : null;

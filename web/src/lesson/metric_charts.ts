@@ -72,7 +72,8 @@ export class MetricCharts extends TabbedDialog<Tab> {
   #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: ShownRun): TemplateResult {
     const peak = changes.reduce((max, change) => ((change.value ?? 0) > (max.value ?? 0) ? change : max));
     const xOf = (micros: number) => (100 * (micros - begin.time)) / Math.max(1, end.time - begin.time);
-    // One bar per value, lasting until the next change. The chart is 100 wide; y runs from 0 (the peak) down to 1 (zero).
+    // One bar per value, lasting until the next change. The chart is 100 wide; y runs from 0 (the peak) down to 1
+    // (zero).
     const bars = changes.map(({ time: from, value }, i) => {
       if (value === null) return '';
       const left = xOf(from);

@@ -1,6 +1,7 @@
 // A story's questions: playback stops at each, the learner predicts the outcome, and the run then shows who was right.
-// The engine calls a question an `Ask`. It is asked at the point `at`, and its outcome is visible from the point `reveal`.
-// A stop is a place at which *Next* pauses. The store holds the page's state, and `notes` has the answers given so far.
+// The engine calls a question an `Ask`. It is asked at the point `at`, and its outcome is visible from the point
+// `reveal`. A stop is a place at which *Next* pauses. The store holds the page's state, and `notes` has the answers
+// given so far.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
@@ -33,12 +34,15 @@ export class Questions {
     this.#lastPosition = questionToAsk?.at.position ?? shownRun.position;
     // At the end of a story, *Next* would open another story.
     const isFinished = shownRun.nextAction === 'story' && store.state.hasInteracted;
-    // The page is still being drawn, so the jump back waits for a microtask, which runs before the browser paints the outcome.
+    // The page is still being drawn, so the jump back waits for a microtask, which runs before the browser paints the
+    // outcome.
     if (questionToAsk) queueMicrotask(() => store.send({ kind: 'go', ...questionToAsk.at }));
     else if (isFinished && this.context.progress()?.done === false) this.context.recordProgress({ done: true });
   }
 
-  /** Chooses an answer to the question on screen. Returns false if there is no such answer, or the outcome is visible. */
+  /**
+   * Chooses an answer to the question on screen. Returns false if there is no such answer, or the outcome is visible.
+   */
   answer(index: number): boolean {
     const { store } = this.context;
     const { shownRun } = store.state;
@@ -69,7 +73,10 @@ export class Questions {
     return this.#questions.findLast((ask) => ask.at.position <= shownRun.position && ask !== queued);
   }
 
-  /** One press of *Next* may both reveal an outcome and ask the next question. That question is queued until the learner continues. */
+  /**
+   * One press of *Next* may both reveal an outcome and ask the next question. That question is queued until the learner
+   * continues.
+   */
   #queuedQuestion(shownRun: ShownRun): Ask | undefined {
     const index = this.#questions.findLastIndex(({ at }) => at.position === shownRun.position);
     const previous = this.#questions[index - 1];

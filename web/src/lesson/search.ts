@@ -11,7 +11,9 @@ const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name
 /** A story that scores less than this share of the best score is dropped: it mentions a word only in passing. */
 const MIN_SCORE_SHARE = 0.1;
 
-/** Returns a search function. That function gives the best match first, or null if the query has no word to look for. */
+/**
+ * Returns a search function. That function gives the best match first, or null if the query has no word to look for.
+ */
 export function storySearch(stories: readonly ListedStory[]): (query: string) => ListedStory[] | null {
   const index = new MiniSearch<ListedStory>({
     idField: 'name',
@@ -23,7 +25,8 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
       prefix: (_, i, terms) => i === terms.length - 1,
       // A longer word may have one typing error.
       fuzzy: (term) => (term.length > 5 ? 1 : false),
-      // Stories named `without_…` switch off one of Kafka's rules and so do not show real Kafka. They get 40 % of their score.
+      // Stories named `without_…` switch off one of Kafka's rules and so do not show real Kafka. They get 40 % of their
+      // score.
       boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
     },
   });
@@ -42,7 +45,10 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
   };
 }
 
-/** Splits a text into search terms: filler words are dropped; any other word becomes its first synonym, or else its stem. */
+/**
+ * Splits a text into search terms: filler words are dropped; any other word becomes its first synonym, or else its
+ * stem.
+ */
 function termsOf(text: string): string[] {
   const lowerCase = (language ? normaliseTranslated(text, language.search) : text).toLowerCase();
   const phrasesAsWords = phrases.reduce((text, [phrase, word]) => text.replace(phrase, word), lowerCase);

@@ -1,4 +1,5 @@
-// The dialog in which a story is chosen by the question that it answers. Without a query it shows all stories in groups.
+// The dialog in which a story is chosen by the question that it answers. Without a query it shows all stories in
+// groups.
 
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';

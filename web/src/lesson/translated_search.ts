@@ -6,7 +6,9 @@ const CHINESE = /\p{Script=Han}+/gu;
 
 const withoutAccents = (text: string) => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
 
-/** What replaces each filler word and synonym, and a pattern that finds them. Built once, since a page has one language. */
+/**
+ * What replaces each filler word and synonym, and a pattern that finds them. Built once, since a page has one language.
+ */
 let vocabulary: { replacements: Map<string, string>; pattern: RegExp } | undefined;
 
 /** Chinese has no spaces, so it is searched by overlapping pairs of characters: ABC becomes "AB BC". */

@@ -1,6 +1,7 @@
-// Carries out the user's actions: running story lines at the position on screen, undo and redo, and switching to another branch
-// (a version of the run that the user can return to). An action is first computed on a copy of the run, so that an error changes
-// nothing. A long one is computed in slices, between which the page can draw. `presenter` holds the run and the page's state.
+// Carries out the user's actions: running story lines at the position on screen, undo and redo, and switching to
+// another branch (a version of the run that the user can return to). An action is first computed on a copy of the run,
+// so that an error changes nothing. A long one is computed in slices, between which the page can draw. `presenter`
+// holds the run and the page's state.
 
 import { isStoryError } from '../engine/engine';
 import type { Place, StoryError } from '../engine/view';
@@ -17,12 +18,18 @@ import { type OpenResult, prepareRun } from './slices';
 import type { ShownRun } from './state';
 import { engineLists, StorePart } from './store_part';
 
-/** A line that was run on a copy, with the position and time at which the user acted; or its error (null if there is no run). */
+/**
+ * A line that was run on a copy, with the position and time at which the user acted; or its error (null if there is no
+ * run).
+ */
 type ActResult = { played: PlayedAct; actedAt: Place } | { error: StoryError | null };
 type OnDone = (error: StoryError | null) => void;
 
 export class Actions extends StorePart {
-  /** Sends one record to a partition, with the produce form's key, value and acks. `losesAnswer` drops the leader's response. */
+  /**
+   * Sends one record to a partition, with the produce form's key, value and acks. `losesAnswer` drops the leader's
+   * response.
+   */
   sendRecord({ board }: ShownRun, partitionName: string, losesAnswer = false): void {
     const partition = board.partitions.find((partition) => partition.name === partitionName);
     if (partition === undefined) return;
@@ -32,7 +39,10 @@ export class Actions extends StorePart {
     this.produce(draft, losesAnswer && canLoseAnswer ? `lose b${partition.leader}>${producer}\n` : '');
   }
 
-  /** Sends the content of the produce form (`draft`) and plays what follows. `linesBefore` run first. An error opens the form. */
+  /**
+   * Sends the content of the produce form (`draft`) and plays what follows. `linesBefore` run first. An error opens the
+   * form.
+   */
   produce(draft: Draft, linesBefore = ''): void {
     const { shownRun, draft: typedDraft } = this.presenter.state;
     if (shownRun === null || draft.topic === '') return;
@@ -70,7 +80,8 @@ export class Actions extends StorePart {
     try {
       const lines = waitUntil === undefined ? line : `run to ${waitUntil}us\n${line}`;
       const played = yield* run.tryAct(shownRun.position, lines);
-      // Yielding 100 % ends the slice, so that `#applyToRun` gets its own. If the user cancels in between, the copy is freed.
+      // Yielding 100 % ends the slice, so that `#applyToRun` gets its own. If the user cancels in between, the copy is
+      // freed.
       const finalProgressPercent = 100;
       yield* freeOnFailure(played.copy, [finalProgressPercent]);
       return { played, actedAt: shownRun };
@@ -124,7 +135,10 @@ export class Actions extends StorePart {
     this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeNeededIn(id));
   }
 
-  /** Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a branch. */
+  /**
+   * Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a
+   * branch.
+   */
   undo(): void {
     if (!this.sliceRunner.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
   }
@@ -133,7 +147,9 @@ export class Actions extends StorePart {
     this.#switchBranch(this.presenter.state.branchToRedo, () => this.branches.redo());
   }
 
-  /** Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show. */
+  /**
+   * Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show.
+   */
   #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0): void {
     const switchAndShow = () => {
       this.player.halt();
@@ -191,8 +207,9 @@ export class Actions extends StorePart {
 }
 
 /**
- * The time to which the run must advance before an act, in µs since the story's `begin` line; undefined if it need not advance.
- * The user expects an act at the time on screen. In free play and in a challenge, that can be well after the latest step.
+ * The time to which the run must advance before an act, in µs since the story's `begin` line; undefined if it need not
+ * advance. The user expects an act at the time on screen. In free play and in a challenge, that can be well after the
+ * latest step.
  */
 export function timeToAdvanceTo({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
   const actsBetweenSteps = isFreePlay || lesson === 'challenge';

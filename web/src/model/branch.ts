@@ -1,5 +1,5 @@
-// A branch is a run that the user can return to. A run is left behind as a branch when the user acts in its past, or opens
-// another story or a link. A branch is named after the user's first action in it.
+// A branch is a run that the user can return to. A run is left behind as a branch when the user acts in its past, or
+// opens another story or a link. A branch is named after the user's first action in it.
 
 import type { Timeline } from '../engine/timeline';
 import type { ActView, Place } from '../engine/view';
@@ -41,7 +41,10 @@ export function isSameStory(a: StoryMetadata | null, b: StoryMetadata | null): b
   return a === b || (a?.name != null && a.name === b?.name);
 }
 
-/** The user's acts after a position, by default all of them. `byHand` is true for an act of the user, false for one of the story. */
+/**
+ * The user's acts after a position, by default all of them. `byHand` is true for an act of the user, false for one of
+ * the story.
+ */
 export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActView[] {
   return acts.filter((act) => act.byHand && act.position > position);
 }
@@ -50,7 +53,10 @@ export function lastUserAct({ acts }: Timeline): ActView | undefined {
   return acts.findLast(({ byHand }) => byHand);
 }
 
-/** Whether the run after a position is worth keeping as a branch: it has acts or captions, or moments that the user has watched. */
+/**
+ * Whether the run after a position is worth keeping as a branch: it has acts or captions, or moments that the user has
+ * watched.
+ */
 export function isWorthKeeping(
   { acts, captions, moments }: Timeline,
   position: number,
@@ -61,7 +67,10 @@ export function isWorthKeeping(
   return acts.some(isAhead) || captions.some(isAhead) || hasWatchedMoments;
 }
 
-/** The metadata of a story after its text was changed. It is a new object, so that `isSameStory` takes it for another story. */
+/**
+ * The metadata of a story after its text was changed. It is a new object, so that `isSameStory` takes it for another
+ * story.
+ */
 export function metadataOfChangedStory(story: StoryMetadata | null): StoryMetadata {
   if (story !== null && story.name === null) return { ...story };
   return { name: null, title: pageWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };

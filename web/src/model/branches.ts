@@ -1,7 +1,8 @@
-// Keeps the branches: the run on screen, and the runs that the user can return to. Acting in the past forks a run, and both sides
-// are kept. Switching between them keeps the time on screen, so that they can be compared. Old branches free their memory in the
-// engine, and are replayed from their story and acts when needed. Undo makes a temporary branch, a prefix, by cutting a copy of the
-// run short. `presenter` holds the run on screen and the page's state. A `Place` is a position in a run together with its time.
+// Keeps the branches: the run on screen, and the runs that the user can return to. Acting in the past forks a run, and
+// both sides are kept. Switching between them keeps the time on screen, so that they can be compared. Old branches free
+// their memory in the engine, and are replayed from their story and acts when needed. Undo makes a temporary branch, a
+// prefix, by cutting a copy of the run short. `presenter` holds the run on screen and the page's state. A `Place` is a
+// position in a run together with its time.
 
 import type { Place } from '../engine/view';
 import { type ForkPoint, isSameStory, isWorthKeeping, lastUserAct, type StoryMetadata, userActsAfter } from './branch';
@@ -14,7 +15,10 @@ import type { State } from './state';
 const MAX_RUNS_IN_MEMORY = 3;
 const MAX_TITLE_LENGTH = 80;
 
-/** `at` is where the user left the branch, `seen` the furthest position shown, and `acts` what the user did after the fork. */
+/**
+ * `at` is where the user left the branch, `seen` the furthest position shown, and `acts` what the user did after the
+ * fork.
+ */
 type BranchRecord = BranchFields & { story: StoryMetadata | null; forkPoint: ForkPoint | null; run: Run };
 
 type BranchState = Pick<State, 'branches' | 'currentBranch' | 'comparedBranch' | 'actToUndo' | 'branchToRedo'>;
@@ -35,7 +39,10 @@ export class Branches {
 
   constructor(private readonly presenter: Presenter) {}
 
-  /** Puts a new run on screen, as a new branch. If a branch of the same story without user acts exists, that branch is reused. */
+  /**
+   * Puts a new run on screen, as a new branch. If a branch of the same story without user acts exists, that branch is
+   * reused.
+   */
   begin(run: Run, story: StoryMetadata | null, options?: { keepsPrevious: boolean }): BranchState {
     this.leave(options);
     const isDuplicate = (branch: BranchRecord) =>
@@ -49,7 +56,10 @@ export class Branches {
     return this.listed();
   }
 
-  /** Takes the run off the screen. It is kept if the user has changed it, if another forked from it, or with `keepsPrevious`. */
+  /**
+   * Takes the run off the screen. It is kept if the user has changed it, if another forked from it, or with
+   * `keepsPrevious`.
+   */
   leave({ keepsPrevious } = { keepsPrevious: false }): void {
     const previous = this.#current;
     this.#clearRedoStack();
@@ -63,7 +73,9 @@ export class Branches {
     this.#unloadOldRuns();
   }
 
-  /** Adds an act to the run at the position on screen, and keeps the run's old future as a branch. Returns the new end. */
+  /**
+   * Adds an act to the run at the position on screen, and keeps the run's old future as a branch. Returns the new end.
+   */
   adoptAct(act: PlayedAct): Place {
     const { shownRun, furthestPosition } = this.presenter;
     const branch = this.#current;
@@ -99,7 +111,10 @@ export class Branches {
     return isSameStoryShown && target.at.time !== time ? time : 0;
   }
 
-  /** The id of the parent branch, if the last action is the one that forked from it, so that `undo` returns there. Else null. */
+  /**
+   * The id of the parent branch, if the last action is the one that forked from it, so that `undo` returns there. Else
+   * null.
+   */
   get undoTarget(): number | null {
     if (this.#current?.forkPoint == null) return null;
     const { run, forkPoint } = this.#current;
@@ -107,7 +122,10 @@ export class Branches {
     return firstAct !== undefined && firstAct === run.actToUndo ? forkPoint.from : null;
   }
 
-  /** Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was left. */
+  /**
+   * Switches to a branch. One of the same story is shown at the time on screen; one of another story, where it was
+   * left.
+   */
   goTo(id: number): Destination | null {
     const target = this.#find(id);
     const previous = this.#current;
@@ -149,7 +167,10 @@ export class Branches {
     this.presenter.set(this.listed());
   }
 
-  /** All branches in their stored format. A branch's `head` (its story's metadata) and `text` are indexes into `heads` and `texts`. */
+  /**
+   * All branches in their stored format. A branch's `head` (its story's metadata) and `text` are indexes into `heads`
+   * and `texts`.
+   */
   toSaved(): SavedBranches | null {
     if (this.#current === null) return null;
     this.#savePlace();
@@ -162,7 +183,8 @@ export class Branches {
       head: heads.indexOf(story),
       text: texts.indexOf(run.story),
     }));
-    // A shipped story's metadata is its whole entry in the list of stories. The preview picture in it need not be stored.
+    // A shipped story's metadata is its whole entry in the list of stories. The preview picture in it need not be
+    // stored.
     const withoutPicture = (story: StoryMetadata | null) =>
       story?.name ? { name: story.name, title: story.title, summary: story.summary } : story;
     return { heads: heads.map(withoutPicture), texts, all, current: this.#current.id, undone: this.#redoStack };
@@ -278,8 +300,8 @@ function isUnchangedStory({ forkPoint, title, acts }: BranchRecord): boolean {
 }
 
 /**
- * The place in `target` that matches one in `source`: where `target` was left, if that has the same time; before their fork, the
- * same position; otherwise the last position at that time.
+ * The place in `target` that matches one in `source`: where `target` was left, if that has the same time; before their
+ * fork, the same position; otherwise the last position at that time.
  */
 function matchingPlace(target: BranchRecord, source: BranchRecord, { position, time }: Place): Place {
   if (target.at.time === time) return target.at;

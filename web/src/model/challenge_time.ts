@@ -1,5 +1,6 @@
-// The three buttons that let time pass in a challenge: *Wait*, *Let it run* and *One step*. The run is computed only up to the
-// user's last act, so each of them first computes what lies ahead. `presenter` holds the run, and `player` moves through it.
+// The three buttons that let time pass in a challenge: *Wait*, *Let it run* and *One step*. The run is computed only up
+// to the user's last act, so each of them first computes what lies ahead. `presenter` holds the run, and `player` moves
+// through it.
 
 import type { Place } from '../engine/view';
 import { nextStop } from './playback_plan';
@@ -39,12 +40,16 @@ export function playToNextMoment(presenter: Presenter, player: Player): boolean 
   return isFound;
 }
 
-/** Computes the run up to `micros` after the time on screen, and plans its playback. Returns the position and time reached. */
+/**
+ * Computes the run up to `micros` after the time on screen, and plans its playback. Returns the position and time
+ * reached.
+ */
 function extendAndPlan(presenter: Presenter, micros: number): Place | null {
   const { run, shownRun } = presenter;
   if (run === null || shownRun === null) return null;
   const targetTime = Math.round(shownRun.time) + micros;
-  // A run ends at its last step, and even an idle cluster takes a step each second, so one more second covers the target.
+  // A run ends at its last step, and even an idle cluster takes a step each second, so one more second covers the
+  // target.
   run.extendToTime(targetTime + SECOND);
   const { end } = run.timeline;
   const time = Math.max(shownRun.time, Math.min(targetTime, end.time));

@@ -1,5 +1,6 @@
-// Plays two runs side by side: the original, and one with a changed setting. Each counts model time (µs) from its own beginning, so
-// one time finds the matching point in both. They share one playback schedule, which maps wall time (ms on screen) to model time.
+// Plays two runs side by side: the original, and one with a changed setting. Each counts model time (µs) from its own
+// beginning, so one time finds the matching point in both. They share one playback schedule, which maps wall time (ms
+// on screen) to model time.
 
 import type { Engine } from '../engine/engine';
 import type { WhatIfReport } from '../engine/explain';
@@ -80,7 +81,10 @@ export class Comparison {
     return time >= this.end ? this.schedule.durationMs : wallMsAt(this.schedule, placeAtTime(time));
   }
 
-  /** A copy of `base` that shows `runs[side]` at `time`. Captions are left out: they are true only of the run they were written for. */
+  /**
+   * A copy of `base` that shows `runs[side]` at `time`. Captions are left out: they are true only of the run they were
+   * written for.
+   */
   shownRunAt(side: number, time: number, viewport: Viewport, base: ShownRun): ShownRun {
     const run = this.runs[side] as Run;
     const timeline = { ...run.timeline, captions: [] };
@@ -95,7 +99,10 @@ export class Comparison {
     return { ...base, timeline, position, time, board, recentEvents, focus, caption: null, narration: null };
   }
 
-  /** Carries out a request of the user that moves in time or picks a partition, and returns true. Returns false for any other. */
+  /**
+   * Carries out a request of the user that moves in time or picks a partition, and returns true. Returns false for any
+   * other.
+   */
   handle(intent: Intent): boolean {
     // Sharing pauses first, so that the link has the time on screen. The intent itself is left to the caller.
     if (intent.kind === 'share') this.seek(this.time);

@@ -1,11 +1,13 @@
-// Long computations of the engine, written as generators that yield often. `slices.ts` decides at which yields the page may draw.
-// The engine simulates a run in steps, each of which delivers a message, fires a timer or carries out a command.
+// Long computations of the engine, written as generators that yield often. `slices.ts` decides at which yields the page
+// may draw. The engine simulates a run in steps, each of which delivers a message, fires a timer or carries out a
+// command.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../engine/engine';
 
 /**
- * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. If `next()` passes it a deadline on the
- * clock of `performance.now()`, it may work until then without yielding. If it is cancelled, it frees what it holds.
+ * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. If `next()` passes it a deadline
+ * on the clock of `performance.now()`, it may work until then without yielding. If it is cancelled, it frees what it
+ * holds.
  */
 export type Computation<T = void> = Generator<number, T, number | undefined>;
 
@@ -19,7 +21,10 @@ export function runToEnd<T>(computation: Computation<T>): T {
   }
 }
 
-/** Runs a computation on an object in the engine's memory, and frees the object if the computation fails or is cancelled. */
+/**
+ * Runs a computation on an object in the engine's memory, and frees the object if the computation fails or is
+ * cancelled.
+ */
 export function* freeOnFailure<T extends { free(): void }>(resource: T, computation: Iterable<number>): Computation<T> {
   let mustFree = true;
   try {
@@ -27,7 +32,8 @@ export function* freeOnFailure<T extends { free(): void }>(resource: T, computat
     mustFree = false;
     return resource;
   } catch (error) {
-    // A `StoryError` reports a mistake in the story. Any other error is taken for a panic, after which nothing can be freed.
+    // A `StoryError` reports a mistake in the story. Any other error is taken for a panic, after which nothing can be
+    // freed.
     mustFree = isStoryError(error);
     throw error;
   } finally {

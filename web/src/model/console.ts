@@ -1,5 +1,6 @@
-// The console shows the output of one of Kafka's tools. This file holds the chosen tool with its options, and gets its output from
-// the engine through a story line. Two choices are not Kafka's tools: `typed` is the command prompt, and `ran` lists the past commands.
+// The console shows the output of one of Kafka's tools. This file holds the chosen tool with its options, and gets its
+// output from the engine through a story line. Two choices are not Kafka's tools: `typed` is the command prompt, and
+// `ran` lists the past commands.
 
 import { isStoryError, type Session } from '../engine/engine';
 import type { Printed } from '../engine/explain';
@@ -45,7 +46,10 @@ export function consoleOutputOf(
   }
 }
 
-/** The story line that prints the tool's output; null if there is none. For '' the engine prints all commands run so far. */
+/**
+ * The story line that prints the tool's output; null if there is none. For '' the engine prints all commands run so
+ * far.
+ */
 function printingLine({ tool, topic, client, option }: OpenConsole, board: Board, acts: ActView[]): string | null {
   const joinWords = (...parts: (string | null)[]) => parts.filter(Boolean).join(' ');
   const clientName = client ?? clientsOf(board, tool)[0];

@@ -26,7 +26,10 @@ export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionV
 export const lineOfDraft = (board: Board, draft: Draft): string =>
   produceLine({ ...draft, from: producerFor(board, draft.acks) });
 
-/** An existing producer to send from: one in a transaction (if acks=all), else an ordinary one, preferably with these acks. */
+/**
+ * An existing producer to send from: one in a transaction (if acks=all), else an ordinary one, preferably with these
+ * acks.
+ */
 export function producerFor({ producers }: Board, acks: Acks): string | null {
   // A producer has a `state` only while it is down or paused.
   const running = producers.filter(({ state }) => state === undefined);
@@ -35,7 +38,10 @@ export function producerFor({ producers }: Board, acks: Acks): string | null {
   return (inTransaction ?? ordinary.find((producer) => producer.acks === acks) ?? ordinary[0])?.node ?? null;
 }
 
-/** The key after the draft was sent. A number at its end rises by the count sent, at the same width: order-009, order-010. */
+/**
+ * The key after the draft was sent. A number at its end rises by the count sent, at the same width: order-009,
+ * order-010.
+ */
 export function nextKey({ key, count }: Draft): string {
   const sentCount = BigInt(Number.parseInt(count, 10) || 1);
   return key.replace(/\d+$/, (digits) => String(BigInt(digits) + sentCount).padStart(digits.length, '0'));

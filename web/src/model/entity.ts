@@ -1,4 +1,5 @@
-// An entity is anything in the cluster that the user can select and inspect. A `node` is a process's name in a story, such as c1.
+// An entity is anything in the cluster that the user can select and inspect. A `node` is a process's name in a story,
+// such as c1.
 
 export type Entity =
   | { kind: 'broker'; id: number }

@@ -1,4 +1,5 @@
-// Default values for the forms in menus. A command's form shows the fields listed here at once, and collapses its other optional ones.
+// Default values for the forms in menus. A command's form shows the fields listed here at once, and collapses its other
+// optional ones.
 
 import type { ActView, Board } from '../engine/view';
 import { unusedClientName, unusedName } from './new_clients';
@@ -15,7 +16,9 @@ export interface MenuContext {
 /** The value to begin with, then the values to offer as buttons. An empty value leaves the argument out. */
 type Defaults = readonly [initial: string | number, ...presets: (string | number)[]];
 
-/** For each field, the other fields that replace it: once one of them is filled in, the field's default does not apply. */
+/**
+ * For each field, the other fields that replace it: once one of them is filled in, the field's default does not apply.
+ */
 export const DEFAULT_REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
   partitions: ['assignment'],
   'replication-factor': ['assignment'],
@@ -37,7 +40,10 @@ const FIXED_DEFAULTS: Record<string, Record<string, Defaults>> = {
   'groups reset-offsets': { to: ['earliest', 'earliest', 'latest'] },
 };
 
-/** The defaults of a command's form, by field name. `subject` is the partition, topic or process whose menu has the command. */
+/**
+ * The defaults of a command's form, by field name. `subject` is the partition, topic or process whose menu has the
+ * command.
+ */
 export function formDefaults(context: MenuContext, command: string, subject: string): Record<string, Defaults> {
   const { board, partitions } = context;
   const partition = board.partitions.find(({ name }) => name === subject);

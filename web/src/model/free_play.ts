@@ -1,6 +1,7 @@
-// Free play is the story in which the user does all the acting. It is shared, edited and undone like any other, but is played
-// differently: time goes on for ever in slow motion, and only long waits are shortened. This file builds its playback schedule,
-// which maps wall time (ms on screen) to model time (µs) in segments that `play` in slow motion or `skip` through a wait.
+// Free play is the story in which the user does all the acting. It is shared, edited and undone like any other, but is
+// played differently: time goes on for ever in slow motion, and only long waits are shortened. This file builds its
+// playback schedule, which maps wall time (ms on screen) to model time (µs) in segments that `play` in slow motion or
+// `skip` through a wait.
 
 import type { Timeline } from '../engine/timeline';
 import type { Board, Place, ReplicaView } from '../engine/view';
@@ -30,20 +31,27 @@ const WALL_MS_PER_MICRO = 0.01;
 const LONG_WAIT = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 100_000 };
 /** Skipping takes 0.6 s, and another second for each 3 s of the wait, but at most 3.6 s. */
 const skipWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
-/** The least wall time from an acknowledgement (acks=1) to a follower's copy (`pulled`), so that the user can crash the leader. */
+/**
+ * The least wall time from an acknowledgement (acks=1) to a follower's copy (`pulled`), so that the user can crash the
+ * leader.
+ */
 const CRASH_WINDOW_MS = 2400;
 const SPEED_UP_WHILE_RECORDS_QUEUE = 6;
 /** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
 const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
 const QUORUM_FLIGHT = { micros: 500, wallMs: 1000 };
 
-/** Plays in slow motion from each notable moment to the next. A `MomentGroup` is one such moment, or several similar ones. */
+/**
+ * Plays in slow motion from each notable moment to the next. A `MomentGroup` is one such moment, or several similar
+ * ones.
+ */
 export function freePlaySchedule(begin: Place, end: Place, groups: readonly MomentGroup[]): PlaybackSchedule {
   const schedule = new ScheduleBuilder(begin);
   const playTo = (to: Place, minWallMs = 0, maxPosition?: number) =>
     schedule.add('play', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
   groups.forEach(({ place, kind }, index) => {
-    // On the way to the group only the time is known. Playback looks up the position, between `position` and `maxPosition`.
+    // On the way to the group only the time is known. Playback looks up the position, between `position` and
+    // `maxPosition`.
     const { position, time } = schedule.end;
     const waitMicros = place.time - time;
     const maxPosition = place.position - 1;
@@ -65,8 +73,9 @@ export function freePlaySchedule(begin: Place, end: Place, groups: readonly Mome
 }
 
 /**
- * How many times faster than its schedule free play runs. A broker takes a producer's next request only after it has answered the one
- * before, so records that are sent in quick succession would otherwise queue for a whole round of replication.
+ * How many times faster than its schedule free play runs. A broker takes a producer's next request only after it has
+ * answered the one before, so records that are sent in quick succession would otherwise queue for a whole round of
+ * replication.
  */
 export function speedUpFactor({ producers, partitions }: Board): number {
   const hasQueuedRecords = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
@@ -83,7 +92,8 @@ const DELAY_WITH_RINGS_MS = 68;
  * small dots and slow rings, which need few frames.
  */
 export function frameDelayMs({ messages, producers, partitions }: Board): number {
-  // The engine marks no fetch request as idle. A follower's has news only if its leader does not know where its log ends.
+  // The engine marks no fetch request as idle. A follower's has news only if its leader does not know where its log
+  // ends.
   const isEndKnown = ({ leaderKnows, logEndOffset }: ReplicaView) => (leaderKnows ?? logEndOffset) === logEndOffset;
   const areAllEndsKnown = partitions.every(({ replicas }) => replicas.every(isEndKnown));
   const idleRequests = areAllEndsKnown ? ['consumer-fetch', 'fetch'] : ['consumer-fetch'];
@@ -95,14 +105,19 @@ export function frameDelayMs({ messages, producers, partitions }: Board): number
 /** After these commands a follower may fall behind, although no connection is broken. */
 const DELAYING_COMMANDS = ['slow', 'slow-disk', 'hold-replica'];
 
-/** How far free play is computed ahead: past a broker's 9 s session, and if a follower may lag, past the 45 s until it leaves the ISR. */
+/**
+ * How far free play is computed ahead: past a broker's 9 s session, and if a follower may lag, past the 45 s until it
+ * leaves the ISR.
+ */
 export function lookAheadMicros({ links }: Board, { acts }: Timeline): number {
   const mayLag =
     links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYING_COMMANDS.includes(command));
   return mayLag ? 50_000_000 : 12_000_000;
 }
 
-/** A consumer without a group reads only what it is assigned. These lines assign new partitions to free play's consumer. */
+/**
+ * A consumer without a group reads only what it is assigned. These lines assign new partitions to free play's consumer.
+ */
 export function linesToReadNewPartitions(timeline: Timeline, board: Board, topic: string): string {
   if (topic !== FREE_PLAY_TOPIC || !isFreePlay(timeline)) return '';
   // A consumer has a `state` only while it is down or paused.

@@ -1,7 +1,7 @@
-// Chooses which moments playback shows, and groups the repeated ones. A cluster does most things once
-// per replica, per partition or per retry; each such series is shown as one moment with a count.
-// A moment is chosen by its `weight`, which is its importance from 1 to 10, and by whether its partition is in focus. The focus is
-// what the current caption or the user's last act is about, or by default `openPartition`, the one that the user is looking at.
+// Chooses which moments playback shows, and groups the repeated ones. A cluster does most things once per replica, per
+// partition or per retry; each such series is shown as one moment with a count. A moment is chosen by its `weight`,
+// which is its importance from 1 to 10, and by whether its partition is in focus. The focus is what the current caption
+// or the user's last act is about, or by default `openPartition`, the one that the user is looking at.
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import { captionStop, type Moment, type Timeline } from '../engine/timeline';
@@ -26,7 +26,10 @@ export interface MomentGroup {
 const MIN_SHOWN_WEIGHT = 3;
 /** Playback does not slow down for a group below this weight, such as a lost connection. */
 export const MIN_STOP_WEIGHT = 4;
-/** From this weight on (leader changes, acts, violated invariants) a moment is shown even if its partition is not in focus. */
+/**
+ * From this weight on (leader changes, acts, violated invariants) a moment is shown even if its partition is not in
+ * focus.
+ */
 export const ALWAYS_SHOWN_WEIGHT = 9;
 /** With more partitions than this, only the open one is in focus by default. */
 const MAX_PARTITIONS_IN_FOCUS = 8;
@@ -68,7 +71,10 @@ export function mayShowAfter({ moments, captions }: Timeline, position: number):
 
 export const hasManyPartitions = ({ partitions }: Timeline): boolean => partitions.length > MAX_PARTITIONS_IN_FOCUS;
 
-/** The moments of each step join their partition's retry loop, or a recent group of the same kind, or else start a group. */
+/**
+ * The moments of each step join their partition's retry loop, or a recent group of the same kind, or else start a
+ * group.
+ */
 function groupSeries(moments: readonly Moment[]): MomentGroup[] {
   type Series = { group: MomentGroup; startTime: number };
   const series: Series[] = [];
@@ -115,7 +121,10 @@ function withCaptions(groups: MomentGroup[], { captions, begin }: Timeline): Mom
   return groups;
 }
 
-/** The positions at which a caption or an act of the user changes the focus, in order. A null focus is all but internal topics. */
+/**
+ * The positions at which a caption or an act of the user changes the focus, in order. A null focus is all but internal
+ * topics.
+ */
 function focusChangesOf(timeline: Timeline, defaultFocus: string[] | null) {
   const byCaptions = timeline.captions.map(({ position, focus }) => {
     // Internal topics never get the focus: showing every offset commit of a consumer group would take minutes.
@@ -139,7 +148,10 @@ export function userActSinceCaption(timeline: Timeline, position: number): ActVi
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
 }
 
-/** The focus at a position: what the caption names, or, after an act of the user, the first partition that the act affected. */
+/**
+ * The focus at a position: what the caption names, or, after an act of the user, the first partition that the act
+ * affected.
+ */
 export function focusAt(timeline: Timeline, position: number): string[] {
   const act = userActSinceCaption(timeline, position);
   return act === null ? (captionAt(timeline, position)?.focus ?? []) : focusOfAct(timeline, act);

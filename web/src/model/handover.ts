@@ -1,5 +1,6 @@
-// Switches from a reel to the engine. Until then, `host.reel` is defined. An intent (a request of the user) that the reel cannot serve is queued until the engine has
-// taken over at the position on screen. Free play's reel can serve a few acts too, because it has their results precomputed.
+// Switches from a reel to the engine. Until then, `host.reel` is defined. An intent (a request of the user) that the
+// reel cannot serve is queued until the engine has taken over at the position on screen. Free play's reel can serve a
+// few acts too, because it has their results precomputed.
 
 import type { EngineHost } from '../engine/engine';
 import type { Place } from '../engine/view';
@@ -26,7 +27,10 @@ export class Handover {
 
   constructor(private readonly presenter: Presenter) {}
 
-  /** The place (position and time) for which the reel has precomputed this act. Null if it has not, or if an earlier act is queued. */
+  /**
+   * The place (position and time) for which the reel has precomputed this act. Null if it has not, or if an earlier act
+   * is queued.
+   */
   placeOfPrecomputedAct(intent: Intent): Place | null {
     const { run, host, shownRun, state } = this.presenter;
     if (host.reel === undefined || shownRun === null || this.#queue.some(isAct)) return null;
@@ -42,14 +46,18 @@ export class Handover {
     return this.#queue.filter((intent) => isAct(intent) || intent.kind === 'draft');
   }
 
-  /** Requests the download that an intent needs, and queues the intent for the engine. False if it can be handled at once. */
+  /**
+   * Requests the download that an intent needs, and queues the intent for the engine. False if it can be handled at
+   * once.
+   */
   deferUntilDownloaded(intent: Intent): boolean {
     const { host, state } = this.presenter;
     if (host.reel === undefined) return false;
     const hasQueuedAct = this.#queue.some(isAct);
     // Closing the message of a failed download drops the intents that waited for it.
     if (intent.kind === 'dismiss' && !state.isWaitingForDownload) this.takeQueue();
-    // The produce form may change while its record waits. Its state is queued too, so that each record is sent as it was meant.
+    // The produce form may change while its record waits. Its state is queued too, so that each record is sent as it
+    // was meant.
     if (isAct(intent) && !hasQueuedAct) this.#queue.push({ kind: 'draft', change: state.draft });
     if (intent.kind === 'draft' && hasQueuedAct) this.#queue.push(intent);
     if (this.#isServedByReel(intent)) {
@@ -86,7 +94,10 @@ export class Handover {
     return playing === null || isNeeded;
   }
 
-  /** Moves the run to the engine, and does the work deferred at this position, if the user is still there. Returns the queue. */
+  /**
+   * Moves the run to the engine, and does the work deferred at this position, if the user is still there. Returns the
+   * queue.
+   */
   takeOver({ engine }: EngineHost): readonly Intent[] {
     const { presenter } = this;
     const { run, shownRun, afterHandover: deferred } = presenter;

@@ -1,5 +1,5 @@
-// An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them all.
-// Times are model time in µs, unless their name says otherwise.
+// An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them
+// all. Times are model time in µs, unless their name says otherwise.
 
 import type { Question } from '../engine/question';
 import type { ConfigView, LedgerRow, StoryListing } from '../engine/view';
@@ -27,7 +27,10 @@ export interface Editing {
   owner: ConfigOwner | null;
 }
 
-/** The owner of settings. `of` is its name: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
+/**
+ * The owner of settings. `of` is its name: `b1`, `orders.placed`, `order-service`. An empty topic name means the
+ * cluster's default.
+ */
 export type ConfigOwner = Pick<ConfigView, 'scope' | 'of'>;
 
 /** The ledger panel, which lists what became of every record sent. `part` is its tab. */
@@ -86,7 +89,10 @@ export type Intent =
   | { kind: 'lane-rows'; first: number }
   /** Opens or closes both the side panel and the time line's list of partitions. */
   | { kind: 'details'; open: boolean }
-  /** `overview` is the grid of all partitions; `internals` is the stage's layer of offsets, metadata and single messages. */
+  /**
+   * `overview` is the grid of all partitions; `internals` is the stage's layer of offsets, metadata and single
+   * messages.
+   */
   | { kind: 'overview' | 'internals'; isOn: boolean }
   /** Starts free play from its beginning, or a variant of it. */
   | { kind: 'free-play'; text?: string }
@@ -123,7 +129,9 @@ export type Intent =
 export interface WhatIfRequest {
   /** Such as `acks=all`; null while the user chooses. */
   change: string | null;
-  /** The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs. */
+  /**
+   * The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs.
+   */
   time: number | 'shown' | null;
 }
 

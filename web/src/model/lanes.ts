@@ -1,5 +1,5 @@
-// Reads the lanes of the time line from the engine. A lane is one partition's history: its leader and ISR, and for the open
-// partition (the one that the user is looking at) also its offsets and the events of its clients.
+// Reads the lanes of the time line from the engine. A lane is one partition's history: its leader and ISR, and for the
+// open partition (the one that the user is looking at) also its offsets and the events of its clients.
 
 import type { Lanes } from '../engine/view';
 import { numberOf, topicOf } from './partition_name';
@@ -10,7 +10,9 @@ import { type PlaybackSchedule, pointAt } from './schedule';
 const COLUMNS = 640;
 /** Symbols for client events within this many columns are merged. */
 const COLUMNS_PER_SYMBOL = 4;
-/** How many lanes are visible besides the open one. Some extra lanes above and below them are read too, for scrolling. */
+/**
+ * How many lanes are visible besides the open one. Some extra lanes above and below them are read too, for scrolling.
+ */
 export const VISIBLE_LANES = 3;
 const EXTRA_LANES_PER_SIDE = 3;
 
@@ -18,7 +20,10 @@ const EXTRA_LANES_PER_SIDE = 3;
 export interface LaneRows {
   /** The open partition, which is drawn in full. */
   openIndex: number | null;
-  /** If the open partition's topic was deleted and created again: the later partitions of that name. They continue its lane. */
+  /**
+   * If the open partition's topic was deleted and created again: the later partitions of that name. They continue its
+   * lane.
+   */
   successors: readonly number[];
   /** All other partitions, in the order of their rows. */
   otherIndexes: readonly number[];
@@ -45,7 +50,8 @@ export function drawnLanes({ otherIndexes, firstRow }: LaneRows): readonly { ind
 }
 
 export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): Lanes {
-  // The columns are equally long in playback time. The engine gets two numbers per edge: its model time and its lowest position.
+  // The columns are equally long in playback time. The engine gets two numbers per edge: its model time and its lowest
+  // position.
   const edges = new Float64Array(2 * (COLUMNS + 1));
   for (let column = 0; column <= COLUMNS; column++) {
     const point = pointAt(schedule, (column / COLUMNS) * schedule.durationMs);
@@ -57,7 +63,10 @@ export function lanesOf(run: Run, schedule: PlaybackSchedule, rows: LaneRows): L
   return joinRecreatedTopic(run.session.lanes(edges, COLUMNS_PER_SYMBOL, detailed, otherIndexes), rows);
 }
 
-/** A topic that was deleted and created again is drawn as one lane. Its `bands` are the intervals with one leader and ISR. */
+/**
+ * A topic that was deleted and created again is drawn as one lane. Its `bands` are the intervals with one leader and
+ * ISR.
+ */
 export function joinRecreatedTopic(all: Lanes, { openIndex, successors }: LaneRows): Lanes {
   if (openIndex === null || successors.length === 0) return all;
   const isOpen = ({ partition }: { partition: number | null }) =>

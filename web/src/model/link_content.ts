@@ -1,4 +1,5 @@
-// A shared link holds a run's inputs, not the cluster's state. Opening it replays the story and the user's acts up to the same moment.
+// A shared link holds a run's inputs, not the cluster's state. Opening it replays the story and the user's acts up to
+// the same moment.
 
 import type { StoryError } from '../engine/view';
 import type { ProblemText } from '../text/problem';
@@ -9,15 +10,18 @@ import type { State } from './state';
 export interface LinkContent extends Pick<State, 'selected' | 'openPartition' | 'idleMessages' | 'diskLayer'> {
   /** Version of the engine that made it. */
   engine: string;
-  /** A hash (16 hex digits) of leaders, logs and client results at `at`. It shows whether the replay gave the same run. */
+  /**
+   * A hash (16 hex digits) of leaders, logs and client results at `at`. It shows whether the replay gave the same run.
+   */
   outcome: string;
   /** A shipped story with its hash, or a story's text. */
   story: { name: string; hash: string } | { text: string };
   /** The user's acts, as `Session.userActsText` writes them. */
   byHand: string;
   /**
-   * The place to show. `time` is in µs since the story's begin. Several positions may share it, so `back` counts back from the
-   * last of them. `caption` is the id of a caption there, which locates the place if another engine version has different timing.
+   * The place to show. `time` is in µs since the story's begin. Several positions may share it, so `back` counts back
+   * from the last of them. `caption` is the id of a caption there, which locates the place if another engine version
+   * has different timing.
    */
   at: { time: number; back: number; caption: string | null };
   /** The playback speed. Null keeps the recipient's own. */

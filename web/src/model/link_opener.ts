@@ -1,6 +1,7 @@
-// Opens shared links. If the user has acted in the run on screen, it is kept as a branch to return to. A bad link leaves it on screen.
-// A link points to the time `at.time` (µs after the story begins). Several steps may share that time, so `at.back` counts back from
-// the last of them. The methods call `beforeShow` once the link is known to be good, before anything changes on screen.
+// Opens shared links. If the user has acted in the run on screen, it is kept as a branch to return to. A bad link
+// leaves it on screen. A link points to the time `at.time` (µs after the story begins). Several steps may share that
+// time, so `at.back` counts back from the last of them. The methods call `beforeShow` once the link is known to be
+// good, before anything changes on screen.
 
 import type { Engine, EngineHost } from '../engine/engine';
 import type { Place } from '../engine/view';
@@ -9,7 +10,10 @@ import type { OpenedLink } from './link_content';
 import { Run } from './run';
 import { engineLists, StorePart } from './store_part';
 
-/** A link that needs more work (about one unit per step; this is ten minutes of a small cluster) opens only if the user confirms. */
+/**
+ * A link that needs more work (about one unit per step; this is ten minutes of a small cluster) opens only if the user
+ * confirms.
+ */
 export const MAX_LINK_WORK_UNITS = 150_000;
 
 export class LinkOpener extends StorePart {
@@ -25,7 +29,10 @@ export class LinkOpener extends StorePart {
     });
   }
 
-  /** Shows a link on a reel (a recording), or returns false if that lacks it. The outcome is checked when the engine has loaded. */
+  /**
+   * Shows a link on a reel (a recording), or returns false if that lacks it. The outcome is checked when the engine has
+   * loaded.
+   */
   openOnReel(engine: Engine, link: OpenedLink, beforeShow: () => void): boolean {
     const { byHand: userActsText, at, whatIf } = link.content;
     if (!link.isUnchanged || userActsText !== '' || whatIf) return false;
@@ -67,7 +74,9 @@ export class LinkOpener extends StorePart {
     if (words !== null) this.presenter.showProblem({ kind: 'link', words });
   }
 
-  /** Reports a bad link, above the current run if there is one. `playAnyway` opens a link that exceeded the work limit. */
+  /**
+   * Reports a bad link, above the current run if there is one. `playAnyway` opens a link that exceeded the work limit.
+   */
   refuse(words: ProblemText, playAnyway?: () => void): void {
     const retry = words.recovery === 'play-anyway' ? playAnyway : undefined;
     if (this.presenter.run === null) {

@@ -1,7 +1,8 @@
-// Builds the menu of whatever was clicked from the engine's list of commands, and turns a chosen entry into a story line.
-// A menu has one section per subject, such as a broker or a topic. A `node` is a process's name in a story, such as b1.
-// The engine lists a command's positional arguments as `words`, and those written `name=value` as `keys`. An argument is required
-// if it has `must`, and takes several values if it has `many`. One of the kind `server` accepts a broker or a controller.
+// Builds the menu of whatever was clicked from the engine's list of commands, and turns a chosen entry into a story
+// line. A menu has one section per subject, such as a broker or a topic. A `node` is a process's name in a story, such
+// as b1. The engine lists a command's positional arguments as `words`, and those written `name=value` as `keys`. An
+// argument is required if it has `must`, and takes several values if it has `many`. One of the kind `server` accepts a
+// broker or a controller.
 
 import type { ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
@@ -71,7 +72,10 @@ export function menuOf(
   return { sections: sections.filter(({ entries }) => entries.length > 0), connections };
 }
 
-/** What the user has entered, or else the initial value. It is empty if the user has filled in a field that replaces this one. */
+/**
+ * What the user has entered, or else the initial value. It is empty if the user has filled in a field that replaces
+ * this one.
+ */
 export function fieldValue(formValues: FormValues, { key }: MenuEntry, { name, initial }: Field): string {
   const isReplaced = DEFAULT_REPLACED_BY[name]?.some((other) => formValues[formValueKey(key, other)]);
   return isReplaced ? '' : (formValues[formValueKey(key, name)] ?? initial);
@@ -162,7 +166,10 @@ function entriesForOne(context: MenuContext, command: CommandListing, subject: M
   });
 }
 
-/** The entry for a command that takes several processes. It names those of the selected ones that the command applies to. */
+/**
+ * The entry for a command that takes several processes. It names those of the selected ones that the command applies
+ * to.
+ */
 function entriesForSeveral(context: MenuContext, command: CommandListing, selected: MenuSubject): MenuEntry[] {
   const label = menuLabel(command, 'broker');
   const processes = command.words.find(({ kind, many }) => many && (kind === 'broker' || kind === 'server'));
@@ -190,7 +197,10 @@ const FILLED_ARGUMENTS: Record<string, { kinds?: ArgKind[]; names?: string[] }> 
   cluster: { kinds: ['connection'] },
 };
 
-/** The value of an argument if the subject determines it. A topic, a partition or a connection fills those of its own kind. */
+/**
+ * The value of an argument if the subject determines it. A topic, a partition or a connection fills those of its own
+ * kind.
+ */
 function fixedValueOf(board: Board, { name, kind, must }: ArgListing, subject: MenuSubject): string | undefined {
   // A menu always executes; only the console offers the dry run.
   if (name === 'execute') return 'true';

@@ -1,11 +1,12 @@
-// Which commands a menu offers in the current state of what was clicked: start only for a process that is down, commit only
-// within a transaction. The engine checks the rest. A `node` is a process's name in a story, such as b1.
+// Which commands a menu offers in the current state of what was clicked: start only for a process that is down, commit
+// only within a transaction. The engine checks the rest. A `node` is a process's name in a story, such as b1.
 
 import type { Board, CommandListing, ProcessState } from '../engine/view';
 
 /**
- * What a section of a menu is about. `kind` is for example 'broker' or 'topic', and `name` says which one: b1, orders.placed.
- * A controller's menu has two subjects: a 'broker' for the commands that it shares with brokers, and a 'controller'.
+ * What a section of a menu is about. `kind` is for example 'broker' or 'topic', and `name` says which one: b1,
+ * orders.placed. A controller's menu has two subjects: a 'broker' for the commands that it shares with brokers, and a
+ * 'controller'.
  */
 export interface MenuSubject {
   kind: string;

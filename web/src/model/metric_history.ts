@@ -21,7 +21,9 @@ const REREAD_AFTER_MICROS = 5_000;
 /** Readings spread over the whole run, for counters that rise while nothing else happens. */
 const EVEN_READINGS = 40;
 
-/** The times (µs) to read the metrics at, in order. If the run has too many moments, only the most important are used. */
+/**
+ * The times (µs) to read the metrics at, in order. If the run has too many moments, only the most important are used.
+ */
 export function readingTimes({ timeline: { begin, end, moments } }: Run): number[] {
   const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MAX_MOMENTS);
   const strideMicros = (end.time - begin.time) / EVEN_READINGS;
@@ -34,7 +36,10 @@ export class MetricHistory {
   /** By MBean and name. */
   readonly series = new Map<string, Series>();
 
-  /** Reads all metrics at the time `at` (µs), which must ascend. Values are added up over processes, but `MaxLag` takes the maximum. */
+  /**
+   * Reads all metrics at the time `at` (µs), which must ascend. Values are added up over processes, but `MaxLag` takes
+   * the maximum.
+   */
   read(run: Run, at: number): void {
     const { position, time, brokers, controllers } = run.board(run.positionAtTime(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];

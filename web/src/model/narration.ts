@@ -1,4 +1,5 @@
-// After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration is the caption.
+// After an act of the user, the engine narrates what the act has led to, and suggests what to try next. The narration
+// is the caption.
 
 import type { Narration, Sentence, Suggestion } from '../engine/explain';
 import type { Timeline } from '../engine/timeline';
@@ -12,10 +13,16 @@ export function captionOf({ headline, text, subjects }: Narration): NonNullable<
   return { headline: joined(headline), text: joined(text), subjects };
 }
 
-/** Suggestions are costly, as the engine tries each on a copy of the run. So one is cached until another moment has passed. */
+/**
+ * Suggestions are costly, as the engine tries each on a copy of the run. So one is cached until another moment has
+ * passed.
+ */
 const cache = new WeakMap<Timeline, { momentCount: number; suggestion: Suggestion | null }>();
 
-/** What to try next in free play. An `urgent` suggestion is offered at once, any other only when nothing more is about to happen. */
+/**
+ * What to try next in free play. An `urgent` suggestion is offered at once, any other only when nothing more is about
+ * to happen.
+ */
 export function suggestionAt(run: Run, shownRun: Omit<ShownRun, 'suggestion'>): Suggestion | null {
   const { isFreePlay, narration, nextAction, timeline, position, time } = shownRun;
   if (!isFreePlay || narration === null) return null;

@@ -1,4 +1,5 @@
-// Writes the story lines that add a group member or a transactional producer with one click, and finds unused names for new things.
+// Writes the story lines that add a group member or a transactional producer with one click, and finds unused names for
+// new things.
 
 import type { Timeline } from '../engine/timeline';
 import type { ActView, Board, GroupView } from '../engine/view';
@@ -28,7 +29,10 @@ export function unusedClientName({ board, acts }: { board: Board; acts: readonly
 /** In free play, the line that slows a new client like the others, so that its messages can be seen. */
 const slowingLine = ({ isFreePlay }: RunOnScreen, name: string) => (isFreePlay ? `slow ${name} by=80ms\n` : '');
 
-/** Lines that add a member to `group`, reading the same topics. Without a group, they start one on the first topic. Null without topics. */
+/**
+ * Lines that add a member to `group`, reading the same topics. Without a group, they start one on the first topic. Null
+ * without topics.
+ */
 export function addMemberLines(run: RunOnScreen, group?: GroupView): string | null {
   const { board, timeline } = run;
   const groupTopics = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);

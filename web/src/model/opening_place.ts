@@ -1,5 +1,5 @@
-// Decides where in its run a story opens by default, that is, unless a shared link or the element's attribute `at` says where.
-// The result is a `Place`: a position and the model time at that position.
+// Decides where in its run a story opens by default, that is, unless a shared link or the element's attribute `at` says
+// where. The result is a `Place`: a position and the model time at that position.
 
 import { captionStop } from '../engine/timeline';
 import type { Place } from '../engine/view';
@@ -9,8 +9,8 @@ import type { Run } from './run';
 const SETUP_COMMANDS = ['cluster', 'topic', 'producer', 'console-producer', 'consumer'];
 
 /**
- * A story opens at its `begin` line. If a caption starts at that line, playback would go on until the picture shows what the
- * caption describes; with `skipsToCaptionStop` the story opens at that later place.
+ * A story opens at its `begin` line. If a caption starts at that line, playback would go on until the picture shows
+ * what the caption describes; with `skipsToCaptionStop` the story opens at that later place.
  */
 export function openingPlace(run: Run, skipsToCaptionStop = false): Place {
   const { begin, captions } = run.timeline;
@@ -19,7 +19,10 @@ export function openingPlace(run: Run, skipsToCaptionStop = false): Place {
   return skipsToCaptionStop && captions[0]?.position === begin.position ? captionStop(captions[0]) : begin;
 }
 
-/** Position 0 has no cluster to show. So this is the first caption after the setup, or at the latest the step before the next act. */
+/**
+ * Position 0 has no cluster to show. So this is the first caption after the setup, or at the latest the step before the
+ * next act.
+ */
 function placeAfterSetup(run: Run): Place {
   const { end, acts, captions } = run.timeline;
   const firstActAfterSetup = acts.find(({ command }) => !SETUP_COMMANDS.includes(command));

@@ -1,8 +1,9 @@
-// Decides how long each part of a run is shown. In Kafka a fetch takes a millisecond and a broker's session nine seconds, so no
-// fixed speed shows both. The user chooses between two paces. Event pace gives each event time to be seen, and shortens the waits.
-// Steady pace keeps one ratio of model time (µs) to wall time (ms on screen). Either gives a schedule, whose segments `play` (time
-// passes), `hold` (time stands still) or `skip` (a wait is shortened). Each leads to a `Place`: a position with its model time.
-// Event pace works on groups: a notable moment, or several similar ones, whose `weight` is its importance from 1 to 10.
+// Decides how long each part of a run is shown. In Kafka a fetch takes a millisecond and a broker's session nine
+// seconds, so no fixed speed shows both. The user chooses between two paces. Event pace gives each event time to be
+// seen, and shortens the waits. Steady pace keeps one ratio of model time (µs) to wall time (ms on screen). Either
+// gives a schedule, whose segments `play` (time passes), `hold` (time stands still) or `skip` (a wait is shortened).
+// Each leads to a `Place`: a position with its model time. Event pace works on groups: a notable moment, or several
+// similar ones, whose `weight` is its importance from 1 to 10.
 
 import { captionStop, type Timeline } from '../engine/timeline';
 import type { Caption, Place } from '../engine/view';
@@ -119,7 +120,8 @@ function playToArrival(schedule: ScheduleBuilder, to: Place): void {
 
 /** Appends the segments that lead to a place, and skips most of the way if that is a long wait. */
 function playTo(schedule: ScheduleBuilder, to: Place, minWallMs: number, maxPosition = to.position - 1): void {
-  // The positions at the ends of the skip are unknown here, so both get the first one. The engine finds them from the time.
+  // The positions at the ends of the skip are unknown here, so both get the first one. The engine finds them from the
+  // time.
   const { position, time } = schedule.end;
   if (to.time - time > LONG_WAIT.aboveMicros) {
     const { keptBeforeMicros, keptAfterMicros } = LONG_WAIT;

@@ -20,15 +20,19 @@ export function hasOverview({ overview, shownRun }: State): boolean {
   return overview ?? (hasManyPartitions || shownRun.board.brokers.length > MAX_STAGE_BROKERS);
 }
 
-/** Whether the overview's switch is offered: if the user has used it, or the overview could show more than the stage does. */
+/**
+ * Whether the overview's switch is offered: if the user has used it, or the overview could show more than the stage
+ * does.
+ */
 export function offersOverview(state: State): boolean {
   const partitionCount = state.shownRun?.timeline.partitions.length ?? 0;
   return state.overview !== null || hasOverview(state) || partitionCount > MAX_STAGE_PARTITIONS;
 }
 
 /**
- * Whether the board has something that only the stage's separately loaded extension draws, such as a quorum, groups or transactions.
- * The engine sets fields only when they apply: a client's `state` while it is not running, a record's `nature` in a transaction.
+ * Whether the board has something that only the stage's separately loaded extension draws, such as a quorum, groups or
+ * transactions. The engine sets fields only when they apply: a client's `state` while it is not running, a record's
+ * `nature` in a transaction.
  */
 export function needsExtension({ quorum, groups, producers, consumers, partitions }: Board): boolean {
   if (quorum !== undefined || groups !== undefined) return true;

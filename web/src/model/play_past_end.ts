@@ -1,5 +1,7 @@
-// Computes more of the run, a short slice at a time, when playback reaches its end. What is computed depends on the pace that the user chose:
-// - Event pace lingers on each moment, so the next one is searched for. If none comes within `MAX_SEARCH_MICROS`, playback stops.
+// Computes more of the run, a short slice at a time, when playback reaches its end. What is computed depends on the
+// pace that the user chose:
+// - Event pace lingers on each moment, so the next one is searched for. If none comes within `MAX_SEARCH_MICROS`,
+//   playback stops.
 // - Steady pace keeps a fixed ratio of model time to time on screen, so the run is simply made longer.
 
 import type { NextTimer } from '../engine/explain';
@@ -19,11 +21,17 @@ export interface IdleNotice {
   next: NextTimer | null;
 }
 
-/** At steady pace, a slice lasts `STEADY_SLICE_MS` on screen, but covers at least `MIN_STEADY_SLICE_MICROS` of model time. */
+/**
+ * At steady pace, a slice lasts `STEADY_SLICE_MS` on screen, but covers at least `MIN_STEADY_SLICE_MICROS` of model
+ * time.
+ */
 const STEADY_SLICE_MS = 50;
 const MIN_STEADY_SLICE_MICROS = 1_000_000;
 
-/** Returns whether the run gained a step. If one slice has none, it looks further. `rate` is model seconds per second on screen. */
+/**
+ * Returns whether the run gained a step. If one slice has none, it looks further. `rate` is model seconds per second on
+ * screen.
+ */
 export function extendAtSteadyPace(run: Run, rate: number): boolean {
   const sliceMicros = Math.max(MIN_STEADY_SLICE_MICROS, STEADY_SLICE_MS * rate * 1000);
   return run.extendBy(sliceMicros) || run.extendBy(MAX_SEARCH_MICROS);
@@ -33,7 +41,8 @@ export function extendAtSteadyPace(run: Run, rate: number): boolean {
 export function searchNextMoment(run: Run, openPartition: string | null): SearchResult {
   const oldEnd = run.timeline.end.position;
   return run.searchPastEnd((timeline) => {
-    // Similar moments are shown as one group. Grouping reads the whole run, so skip it for slices with only idle traffic.
+    // Similar moments are shown as one group. Grouping reads the whole run, so skip it for slices with only idle
+    // traffic.
     const lastGroup = mayShowAfter(timeline, oldEnd) && groupMoments(timeline, timeline.end, openPartition).at(-1);
     return lastGroup ? lastGroup.place.position > oldEnd : false;
   });

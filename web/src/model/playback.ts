@@ -1,4 +1,5 @@
-// Advances along a playback schedule, one animation frame at a time. A schedule maps wall time (ms on screen) to places in the run.
+// Advances along a playback schedule, one animation frame at a time. A schedule maps wall time (ms on screen) to places
+// in the run.
 
 import type { Place } from '../engine/view';
 import { type PlaybackSchedule, pointAt, type SchedulePoint, wallMsAt } from './schedule';
@@ -16,7 +17,10 @@ export class Playback {
     return this.#current?.direction ?? null;
   }
 
-  /** Plays from `from` (a position with its time) to `until`, or else to the schedule's end. A pause scheduled at `from` is left out. */
+  /**
+   * Plays from `from` (a position with its time) to `until`, or else to the schedule's end. A pause scheduled at `from`
+   * is left out.
+   */
   start(schedule: PlaybackSchedule, from: Place, direction: Direction, until?: Place): void {
     const isForwards = direction === 'forwards';
     const wallMs = wallMsAt(schedule, from, isForwards ? 'leaving' : 'arriving');
@@ -25,7 +29,10 @@ export class Playback {
     this.#lastFrameMs = null;
   }
 
-  /** Switches to a rebuilt schedule, and plays on from `at` in the same direction, without losing the current frame's time. */
+  /**
+   * Switches to a rebuilt schedule, and plays on from `at` in the same direction, without losing the current frame's
+   * time.
+   */
   switchSchedule(schedule: PlaybackSchedule, at: Place): void {
     const lastFrameMs = this.#lastFrameMs;
     if (this.#current !== null) this.start(schedule, at, this.#current.direction);
@@ -61,7 +68,10 @@ export class FrameScheduler {
 
   constructor(private readonly onFrame: (now: number) => void) {}
 
-  /** Requests a frame after `delayMs`, in place of any delayed request. The delay is skipped if frames are slow or time stands still. */
+  /**
+   * Requests a frame after `delayMs`, in place of any delayed request. The delay is skipped if frames are slow or time
+   * stands still.
+   */
   request(delayMs = 0): void {
     clearTimeout(this.#delayTimer);
     const areFramesFast = this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS;

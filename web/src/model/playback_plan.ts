@@ -1,7 +1,7 @@
-// The plan for playing a run: where playback ends, its schedule (which maps time on screen to the run), and the stops that *Next*
-// and *Back* lead to. The plan is rebuilt when the run or the pace changes, and only read during playback. Event pace gives each
-// event time to be seen; steady pace keeps one ratio of model time to time on screen.
-// A `Place` is a position in the run with its model time. An act is the user's if it has `byHand`, and otherwise the story's.
+// The plan for playing a run: where playback ends, its schedule (which maps time on screen to the run), and the stops
+// that *Next* and *Back* lead to. The plan is rebuilt when the run or the pace changes, and only read during playback.
+// Event pace gives each event time to be seen; steady pace keeps one ratio of model time to time on screen. A `Place`
+// is a position in the run with its model time. An act is the user's if it has `byHand`, and otherwise the story's.
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import { captionStop, type Timeline } from '../engine/timeline';
@@ -26,7 +26,10 @@ export interface PlaybackPlan {
   lesson: 'challenge' | 'ask' | null;
 }
 
-/** How much model time is shown after the last event. Free play has a longer tail, and gets a new plan when that is played. */
+/**
+ * How much model time is shown after the last event. Free play has a longer tail, and gets a new plan when that is
+ * played.
+ */
 const TAIL_MICROS = 5_000;
 const FREE_PLAY_TAIL_MICROS = 1_500_000;
 
@@ -86,7 +89,9 @@ export function actsUntilNextStop(plan: PlaybackPlan, position: number): readonl
   return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
 }
 
-/** The story's acts after the next stop. Empty until a record has been acknowledged, so that no user skips that moment. */
+/**
+ * The story's acts after the next stop. Empty until a record has been acknowledged, so that no user skips that moment.
+ */
 export function actsAfterNextStop(plan: PlaybackPlan, position: number): readonly ActView[] {
   const { acts, begin, moments } = plan.timeline;
   const isPast = (moment: Place) => moment.position > begin.position && moment.position <= position;

@@ -1,7 +1,8 @@
-// Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been computed.
-// Playback follows a schedule, which maps wall time (ms on screen) to a `Place`: a position in the run with its model time. The
-// schedule depends on the pace: event pace gives each event time to be seen, and steady pace keeps one ratio of the two times.
-// `presenter` holds the page's state. Its `shownRun` has the position and time on screen, and so can be passed as a `Place`.
+// Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been
+// computed. Playback follows a schedule, which maps wall time (ms on screen) to a `Place`: a position in the run with
+// its model time. The schedule depends on the pace: event pace gives each event time to be seen, and steady pace keeps
+// one ratio of the two times. `presenter` holds the page's state. Its `shownRun` has the position and time on screen,
+// and so can be passed as a `Place`.
 
 import type { Place } from '../engine/view';
 import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
@@ -33,14 +34,23 @@ export class Player {
   #lastRedrawMs = 0;
   /** Speeds up one press of *Next* so that it fits into `MAX_NEXT_MS`. */
   #speedFactor = 1;
-  /** Whether to play idle fetches when no moment lies ahead. Pressing Play after the last moment allows it; 'showing' once begun. */
+  /**
+   * Whether to play idle fetches when no moment lies ahead. Pressing Play after the last moment allows it; 'showing'
+   * once begun.
+   */
   #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
   /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
   #nextFrameOnlyPaints = false;
-  /** Whether to pause when free play next suggests an act that is possible only briefly. That pause clears it; the store may set it. */
+  /**
+   * Whether to pause when free play next suggests an act that is possible only briefly. That pause clears it; the store
+   * may set it.
+   */
   pausesAtSuggestion = true;
 
-  /** `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` has the store call `playPastEnd`. */
+  /**
+   * `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` has the store call
+   * `playPastEnd`.
+   */
   constructor(
     private readonly presenter: Presenter,
     private readonly withPanicRecovery: (work: () => void) => void,
@@ -246,7 +256,10 @@ export class Player {
     return run.timeline.end.time > time ? 'found' : 'nothing';
   }
 
-  /** No moment lies ahead. If idle traffic is allowed, plays the next idle fetch, or else the next timer. Otherwise stops. */
+  /**
+   * No moment lies ahead. If idle traffic is allowed, plays the next idle fetch, or else the next timer. Otherwise
+   * stops.
+   */
   #playIdleRoundOrStop(run: Run, shownRun: ShownRun): void {
     const idleNotice = idleNoticeAt(run, shownRun);
     const timer = idleNotice.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? idleNotice.scheduled[0];

@@ -1,6 +1,7 @@
-// Holds the page's state and the run on screen. For each position shown, it reads from the run what the panels need: the board,
-// the caption, the time line's lanes (one partition's history each) and the side panel. All changes of the state go through here.
-// A `Place` is a position with its model time. `host` provides the engine or, until that has loaded, a reel.
+// Holds the page's state and the run on screen. For each position shown, it reads from the run what the panels need:
+// the board, the caption, the time line's lanes (one partition's history each) and the side panel. All changes of the
+// state go through here. A `Place` is a position with its model time. `host` provides the engine or, until that has
+// loaded, a reel.
 
 import type { EngineHost } from '../engine/engine';
 import { captionAtPosition } from '../engine/timeline';
@@ -38,13 +39,19 @@ export class Presenter {
   #furthestPlace: Place = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visitedPlace: Place | null = null;
-  /** Work that a reel could not do at a position. The engine does it when it replaces the reel, unless the user has moved on. */
+  /**
+   * Work that a reel could not do at a position. The engine does it when it replaces the reel, unless the user has
+   * moved on.
+   */
   afterHandover: { position: number; work(run: Run): void } | null = null;
   /** For each problem, the retry that the button in its message runs. */
   readonly retries = new WeakMap<Problem, (() => void) | undefined>();
   #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
   #cachedSidePanel: SidePanel | null = null;
-  /** Limits how much of the board is read. The stage soon replaces these rough limits with its own. Compared by identity. */
+  /**
+   * Limits how much of the board is read. The stage soon replaces these rough limits with its own. Compared by
+   * identity.
+   */
   viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, fields: 8 };
   isClosed = false;
 
@@ -82,7 +89,9 @@ export class Presenter {
     this.set({ problem });
   }
 
-  /** Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place. */
+  /**
+   * Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place.
+   */
   replan(visited = this.visitedPlace): void {
     this.visitedPlace = visited;
     if (this.run === null) return;
@@ -212,7 +221,8 @@ export class Presenter {
     const isLogUnchanged = shownRun?.timeline === timeline && shownRun.log.at(-1)?.lastPosition === lastEventPosition;
     const log = isLogUnchanged ? shownRun.log : session.log(board.position, LOG_LINES);
     const inspectorContent = selected && session.inspect(board.position, this.viewport, selected);
-    // *Why* answers the user's question, else the first one about the selection. Without an answer it explains the high watermark.
+    // *Why* answers the user's question, else the first one about the selection. Without an answer it explains the high
+    // watermark.
     let question = userQuestion ?? inspectorContent?.questions[0]?.question ?? null;
     let answer = question && session.answer(question);
     if (!answer?.chain.length && partition !== null) {

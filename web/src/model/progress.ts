@@ -1,6 +1,8 @@
-// A learner's progress in the course: its stored format, and how two copies of it are merged. A level is one lesson or challenge.
+// A learner's progress in the course: its stored format, and how two copies of it are merged. A level is one lesson or
+// challenge.
 //
-// Progress only grows, and every save merges with what is stored. Two tabs or two browsers therefore never undo each other.
+// Progress only grows, and every save merges with what is stored. Two tabs or two browsers therefore never undo each
+// other.
 
 interface Solution {
   /** The learner's acts as story lines, written by `Session.userActsText`. */
@@ -91,7 +93,10 @@ export class SavedProgress {
     this.add({ [level]: { ...NOT_BEGUN, ...change } });
   }
 
-  /** Merges `more` with what is currently stored, and stores the result unless that would overwrite something unreadable. */
+  /**
+   * Merges `more` with what is currently stored, and stores the result unless that would overwrite something
+   * unreadable.
+   */
   add(more: Progress): void {
     this.all = mergeProgress(this.all, more);
     this.#withStorage((storage) => {

@@ -10,7 +10,10 @@ export function sameQuestion(a: Question, b: Question): boolean {
   return JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());
 }
 
-/** The partition that the side panel is about: that of the selection, else the one that the user opened, else the caption's (`focus`), else the first. */
+/**
+ * The partition that the side panel is about: that of the selection, else the one that the user opened, else the
+ * caption's (`focus`), else the first.
+ */
 export function partitionInView(
   board: Board,
   selected: Entity | null,

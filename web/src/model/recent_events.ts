@@ -1,5 +1,5 @@
-// Decides how many recent events the page asks the engine for. It asks for as few as possible, because the engine has to
-// replay a step to report its events.
+// Decides how many recent events the page asks the engine for. It asks for as few as possible, because the engine has
+// to replay a step to report its events.
 
 import type { Timeline } from '../engine/timeline';
 import type { Place } from '../engine/view';

@@ -1,6 +1,7 @@
-// A run is a story played together with the user's acts. Its session is its instance in the engine. This class rebuilds the session
-// when the engine takes over from a reel, after a panic of the engine, and after it was unloaded to save memory.
-// A run is computed only up to its end; the `extend…` methods compute more. Generator methods yield often, so that the page can draw.
+// A run is a story played together with the user's acts. Its session is its instance in the engine. This class rebuilds
+// the session when the engine takes over from a reel, after a panic of the engine, and after it was unloaded to save
+// memory. A run is computed only up to its end; the `extend…` methods compute more. Generator methods yield often, so
+// that the page can draw.
 //
 // A `Place` is a position with its model time (µs).
 
@@ -17,7 +18,10 @@ export interface RunSource {
   userActsText: string;
 }
 
-/** The stored form of a run, whose names are fixed: `byHand` is the user's acts as text, and `played` the position of its end. */
+/**
+ * The stored form of a run, whose names are fixed: `byHand` is the user's acts as text, and `played` the position of
+ * its end.
+ */
 export type SavedRun = { byHand: string; played: number };
 
 type LineAtPosition = { position: number; line: string };
@@ -28,7 +32,10 @@ export type PlayedAct = LineAtPosition & { copy: PendingRun };
 
 /** How far past its end a run is searched for the next moment. */
 export const MAX_SEARCH_MICROS = 360_000_000;
-/** That search is done in slices of this much model time. They start short, because a moment is usually near, and then grow. */
+/**
+ * That search is done in slices of this much model time. They start short, because a moment is usually near, and then
+ * grow.
+ */
 const MIN_SLICE_MICROS = 5_000_000;
 const MAX_SLICE_MICROS = 20_000_000;
 export type SearchResult = 'found' | 'not-yet' | 'nothing';
@@ -96,7 +103,10 @@ export class Run {
     return this.#loadedSession ?? runToEnd(this.load());
   }
 
-  /** The session, moved to a position. Many of its methods answer for the position of the last board read, so one is read. */
+  /**
+   * The session, moved to a position. Many of its methods answer for the position of the last board read, so one is
+   * read.
+   */
   sessionAt(position: number): Session {
     this.session.board(position, emptyViewport);
     return this.session;
@@ -117,8 +127,9 @@ export class Run {
   }
 
   /**
-   * The first act that undo removes. One press of a button can cause several acts, which are undone together. The user's acts that
-   * came as text, as from a link, are undone one at a time, because the text does not say which of them belong together.
+   * The first act that undo removes. One press of a button can cause several acts, which are undone together. The
+   * user's acts that came as text, as from a link, are undone one at a time, because the text does not say which of
+   * them belong together.
    */
   get actToUndo(): ActView | undefined {
     const lastAct = lastUserAct(this.timeline);
@@ -139,17 +150,26 @@ export class Run {
     return Math.min(maxPosition, Math.max(minPosition, this.session.positionAt(Math.floor(time)).position));
   }
 
-  /** The last position whose time is not after `time`, from the story's begin to the run's end. It seeks the session there. */
+  /**
+   * The last position whose time is not after `time`, from the story's begin to the run's end. It seeks the session
+   * there.
+   */
   positionAtTime(time: number): number {
     return this.positionAtTimeWithin(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
   }
 
-  /** Limits a time to the last µs at which the board at `position` is valid. Only a reel has such a limit: it may lack the next board. */
+  /**
+   * Limits a time to the last µs at which the board at `position` is valid. Only a reel has such a limit: it may lack
+   * the next board.
+   */
   clampTime(position: number, time: number): number {
     return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
   }
 
-  /** For a link: a hash of leaders, logs and client results, and how many steps `back` the place is from the last one at its time. */
+  /**
+   * For a link: a hash of leaders, logs and client results, and how many steps `back` the place is from the last one at
+   * its time.
+   */
   outcomeAt({ position, time }: Place): { outcome: string; back: number } {
     const lastAtTime = this.session.positionAt(Math.floor(time)).position;
     return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, lastAtTime - position) };
@@ -206,7 +226,10 @@ export class Run {
     return this.#extend(end, end.time + micros).end.position > end.position;
   }
 
-  /** Plays from the run's end towards the time `until`, for a bounded number of steps. The result is `over` if the run cannot go on. */
+  /**
+   * Plays from the run's end towards the time `until`, for a bounded number of steps. The result is `over` if the run
+   * cannot go on.
+   */
   #extend(end: Place, until: number): RunExtension {
     const extension = this.#callEngine({ until }, () => this.session.extendBy(Math.max(0, until - end.time)));
     this.#invalidateFrom(end.position, extension.over);
@@ -224,7 +247,8 @@ export class Run {
   *extendInSlices(time: number): Computation {
     const { end: start } = this.timeline;
     let progress: RunExtension = { end: start, time: start.time, over: false };
-    // A step is about one unit of work. The stride adapts, so that a round does the work allowed between two yields of the progress.
+    // A step is about one unit of work. The stride adapts, so that a round does the work allowed between two yields of
+    // the progress.
     for (let strideMicros = 100_000; progress.time < time && !progress.over; ) {
       const { end } = progress;
       progress = this.#extend(end, Math.ceil(Math.min(time, progress.time + strideMicros)));
@@ -243,7 +267,10 @@ export class Run {
     this.#invalidateFrom(oldEnd, progress.over);
   }
 
-  /** Plays the next slice past the end, on a fork. The fork replaces the run once `hasNewMoment` is true of its time line. */
+  /**
+   * Plays the next slice past the end, on a fork. The fork replaces the run once `hasNewMoment` is true of its time
+   * line.
+   */
   searchPastEnd(hasNewMoment: (timeline: Timeline) => boolean): SearchResult {
     const { end } = this.timeline;
     this.#search ??= { session: this.session.fork(), progress: { end, time: end.time, over: false } };
@@ -328,8 +355,8 @@ function* computeUpTo(session: Session, position: number): Computation {
 
 function freeSession(session?: Session | null): void {
   try {
-    // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's memory.
-    // So this harmless call is a probe: if it throws, `free` is skipped.
+    // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's
+    // memory. So this harmless call is a probe: if it throws, `free` is skipped.
     session?.partitionFor('', '');
     session?.free();
   } catch {

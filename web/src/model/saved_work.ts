@@ -1,6 +1,6 @@
-// All that the user has done on the page, as plain data that outlives a reload. The page's URL cannot serve for that: it has
-// only the run on screen, and is written with a delay. The saved work has every branch, that is, every version of the run that
-// the user can return to. The names of the fields are a stored format, and must not change.
+// All that the user has done on the page, as plain data that outlives a reload. The page's URL cannot serve for that:
+// it has only the run on screen, and is written with a delay. The saved work has every branch, that is, every version
+// of the run that the user can return to. The names of the fields are a stored format, and must not change.
 
 import type { ActView, Place } from '../engine/view';
 import { type Branch, lastUserAct, type StoryMetadata } from './branch';
@@ -12,7 +12,9 @@ import type { State } from './state';
 export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
   /** The user's acts on this branch since it forked from its parent, kept up to date until they leave it. */
   acts: readonly ActView[];
-  /** `at` is the position and time at which the user left the branch, and `seen` the furthest position that was shown. */
+  /**
+   * `at` is the position and time at which the user left the branch, and `seen` the furthest position that was shown.
+   */
   at: Place;
   seen: number;
   /** Made by undo. It is a prefix of another branch, so the list of branches omits it. */
@@ -22,7 +24,10 @@ export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
 export interface SavedBranch extends BranchFields, SavedRun {
   /** Where the branch forked from its parent. */
   parted: Branch['forkPoint'];
-  /** Indexes into `heads` (a story's name and title) and `texts` (its text) of `SavedBranches`. Most branches share both. */
+  /**
+   * Indexes into `heads` (a story's name and title) and `texts` (its text) of `SavedBranches`. Most branches share
+   * both.
+   */
   head: number;
   text: number;
 }

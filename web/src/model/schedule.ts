@@ -1,12 +1,15 @@
-// A schedule maps wall time (ms on screen) to places in the run and back, as a chain of linear segments. Playback moves along it
-// in either direction, and the time line is drawn along it. A `Place` is a position with a model time (µs).
+// A schedule maps wall time (ms on screen) to places in the run and back, as a chain of linear segments. Playback moves
+// along it in either direction, and the time line is drawn along it. A `Place` is a position with a model time (µs).
 
 import { firstIndexWhere, lastWhere } from '../engine/sorted';
 import type { Place } from '../engine/view';
 import type { MomentGroup } from './grouping';
 
 export interface Segment {
-  /** In `play` model time passes. In `hold` it stands still, so that a moment can be read. `skip` rushes through a long wait. */
+  /**
+   * In `play` model time passes. In `hold` it stands still, so that a moment can be read. `skip` rushes through a long
+   * wait.
+   */
   mode: 'play' | 'hold' | 'skip';
   from: Place;
   to: Place;
@@ -66,7 +69,10 @@ export class ScheduleBuilder implements PlaybackSchedule {
 
 const clampFraction = (fraction: number) => Math.min(1, Math.max(0, fraction));
 
-/** The point at a wall time. The position of a segment's `to` is reached only at its very end. Undefined for an empty schedule. */
+/**
+ * The point at a wall time. The position of a segment's `to` is reached only at its very end. Undefined for an empty
+ * schedule.
+ */
 export function pointAt({ segments }: PlaybackSchedule, wallMs: number): SchedulePoint | undefined {
   const segment = lastWhere(segments, ({ startMs }) => startMs <= wallMs) ?? segments[0];
   if (segment === undefined) return undefined;

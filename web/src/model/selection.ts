@@ -8,7 +8,10 @@ import { isServer, type Presenter } from './presenter';
 import type { State } from './state';
 import { isEntity, type MenuTarget, menuTargetOf, nodeOf } from './target';
 
-/** Replaces the selection. The inspector tab opens unless *Why* is open; without a selection it gives way to Events ('happened'). */
+/**
+ * Replaces the selection. The inspector tab opens unless *Why* is open; without a selection it gives way to Events
+ * ('happened').
+ */
 export function select(presenter: Presenter, selected: Entity | null): void {
   let { tab } = presenter.state;
   if (selected !== null && tab !== 'why') tab = 'inspector';
@@ -27,7 +30,10 @@ export function toggleSelected(presenter: Presenter, entity: Entity): void {
   } else select(presenter, entity);
 }
 
-/** Opens a menu beside `at`, or else where the open one is. It pauses, so that the action applies to the moment that the user saw. */
+/**
+ * Opens a menu beside `at`, or else where the open one is. It pauses, so that the action applies to the moment that the
+ * user saw.
+ */
 export function openMenu(presenter: Presenter, player: Player, clicked: MenuTarget, at: ScreenRect | null): void {
   const { isAddingToSelection, playing, menu } = presenter.state;
   if (isAddingToSelection && isServer(clicked)) {

@@ -70,7 +70,10 @@ export class SliceRunner {
     this.#forgetJob()?.onStopped?.();
   }
 
-  /** Stops the job if it is an action, because a newer action changes the run that it started from. Returns whether it was one. */
+  /**
+   * Stops the job if it is an action, because a newer action changes the run that it started from. Returns whether it
+   * was one.
+   */
   cancelAction(): boolean {
     const isActing = this.#job?.kind === 'action';
     if (isActing) this.stop();
@@ -90,7 +93,10 @@ export class SliceRunner {
   }
 }
 
-/** Works synchronously up to `FIRST_SLICE_UNITS` units. It gives up early if the progress shows that the work will not fit. */
+/**
+ * Works synchronously up to `FIRST_SLICE_UNITS` units. It gives up early if the progress shows that the work will not
+ * fit.
+ */
 function runFirstSlice<T>(computation: Computation<T>): IteratorResult<number, T> {
   for (let units = UNITS_PER_YIELD; ; units += UNITS_PER_YIELD) {
     const progress = computation.next();
@@ -99,7 +105,10 @@ function runFirstSlice<T>(computation: Computation<T>): IteratorResult<number, T
   }
 }
 
-/** Works for `SLICE_MS`. A computation that is about to do one large, indivisible piece yields 100 %, which ends the slice at once. */
+/**
+ * Works for `SLICE_MS`. A computation that is about to do one large, indivisible piece yields 100 %, which ends the
+ * slice at once.
+ */
 function runLaterSlice<T>(computation: Computation<T>): IteratorResult<number, T> {
   const deadline = performance.now() + SLICE_MS;
   let progress = computation.next(deadline);
@@ -118,7 +127,10 @@ function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: num
   }
 }
 
-/** Loads a run, plays it on to a time (µs), and fills the caches that its first picture needs, each in a slice of its own. */
+/**
+ * Loads a run, plays it on to a time (µs), and fills the caches that its first picture needs, each in a slice of its
+ * own.
+ */
 export function* prepareRun(run: Run, time: number): Computation {
   yield* run.load();
   if (time > 0) yield* run.extendInSlices(time);
@@ -129,7 +141,10 @@ export function* prepareRun(run: Run, time: number): Computation {
   yield 100;
 }
 
-/** Runs `work` in the browser's next task. Unlike a timer, a message is neither delayed when nested nor throttled in a background tab. */
+/**
+ * Runs `work` in the browser's next task. Unlike a timer, a message is neither delayed when nested nor throttled in a
+ * background tab.
+ */
 export function inNextTask(work: () => void): void {
   const { port1, port2 } = new MessageChannel();
   port1.onmessage = () => {

@@ -5,7 +5,9 @@ import { CONNECTION_DELAY_MICROS, FREE_PLAY, FREE_PLAY_TOPIC } from './free_play
 import type { Intent } from './intent';
 import { MAX_STAGE_BROKERS } from './picture';
 
-/** A number with − and + buttons, and what each sends to the store. `copies` is the label for the replication factor. */
+/**
+ * A number with − and + buttons, and what each sends to the store. `copies` is the label for the replication factor.
+ */
 export interface Stepper {
   name: 'partitions' | 'copies' | 'minIsr';
   value: number;
@@ -27,7 +29,8 @@ const targetReplicas = ({ replicas }: PartitionView) =>
 export function topicSteppers(board: Board, topic: string): Stepper[] {
   const partitions = board.partitions.filter((partition) => partition.topic === topic);
   const lastPartition = partitions.at(-1);
-  // A board lists `topics` only if the cluster is too large to include every partition. Such a cluster gets no steppers.
+  // A board lists `topics` only if the cluster is too large to include every partition. Such a cluster gets no
+  // steppers.
   if (lastPartition === undefined || board.topics.length > 0) return [];
   const [first, ...rest] = targetReplicas(lastPartition);
   const replicaCount = rest.length + 1;
@@ -54,7 +57,10 @@ function reassignLine(partitions: PartitionView[], replicasOf: (partition: Parti
   return `reassign plan ${partitions.map((partition) => `${partition.name}=${replicasOf(partition)}`).join(' ')}`;
 }
 
-/** Shortens the assignment to `replicaCount` replicas, in their old order. It prefers to keep the leader, then the replicas in sync. */
+/**
+ * Shortens the assignment to `replicaCount` replicas, in their old order. It prefers to keep the leader, then the
+ * replicas in sync.
+ */
 function shortenedAssignment(partition: PartitionView, replicaCount: number): number[] {
   const keepPriority = (id: number) => Number(id === partition.leader) + Number(partition.isr.includes(id));
   const byPriority = targetReplicas(partition).sort((a, b) => keepPriority(b) - keepPriority(a));
@@ -72,7 +78,10 @@ function addReplica({ brokers }: Board, partitions: PartitionView[], replicaCoun
   return replicaCount > ids.length ? act(...addBroker, reassignment) : act(reassignment);
 }
 
-/** Kafka cannot remove a partition, so free play starts again with the remaining ones. This edits free play's story text. */
+/**
+ * Kafka cannot remove a partition, so free play starts again with the remaining ones. This edits free play's story
+ * text.
+ */
 function restartWith(partitions: PartitionView[]): Intent {
   const brokers = Math.max(FREE_PLAY_BROKERS, ...partitions.flatMap(targetReplicas));
   const topicOptions = `assignment=${partitions.map(targetReplicas).join('/')} min.insync.replicas=${partitions[0]?.minInsyncReplicas}`;

@@ -88,13 +88,18 @@ export interface OpenMenu {
   error: StoryError | null;
 }
 
-/** The initial values are those before any story is open. A state is never changed: the presenter replaces it by a copy. */
+/**
+ * The initial values are those before any story is open. A state is never changed: the presenter replaces it by a copy.
+ */
 export class State {
   stories: StoryListing[] = [];
   commands: CommandListing[] = [];
   /** The kinds of traffic that a network fault can be limited to. */
   trafficKinds: string[] = [];
-  /** Kafka's rules. `statement` has the text of each rule that an event can cite; `switches` lists the rules that can be switched off. */
+  /**
+   * Kafka's rules. `statement` has the text of each rule that an event can cite; `switches` lists the rules that can be
+   * switched off.
+   */
   rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
   story: StoryMetadata | null = null;
   shownRun: ShownRun | null = null;

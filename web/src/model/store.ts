@@ -1,5 +1,6 @@
 // The only writer of the page's state. It passes each intent (a request of the user) to the part that handles it:
-// - The presenter holds the state and the run. A run is a story with the user's acts; its session is its instance in the engine.
+// - The presenter holds the state and the run. A run is a story with the user's acts; its session is its instance in
+//   the engine.
 // - The player moves through the run.
 // - Branches are the versions of the run that the user can return to, such as the one before an undo.
 // - The slice runner splits a long computation into slices, between which the page can draw.
@@ -35,7 +36,10 @@ import { noStorage } from './tab_storage';
 
 export class Store {
   readonly download: Download;
-  /** Set while two runs are shown side by side. Play, pause, step and similar intents then go to it instead of the player. */
+  /**
+   * Set while two runs are shown side by side. Play, pause, step and similar intents then go to it instead of the
+   * player.
+   */
   comparison: Comparison | null = null;
   /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
   intercept: ((intent: Intent) => boolean) | undefined;
@@ -98,7 +102,10 @@ export class Store {
     return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
   }
 
-  /** Calls `query` with the current run. Changes of the state within it cause one redraw. Null while there is no run or no engine. */
+  /**
+   * Calls `query` with the current run. Changes of the state within it cause one redraw. Null while there is no run or
+   * no engine.
+   */
   read<T>(query: (run: Run, state: State) => T): T | null {
     const { run, host, state } = this.#presenter;
     if (run === null || host.reel !== undefined) return null;
@@ -185,7 +192,10 @@ export class Store {
     return this.#withPanicRecovery(() => this.#actions.actInSlices(...act)) ?? false;
   }
 
-  /** Runs another text and keeps the current run as a branch. Resolves to its error or null. It never resolves if the user stops it. */
+  /**
+   * Runs another text and keeps the current run as a branch. Resolves to its error or null. It never resolves if the
+   * user stops it.
+   */
   rerun(source: RunSource, story: StoryMetadata, at: 'here' | 'begin'): Promise<StoryError | null> {
     return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(source, story, at, resolve)));
   }
@@ -216,7 +226,10 @@ export class Store {
     this.#takeOverIfDue();
   }
 
-  /** Called when the reel has loaded precomputed results of free play's first acts. Resends the waiting intents, which it may now serve. */
+  /**
+   * Called when the reel has loaded precomputed results of free play's first acts. Resends the waiting intents, which
+   * it may now serve.
+   */
   precomputedActsLoaded(): void {
     if (this.state.queuedActCount === 0 || !this.state.isWaitingForDownload) return;
     this.#withPanicRecovery(() => {
@@ -224,7 +237,10 @@ export class Store {
     });
   }
 
-  /** The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and queued intents are kept. */
+  /**
+   * The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and queued intents are
+   * kept.
+   */
   engineFailed(problem: Problem): void {
     const { isWaitingForDownload, actToUndo } = this.state;
     const hasUserActed = actToUndo !== null;
@@ -342,7 +358,10 @@ export class Store {
     this.#presenter.set(change);
   }
 
-  /** The *Next* button does what free play suggests trying, if anything. Otherwise it plays on, or at the end opens the next story. */
+  /**
+   * The *Next* button does what free play suggests trying, if anything. Otherwise it plays on, or at the end opens the
+   * next story.
+   */
   #next({ suggestion, nextAction }: ShownRun): void {
     const { nextStory } = this.#presenter;
     if (suggestion !== null) this.#followSuggestion(suggestion);
@@ -354,7 +373,8 @@ export class Store {
     if (action.kind === 'stories') this.send({ kind: 'find-story', open: true });
     else if (action.kind === 'line') this.send({ kind: 'act', line: action.line });
     else {
-      // After a record is sent with acks=1, playback must pause for the next suggestion: to crash the leader before it is copied.
+      // After a record is sent with acks=1, playback must pause for the next suggestion: to crash the leader before it
+      // is copied.
       if (action.acks === '1') this.#player.pausesAtSuggestion = true;
       this.send({ kind: 'draft', change: { acks: action.acks } });
       this.send({ kind: 'send-record', partition: action.partition });
@@ -363,7 +383,10 @@ export class Store {
 
   // ── reel and engine ──
 
-  /** Runs an act that the reel has precomputed, at the position and time that it was computed for, so that the engine later agrees. */
+  /**
+   * Runs an act that the reel has precomputed, at the position and time that it was computed for, so that the engine
+   * later agrees.
+   */
   #actOnReel(intent: Intent, place: Place): void {
     // A queued request to play past the reel's end is dropped, because the act leaves that place.
     const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-past-end');

@@ -1,5 +1,6 @@
-// The base class of the parts of the store that open or change a run. `presenter` holds the state, `player` moves through the run,
-// `branches` has the versions of the run that the user can return to, and `sliceRunner` does long computations a piece at a time.
+// The base class of the parts of the store that open or change a run. `presenter` holds the state, `player` moves
+// through the run, `branches` has the versions of the run that the user can return to, and `sliceRunner` does long
+// computations a piece at a time.
 
 import type { Engine } from '../engine/engine';
 import type { Problem } from '../text/problem';
@@ -31,7 +32,10 @@ export class StorePart {
     this.presenter.showProblem(problem, retry);
   }
 
-  /** Resets the state for another story, without a redraw. The engine's lists, the pace and the user's view settings stay. */
+  /**
+   * Resets the state for another story, without a redraw. The engine's lists, the pace and the user's view settings
+   * stay.
+   */
   protected resetState(change: Partial<State>): void {
     const { stories, commands, trafficKinds, rules } = this.presenter.state;
     const { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;

@@ -1,5 +1,6 @@
-// Opens a story by its name or from its text. The parameter `at` says where, like the element's attribute of that name: a time since
-// the story begins (`3.2s`, `450ms`) or the id of a caption. It is resolved to a `Place`, which is a position with its model time.
+// Opens a story by its name or from its text. The parameter `at` says where, like the element's attribute of that name:
+// a time since the story begins (`3.2s`, `450ms`) or the id of a caption. It is resolved to a `Place`, which is a
+// position with its model time.
 
 import type { Place } from '../engine/view';
 import { pageWords } from '../text/page';
@@ -17,7 +18,10 @@ export type StoryRequest =
   | null;
 
 export class StoryOpener extends StorePart {
-  /** The full page opens a story where playback pauses for its first caption. An embed opens at `begin`, which host pages rely on. */
+  /**
+   * The full page opens a story where playback pauses for its first caption. An embed opens at `begin`, which host
+   * pages rely on.
+   */
   isFullPage = false;
 
   open(request: StoryRequest, at: string | null = null): void {
@@ -96,7 +100,10 @@ export class StoryOpener extends StorePart {
     if (this.presenter.run === null) this.replaceRunWith({ kind: 'opening-stopped' }, () => this.sliceRunner.reopen());
   }
 
-  /** After an error, opens the first story. If the error is a panic after which the run could not be rebuilt, opens the same story. */
+  /**
+   * After an error, opens the first story. If the error is a panic after which the run could not be rebuilt, opens the
+   * same story.
+   */
   startOver(): void {
     const { problem, story } = this.presenter.state;
     this.#openShipped(problem?.kind === 'engine-stopped-for-good' ? (story?.name ?? null) : null, null);

@@ -1,5 +1,5 @@
-// The things that a menu can be opened for. Most are entities, which the user can select: brokers, replicas, records and so on.
-// A `node` is a process's name in a story, such as b1.
+// The things that a menu can be opened for. Most are entities, which the user can select: brokers, replicas, records
+// and so on. A `node` is a process's name in a story, such as b1.
 
 import type { Board } from '../engine/view';
 import type { Entity } from './entity';

@@ -1,5 +1,6 @@
-// The buttons for undo and redo, and the list of branches. A branch is a version of the run that the user can return to.
-// Acting in the past starts a new one. The compare button switches to the branch that was shown before. The page calls branches runs.
+// The buttons for undo and redo, and the list of branches. A branch is a version of the run that the user can return
+// to. Acting in the past starts a new one. The compare button switches to the branch that was shown before. The page
+// calls branches runs.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory } from '../model/branch';

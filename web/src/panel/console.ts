@@ -1,6 +1,6 @@
-// The console panel. It shows exactly what Kafka's tools would print at this moment, and explains a field when it is selected.
-// Besides Kafka's tools there are two views: in `typed` the user types commands, and `ran` lists all commands run so far.
-// `web/src/terminal` draws the prompt into the element `.terminal`.
+// The console panel. It shows exactly what Kafka's tools would print at this moment, and explains a field when it is
+// selected. Besides Kafka's tools there are two views: in `typed` the user types commands, and `ran` lists all commands
+// run so far. `web/src/terminal` draws the prompt into the element `.terminal`.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { OutputSpan, Printed } from '../engine/explain';
@@ -54,7 +54,9 @@ function hint(tool: Tool, outputs: readonly Printed[]): string {
 const COMMON_TOOLS: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
 const TOOLS_WITH_TOPIC: readonly Tool[] = ['describe', 'get-offsets', 'reassign generate'];
 
-/** The tools that have something to show, and the options of the chosen one. In a drop-down, '' stands for no choice. */
+/**
+ * The tools that have something to show, and the options of the chosen one. In a drop-down, '' stands for no choice.
+ */
 function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, send: Send): TemplateResult {
   const changeView = (change: Partial<OpenConsole>) =>
     send({ kind: 'console', view: { ...view, ...change, status: null } });
@@ -82,14 +84,20 @@ function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, sen
   </div>`;
 }
 
-/** Draws a tool's output. Each span of it that has an explanation (`meaning`) is a button. No whitespace is added between spans. */
+/**
+ * Draws a tool's output. Each span of it that has an explanation (`meaning`) is a button. No whitespace is added
+ * between spans.
+ */
 export function explainedOutput(spans: readonly OutputSpan[]): (string | TemplateResult)[] {
   const field = (text: string, meaning: string) =>
     html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${text}</button>`;
   return spans.map(({ text, meaning }) => (meaning === null ? text : field(text, say(meaning))));
 }
 
-/** Copies a tool's output, or the terminal's transcript, in which `b` elements are commands and `pre` elements their output. */
+/**
+ * Copies a tool's output, or the terminal's transcript, in which `b` elements are commands and `pre` elements their
+ * output.
+ */
 async function copyOutput(event: Event, send: Send): Promise<void> {
   const output = (event.currentTarget as HTMLElement).closest('.console')?.querySelector('.output, .transcript');
   if (!output) return;

@@ -12,7 +12,10 @@ import { lazyPanels } from './on_demand';
 
 type Section = 'freePlay' | 'learn' | 'stories' | 'yourCluster';
 
-/** The header is drawn again only when something in it changes, not on every frame. `lazyPanels` is set once their code has loaded. */
+/**
+ * The header is drawn again only when something in it changes, not on every frame. `lazyPanels` is set once their code
+ * has loaded.
+ */
 export function header(state: State, send: Send): unknown {
   const { clusterOpen, story, shownRun, console, ledger, idleMessages, diskLayer, internals } = state;
   const navigation = [clusterOpen, story, shownRun?.isFreePlay, shownRun?.lesson];
@@ -56,7 +59,10 @@ function headerContent(state: State, send: Send): TemplateResult {
   </div>`;
 }
 
-/** The style sheet shows `narrow-only` entries only in a narrow window, and hides entries of the class `acts` during a challenge. */
+/**
+ * The style sheet shows `narrow-only` entries only in a narrow window, and hides entries of the class `acts` during a
+ * challenge.
+ */
 function toolEntries(state: State, send: Send): TemplateResult {
   const entry = (label: string, intent: Intent, className = '', isPressed?: boolean) =>
     html`<button type="button" class=${className} aria-pressed=${isPressed ?? nothing} @click=${() => send(intent)}>${label}</button>`;
@@ -77,7 +83,10 @@ function toolEntries(state: State, send: Send): TemplateResult {
     ${entry(words.storyText, { kind: 'edit', editing: { tab: 'story', owner: null } })}`;
 }
 
-/** The toggle buttons for the overview of all partitions and for Internals, the stage's layer of details. The time bar has them too. */
+/**
+ * The toggle buttons for the overview of all partitions and for Internals, the stage's layer of details. The time bar
+ * has them too.
+ */
 export function viewSwitches(state: State, className: string, send: Send): TemplateResult {
   const toggle = (kind: 'overview' | 'internals', isOn: boolean) =>
     html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]} @click=${() => send({ kind, isOn: !isOn })}>${words.viewSwitches[kind]}</button>`;
@@ -92,7 +101,10 @@ function placeToolsMenu(event: Event): void {
   style.setProperty('--top', `${bottom}px`);
 }
 
-/** Closes the menu before the clicked entry's own listener runs, so that a dialog opened by the entry returns the focus to the Tools button. */
+/**
+ * Closes the menu before the clicked entry's own listener runs, so that a dialog opened by the entry returns the focus
+ * to the Tools button.
+ */
 const closeToolsMenu = {
   capture: true,
   handleEvent(event: Event): void {

@@ -30,7 +30,10 @@ export function inspectorPanel(state: StateWithRun, send: Send): unknown {
   </section>`;
 }
 
-/** The notes and fields. A field's name opens its glossary entry; any other term does so only once, which `markedTerms` tracks. */
+/**
+ * The notes and fields. A field's name opens its glossary entry; any other term does so only once, which `markedTerms`
+ * tracks.
+ */
 function inspectionDetails({ notes, sections }: Inspection, questions: unknown): TemplateResult {
   const allFields = sections.flatMap(({ fields }) => fields);
   const markedTerms = new Set(allFields.flatMap(({ name }) => findTerm(say(name)) ?? []));

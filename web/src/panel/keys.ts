@@ -1,4 +1,5 @@
-// Keyboard shortcuts that work anywhere in the playground, except in text fields. A key sends an intent (a request) to the store.
+// Keyboard shortcuts that work anywhere in the playground, except in text fields. A key sends an intent (a request) to
+// the store.
 
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
@@ -14,10 +15,16 @@ const CLICKER_KEYS: Record<string, 'next' | 'back'> = {
   ArrowUp: 'back',
 };
 
-/** Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview (`.ov`), broker details, popovers. */
+/**
+ * Elements that use those keys themselves: drop-downs, side panel, console, ledger, overview (`.ov`), broker details,
+ * popovers.
+ */
 const KEY_USING_ELEMENTS = 'select, .side, .console, .ledger, .ov, .st-internals, [popover]';
 
-/** Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not use. */
+/**
+ * Moves the story on or back, like *Next* and *Back*, if `event` is a clicker's key that the focused element does not
+ * use.
+ */
 export function handleClickerKey(event: KeyboardEvent, { clusterOpen, whatIf }: State, send: Send): void {
   const kind = CLICKER_KEYS[event.key];
   const hasModifier = event.altKey || event.ctrlKey || event.metaKey || event.shiftKey;

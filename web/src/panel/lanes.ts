@@ -1,7 +1,8 @@
-// The lanes of the expanded time line. A lane is one horizontal row. The open partition, which the user is looking at, has lanes
-// for its leader, ISR, offsets and clients; every other partition has one thin lane. A band is a stretch during which
-// the leader or the ISR stays the same. A `LaneMark` is the symbol of one event; the engine's `Place` is a position with a time.
-// The x axis is playback time, so a wait that playback shortens is short here too. An x is a share of the width, from 0 to 1.
+// The lanes of the expanded time line. A lane is one horizontal row. The open partition, which the user is looking at,
+// has lanes for its leader, ISR, offsets and clients; every other partition has one thin lane. A band is a stretch
+// during which the leader or the ISR stays the same. A `LaneMark` is the symbol of one event; the engine's `Place` is a
+// position with a time. The x axis is playback time, so a wait that playback shortens is short here too. An x is a
+// share of the width, from 0 to 1.
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Band, Lane, Place } from '../engine/view';
@@ -71,7 +72,10 @@ function computeLaneData(state: StateWithRun): LaneData {
   };
 }
 
-/** The points where other branches of the run fork from this one, and where this one forked. Each names the other branch. */
+/**
+ * The points where other branches of the run fork from this one, and where this one forked. Each names the other
+ * branch.
+ */
 function forks({ branches, currentBranch, story }: State): { point: Place; name: string }[] {
   const ofThisStory = branches.filter((branch) => isSameStory(branch.story, story));
   const ownFork = ofThisStory.find(({ id }) => id === currentBranch)?.forkPoint;
@@ -103,7 +107,10 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
     ${row('axis', '', timeAxis(schedule))}`;
 }
 
-/** Gives each state the interval of x from its own start to the next state's. Neighbours with the same key are merged, and empty intervals dropped. */
+/**
+ * Gives each state the interval of x from its own start to the next state's. Neighbours with the same key are merged,
+ * and empty intervals dropped.
+ */
 export function intervalsOf<T extends Place>(states: readonly T[], xOf: LaneData['xOf'], keyOf?: (state: T) => string) {
   const visible = states
     .map((state) => ({ state, from: xOf(state), key: keyOf?.(state) ?? state }))
@@ -153,7 +160,10 @@ function offsetChart({ offsets }: Lane, xOf: LaneData['xOf']): SVGTemplateResult
   </svg>`;
 }
 
-/** A scrolling list of `count` thin lanes, of which only those near the view are drawn. Half a row shows that there are more. */
+/**
+ * A scrolling list of `count` thin lanes, of which only those near the view are drawn. Half a row shows that there are
+ * more.
+ */
 function otherPartitionList(count: number, { otherPartitions, xOf }: LaneData, send: Send): TemplateResult {
   const onScroll = (event: Event) => {
     const { scrollTop, scrollHeight } = event.currentTarget as HTMLElement;

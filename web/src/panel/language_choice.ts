@@ -1,4 +1,5 @@
-// The full page's language switch, and a one-time offer to switch to the browser's language. index.html reads the stored choice.
+// The full page's language switch, and a one-time offer to switch to the browser's language. index.html reads the
+// stored choice.
 
 import { html, nothing, render } from 'lit/html.js';
 import { tryStorage } from '../model/tab_storage';
@@ -44,7 +45,10 @@ export function offerLanguage(root: ShadowRoot): void {
   );
 }
 
-/** Reloads the page in another language, keeping the user's work. The URL carries the choice too, as an iframe does not store it. */
+/**
+ * Reloads the page in another language, keeping the user's work. The URL carries the choice too, as an iframe does not
+ * store it.
+ */
 function switchTo(code: string): void {
   if (window === window.top) storeLanguage(code);
   const address = new URL(location.href);

@@ -1,5 +1,6 @@
-// The ledger panel. It has a row for each record that was sent, which expands to the record's history, and a second view with
-// the run's costs. A record's fate is what has become of it. `diskLayer` is the stage's switch for showing how far logs are flushed.
+// The ledger panel. It has a row for each record that was sent, which expands to the record's history, and a second
+// view with the run's costs. A record's fate is what has become of it. `diskLayer` is the stage's switch for showing
+// how far logs are flushed.
 
 import { guard } from 'lit/directives/guard.js';
 import { ref } from 'lit/directives/ref.js';
@@ -90,7 +91,10 @@ function copyOnBroker(copy: LedgerCopy): TemplateResult {
   return html`<span class="copy ${copy.process === 'down' ? 'down' : ''}" title=${description}><span aria-hidden="true"><span class="broker">${copy.broker}</span>${symbol(COPY_SHAPES[copyPlace(copy)])}</span><span class="unseen">${description}; </span></span>`;
 }
 
-/** Each problem, such as a loss, comes first with the settings that would have prevented it. Then follow the record's steps. */
+/**
+ * Each problem, such as a loss, comes first with the settings that would have prevented it. Then follow the record's
+ * steps.
+ */
 function recordHistory(row: LedgerRow, { problems, steps }: History): TemplateResult {
   const markedTerms = new Set<Term>();
   const remedy = ({ settings, reason }: Problem['prevention']['remedies'][number]) =>
@@ -126,7 +130,10 @@ const FATE_SHAPES: Record<FateSign, TemplateResult> = {
   lost: svg`<path d="M2 2l8 8M10 2l-8 8" />`,
 };
 
-/** What a click on a row selects on the stage: the leader's copy of its record, or else any replica's. Null if there is no copy. */
+/**
+ * What a click on a row selects on the stage: the leader's copy of its record, or else any replica's. Null if there is
+ * no copy.
+ */
 export function recordEntityOf({ partition, copies }: LedgerRow): Entity | null {
   const stored = copies.filter(({ offset }) => offset !== null);
   const copy = stored.find(({ leads }) => leads) ?? stored[0];

@@ -25,7 +25,9 @@ const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
   earlier: '…',
 };
 
-/** The popover has content only while it is open, so that a query for the stage's CSS classes does not find its samples. */
+/**
+ * The popover has content only while it is open, so that a query for the stage's CSS classes does not find its samples.
+ */
 function fillPopover({ target, newState }: ToggleEvent): void {
   const entries = newState === 'open' ? optionsFromLabels(words.meanings) : [];
   const rows = entries.map(([name, meaning]) => html`<dt aria-hidden="true">${SAMPLES[name]}</dt><dd>${meaning}</dd>`);

@@ -1,5 +1,5 @@
-// The marks on a lane (a row) of the time line: symbols for client events, acts, invariant violations, and points where the run branches.
-// A row of marks is one tab stop, and the arrow keys move within it.
+// The marks on a lane (a row) of the time line: symbols for client events, acts, invariant violations, and points where
+// the run branches. A row of marks is one tab stop, and the arrow keys move within it.
 
 import { nothing, type SVGTemplateResult, svg } from 'lit/html.js';
 import type { Place } from '../engine/view';
@@ -16,7 +16,10 @@ export interface LaneMark extends Place {
   description: string;
 }
 
-/** Shapes around the origin, in px. `by-hand` is the user's act, `told` the story's act, and `finding` a violated invariant. */
+/**
+ * Shapes around the origin, in px. `by-hand` is the user's act, `told` the story's act, and `finding` a violated
+ * invariant.
+ */
 export const MARK_SHAPES: Record<string, SVGTemplateResult> = {
   sent: svg`<circle class="hollow" r="3.4" />`,
   acknowledged: svg`<circle r="4" />`,
@@ -38,7 +41,10 @@ export function markRow(marks: readonly LaneMark[], label: string, laneHeight: n
   return marks.length === 0 ? nothing : seekingToolbar('marks', label, marks, marks.map(markNode), send);
 }
 
-/** A row of focusable `nodes`, one for each of `points`. Arrow keys move between them; Enter and Space seek to the point. */
+/**
+ * A row of focusable `nodes`, one for each of `points`. Arrow keys move between them; Enter and Space seek to the
+ * point.
+ */
 export function seekingToolbar(className: string, label: string, points: readonly Place[], nodes: unknown, send: Send) {
   const onKey = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;

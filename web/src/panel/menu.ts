@@ -1,6 +1,7 @@
-// The action menu of a broker, partition, client or connection, or of several selected processes. Its entries come from the
-// engine's list of commands. Common ones come first, and the others are collapsed. An entry with arguments opens a form.
-// The menu's target is what was clicked. Each section has a subject, the thing that its commands act on. An intent is a UI action.
+// The action menu of a broker, partition, client or connection, or of several selected processes. Its entries come from
+// the engine's list of commands. Common ones come first, and the others are collapsed. An entry with arguments opens a
+// form. The menu's target is what was clicked. Each section has a subject, the thing that its commands act on. An
+// intent is a UI action.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { initialConsole, type OpenConsole } from '../model/console';
@@ -56,7 +57,10 @@ export function menuDialog(state: State, send: Send): TemplateResult {
   </dialog>`;
 }
 
-/** Puts the menu next to its anchor, or else in the centre. In a narrow window the style sheet pins it to the bottom instead. */
+/**
+ * Puts the menu next to its anchor, or else in the centre. In a narrow window the style sheet pins it to the bottom
+ * instead.
+ */
 function place(dialog: HTMLElement, open: OpenMenu | null): void {
   const left = (innerWidth - dialog.offsetWidth) / 2;
   const centreAnchor = { left, right: left, top: 0, bottom: innerHeight / 4 };
@@ -132,7 +136,10 @@ function commandRow(entry: MenuEntry, send: Send): TemplateResult {
   return row([label, help], intent, send, runsAtOnce && entry.fields.length > 0 ? optionsButton : nothing);
 }
 
-/** Console tools, settings and producing open their own panels. Other entries run at once or open a form. Controllers are named `c…`. */
+/**
+ * Console tools, settings and producing open their own panels. Other entries run at once or open a form. Controllers
+ * are named `c…`.
+ */
 function intentOf(entry: MenuEntry): Intent {
   const command = entry.command.name;
   const { kind, name } = entry.subject;

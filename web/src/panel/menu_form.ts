@@ -1,5 +1,5 @@
-// The form of a menu entry that takes arguments. It builds one line of a story and runs it as an act. If the engine rejects
-// the line, the form shows the error and keeps what was entered.
+// The form of a menu entry that takes arguments. It builds one line of a story and runs it as an act. If the engine
+// rejects the line, the form shows the error and keeps what was entered.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
@@ -17,7 +17,8 @@ export function errorNote(error: StoryError | null | undefined): TemplateResult 
 
 export function entryForm(state: State, entry: MenuEntry, send: Send): TemplateResult {
   const line = storyLineOf(entry, state.formValues);
-  // Uncommon fields are collapsed, unless the entry could run without a form: then the user came for exactly those fields.
+  // Uncommon fields are collapsed, unless the entry could run without a form: then the user came for exactly those
+  // fields.
   const collapsedFields = runsWithoutForm(entry) ? [] : entry.fields.filter(({ isCommon }) => !isCommon);
   const drawField = (field: Field) => formField(state, entry, field, send);
   return html`<form @submit=${preventingDefault(() => send({ kind: 'act', line }))} autocomplete="off">

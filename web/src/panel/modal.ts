@@ -1,4 +1,5 @@
-// Base classes for modal dialogs. They are not part of the page's main template: the code that creates one draws and closes it.
+// Base classes for modal dialogs. They are not part of the page's main template: the code that creates one draws and
+// closes it.
 
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
@@ -20,14 +21,18 @@ export class Modal {
   /** True from `show` until `close` is called or the user dismisses the dialog. */
   isShown = false;
 
-  /** `frame` is the CSS class of the dialog's layout. A `large-dialog` fills most of the window, and a click outside dismisses it. */
+  /**
+   * `frame` is the CSS class of the dialog's layout. A `large-dialog` fills most of the window, and a click outside
+   * dismisses it.
+   */
   constructor(root: ShadowRoot, frame: 'large-dialog' | 'tabbed', { name, style, onClose }: ModalOptions) {
     const dialog = root.appendChild(this.element);
     dialog.className = `${frame} ${name}`;
     dialog.setAttribute('aria-labelledby', `${name}-title`);
     if (frame === 'large-dialog') dialog.setAttribute('closedby', 'any');
     dialog.addEventListener('close', () => {
-      // Report only the user's dismissal. The event also follows our `close()`, and may arrive after the dialog has reopened.
+      // Report only the user's dismissal. The event also follows our `close()`, and may arrive after the dialog has
+      // reopened.
       if (!this.isShown || dialog.open) return;
       this.isShown = false;
       onClose();
@@ -69,7 +74,9 @@ export class TabbedDialog<Tab extends string> extends Modal {
     this.#options = options;
   }
 
-  /** Shows the dialog with this tab; null closes it. A new tab gets a new element, and so starts scrolled to its top. */
+  /**
+   * Shows the dialog with this tab; null closes it. A new tab gets a new element, and so starts scrolled to its top.
+   */
   draw(tab: Tab | null): void {
     const { name, words, panel, onTabChange, onClose } = this.#options;
     if (tab === null) this.close();

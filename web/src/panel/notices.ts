@@ -1,4 +1,5 @@
-// Notices that appear above the stage or in its place: errors, downloads, a long computation, and Kafka's rules being switched off.
+// Notices that appear above the stage or in its place: errors, downloads, a long computation, and Kafka's rules being
+// switched off.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLocalAddress } from '../engine/package_url';
@@ -22,7 +23,10 @@ export function problemBanner(
   </section>`;
 }
 
-/** The link in a read-only field, with a Copy button. The button also selects the link, in case the browser does not allow copying. */
+/**
+ * The link in a read-only field, with a Copy button. The button also selects the link, in case the browser does not
+ * allow copying.
+ */
 function panicLinkField(link: string): TemplateResult {
   const copy = async (event: Event) => {
     const field = (event.currentTarget as HTMLElement).parentElement as HTMLElement;
@@ -38,7 +42,10 @@ function panicLinkField(link: string): TemplateResult {
   </div>`;
 }
 
-/** Replaces an embedded story that cannot be played. The error is for the page's author, so it starts expanded only on a local address. */
+/**
+ * Replaces an embedded story that cannot be played. The error is for the page's author, so it starts expanded only on a
+ * local address.
+ */
 export function embedFallback(problem: Problem, retry: (() => void) | null): TemplateResult {
   const { title, text } = problemText(problem);
   return html`<slot></slot>

@@ -1,5 +1,5 @@
-// Loads the panels that the page does not need at start-up. They are one script, `panels.ts`, which is fetched when one of them
-// is first opened or the page is idle.
+// Loads the panels that the page does not need at start-up. They are one script, `panels.ts`, which is fetched when one
+// of them is first opened or the page is idle.
 
 import { html, nothing } from 'lit/html.js';
 import { withTimeout } from '../engine/download';
@@ -34,7 +34,9 @@ async function downloadPanels(): Promise<void> {
   }, RETRY_MS);
 }
 
-/** Draws one of those panels. If it is open before the script has loaded, this starts the download and draws a notice. */
+/**
+ * Draws one of those panels. If it is open before the script has loaded, this starts the download and draws a notice.
+ */
 export function onDemand(isOpen: boolean, draw: (panels: typeof import('./panels')) => unknown): unknown {
   if (lazyPanels !== null) return draw(lazyPanels);
   if (!isOpen) return nothing;

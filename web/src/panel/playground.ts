@@ -25,7 +25,10 @@ import { whyPanel } from './why';
 
 const hasRun = (state: State): state is StateWithRun => state.shownRun !== null;
 
-/** `isMinimal` is an embed with only the caption, the stage and the time bar. `openInFull` opens its run on the full page. */
+/**
+ * `isMinimal` is an embed with only the caption, the stage and the time bar. `openInFull` opens its run on the full
+ * page.
+ */
 export function playground(state: State, isMinimal: boolean, send: Send, openInFull: (() => void) | null) {
   const fullPageOnly: typeof onDemand = (isOpen, draw) => (isMinimal ? nothing : onDemand(isOpen, draw));
   const isClusterLoading = state.isWaitingForDownload || state.loadingPart === 'cluster';
@@ -67,14 +70,20 @@ function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
     ${notKafkaBanner(shownRun?.board.rulesOff ?? [], isMinimal, send)}`;
 }
 
-/** In a large cluster the stage omits brokers without a replica of its partition. This button says so, and opens the overview. */
+/**
+ * In a large cluster the stage omits brokers without a replica of its partition. This button says so, and opens the
+ * overview.
+ */
 function showAllBrokersButton(state: State, send: Send): unknown {
   const count = state.shownRun?.board.brokers.length ?? 0;
   if (count <= MAX_STAGE_BROKERS || hasOverview(state)) return nothing;
   return html`<p>${button(pageWords.showAllBrokers(count), () => send({ kind: 'overview', isOn: true }), 'plain')}</p>`;
 }
 
-/** The side panel shows one tab at a time. All are drawn, because printing shows more than one. `happened` is the event log. */
+/**
+ * The side panel shows one tab at a time. All are drawn, because printing shows more than one. `happened` is the event
+ * log.
+ */
 function sidePanel(state: StateWithRun, send: Send): TemplateResult {
   const { shownRun, tab, selected } = state;
   const isChallenge = shownRun.lesson === 'challenge';

@@ -1,5 +1,5 @@
-// The table of offsets under the Why tab. For each replica it lists the log end offset (LEO), the LEO that the leader has
-// recorded for that replica (`leaderKnows`), and the high watermark.
+// The table of offsets under the Why tab. For each replica it lists the log end offset (LEO), the LEO that the leader
+// has recorded for that replica (`leaderKnows`), and the high watermark.
 
 import { html, nothing } from 'lit/html.js';
 import { partitionInView } from '../model/question';

@@ -1,4 +1,5 @@
-// The popover for the rule of Kafka that explains an event: its statement, its place in Kafka's source, and what goes wrong without it.
+// The popover for the rule of Kafka that explains an event: its statement, its place in Kafka's source, and what goes
+// wrong without it.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
@@ -7,7 +8,10 @@ import type { State } from '../model/state';
 import { ruleWords as words } from '../text/rule';
 import { closeButton, placeNear, whenChanged } from './controls';
 
-/** All events share this one popover. `state.rule` says which rule to show and where; it is null while the popover is closed. */
+/**
+ * All events share this one popover. `state.rule` says which rule to show and where; it is null while the popover is
+ * closed.
+ */
 export function rulePopover(state: State, send: Send): TemplateResult {
   const request = state.rule;
   const eventRules = state.rules.statement;

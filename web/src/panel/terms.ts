@@ -12,7 +12,8 @@ export function withCode(text: string): (string | TemplateResult)[] {
 /** Underlines each term once. Texts that share one `markedTerms` set underline a term only once among them. */
 export function withTerms(text: string, markedTerms?: Set<Term>): (string | TemplateResult)[] {
   const parts = markTerms(text, markedTerms).map(({ text, term }) => (term ? glossaryButton(text, term) : text));
-  // Lit reuses nodes by index. Always starting with plain text keeps the terms at odd indexes from one sentence to the next.
+  // Lit reuses nodes by index. Always starting with plain text keeps the terms at odd indexes from one sentence to the
+  // next.
   const startsWithTerm = typeof parts[0] === 'object';
   return startsWithTerm ? ['', ...parts] : parts;
 }

@@ -1,6 +1,7 @@
-// The time bar: playback buttons, the time line, and the buttons that change the view. Its keys work while it has the focus.
-// `shownRun` is the run on screen, and `lanesOpen` says that the time line is expanded from one line into several rows (lanes).
-// In the style sheet, `way` is a flat button, and a narrow window hides what is `roomy` or `wide-only`.
+// The time bar: playback buttons, the time line, and the buttons that change the view. Its keys work while it has the
+// focus. `shownRun` is the run on screen, and `lanesOpen` says that the time line is expanded from one line into
+// several rows (lanes). In the style sheet, `way` is a flat button, and a narrow window hides what is `roomy` or
+// `wide-only`.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -29,7 +30,8 @@ export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, ope
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
   const labelledIcon = (name: Icon, label: string, onClick: () => void) =>
     html`<button type="button" class="way" aria-label=${label} title=${label} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
-  // The controls are redrawn only when these change. With the lanes open they show the clock, so every new state counts.
+  // The controls are redrawn only when these change. With the lanes open they show the clock, so every new state
+  // counts.
   const controlInputs = [playing, shownRun.isFreePlay, lanesOpen && state];
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar} @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, send))}</div>

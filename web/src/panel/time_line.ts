@@ -1,7 +1,8 @@
-// The interactive time line. Collapsed, it is one rail with a dot for each story step and each act of the user. Expanded, it is
-// the rows (lanes) of `lanes.ts`, with marks for events and bands for periods with one leader and ISR. The schedule maps the run to
-// playback time (`wallMs`). A press seeks to the nearest dot or mark, or else to the pointer, and dragging scrubs. The overlay
-// `.over` spans the time axis, and holds the playhead, a readout for the pointer, and a slider for keyboards and screen readers.
+// The interactive time line. Collapsed, it is one rail with a dot for each story step and each act of the user.
+// Expanded, it is the rows (lanes) of `lanes.ts`, with marks for events and bands for periods with one leader and ISR.
+// The schedule maps the run to playback time (`wallMs`). A press seeks to the nearest dot or mark, or else to the
+// pointer, and dragging scrubs. The overlay `.over` spans the time axis, and holds the playhead, a readout for the
+// pointer, and a slider for keyboards and screen readers.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -76,7 +77,10 @@ function railDots({ timeline }: ShownRun): Place[] {
 const partOfTrack = (event: Event, selector: string) =>
   (event.currentTarget as Element).querySelector(selector) as HTMLElement;
 
-/** Where the pointer is on the time axis, which is `width` px wide: as `x` px from its start, and as a `share` from 0 to 1. */
+/**
+ * Where the pointer is on the time axis, which is `width` px wide: as `x` px from its start, and as a `share` from 0
+ * to 1.
+ */
 function pointerOnAxis(event: PointerEvent): { x: number; share: number; width: number } {
   const { left, width } = partOfTrack(event, '.over').getBoundingClientRect();
   const x = event.clientX - left;

@@ -1,5 +1,5 @@
-// The Why tab: a question, and its answer as a chain of causes down to the root cause. Where several causes apply at once,
-// the chain branches into one chain for each.
+// The Why tab: a question, and its answer as a chain of causes down to the root cause. Where several causes apply at
+// once, the chain branches into one chain for each.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Step as Cause, SuggestedQuestion } from '../engine/explain';
@@ -56,10 +56,15 @@ function countCauses(chain: readonly Cause[]): number {
   return chain.reduce((sum, { branches }) => sum + 1 + countCauses(branches.flat()), 0);
 }
 
-/** Collapsed text gets its own copy of `markedTerms`, so that a term underlined out of sight is underlined again in later text. */
+/**
+ * Collapsed text gets its own copy of `markedTerms`, so that a term underlined out of sight is underlined again in
+ * later text.
+ */
 const forCollapsedText = (style: AnswerStyle) => ({ ...style, markedTerms: new Set(style.markedTerms) });
 
-/** In a long answer, a chain shows only its first and last cause. A single cause between them is not worth collapsing. */
+/**
+ * In a long answer, a chain shows only its first and last cause. A single cause between them is not worth collapsing.
+ */
 function causeList(chain: readonly Cause[], style: AnswerStyle): TemplateResult {
   const items = (causes: readonly Cause[], style: AnswerStyle) =>
     causes.map((cause) => causeItem(cause, cause === chain.at(-1), style));

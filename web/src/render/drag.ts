@@ -1,4 +1,5 @@
-// Dragging a connection (a link) on the stage adds latency to it, which grows with the distance. Keyboard users use its menu instead.
+// Dragging a connection (a link) on the stage adds latency to it, which grows with the distance. Keyboard users use its
+// menu instead.
 
 import type { Store } from '../model/store';
 import { menuTargetOf } from '../model/target';
@@ -18,7 +19,10 @@ interface Drag {
 /** A shorter movement, in px, is not a drag. */
 const DRAG_THRESHOLD_PX = 12;
 
-/** A note at the pointer shows the latency, and releasing adds it. Dragging a message or a waiting request slows its connection. */
+/**
+ * A note at the pointer shows the latency, and releasing adds it. Dragging a message or a waiting request slows its
+ * connection.
+ */
 export function slowConnectionsByDragging(root: HTMLElement, store: Store, canAct: () => boolean): void {
   const note = createElement('div', 'hw-drag');
   note.setAttribute('aria-hidden', 'true');
@@ -55,7 +59,10 @@ export function slowConnectionsByDragging(root: HTMLElement, store: Store, canAc
   root.addEventListener('keydown', ({ key }) => key === 'Escape' && end());
 }
 
-/** The latency in ms for a drag of `distance` px, to two significant digits. It is the distance squared over 100: 1 s at 320 px. */
+/**
+ * The latency in ms for a drag of `distance` px, to two significant digits. It is the distance squared over 100: 1 s at
+ * 320 px.
+ */
 export function latencyAt(distance: number): number {
   if (distance < DRAG_THRESHOLD_PX) return 0;
   const exact = Math.max(1, (distance * distance) / 100);

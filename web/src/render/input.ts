@@ -1,5 +1,5 @@
-// Handles pointer and keyboard input for a picture, which is the stage or the overview (the grid of many partitions): selection,
-// menus, tooltips and arrow-key navigation. An entity is something selectable, such as a broker or a record.
+// Handles pointer and keyboard input for a picture, which is the stage or the overview (the grid of many partitions):
+// selection, menus, tooltips and arrow-key navigation. An entity is something selectable, such as a broker or a record.
 
 import type { Viewport } from '../engine/viewport';
 import type { Download } from '../model/downloads';
@@ -34,7 +34,8 @@ export function handleInput(root: HTMLElement, intents: PictureIntents<never>): 
     const element = path.find(isInteractive);
     const entity = element?.interaction.entity;
     if (!element || !entity) return;
-    // The menu of a connection opens at the pointer. A click from the keyboard has no coordinates, and its `detail` is 0.
+    // The menu of a connection opens at the pointer. A click from the keyboard has no coordinates, and its `detail`
+    // is 0.
     const hasPointer = event instanceof MouseEvent && !(event.type === 'click' && event.detail === 0);
     const atPointer = hasPointer && entity.kind === 'connection';
     hideTooltip();

@@ -1,5 +1,5 @@
-// Says how a DOM node reacts to the user. Templates set this as the node's property `interaction`, so that one event listener
-// serves a whole picture: the stage, or the overview, which shows all partitions of a large cluster as a grid.
+// Says how a DOM node reacts to the user. Templates set this as the node's property `interaction`, so that one event
+// listener serves a whole picture: the stage, or the overview, which shows all partitions of a large cluster as a grid.
 // A node that also has a `tabindex` can be reached with the arrow keys.
 
 import type { Entity } from '../model/entity';
@@ -10,7 +10,10 @@ export interface Interaction {
   entity?: Entity;
   /** Clicking it brings this partition onto the stage, instead of selecting. */
   opensPartition?: string;
-  /** Runs on click or Enter, instead of selecting. A topic's name in the overview, for example, shows that topic's partitions. */
+  /**
+   * Runs on click or Enter, instead of selecting. A topic's name in the overview, for example, shows that topic's
+   * partitions.
+   */
   onActivate?: () => void;
   tooltip?: string;
 }

@@ -1,5 +1,5 @@
-// Keyboard navigation. The stage or the overview grid is one tab stop. Arrow keys move between its items, Enter selects, and Enter on
-// a selected replica moves into its records.
+// Keyboard navigation. The stage or the overview grid is one tab stop. Arrow keys move between its items, Enter
+// selects, and Enter on a selected replica moves into its records.
 
 import { type Entity, sameEntity } from '../model/entity';
 import { type Direction, nearestInDirection } from '../scene/navigate';
@@ -8,8 +8,9 @@ import { type Interactive, isInteractive } from './interaction';
 const RECORD_SELECTOR = '.hw-record-stop';
 
 /**
- * Listens for keys on `root`, whose items are its focusable nodes other than records. Returns a function that calls `draw` and keeps
- * one item in the tab order. If that item disappears, the first replica (`.st-panel`) takes its place and its focus.
+ * Listens for keys on `root`, whose items are its focusable nodes other than records. Returns a function that calls
+ * `draw` and keeps one item in the tab order. If that item disappears, the first replica (`.st-panel`) takes its place
+ * and its focus.
  */
 export function navigateByKeys(root: HTMLElement, activate: (event: Event) => void): (draw: () => void) => void {
   const items = () => [...root.querySelectorAll(`[tabindex]:not(${RECORD_SELECTOR})`)].filter(isInteractive);
@@ -32,7 +33,8 @@ export function navigateByKeys(root: HTMLElement, activate: (event: Event) => vo
     const next = destination(event.key, focused, items());
     if (next) (next as HTMLElement).focus({ preventScroll: next.matches(RECORD_SELECTOR) });
     else if (event.key === 'Enter' || event.key === ' ') activate(event);
-    // Leave other keys to the browser. An arrow key at the edge (null) is consumed, so that it does not scroll the page.
+    // Leave other keys to the browser. An arrow key at the edge (null) is consumed, so that it does not scroll the
+    // page.
     else if (next === undefined) return;
     event.preventDefault();
     event.stopPropagation();

@@ -5,7 +5,10 @@ import { ignoreNextClick } from './interaction';
 const LONG_PRESS_MS = 500;
 const MAX_DRIFT_PX = 10;
 
-/** `openMenu` gets the event and its `composedPath()`, which is saved early because it is empty once a long press has elapsed. */
+/**
+ * `openMenu` gets the event and its `composedPath()`, which is saved early because it is empty once a long press has
+ * elapsed.
+ */
 export function onMenuRequest(root: HTMLElement, openMenu: (event: Event, path: EventTarget[]) => void): void {
   const request = (event: Event) => {
     event.preventDefault();

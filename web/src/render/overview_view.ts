@@ -1,6 +1,7 @@
-// The overview: a grid of brokers by partitions. It asks the engine only for the page of partitions that it shows, so its cost
-// follows the screen and not the cluster. A large cluster also gets a search field and a list of topics, each with a health map:
-// one small cell for each partition. A tile is the box of one replica. `.interaction` tells input.ts what a node stands for.
+// The overview: a grid of brokers by partitions. It asks the engine only for the page of partitions that it shows, so
+// its cost follows the screen and not the cluster. A large cluster also gets a search field and a list of topics, each
+// with a health map: one small cell for each partition. A tile is the box of one replica. `.interaction` tells input.ts
+// what a node stands for.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, render, svg, type TemplateResult } from 'lit/html.js';
@@ -32,7 +33,10 @@ import { styled } from './styled';
 /** A viewport says which part of the board the engine should send. These are the fields that the overview sets. */
 export type OverviewViewport = Omit<OverviewPage, 'topic'> & Pick<Viewport, 'expandedTopics'>;
 
-/** Widths in em: of a partition's column, of the column of broker names, and the overview's minimum width for wide names. */
+/**
+ * Widths in em: of a partition's column, of the column of broker names, and the overview's minimum width for wide
+ * names.
+ */
 const COLUMN_WIDTH = { min: 2.1, withWarning: 11, max: 12 };
 const NAMES_WIDTH = { narrow: 6.3, wide: 14 };
 const MIN_WIDE_WIDTH = 50;

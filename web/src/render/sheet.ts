@@ -1,4 +1,5 @@
-// Style sheets shared by all elements of a page. They are `CSSStyleSheet` objects, which a strict content security policy allows.
+// Style sheets shared by all elements of a page. They are `CSSStyleSheet` objects, which a strict content security
+// policy allows.
 
 const sheets = new Map<string, CSSStyleSheet>();
 /** The factor applied to all `rem` lengths. The first playground element on the page sets it. */
@@ -18,9 +19,10 @@ export function sharedStyleSheet(css: string): CSSStyleSheet {
 export const remOf = (px: number): string => `${((remScale ?? 1) * px) / 16}rem`;
 
 /**
- * Our lengths are in `rem`, so that they follow the user's text size. Some themes enlarge the root font and set their text smaller
- * again; Material for MkDocs has a 20 px root and 16 px text. There a `rem` is scaled down to the text around the element, but not
- * below the size that the user has chosen in the browser. Call it before the first sheet is made.
+ * Our lengths are in `rem`, so that they follow the user's text size. Some themes enlarge the root font and set their
+ * text smaller again; Material for MkDocs has a 20 px root and 16 px text. There a `rem` is scaled down to the text
+ * around the element, but not below the size that the user has chosen in the browser. Call it before the first sheet is
+ * made.
  */
 export function fitRemTo(root: ShadowRoot): void {
   if (remScale !== undefined) return;

@@ -1,6 +1,7 @@
-// A Lit directive that sets an element's inline style, and on later renders writes only the declarations that have changed.
-// That lets Chromium patch the computed style of an element that has merely moved. If the whole attribute is replaced, or if it
-// has a custom property, Chromium resolves every rule and `var()` again, at up to nine times the cost.
+// A Lit directive that sets an element's inline style, and on later renders writes only the declarations that have
+// changed. That lets Chromium patch the computed style of an element that has merely moved. If the whole attribute is
+// replaced, or if it has a custom property, Chromium resolves every rule and `var()` again, at up to nine times the
+// cost.
 
 import { Directive, directive, type ElementPart } from 'lit/directive.js';
 import { noChange } from 'lit/html.js';

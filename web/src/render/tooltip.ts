@@ -5,7 +5,10 @@ import { createElement, scaleOf } from './nodes';
 
 const GAP_PX = 6;
 
-/** Adds a tooltip to `root`. The returned function shows an element's `interaction.tooltip`; without one it hides the tooltip. */
+/**
+ * Adds a tooltip to `root`. The returned function shows an element's `interaction.tooltip`; without one it hides the
+ * tooltip.
+ */
 export function addTooltip(root: HTMLElement): (element?: Interactive) => void {
   const tip = Object.assign(root.appendChild(createElement('div', 'hw-tip')), { hidden: true });
   tip.setAttribute('aria-hidden', 'true');

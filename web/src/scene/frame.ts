@@ -1,5 +1,5 @@
-// A frame is the input of rendering: the board, a time, and the user's selection and
-// options. `internals` and `diskLayer` switch on layers of detail, and `idleMessages` shows routine traffic such as heartbeats.
+// A frame is the input of rendering: the board, a time, and the user's selection and options. `internals` and
+// `diskLayer` switch on layers of detail, and `idleMessages` shows routine traffic such as heartbeats.
 
 import type { Board } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
@@ -20,7 +20,9 @@ const OPTIONS = [
 
 type FromRun = Pick<ShownRun, 'board' | 'time' | 'focus' | 'caption' | 'recentEvents' | 'isFreePlay'>;
 
-/** `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions. */
+/**
+ * `focus` lists the partitions, processes and records (`orders-0@42`) that the caption (the explaining text) mentions.
+ */
 export interface Frame extends FromRun, Pick<State, (typeof OPTIONS)[number]> {
   /** The partitions, captions and acts of the whole run, not only of this position. */
   timeline: Pick<ShownRun['timeline'], 'partitions' | 'captions' | 'acts'>;
@@ -47,8 +49,8 @@ export const isSelected = ({ selected, alsoSelected }: Frame, entity: Entity): b
 const filteredBoards = new WeakMap<Board, Board>();
 
 /**
- * At the end of a story's set-up, handshakes and empty fetches are still in flight. An embed's opening picture hides them,
- * because they are not what the story is about. They appear once the user moves in time.
+ * At the end of a story's set-up, handshakes and empty fetches are still in flight. An embed's opening picture hides
+ * them, because they are not what the story is about. They appear once the user moves in time.
  */
 function withoutSetUpTraffic(board: Board): Board {
   const filtered = filteredBoards.get(board) ?? {
@@ -73,7 +75,10 @@ const PAGINATION_THRESHOLD = 40;
 /** The number of message fields in a tooltip. The inspector shows all. */
 export const TOOLTIP_FIELDS = 6;
 
-/** The part of the board that the stage needs: the newest `recordCount` records of the drawn and selected partitions, and all messages. */
+/**
+ * The part of the board that the stage needs: the newest `recordCount` records of the drawn and selected partitions,
+ * and all messages.
+ */
 export function viewportOf({ selected }: Frame, drawnPartitions: readonly string[], recordCount: number): Viewport {
   const open = new Set(drawnPartitions);
   if (selected?.kind === 'partition') open.add(selected.name);

@@ -1,5 +1,5 @@
-// A message's symbol (glyph), label and position, and the state of the connection that it travels on. The position is a pure function of
-// the time, so seeking is exact. A message's part is its content for one partition.
+// A message's symbol (glyph), label and position, and the state of the connection that it travels on. The position is a
+// pure function of the time, so seeking is exact. A message's part is its content for one partition.
 
 import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
 import { USUAL_DELAY_MICROS } from '../model/free_play';
@@ -31,7 +31,10 @@ export function endpointsOf(message: MessageView) {
   return { requester, responder };
 }
 
-/** A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit it starts from `transfer.progress`, in thousandths. */
+/**
+ * A message's progress from 0 (sender) to 1 (receiver). Under a bandwidth limit it starts from `transfer.progress`, in
+ * thousandths.
+ */
 export function routeProgress(flight: Flight, time: number, reducedMotion: boolean): number {
   const { transfer, sentAt, deliverAt, held } = flight.view;
   const [since, startProgress] = transfer ? [flight.boardTime, transfer.progress / 1000] : [sentAt, 0];
@@ -74,11 +77,17 @@ export function messageLabel({ kind, api }: MessageView, part: MessagePartView |
 export const describeMessage = (view: MessageView, part: MessagePartView | null): string =>
   text.messageDescription(view.api, nodeName(view.from), nodeName(view.to), messageLabel(view, part));
 
-/** The connections (links) that are cut, slow or held (paused). The small delay that free play adds to every connection is not a fault. */
+/**
+ * The connections (links) that are cut, slow or held (paused). The small delay that free play adds to every connection
+ * is not a fault.
+ */
 export const faultyLinks = ({ board, isFreePlay }: Frame): LinkView[] =>
   board.links.filter(({ state, delay = 0 }) => !isFreePlay || state !== 'slow' || delay > USUAL_DELAY_MICROS);
 
-/** The worst state of the connections between two processes, in either direction. `purpose` restricts it to one kind of traffic. */
+/**
+ * The worst state of the connections between two processes, in either direction. `purpose` restricts it to one kind of
+ * traffic.
+ */
 export function linkState(board: Pick<Board, 'links'>, a: string, b: string, purpose?: string): LinkState | null {
   const states = board.links
     .filter(({ from, to }) => (from === a && to === b) || (from === b && to === a))

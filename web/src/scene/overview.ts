@@ -1,5 +1,5 @@
-// Lays out the overview of many partitions. As on the stage, brokers are rows and partitions are columns; each replica is a tile,
-// a small labelled box. It shows as many columns as fit, one page at a time.
+// Lays out the overview of many partitions. As on the stage, brokers are rows and partitions are columns; each replica
+// is a tile, a small labelled box. It shows as many columns as fit, one page at a time.
 
 import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
 import type { Viewport } from '../engine/viewport';

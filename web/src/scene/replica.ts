@@ -43,7 +43,10 @@ export function brokerStateLabel({ state, fenced, slowDisk }: BrokerView): strin
   return labels.filter(Boolean).join(', ');
 }
 
-/** A replica's description for screen readers, as sentences. `leaderKnows` is a follower's log end offset as the leader knows it. */
+/**
+ * A replica's description for screen readers, as sentences. `leaderKnows` is a follower's log end offset as the leader
+ * knows it.
+ */
 export function describeReplica(frame: Frame, partition: PartitionView, replica: ReplicaView, broker: BrokerView) {
   const { leaderEpoch, membership, divergesAt } = replica;
   const flags = (['adding', 'removing', 'preferred', 'inElr'] as const).filter((flag) => replica[flag]);

@@ -1,11 +1,13 @@
-// The symbols of messages and connections, as SVG paths centred on the origin. The DOM renderer and the SVG export share them.
+// The symbols of messages and connections, as SVG paths centred on the origin. The DOM renderer and the SVG export
+// share them.
 
 import type { LinkState } from '../engine/view';
 
 const circle = (r: number) => `M${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
 
-// A glyph is the symbol of a message; `glyphOf` in message.ts chooses it. Its paths are keyed by style: `solid` is filled, `stroke`
-// a line, `outline` a line around the background colour, and `miniature` the outline of a small record.
+// A glyph is the symbol of a message; `glyphOf` in message.ts chooses it. Its paths are keyed by style: `solid` is
+// filled, `stroke` a line, `outline` a line around the background colour, and `miniature` the outline of a small
+// record.
 export const glyphs = {
   request: { solid: 'M8 0L-6 -6L-3 0L-6 6Z' },
   records: { miniature: 'M-4 -4h8v8h-8Z' },

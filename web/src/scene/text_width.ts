@@ -1,5 +1,5 @@
-// Estimates the width of text, erring on the wide side, so that labels can be placed without measuring. Widths are in em (multiples
-// of the font size) unless marked px.
+// Estimates the width of text, erring on the wide side, so that labels can be placed without measuring. Widths are in
+// em (multiples of the font size) unless marked px.
 
 export const MONO_CHAR_WIDTH = 0.61;
 /** Chinese, Japanese and Korean characters begin here, and are full width. */

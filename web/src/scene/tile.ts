@@ -1,5 +1,5 @@
-// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The grid of all partitions
-// consists of tiles. The main picture also uses them, for partitions whose logs it has no room to draw.
+// A tile is a small box that summarises a replica: its role, its log end offset and its problems. The grid of all
+// partitions consists of tiles. The main picture also uses them, for partitions whose logs it has no room to draw.
 
 import type { PartitionView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';

@@ -1,4 +1,5 @@
-// Decides when the stage shows a countdown: to the end of a broker's session, or to a lagging follower's removal from the ISR.
+// Decides when the stage shows a countdown: to the end of a broker's session, or to a lagging follower's removal from
+// the ISR.
 
 import type { Board, BrokerView, ReplicaView } from '../engine/view';
 import { clamp } from './geometry';

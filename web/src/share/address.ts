@@ -4,7 +4,10 @@ import { packageUrl } from '../engine/package_url';
 import type { ShownRun } from '../model/state';
 import { language } from '../text/language';
 
-/** The address of the page that opens links. That is this page if its element has the attribute `fragment`, else the package's own. */
+/**
+ * The address of the page that opens links. That is this page if its element has the attribute `fragment`, else the
+ * package's own.
+ */
 export function pageAddress(element: HTMLElement): string {
   if (!element.hasAttribute('fragment')) return packageUrl(language ? `./?lang=${language.code}` : './');
   const address = new URL(location.href);
@@ -14,7 +17,9 @@ export function pageAddress(element: HTMLElement): string {
   return address.href;
 }
 
-/** The moment on screen as a value of the element's `at` attribute: a caption's id, or else µs since the story's begin. */
+/**
+ * The moment on screen as a value of the element's `at` attribute: a caption's id, or else µs since the story's begin.
+ */
 export function atValueOf({ timeline, position, time }: ShownRun): string {
   const caption = timeline.captions.find((caption) => caption.position === position);
   return caption?.id ?? `${Math.floor(time) - timeline.begin.time}us`;

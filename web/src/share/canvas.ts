@@ -1,4 +1,5 @@
-// Makes PNG and GIF files in the browser, by drawing SVG onto a canvas. This script loads when the first such file is asked for.
+// Makes PNG and GIF files in the browser, by drawing SVG onto a canvas. This script loads when the first such file is
+// asked for.
 
 import type { AnimationFrames } from './picture/interval';
 import type { Picture } from './picture/picture';

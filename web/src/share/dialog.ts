@@ -1,5 +1,5 @@
-// The Share dialog, which is loaded on demand. Each tab offers the run as a text to copy. If the run has names from a cluster
-// that the user has pasted, the dialog first offers to replace them.
+// The Share dialog, which is loaded on demand. Each tab offers the run as a text to copy. If the run has names from a
+// cluster that the user has pasted, the dialog first offers to replace them.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Store } from '../model/store';
@@ -33,7 +33,9 @@ export class ShareDialog {
   };
   /** Null while the dialog is closed. */
   #shared: SharedRun | null = null;
-  /** The open tab's content, which is made anew when a choice changes. Null while the dialog asks about pasted names. */
+  /**
+   * The open tab's content, which is made anew when a choice changes. Null while the dialog asks about pasted names.
+   */
   #content: TabContent | null = null;
   #status = '';
 
@@ -154,7 +156,10 @@ export class ShareDialog {
       </div>`;
   }
 
-  /** Runs the story again with neutral names, and shares that run. The old run is kept as a branch that the user can return to. */
+  /**
+   * Runs the story again with neutral names, and shares that run. The old run is kept as a branch that the user can
+   * return to.
+   */
   async #replacePastedNames(): Promise<void> {
     const { store } = this;
     const [text, userActsText = ''] =
@@ -173,7 +178,10 @@ function linkTab(page: string, fragment: string | null): TabContent {
   return { text: fragment ? page + fragment : '', error: fragment === null && words.tooLong, above: note };
 }
 
-/** With `color-scheme: light dark`, only the background shows which theme is in effect. It is dark if its red channel is below half. */
+/**
+ * With `color-scheme: light dark`, only the background shows which theme is in effect. It is dark if its red channel is
+ * below half.
+ */
 function isDark(element: HTMLElement): boolean {
   const { colorScheme, backgroundColor } = getComputedStyle(element);
   const [red = '255'] = backgroundColor.match(/\d+/) ?? [];

@@ -1,4 +1,5 @@
-// Generates the code that embeds a run in another page: HTML, MDX, Markdown or an iframe. Each includes a still picture as fallback.
+// Generates the code that embeds a run in another page: HTML, MDX, Markdown or an iframe. Each includes a still picture
+// as fallback.
 
 import { language } from '../text/language';
 import { shareWords } from '../text/share';

@@ -1,5 +1,5 @@
-// Share → Embed: its form, its code and its preview. The browser remembers the choices, because a writer embeds into the same
-// site again and again.
+// Share → Embed: its form, its code and its preview. The browser remembers the choices, because a writer embeds into
+// the same site again and again.
 
 import { html, nothing } from 'lit/html.js';
 import { isLocalAddress, isServedFromPackage, packageUrl } from '../engine/package_url';
@@ -16,7 +16,9 @@ const STORAGE_KEY = 'highwater-embed';
 const readStored = (): Record<string, unknown> =>
   tryStorage(() => JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}')) ?? {};
 
-/** The choices, under the names that they are stored with. `folder` is as typed, and `bare` asks for minimal controls. */
+/**
+ * The choices, under the names that they are stored with. `folder` is as typed, and `bare` asks for minimal controls.
+ */
 export function rememberedChoices() {
   const { format, folder, withScript, bare } = readStored();
   return {

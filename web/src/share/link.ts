@@ -1,4 +1,5 @@
-// Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; old versions stay readable.
+// Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; old versions stay
+// readable.
 
 import type { LinkContent } from '../model/link_content';
 import type { ProblemText } from '../text/problem';
@@ -25,8 +26,9 @@ export async function readLink(fragment: string): Promise<{ linked: LinkContent 
 }
 
 /**
- * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a character outside base64url
- * either was inserted into the link or ends it. This tries the joined pieces, then the first piece alone; the checksum decides.
+ * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a character outside
+ * base64url either was inserted into the link or ends it. This tries the joined pieces, then the first piece alone; the
+ * checksum decides.
  */
 async function unpackPasted(pasted: string) {
   const withoutParameters = pasted.replace(/[&?#].*/s, '');

@@ -1,5 +1,5 @@
-// Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything runs.
-// A wrong type, an oversized value or an unknown key is refused, and the error names the key.
+// Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything
+// runs. A wrong type, an oversized value or an unknown key is refused, and the error names the key.
 
 import type { Entity } from '../model/entity';
 import type { LinkContent } from '../model/link_content';
@@ -24,7 +24,10 @@ export function parse(json: string): LinkContent | { invalidKey: string } {
   }
 }
 
-/** The object that a link stores. `done` (from `byHand`) is the user's acts as story lines. Defaults are undefined, so JSON omits them. */
+/**
+ * The object that a link stores. `done` (from `byHand`) is the user's acts as story lines. Defaults are undefined, so
+ * JSON omits them.
+ */
 export function toStored({ story, at, pace, whatIf, ...content }: LinkContent) {
   return {
     engine: content.engine,

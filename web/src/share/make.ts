@@ -1,4 +1,5 @@
-// Makes the link to what is on screen. A link holds the run's inputs, which are the story and the user's acts, and a time to show.
+// Makes the link to what is on screen. A link holds the run's inputs, which are the story and the user's acts, and a
+// time to show.
 
 import { captionAtPosition } from '../engine/timeline';
 import type { LinkContent } from '../model/link_content';
@@ -10,8 +11,8 @@ import { MAX_PACKED_LENGTH } from './packed';
 import { storyHash } from './story_hash';
 
 /**
- * Returns null if there is no run, or if the link would exceed the size that can be read back. With `failedCall`, the link
- * reproduces a panic of the engine: it has the run so far, plus that call.
+ * Returns null if there is no run, or if the link would exceed the size that can be read back. With `failedCall`, the
+ * link reproduces a panic of the engine: it has the run so far, plus that call.
  */
 export async function makeLink(store: Store, failedCall: Store['failedCall'] = null): Promise<string | null> {
   const content = store.read((run) => {
@@ -31,7 +32,8 @@ function linkContentOf(run: Run, { state, engine }: Store): LinkContent | null {
   const { shownRun: onScreen, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
   if (onScreen === null) return null;
   const { position, time, timeline } = onScreen;
-  // `outcome` is a hash by which the link checks that it replays the same run. `back` counts the later steps with the same time.
+  // `outcome` is a hash by which the link checks that it replays the same run. `back` counts the later steps with the
+  // same time.
   const { outcome, back } = run.outcomeAt(onScreen);
   const caption = captionAtPosition(timeline, position)?.id ?? null;
   const shipped = state.stories.find(({ name }) => name === state.story?.name);

@@ -1,4 +1,5 @@
-// Opens a shared link: finds the story of its URL fragment, and prepares notices in case the story or engine has changed.
+// Opens a shared link: finds the story of its URL fragment, and prepares notices in case the story or engine has
+// changed.
 
 import type { Engine } from '../engine/engine';
 import type { OpenedLink } from '../model/link_content';
@@ -16,7 +17,8 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   const shippedStory = 'name' in story ? engine.stories().find(({ name }) => name === story.name) : undefined;
   if ('name' in story && shippedStory === undefined) return { trouble: linkProblems.storyUnknown(story.name) };
   const text = 'text' in story ? story.text : engine.storyText(story.name);
-  // Free play's story text changes between versions, so a link to free play is recognised by the caption id `free-play`.
+  // Free play's story text changes between versions, so a link to free play is recognised by the caption id
+  // `free-play`.
   const title = /^say free-play /m.test(text) ? pageWords.freePlay : '';
   const isSameStory = 'text' in story || storyHash(text) === story.hash;
   const differences = { made: linkVersion, here: engine.engineVersion(), isSameStory };
@@ -31,7 +33,10 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   };
 }
 
-/** The shipped story that a link names, if any. Without acts of the user, the story's recording can show it before the engine loads. */
+/**
+ * The shipped story that a link names, if any. Without acts of the user, the story's recording can show it before the
+ * engine loads.
+ */
 export async function shippedStoryIn(fragment: string): Promise<{ name: string; hasActs: boolean } | null> {
   const result = await readLink(fragment);
   if ('trouble' in result) return null;

@@ -1,5 +1,5 @@
-// Packs a text for an address: deflated, with a checksum in front, in base64url. A link is untrusted input, so its size is
-// limited both before and while it is inflated.
+// Packs a text for an address: deflated, with a checksum in front, in base64url. A link is untrusted input, so its size
+// is limited both before and while it is inflated.
 
 import { fnv1aHash } from './hash';
 

@@ -13,7 +13,9 @@ type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) 
 const SLICE_MS = 40;
 
 export class PictureFiles {
-  /** The file being made, and the share of it that is done, from 0 to 1. `save` stops when this is no longer its job. */
+  /**
+   * The file being made, and the share of it that is done, from 0 to 1. `save` stops when this is no longer its job.
+   */
   #job: { share: number } | null = null;
 
   /** `showStatus` redraws the dialog with a status message. */

@@ -1,5 +1,5 @@
-// The run and the moment that the Share dialog exports. They are read once, because playback is paused while it is open.
-// While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
+// The run and the moment that the Share dialog exports. They are read once, because playback is paused while it is
+// open. While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
 
 import type { Place } from '../engine/view';
 import { placeAtTime } from '../model/comparison';
@@ -18,7 +18,9 @@ import { commonSizes, renderPicture } from './picture/picture';
 /** An embed's picture is scaled to a column of text, so its stage is a narrow one. */
 const EMBED_WIDTH_PX = 680;
 
-/** In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that moment. */
+/**
+ * In µs: the run's bounds, the moment on screen, and the start of the last caption or user's act before that moment.
+ */
 export type RunTimes = Record<'begin' | 'end' | 'now' | 'captionStart', number>;
 
 export class SharedRun {
@@ -48,14 +50,18 @@ export class SharedRun {
     const captionStart = Math.max(begin, ...earlierStarts.map((start) => start.time));
     this.textTimes = { begin, end: Math.max(timeline.end.time, now), now, captionStart };
     const { comparison } = store;
-    // A comparison has a time line of its own. Otherwise pictures end where the time bar does, though free play is computed further.
+    // A comparison has a time line of its own. Otherwise pictures end where the time bar does, though free play is
+    // computed further.
     this.pictureTimes = comparison
       ? { begin: 0, end: comparison.end, now: comparison.time, captionStart: 0 }
       : { ...this.textTimes, end: Math.max(onScreen.end.time, now) };
     this.place = comparison ? placeAtTime(comparison.time) : { position, time };
   }
 
-  /** Returns what `work` makes with the run's camera. A picture that exceeds a limit gives an `error` for the user instead. */
+  /**
+   * Returns what `work` makes with the run's camera. A picture that exceeds a limit gives an `error` for the user
+   * instead.
+   */
   withCamera<T>(work: (camera: Camera) => T): { result?: T; error?: string } {
     const { comparison, engine } = this.store;
     const outcome = this.store.read((run, state) => {
@@ -77,7 +83,10 @@ export class SharedRun {
     if (this.#camera instanceof RunCamera) this.#camera.run.free();
   }
 
-  /** What an embed of this moment needs: the story's text, the time to open at, and a picture and description as its fallback. */
+  /**
+   * What an embed of this moment needs: the story's text, the time to open at, and a picture and description as its
+   * fallback.
+   */
   embedContent() {
     const { comparison, state, storyText } = this.store;
     const { result: shots } = this.withCamera((camera) => [camera.shot(this.place)]);

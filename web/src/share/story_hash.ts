@@ -12,8 +12,8 @@ const WORD = /(?:"(?:\\.|[^"\\])*"|[^\s"])+/g;
 /**
  * Stays the same when only comments, captions, questions, expectations or spacing are edited.
  *
- * Links of version 0.1.0 hold a hash of the story's whole text. `released_hashes.json` maps the hash of each such story's
- * commands to that old hash, so the story keeps it until its commands change. The file never needs an update.
+ * Links of version 0.1.0 hold a hash of the story's whole text. `released_hashes.json` maps the hash of each such
+ * story's commands to that old hash, so the story keeps it until its commands change. The file never needs an update.
  */
 export function storyHash(text: string): string {
   const lines = text.split('\n').map(wordsBeforeComment);

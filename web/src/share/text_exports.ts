@@ -1,4 +1,5 @@
-// The exports as plain text and as a Mermaid sequence diagram. The engine chooses their lines; here they are worded and escaped.
+// The exports as plain text and as a Mermaid sequence diagram. The engine chooses their lines; here they are worded and
+// escaped.
 
 import type { Arg, DiagramLine } from '../engine/explain';
 import { say } from '../text/messages';

@@ -1,5 +1,5 @@
-// The console's input line: its text, its keys, history and completions. While a console producer runs, each line that is
-// typed is a record instead of a command.
+// The console's input line: its text, its keys, history and completions. While a console producer runs, each line that
+// is typed is a record instead of a command.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -18,7 +18,9 @@ interface PromptView {
   perform(work: () => void): void;
 }
 
-/** What Tab inserts: the prefix that all candidates share. A single one is followed by a space, unless it ends in `=`. */
+/**
+ * What Tab inserts: the prefix that all candidates share. A single one is followed by a space, unless it ends in `=`.
+ */
 export function completionText([first, ...others]: readonly Candidate[]): string {
   let text = first?.text ?? '';
   if (others.length === 0) return /[^=]$/.test(text) ? `${text} ` : text;
@@ -30,7 +32,9 @@ export function createPrompt(terminal: Terminal, view: PromptView) {
   let text = '';
   /** A candidate replaces the text from index `wordStart` up to the cursor. */
   let completion = { wordStart: 0, candidates: [] as Candidate[] };
-  /** 0 while the text is the user's new input, 1 for the latest command in the history, 2 for the one before, and so on. */
+  /**
+   * 0 while the text is the user's new input, 1 for the latest command in the history, 2 for the one before, and so on.
+   */
   let historyDepth = 0;
   let textBeforeRecall = '';
   const stopJob = () => view.perform(() => terminal.stop());

@@ -1,7 +1,8 @@
-// The console's state, without its DOM: the transcript, the history and the file being edited. Commands act on the run, that is,
-// the simulated cluster with its history. The engine's shell executes each command on a copy of the run, and replies with the
-// changes that it made to the copy. This class makes the same changes to the real run, through the store.
-// A job is a running console producer or consumer. `shownRun`, in the store's state, is the run at the position on screen.
+// The console's state, without its DOM: the transcript, the history and the file being edited. Commands act on the run,
+// that is, the simulated cluster with its history. The engine's shell executes each command on a copy of the run, and
+// replies with the changes that it made to the copy. This class makes the same changes to the real run, through the
+// store. A job is a running console producer or consumer. `shownRun`, in the store's state, is the run at the position
+// on screen.
 
 import type { Shell, ShellContext } from '../engine/engine';
 import type { OutputSpan } from '../engine/explain';
@@ -43,7 +44,10 @@ export class Terminal {
   /** A copy of the shell's files as [name, text], for a new shell after the engine has panicked. */
   #files: [string, string][] = [];
   #queue: ShellCall[] = [];
-  /** A command that simulates much time, such as `run 300s`, is being computed in the background. The queue waits for it. */
+  /**
+   * A command that simulates much time, such as `run 300s`, is being computed in the background. The queue waits for
+   * it.
+   */
   #isComputing = false;
   /** A command has changed the run, so playback starts when the queue is empty. */
   #hasActed = false;
@@ -91,7 +95,10 @@ export class Terminal {
     this.#runQueue((shell, context) => shell.enter(...context, text, isPlaying));
   }
 
-  /** Stops `job`, or without one acts as Ctrl+C. While a command is being computed in the background, cancels that instead. */
+  /**
+   * Stops `job`, or without one acts as Ctrl+C. While a command is being computed in the background, cancels that
+   * instead.
+   */
   stop(job?: ConsoleJob): void {
     if (this.#isComputing) this.store.send({ kind: 'stop-computing' });
     else this.#runQueue((shell, context) => shell.stop(...context, job?.id));
@@ -137,7 +144,8 @@ export class Terminal {
   /** Adds calls to the queue, and works through it. Then starts playback, to show the consequences. */
   #runQueue(...shellCalls: ShellCall[]): void {
     this.#queue.push(...shellCalls);
-    // `Store.read` batches the changes of the state within it, so the page is drawn once, however many commands were pasted.
+    // `Store.read` batches the changes of the state within it, so the page is drawn once, however many commands were
+    // pasted.
     this.store.read((_, { playing: directionBefore }) => {
       while (!this.#isComputing && this.#queue.length > 0) {
         const reply = this.#withShell(this.#queue.shift() as ShellCall);
@@ -154,8 +162,9 @@ export class Terminal {
   }
 
   /**
-   * Carries out a reply. `moves` are the shell's changes to its copy: story lines that it ran, and advances in time. `deferred`
-   * is a slow story line or a wait, which the shell has left to the page, and `rest` is the input to run after that.
+   * Carries out a reply. `moves` are the shell's changes to its copy: story lines that it ran, and advances in time.
+   * `deferred` is a slow story line or a wait, which the shell has left to the page, and `rest` is the input to run
+   * after that.
    */
   #applyReply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
     const store = this.store;
@@ -201,7 +210,10 @@ export class Terminal {
     return entry;
   }
 
-  /** Computes a slow story line a little at a time, so that the page stays responsive, and writes the result into `entry`. */
+  /**
+   * Computes a slow story line a little at a time, so that the page stays responsive, and writes the result into
+   * `entry`.
+   */
   #computeInBackground(entry: Entry, line: string): void {
     const fail = (text: string) => {
       entry.failed = true;
@@ -215,7 +227,8 @@ export class Terminal {
         if (entry.act?.printed) entry.output.push({ kind: 'output', text: entry.act.printed });
         this.#hasActed = true;
       }
-      // A short line finishes before `actInSlices` returns. The queue has not been suspended then, and needs no restart.
+      // A short line finishes before `actInSlices` returns. The queue has not been suspended then, and needs no
+      // restart.
       if (!this.#isComputing) return;
       this.#isComputing = false;
       this.#runQueue();

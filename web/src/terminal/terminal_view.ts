@@ -1,5 +1,6 @@
-// Draws the terminal (transcript, prompt and file editor) into the console panel's element `.terminal`. It is loaded on demand.
-// The panel shows either the output of one Kafka tool or, while `state.console.tool` is 'typed', the transcript.
+// Draws the terminal (transcript, prompt and file editor) into the console panel's element `.terminal`. It is loaded on
+// demand. The panel shows either the output of one Kafka tool or, while `state.console.tool` is 'typed', the
+// transcript.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
@@ -23,7 +24,10 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
   const showTranscript = () => store.send({ kind: 'console', view: { ...initialConsole, tool: 'typed' } });
   const focus = () => container?.querySelector('textarea')?.focus();
 
-  /** Redraws if needed, and sets up a panel that has just opened. Called on every state change while the console is open. */
+  /**
+   * Redraws if needed, and sets up a panel that has just opened. Called on every state change while the console is
+   * open.
+   */
   function open(): void {
     const { shownRun, console: consoleView, progressPercent } = store.state;
     const isComputing = progressPercent !== null;
@@ -41,7 +45,9 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
     if (matchMedia('(pointer: fine)').matches) focus();
   }
 
-  /** Opens the terminal if its container has appeared since `open`, as when the panel's script arrives after this one. */
+  /**
+   * Opens the terminal if its container has appeared since `open`, as when the panel's script arrives after this one.
+   */
   function update(): void {
     if (!container?.isConnected && store.state.console !== null && root.querySelector('.terminal')) open();
   }
@@ -53,7 +59,8 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
     draw();
     prompt.refresh();
     focus();
-    // Scrolls to the newest entry, which the CSS puts at scroll position 0. Waiting for the frame avoids a forced layout.
+    // Scrolls to the newest entry, which the CSS puts at scroll position 0. Waiting for the frame avoids a forced
+    // layout.
     requestAnimationFrame(() => container?.querySelector('.transcript')?.scrollTo(0, 0));
   }
 

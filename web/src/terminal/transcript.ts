@@ -1,6 +1,6 @@
-// Draws the console's transcript: the commands that were entered with their output, and below them the jobs in the background.
-// A job is a running console producer or consumer. The foreground job is the producer that takes the typed lines.
-// `job.entry` is the id of the transcript entry whose command started the job.
+// Draws the console's transcript: the commands that were entered with their output, and below them the jobs in the
+// background. A job is a running console producer or consumer. The foreground job is the producer that takes the typed
+// lines. `job.entry` is the id of the transcript entry whose command started the job.
 
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';

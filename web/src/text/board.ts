@@ -1,4 +1,5 @@
-// Texts for the state of the cluster, in Kafka's terms: visible labels, and descriptions for tooltips and screen readers.
+// Texts for the state of the cluster, in Kafka's terms: visible labels, and descriptions for tooltips and screen
+// readers.
 
 import type { ParkedKind, RecordView, ReplicaView } from '../engine/view';
 import { formatDuration, plural } from './quantity';
@@ -52,7 +53,9 @@ export const boardText = {
   highWatermark: (offset: number) => `HW ${offset}`,
   savedOffset: (offset: number) => `saved ${offset}`,
   flushedOffset: (offset: number) => `${offset} flushed`,
-  /** A tile is a small box that stands for one replica whose log is not drawn. `marks` are words for its role and state. */
+  /**
+   * A tile is a small box that stands for one replica whose log is not drawn. `marks` are words for its role and state.
+   */
   tileRole: {
     leader: 'leader',
     believes: 'believes it leads',
@@ -62,7 +65,10 @@ export const boardText = {
   tileSymbols: { leader: '★', believes: '☆', preferred: '◦', eligible: '◇', joining: '+' },
   tileDescription: (partition: string, broker: number, marks: readonly string[], end: number, behind: number) =>
     `${partition} on broker ${broker}: ${list(marks)}, log end offset ${end}${behind > 0 ? `, ${behind} behind` : ''}`,
-  /** For a narrow column: orders-2 becomes "or2". `topic` is null if the column beside it names the topic, which gives "p2". */
+  /**
+   * For a narrow column: orders-2 becomes "or2". `topic` is null if the column beside it names the topic, which gives
+   * "p2".
+   */
   shortPartitionName: (topic: string | null, partition: number) =>
     `${topic?.replace(/^_+/, '').slice(0, 2) ?? 'p'}${partition}`,
   brokers: 'brokers',

@@ -1,4 +1,5 @@
-// Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first action.
+// Texts about branches: the alternative runs that arise when the user acts in the past. Each is named after its first
+// action.
 
 import { formatSeconds, plural } from './quantity';
 

@@ -1,4 +1,5 @@
-// Formats the engine's messages in English, with the Fluent files bundled in. `messages.ts` loads this script on demand.
+// Formats the engine's messages in English, with the Fluent files bundled in. `messages.ts` loads this script on
+// demand.
 
 import { createFormatter } from './formatter';
 

@@ -1,5 +1,6 @@
-// Texts of the "Your cluster" page, where users paste the output of Kafka's tools and ask what a fault would do. The answers
-// themselves are worded by the planner, the Rust code that tries each question on a model of the pasted cluster.
+// Texts of the "Your cluster" page, where users paste the output of Kafka's tools and ask what a fault would do. The
+// answers themselves are worded by the planner, the Rust code that tries each question on a model of the pasted
+// cluster.
 
 import type { Fault, NoteKind, Role } from '../engine/plan';
 import { pageWords } from './page';

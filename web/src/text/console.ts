@@ -1,8 +1,9 @@
-// Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output fields.
+// Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output
+// fields.
 
 /**
- * The names of the console's views. A key is the story command that prints the view's output, except for `typed`, where the
- * user types commands, and `ran`, which lists the administrative requests of the run.
+ * The names of the console's views. A key is the story command that prints the view's output, except for `typed`, where
+ * the user types commands, and `ran`, which lists the administrative requests of the run.
  */
 export const toolNames = {
   describe: 'Topics',

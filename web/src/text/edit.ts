@@ -1,5 +1,5 @@
-// Texts of the dialog that changes settings, switches Kafka's safety rules off, and edits the story. A setting's scope is the
-// kind of thing that it configures, and its owner is the particular topic or process.
+// Texts of the dialog that changes settings, switches Kafka's safety rules off, and edits the story. A setting's scope
+// is the kind of thing that it configures, and its owner is the particular topic or process.
 
 import type { ConfigListing, ConfigScope } from '../engine/view';
 import { nodeName } from './quantity';
@@ -81,7 +81,9 @@ export const storyWords = {
   syntaxHint: 'Each line is a command, followed by arguments and key=value options.',
 } as const;
 
-/** A setting's range: `at least 1`, `0 to 1`, or nothing. An empty `least` or `most` means that there is no such limit. */
+/**
+ * A setting's range: `at least 1`, `0 to 1`, or nothing. An empty `least` or `most` means that there is no such limit.
+ */
 export function rangeLabel({ least, most, kind }: ConfigListing): string {
   if (kind !== 'number' || least === '') return '';
   return most === '' ? `at least ${least}` : `${least} to ${most}`;

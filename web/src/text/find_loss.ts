@@ -1,5 +1,5 @@
-// Texts of the dialog "Can my settings lose a record?" (`lossWords`), which searches for faults that lose a record, and of the
-// course level in which the user's settings must withstand that search (`levelWords`).
+// Texts of the dialog "Can my settings lose a record?" (`lossWords`), which searches for faults that lose a record, and
+// of the course level in which the user's settings must withstand that search (`levelWords`).
 
 import type { FaultKind, InjectedFault, LossCase } from '../engine/plan';
 import { joinWithAnd, plural } from './quantity';

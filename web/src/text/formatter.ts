@@ -1,5 +1,5 @@
-// Formats the engine's messages with Fluent. crates/explain/src/catalog.rs does the same for the command line, and both are
-// tested against messages/examples.json. messages/en/format.ftl describes the functions.
+// Formats the engine's messages with Fluent. crates/explain/src/catalog.rs does the same for the command line, and both
+// are tested against messages/examples.json. messages/en/format.ftl describes the functions.
 
 import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue } from '@fluent/bundle';
 import type { Arg, Message } from '../engine/explain';
@@ -29,7 +29,9 @@ class List extends FluentType<string[]> {
 const numberOf = (value: FluentValue | undefined) => (value as FluentNumber).value;
 const itemsOf = (value: FluentValue | undefined) => (value as List).value;
 
-/** `sources` are the Fluent files of one language. The returned function throws if a message or an argument is missing. */
+/**
+ * `sources` are the Fluent files of one language. The returned function throws if a message or an argument is missing.
+ */
 export function createFormatter(sources: readonly string[], locale = 'en'): (value: Arg) => string {
   const bundle = new FluentBundle(locale, {
     useIsolating: false,
@@ -60,7 +62,10 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
     return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
   }
 
-  /** Turns `b1` into "broker 1", also in a list. `styleFirst` may capitalise the first name; a client's name never changes. */
+  /**
+   * Turns `b1` into "broker 1", also in a list. `styleFirst` may capitalise the first name; a client's name never
+   * changes.
+   */
   function nodeNames(value: FluentValue | undefined, styleFirst: (name: string) => string): string {
     const names = (value instanceof List ? value.value : [String(value)]).map((name, index) => {
       const [, letter, id] = name.match(/^([bc])(\d+)$/) ?? [];

@@ -117,7 +117,9 @@ const otherForms: Partial<Record<Term, string[]>> = {
   'last stable offset': ['lastStableOffset'],
 };
 
-/** Each term by its lower-case forms. A translated `language` adds forms; the English ones stay for untranslated texts. */
+/**
+ * Each term by its lower-case forms. A translated `language` adds forms; the English ones stay for untranslated texts.
+ */
 const termByForm = new Map(
   [
     ...allTerms.flatMap((term) => [term, ...(otherForms[term] ?? [])].map((form) => ({ form, term }))),
@@ -136,13 +138,19 @@ const alternatives = [...termByForm.keys()]
   .sort((a, b) => b.length - a.length)
   .map((form) => form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
   .join('|');
-/** Matches a form, but not inside a word or a dotted name. À-ɏ are accented letters; Chinese characters may adjoin a form. */
+/**
+ * Matches a form, but not inside a word or a dotted name. À-ɏ are accented letters; Chinese characters may adjoin a
+ * form.
+ */
 const anyForm = new RegExp(
   language ? `(?<![\\wÀ-ɏ.-])(${alternatives})(?![\\wÀ-ɏ-]|\\.\\w)` : `(?<![\\w.-])(${alternatives})(?![\\w-]|\\.\\w)`,
   'gi',
 );
 
-/** Splits a text into spans, and marks each term where it first occurs. `markedTerms` are skipped, and new ones are added to it. */
+/**
+ * Splits a text into spans, and marks each term where it first occurs. `markedTerms` are skipped, and new ones are
+ * added to it.
+ */
 export function markTerms(text: string, markedTerms = new Set<Term>()): { text: string; term?: Term }[] {
   const spans = [];
   let from = 0;
@@ -164,7 +172,8 @@ function termMeantBy(form: string, text: string): Term | undefined {
   // A transaction, a group's offset and metadata are committed in other senses than a record.
   if (form === 'committed' && /transaction|group|member|majority|quorum|voter/i.test(text)) return undefined;
   if (form !== 'epoch') return term;
-  // A bare "epoch" has no entry if it is that of a coordinator, a group or the quorum. Otherwise it is a producer's or a leader's.
+  // A bare "epoch" has no entry if it is that of a coordinator, a group or the quorum. Otherwise it is a producer's or
+  // a leader's.
   if (/coordinator|group|quorum|vote|controller \d/i.test(text)) return undefined;
   return /sequence number|producer \d|its epoch/i.test(text) ? 'producer epoch' : 'leader epoch';
 }

@@ -19,13 +19,18 @@ export const groupText = {
   inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
   addMember: 'Add a member',
   moreMembers: (count: number) => `+${count} more`,
-  /** These three label offsets in a log, as [long form, short form]. A pending offset was saved by an open transaction. */
+  /**
+   * These three label offsets in a log, as [long form, short form]. A pending offset was saved by an open transaction.
+   */
   position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
   saved: (offset: number, group: string) => [`${group} saved ${offset}`, `saved ${offset}`],
   pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
 };
 
-/** The lines on a member's box. `state` is undefined while it runs. It reads `partitions`; the coordinator thinks it `owns` some. */
+/**
+ * The lines on a member's box. `state` is undefined while it runs. It reads `partitions`; the coordinator thinks it
+ * `owns` some.
+ */
 export function memberLines({ state, partitions }: ConsumerView, member: MemberView): string[] {
   const { listed: isKnownToCoordinator, owns, polling: isPolling } = member;
   const ownershipLines = owns.length === 0 ? [] : [`holds ${partitionList(owns)}`];
@@ -84,7 +89,9 @@ const recordKinds: Readonly<Record<string, string>> = {
   group: 'group',
 };
 
-/** Translates the engine's summary of a coordinator's record, which is a word or, for a saved offset, such as `at 42`. */
+/**
+ * Translates the engine's summary of a coordinator's record, which is a word or, for a saved offset, such as `at 42`.
+ */
 export function coordinatorRecordLabel(summary: string): string {
   return summary.startsWith('at ') ? `at ${summary.slice(3)}` : (recordKinds[summary] ?? summary);
 }

@@ -1,4 +1,5 @@
-// Texts of the Help dialog. The overview is the grid of all partitions, and a lane is one row of the expanded time line.
+// Texts of the Help dialog. The overview is the grid of all partitions, and a lane is one row of the expanded time
+// line.
 
 export type KeyHelp = { keys: readonly string[]; effect: string };
 

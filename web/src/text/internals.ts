@@ -1,4 +1,5 @@
-// Texts of Internals, an optional layer on the stage that shows offsets, metadata lag and all messages in Kafka's own terms.
+// Texts of Internals, an optional layer on the stage that shows offsets, metadata lag and all messages in Kafka's own
+// terms.
 
 import { formatDuration, plural } from './quantity';
 

@@ -1,5 +1,6 @@
-// The language in which the page's scripts were built. Each translation is a build of its own, in which tools/translations/build.mjs replaces this
-// file. In the English build the bundler removes whatever depends on `language`.
+// The language in which the page's scripts were built. Each translation is a build of its own, in which
+// tools/translations/build.mjs replaces this file. In the English build the bundler removes whatever depends on
+// `language`.
 
 /** A language's `language.json`. docs/translations.md describes the fields. */
 export interface Language {

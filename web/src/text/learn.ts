@@ -1,5 +1,6 @@
-// Texts of the course. A level is a story with questions, in which the learner predicts an outcome, or a challenge, in which
-// the learner makes moves to reach a goal. In the last level the search for a lost record tests the learner's settings.
+// Texts of the course. A level is a story with questions, in which the learner predicts an outcome, or a challenge, in
+// which the learner makes moves to reach a goal. In the last level the search for a lost record tests the learner's
+// settings.
 
 import { formatDuration } from './quantity';
 
@@ -60,7 +61,10 @@ export const challengeWords = {
   moveCount: (moves: number) =>
     moves === 0 ? 'No move yet.' : moves === 1 ? '1 move so far.' : `${moves} moves so far.`,
   solvedIn: (moves: number) => (moves === 1 ? 'Solved in 1 move.' : `Solved in ${moves} moves.`),
-  /** These three follow `solvedIn`: a search found a shorter solution, a shorter one is merely known, or the learner's is shortest. */
+  /**
+   * These three follow `solvedIn`: a search found a shorter solution, a shorter one is merely known, or the learner's
+   * is shortest.
+   */
   fewest: (moves: number) => `It can be done in ${moves}.`,
   bestKnown: (moves: number) => `The best known is ${moves}.`,
   isFewest: 'A search found no shorter way.',

@@ -1,5 +1,5 @@
-// The labels and table cells of the ledger. The sentences about totals and about each record's history come from the engine.
-// A record's fate is what has become of it, such as committed or lost.
+// The labels and table cells of the ledger. The sentences about totals and about each record's history come from the
+// engine. A record's fate is what has become of it, such as committed or lost.
 
 import type { Fate, LedgerCopy, LedgerRow } from '../engine/view';
 import { formatDuration } from './quantity';
@@ -76,7 +76,10 @@ const fates: Record<Fate, string> = {
 export const ledgerCells = {
   /** A record's whole key, or else the letter that it has on the stage. */
   name: ({ key, name }: LedgerRow) => key || name,
-  /** For example "orders-0 @ 4, 5". `places` are where it was appended. If the leader's log has none of them, the last is shown. */
+  /**
+   * For example "orders-0 @ 4, 5". `places` are where it was appended. If the leader's log has none of them, the last
+   * is shown.
+   */
   location({ partition, places, fate }: LedgerRow): string {
     const placesInLog = places.filter(({ holds: isInLeaderLog }) => isInLeaderLog);
     const offsets = (placesInLog.length > 0 ? placesInLog : places.slice(-1)).map(({ offset }) => offset);

@@ -1,4 +1,5 @@
-// Parses docs/not-modelled.md for the Help dialog. Its chapters are `## Title`, and its points `- **Title.** Text (`file.rs`)`.
+// Parses docs/not-modelled.md for the Help dialog. Its chapters are `## Title`, and its points
+// `- **Title.** Text (`file.rs`)`.
 
 import markdown from '../../../docs/not-modelled.md?raw';
 

@@ -1,4 +1,5 @@
-// Texts of the action menus and the inspector; the engine labels the entries. A `node` is a process's name in a story, such as b1.
+// Texts of the action menus and the inspector; the engine labels the entries. A `node` is a process's name in a story,
+// such as b1.
 
 import { joinWithAnd, nodeName, sentenceCase } from './quantity';
 
@@ -51,7 +52,9 @@ export const menuWords = {
   } as Readonly<Record<string, string>>,
 } as const;
 
-/** Labels of form fields. A key's last word is an argument's name. Any words before it limit the label to that command. */
+/**
+ * Labels of form fields. A key's last word is an argument's name. Any words before it limit the label to that command.
+ */
 const fieldLabels: Readonly<Record<string, string>> = {
   by: 'Extra latency', // As in `slow … by=1s`.
   'bandwidth rate': 'Bytes per second',
@@ -86,7 +89,10 @@ const fieldLabels: Readonly<Record<string, string>> = {
   from: 'From',
 };
 
-/** The label for the argument `name`. One that is not listed above is made from the name; a Kafka setting keeps its spelling. */
+/**
+ * The label for the argument `name`. One that is not listed above is made from the name; a Kafka setting keeps its
+ * spelling.
+ */
 export function fieldLabel(command: string, name: string): string {
   const isSetting = name.includes('.') || name === 'acks' || name === 'retries';
   const fromName = isSetting ? name : sentenceCase(name.replaceAll('-', ' '));

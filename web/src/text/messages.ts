@@ -1,5 +1,5 @@
-// Turns the engine's messages (an id with arguments) into text. The catalog of Fluent templates loads with the engine. A reel's
-// sentences are text already, so the page can draw before the catalog has loaded.
+// Turns the engine's messages (an id with arguments) into text. The catalog of Fluent templates loads with the engine.
+// A reel's sentences are text already, so the page can draw before the catalog has loaded.
 
 import type { Arg } from '../engine/explain';
 

@@ -1,4 +1,5 @@
-// Texts of the header, the caption, the time bar and the side panel. Free play is the mode in which the user acts without a story.
+// Texts of the header, the caption, the time bar and the side panel. Free play is the mode in which the user acts
+// without a story.
 
 /** The title of index.html, which a translation replaces. */
 export const documentTitle = 'Highwater: how Apache Kafka keeps copies of a partition';
@@ -83,7 +84,10 @@ export const timeWords = {
   pace: 'Pace',
   eventPace: 'event pace',
   steadyPace: 'steady pace',
-  /** At event pace, playback lingers on each event, and `number` is a speed factor. At steady pace it is model seconds per second. */
+  /**
+   * At event pace, playback lingers on each event, and `number` is a speed factor. At steady pace it is model seconds
+   * per second.
+   */
   paceOption: (kind: 'event' | 'steady', number: number): string =>
     kind === 'event' ? `${timeWords.eventPace} ${number}×` : `${number} s per second`,
   scrubber: 'Place in the run',

@@ -1,4 +1,5 @@
-// Texts of an exported picture, and of the Picture tab of the Share dialog. `story` is the story's title; `time` is in µs.
+// Texts of an exported picture, and of the Picture tab of the Share dialog. `story` is the story's title; `time` is in
+// µs.
 
 import { formatSeconds, plural } from './quantity';
 

@@ -11,7 +11,9 @@ export type Problem =
   /** The engine panicked at step `position`, and the run was replayed up to step `rebuilt`. */
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
   | { kind: 'engine-stopped-for-good' }
-  /** A bad link, or a script that failed to load. The text comes with it, because the texts about links load on demand. */
+  /**
+   * A bad link, or a script that failed to load. The text comes with it, because the texts about links load on demand.
+   */
   | { kind: 'link'; words: ProblemText };
 
 export interface ProblemText {
@@ -48,7 +50,10 @@ export type LazyPart = keyof typeof partNames;
 
 export const partLoading = (part: LazyPart): string => `Loading ${partNames[part]} …`;
 
-/** The problem that a part's script failed to load. Its kind is `link`, because embedding pages rely on that name in error events. */
+/**
+ * The problem that a part's script failed to load. Its kind is `link`, because embedding pages rely on that name in
+ * error events.
+ */
 export const partMissing = (part: LazyPart): Problem => ({
   kind: 'link',
   words: {

@@ -4,7 +4,10 @@ import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberVie
 import { boardText } from './board';
 import { nodeName, offsetRange, plural } from './quantity';
 
-/** For each kind of metadata change: the two lines on its cell, and a description. `%` is the topic, process or ISR that it names. */
+/**
+ * For each kind of metadata change: the two lines on its cell, and a description. `%` is the topic, process or ISR that
+ * it names.
+ */
 const changes: Record<MetadataChange, [string, string, string]> = {
   elected: ['new', 'leader', '% leads the quorum'],
   voters: ['voters', '%', 'the voters are %'],
@@ -54,7 +57,10 @@ function commitNote({ committed, diverges }: MetadataBatchView): string {
   return committed ? '; committed' : '; not known to be committed';
 }
 
-/** A controller's role in the quorum, in two or three words. A leader that has been replaced or has no majority "acts as leader". */
+/**
+ * A controller's role in the quorum, in two or three words. A leader that has been replaced or has no majority "acts as
+ * leader".
+ */
 export function controllerRoleLabel(controller: ControllerView, member: QuorumMemberView, quorum: QuorumView): string {
   if (controller.state !== 'running' || member.role === null) return boardText.state[controller.state];
   const labels = {

@@ -1,4 +1,5 @@
-// Texts for racks, network splits, bandwidth and disk space on the stage. An array has wordings from the longest to the shortest.
+// Texts for racks, network splits, bandwidth and disk space on the stage. An array has wordings from the longest to the
+// shortest.
 
 import { formatDuration } from './quantity';
 
@@ -21,7 +22,10 @@ export const resourceText = {
   splitDescription: (one: string, other: string) => `Network split between ${one} and ${other}`,
 
   resources: { networkIn: 'network in', networkOut: 'network out', disk: 'disk speed', both: 'bandwidth' },
-  /** `name` is one of `resources`. `limit`, `rate` and `writes` are bytes per second; `replication` and `clients` are % of `limit`. */
+  /**
+   * `name` is one of `resources`. `limit`, `rate` and `writes` are bytes per second; `replication` and `clients` are %
+   * of `limit`.
+   */
   idle: (name: string, limit: number) => [`${name} ${formatBytes(limit)}/s, idle`],
   inUse: (name: string, limit: number, replication: number, clients: number) => [
     `${name} ${formatBytes(limit)}/s: replication ${replication} %, clients ${clients} %`,

@@ -37,7 +37,10 @@ export const linkProblems = {
   }),
 };
 
-/** Says how a link's engine version, story or result differs; null if none does. `made` is the link's version, `here` this page's. */
+/**
+ * Says how a link's engine version, story or result differs; null if none does. `made` is the link's version, `here`
+ * this page's.
+ */
 export function linkDifferenceNotice(link: {
   made: string;
   here: string;

@@ -1,5 +1,6 @@
-// Texts on the stage. They use everyday words first, with Kafka's term beside them. An array holds wordings of one text, from the
-// longest to the shortest. A verb is the label of an action button, and a link is the connection between two processes.
+// Texts on the stage. They use everyday words first, with Kafka's term beside them. An array holds wordings of one
+// text, from the longest to the shortest. A verb is the label of an action button, and a link is the connection between
+// two processes.
 
 import { formatDuration, nodeName, plural } from './quantity';
 
@@ -85,7 +86,10 @@ export const stageText = {
   leaderKnows: (offset: number) => `leader knows ${offset}`,
   sequence: (number: number) => `#${number}`,
   lastStable: 'last stable offset',
-  /** Introduces a record's visible text within its accessible name, so that users of voice control can say what they see. */
+  /**
+   * Introduces a record's visible text within its accessible name, so that users of voice control can say what they
+   * see.
+   */
   shownAs: 'shown as',
   onlyHere: 'only here',
   lost: 'lost',
@@ -136,7 +140,9 @@ export const stageText = {
   },
   failedEarlier: '✕ failed earlier',
   onTry: (attempts: number) => ` on try ${attempts}`,
-  /** What became of a record: `toldMark` follows the result that its producer got, `readMark` a record that was read. */
+  /**
+   * What became of a record: `toldMark` follows the result that its producer got, `readMark` a record that was read.
+   */
   toldMark: { lost: 'but lost', duplicate: 'twice', reordered: 'out of order', stored: 'but stored', missed: '' },
   readMark: { lost: 'since lost', duplicate: 'again', reordered: 'out of order', missed: 'never seen', stored: '' },
 

@@ -34,7 +34,10 @@ export function produceLine({ topic, key, value, acks, from, ...fields }: Produc
   return words.join(' ');
 }
 
-/** For several records, a key's trailing number (up to 18 digits) becomes a counter: `order-7` gives `key="order-{n}" first=7`. */
+/**
+ * For several records, a key's trailing number (up to 18 digits) becomes a counter: `order-7` gives
+ * `key="order-{n}" first=7`.
+ */
 function keyOptions(key: string, isSeveral: boolean): string[] {
   const [, stem, digits] = (isSeveral && /^(.*?)(\d{1,18})$/.exec(key)) || [];
   if (digits === undefined) return key === '' ? [] : [`key=${quoted(key)}`];

@@ -1,5 +1,5 @@
-// Texts of the expanded time line. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a mark one
-// event on a lane. Times are in µs.
+// Texts of the expanded time line. A lane is one of its rows, a band a stretch of a lane with one leader or ISR, and a
+// mark one event on a lane. Times are in µs.
 
 import type { Timeline } from '../engine/timeline';
 import type { ActView, Band, LaneOffsets } from '../engine/view';
@@ -55,7 +55,9 @@ export const describe = {
   leader: (band: Band, end?: number) =>
     `${leaderLabel(band)}${band.leader === null ? '' : ', leads'} ${interval(band.time, end)}.`,
   isr: (isr: string, start: number, end?: number) => `ISR ${isr}, ${interval(start, end)}.`,
-  /** One mark stands for `count` events with `records` records in all. `sign` is their kind, a key of `clientEvents`. */
+  /**
+   * One mark stands for `count` events with `records` records in all. `sign` is their kind, a key of `clientEvents`.
+   */
   clientEvent({ sign, count, records, time }: { sign: string; count: number; records: number; time: number }) {
     const event = clientEvents[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
     return `${event}${count === 1 ? '' : `, ${count} times from here on`}, ${formatSeconds(time)} s.`;
@@ -65,7 +67,10 @@ export const describe = {
   violation: ({ invariant, partition, statement, time }: Timeline['findings'][number]) =>
     `${invariant} does not hold in ${partition}: ${statement}, ${formatSeconds(time)} s.`,
   fork: (name: string, time: number) => `The run “${name}” branches off at ${formatSeconds(time)} s.`,
-  /** Describes the one-line lane of a partition that is not shown in full: "orders-1, led by broker 2, from 9.204 s by broker 3". */
+  /**
+   * Describes the one-line lane of a partition that is not shown in full: "orders-1, led by broker 2, from 9.204 s by
+   * broker 3".
+   */
   thinLane(partition: string, bands: readonly Band[]) {
     const who = (leader: number | null) => (leader === null ? 'nobody' : `broker ${leader}`);
     const first = bands[0] === undefined ? '' : `, led by ${who(bands[0].leader)}`;

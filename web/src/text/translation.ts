@@ -1,6 +1,7 @@
-// Translates the texts that reach the page in English: reels, story cards, the captions of shipped stories and the engine's
-// lists. Only translated builds contain this file. Stories run in English, so that links and highlights are the same in every
-// language. A caption is translated only if its id, headline and text match a shipped one, so users' own text is left alone.
+// Translates the texts that reach the page in English: reels, story cards, the captions of shipped stories and the
+// engine's lists. Only translated builds contain this file. Stories run in English, so that links and highlights are
+// the same in every language. A caption is translated only if its id, headline and text match a shipped one, so users'
+// own text is left alone.
 
 import type { Engine, Session } from '../engine/engine';
 import type { ReelFiles } from '../engine/reel_files';
@@ -9,14 +10,17 @@ import type { Ask, Caption, Challenge, TimelinePart } from '../engine/view';
 /** Translations, by the `dictionaryKey` of their English text. */
 export type Dictionary = Readonly<Record<string, string>>;
 
-/** The fields to translate: in the engine's lists of commands, settings and rules, in prediction questions, and in challenges. */
+/**
+ * The fields to translate: in the engine's lists of commands, settings and rules, in prediction questions, and in
+ * challenges.
+ */
 const LISTING_FIELDS = ['label', 'summary', 'help', 'meaning', 'says', 'without'];
 const QUESTION_FIELDS = ['question', 'text', 'explanation'];
 const CHALLENGE_FIELDS = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
 
 /**
- * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the text is
- * part of: a caption's id, a question, a challenge's title, or '' for any other text.
+ * The dictionary key of a text: a hash (FNV-1a), so that dictionaries need not hold the English. `scope` is what the
+ * text is part of: a caption's id, a question, a challenge's title, or '' for any other text.
  */
 export function dictionaryKey(scope: string, english: string): string {
   let hash = 0x811c9dc5;
@@ -26,7 +30,10 @@ export function dictionaryKey(scope: string, english: string): string {
 
 let engineDictionary: Dictionary = {};
 
-/** Sets the translations of the engine's texts. The message catalog calls this as it loads, before the engine is first used. */
+/**
+ * Sets the translations of the engine's texts. The message catalog calls this as it loads, before the engine is first
+ * used.
+ */
 export function setEngineDictionary(dictionary: Dictionary): void {
   engineDictionary = dictionary;
 }
@@ -47,7 +54,10 @@ export function englishTextOf(caption: CaptionText | null): string {
   return caption?.english ?? `${caption?.headline} ${caption?.text}`;
 }
 
-/** Wraps `files` so that a fetched file is translated into the language `code`. A file without a dictionary counts as missing. */
+/**
+ * Wraps `files` so that a fetched file is translated into the language `code`. A file without a dictionary counts as
+ * missing.
+ */
 export function withTranslatedFiles(files: ReelFiles, code: string): ReelFiles {
   return {
     ...files,
@@ -71,7 +81,8 @@ export function translatedJson(text: string, dictionary: Dictionary): string {
 const patchedPrototypes = new WeakSet<object>();
 
 export function translatedEngine(engine: Engine): Engine {
-  // A session is the engine's object for one run. Several methods create sessions, so their common prototype is patched.
+  // A session is the engine's object for one run. Several methods create sessions, so their common prototype is
+  // patched.
   const { prototype } = (engine as Engine & { Session: { prototype: Session } }).Session;
   if (!patchedPrototypes.has(prototype)) {
     patchedPrototypes.add(prototype);

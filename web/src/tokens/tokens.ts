@@ -1,6 +1,7 @@
-// Colours and fonts of the whole page, in one place. `paper`, `raised` and `panel` are backgrounds, `ink` and `quiet` are text,
-// `wire` is a connection, and `hatch` the stripes of a pattern. `on-…` is the text on a background of that colour.
-// High-contrast mode uses the system colours, so everything that differs by colour also differs by shape. Print is black on white.
+// Colours and fonts of the whole page, in one place. `paper`, `raised` and `panel` are backgrounds, `ink` and `quiet`
+// are text, `wire` is a connection, and `hatch` the stripes of a pattern. `on-…` is the text on a background of that
+// colour. High-contrast mode uses the system colours, so everything that differs by colour also differs by shape. Print
+// is black on white.
 
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;

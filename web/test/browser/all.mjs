@@ -1,6 +1,6 @@
 // @ts-check
-// Runs every test file of this folder in a few long-lived workers. `node --test` would start Node, Playwright and Chromium anew
-// for each file. A worker takes the next file that no other has claimed, the largest first.
+// Runs every test file of this folder in a few long-lived workers. `node --test` would start Node, Playwright and
+// Chromium anew for each file. A worker takes the next file that no other has claimed, the largest first.
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';

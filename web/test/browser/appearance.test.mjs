@@ -1,5 +1,6 @@
 // @ts-check
-// The stage and the overview in the system's own colours, on paper, in large text and on other screens. All in one page.
+// The stage and the overview in the system's own colours, on paper, in large text and on other screens. All in one
+// page.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -27,7 +28,8 @@ after(async () => {
 
 /**
  * Sets the whole of the reader's surroundings, so that no test depends on the one before.
- * @param {{ width?: number, height?: number, text?: string } & Parameters<import('playwright-core').Page['emulateMedia']>[0]} options
+ * @param {{ width?: number, height?: number, text?: string } & Parameters<import('playwright-core').Page['emulateMedia']>[0]}
+ *   options
  */
 async function surround({ width = 1280, height = 800, text = '100%', ...media }) {
   const { page } = opened;
@@ -112,7 +114,8 @@ const OVERVIEW_SIGNS = [
 ];
 
 /**
- * Runs in the page: the signs that are not painted or have the colour of the paper, and texts in the colour of their ground.
+ * Runs in the page: the signs that are not painted or have the colour of the paper, and texts in the colour of their
+ * ground.
  * @param {string[][]} signs
  */
 function lostInColours(signs) {

@@ -1,9 +1,9 @@
 // @ts-check
 // One Chromium for all test files of a process, and contexts whose pages start quickly.
 //
-// A page in a new context starts a renderer process, which then compiles the page's scripts and Playwright's. Pages of one
-// context share a renderer while any of them is open (`--process-per-site`), so an idle page keeps one ready. That page also
-// holds the WebAssembly modules, so that the functions compiled for one test are there for the next.
+// A page in a new context starts a renderer process, which then compiles the page's scripts and Playwright's. Pages of
+// one context share a renderer while any of them is open (`--process-per-site`), so an idle page keeps one ready. That
+// page also holds the WebAssembly modules, so that the functions compiled for one test are there for the next.
 
 import { chromium } from 'playwright-core';
 import { testLaunchOptions } from '../../../tools/browser.mjs';
@@ -72,8 +72,8 @@ export async function newPage(browser, address, options) {
 }
 
 /**
- * Like `page.setViewportSize`, but Chromium then rasterises only one pixel of each frame. Layout, hit testing and screenshots
- * have the whole viewport.
+ * Like `page.setViewportSize`, but Chromium then rasterises only one pixel of each frame. Layout, hit testing and
+ * screenshots have the whole viewport.
  * @param {Page} page @param {ViewportSize} viewport
  */
 export async function setViewport(page, viewport) {

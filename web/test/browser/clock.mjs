@@ -1,6 +1,7 @@
 // @ts-check
-// A clock for animations that only the test moves. Nothing plays on behind a test's back on a busy machine, and a minute of
-// playing does not take a minute. The page reads the time from its animation frames only, so timers are left alone.
+// A clock for animations that only the test moves. Nothing plays on behind a test's back on a busy machine, and a
+// minute of playing does not take a minute. The page reads the time from its animation frames only, so timers are left
+// alone.
 
 import assert from 'node:assert/strict';
 
@@ -12,8 +13,9 @@ const FRAME_MS = 100;
 const MOST_LOOKS = 2000;
 
 /**
- * Call it before the page is loaded. Frames still come, but all with the same time. An animation asks for each frame during the
- * one before, and would draw the same picture sixty times a second, so after its first frames it gets only two a second.
+ * Call it before the page is loaded. Frames still come, but all with the same time. An animation asks for each frame
+ * during the one before, and would draw the same picture sixty times a second, so after its first frames it gets only
+ * two a second.
  * @param {Page} page
  */
 export function driveClock(page) {
@@ -79,8 +81,8 @@ export function playFor(page, ms) {
 }
 
 /**
- * Plays in strides until one of them changes more than the clock, the scrubber and the messages on their way, or until `mostMs`
- * have passed. It saves looking at the page after each stride, which costs ten times as much as playing it.
+ * Plays in strides until one of them changes more than the clock, the scrubber and the messages on their way, or until
+ * `mostMs` have passed. It saves looking at the page after each stride, which costs ten times as much as playing it.
  * @param {Page} page
  * @param {{ strideMs: number, mostMs: number }} times
  * @returns {Promise<number>} the milliseconds played
@@ -113,8 +115,8 @@ export function playToNextChange(page, times) {
 }
 
 /**
- * Lets the page play until a locator is visible, or until a function gives true. To wait for a message on its way, pass a
- * function: it is called after every stride.
+ * Lets the page play until a locator is visible, or until a function gives true. To wait for a message on its way, pass
+ * a function: it is called after every stride.
  * @param {Page} page
  * @param {Locator | (() => Promise<boolean>)} goal
  */

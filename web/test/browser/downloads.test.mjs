@@ -1,8 +1,9 @@
 // @ts-check
-// Each file of dist in turn first hangs and then fails, during a run with acts in it. The page keeps answering, says what it waits
-// for, keeps the run, and goes on after "Try again".
+// Each file of dist in turn first hangs and then fails, during a run with acts in it. The page keeps answering, says
+// what it waits for, keeps the run, and goes on after "Try again".
 //
-// An undisturbed tour finds out which step downloads which file, so a new file is covered as soon as some step needs it.
+// An undisturbed tour finds out which step downloads which file, so a new file is covered as soon as some step needs
+// it.
 
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
@@ -16,7 +17,8 @@ import { of, openEmbed, openPage, openSite, shown } from './site.mjs';
  * @typedef {object} Step
  * @property {(page: Page) => Promise<unknown>} start
  * @property {(page: Page) => Promise<unknown>} isDone
- * @property {(page: Page) => Promise<unknown>} [retry] Where there is no button "Try again". The panels try again by themselves.
+ * @property {(page: Page) => Promise<unknown>} [retry] Where there is no button "Try again". The panels try again by
+ *   themselves.
  * @property {boolean} [leavesRun] It opens another run.
  */
 
@@ -261,7 +263,8 @@ for (const file of files.filter((file) => file === plain || stepOf.get(file) ===
     }));
 }
 
-// A page load is dear. Files of different steps can take their turns on one page, because each is first needed by its step.
+// A page load is dear. Files of different steps can take their turns on one page, because each is first needed by its
+// step.
 const filesOfSteps = onDemand.map((step) => ({ step, own: files.filter((file) => stepOf.get(file) === step) }));
 for (let round = 0; filesOfSteps.some(({ own }) => own.length > round); round++) {
   const turns = filesOfSteps.flatMap(({ step, own }) => own.slice(round, round + 1).map((file) => ({ step, file })));

@@ -1,5 +1,5 @@
-// The element as an embedder meets it: it loads when it is seen, many on one page share one engine, its attributes do what
-// the README says, and whatever goes wrong it is never blank.
+// The element as an embedder meets it: it loads when it is seen, many on one page share one engine, its attributes do
+// what the README says, and whatever goes wrong it is never blank.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

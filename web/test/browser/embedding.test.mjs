@@ -1,4 +1,5 @@
-// The element in a writer's page: stories as generators write them, story files, errors, Share → Embed, and the gallery.
+// The element in a writer's page: stories as generators write them, story files, errors, Share → Embed, and the
+// gallery.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

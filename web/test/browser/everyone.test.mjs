@@ -1,4 +1,5 @@
-// For everyone: the first story by keyboard alone, from the accessibility tree alone, in forced colours, with large text.
+// For everyone: the first story by keyboard alone, from the accessibility tree alone, in forced colours, with large
+// text.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

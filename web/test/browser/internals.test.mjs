@@ -1,4 +1,5 @@
-// The stage in a browser with its layer of internals: keys, clicks, what a frame may touch, sizes, paper, and what axe finds.
+// The stage in a browser with its layer of internals: keys, clicks, what a frame may touch, sizes, paper, and what axe
+// finds.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

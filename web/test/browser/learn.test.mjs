@@ -101,7 +101,8 @@ async function visit(options, query, work) {
     await page.goto(site.address + query);
     await shown(page);
     await work(page);
-    // Leaving a page aborts what it downloads in the background. A file that is missing is still an error in the console.
+    // Leaving a page aborts what it downloads in the background. A file that is missing is still an error in the
+    // console.
     const errors = problems.filter((problem) => !/^http\S+ failed$/.test(problem));
     assert.deepEqual(errors, []);
   } finally {
@@ -110,7 +111,8 @@ async function visit(options, query, work) {
 }
 
 /**
- * Presses buttons by name within one call, which is much quicker. Each has to be on, and on top at its place in the window.
+ * Presses buttons by name within one call, which is much quicker. Each has to be on, and on top at its place in the
+ * window.
  * @param {Page} page @param {string[]} names
  */
 function pressInSight(page, names) {

@@ -1,6 +1,6 @@
 // @ts-check
-// Whether a story's picture can be read, and has what its caption names. All but `provideChecks` runs in the page, where these
-// functions are globals. They know nothing of how the stage is laid out.
+// Whether a story's picture can be read, and has what its caption names. All but `provideChecks` runs in the page,
+// where these functions are globals. They know nothing of how the stage is laid out.
 
 import { collisionsOn } from './visibility.mjs';
 
@@ -204,7 +204,8 @@ export function illegibleTexts(stage, offArrows) {
 }
 
 /**
- * The records, brokers, controllers, topics and partitions that a caption names and that are not in sight without scrolling.
+ * The records, brokers, controllers, topics and partitions that a caption names and that are not in sight without
+ * scrolling.
  * @param {HTMLElement} picture
  * @param {string} caption
  * @param {string} story its text, which has the names of its topics and the keys of its records

@@ -1,4 +1,5 @@
-// The first minute of somebody who has never seen the page. Only what is in sight is used, and times are those on the screen.
+// The first minute of somebody who has never seen the page. Only what is in sight is used, and times are those on the
+// screen.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -1,4 +1,5 @@
-// The page as a person meets it: playing, stepping, producing, asking; by pointer, by keyboard, in every size and theme.
+// The page as a person meets it: playing, stepping, producing, asking; by pointer, by keyboard, in every size and
+// theme.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -1,9 +1,9 @@
 // @ts-check
-// Serves dist on loopback under a sub-path, as a plain static host does. Vite's preview server would do, but importing it
-// and compressing each response take a tenth of the browser tests' time.
+// Serves dist on loopback under a sub-path, as a plain static host does. Vite's preview server would do, but importing
+// it and compressing each response take a tenth of the browser tests' time.
 //
-// One file differs from dist. Decompressing the engine would take a fifth of each page load, so its xz file is served with the
-// same module stored uncompressed. `packed_engine.test.mjs` loads the file that ships.
+// One file differs from dist. Decompressing the engine would take a fifth of each page load, so its xz file is served
+// with the same module stored uncompressed. `packed_engine.test.mjs` loads the file that ships.
 
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -26,8 +26,8 @@ const TYPES = {
 let started;
 
 /**
- * The one server of this process, which ends with it. With one address for all test files, the browser keeps their scripts
- * cached and compiled.
+ * The one server of this process, which ends with it. With one address for all test files, the browser keeps their
+ * scripts cached and compiled.
  */
 export function serveDist() {
   started ??= startServer();
@@ -61,8 +61,8 @@ async function startServer() {
   return {
     address: `http://127.0.0.1:${port}${BASE}`,
     /**
-     * Adds a page beside the files of dist, or replaces the one of that name. Playwright's `route` would do, but it slows every
-     * request of the page and switches the cache off.
+     * Adds a page beside the files of dist, or replaces the one of that name. Playwright's `route` would do, but it
+     * slows every request of the page and switches the cache off.
      * @param {string} file @param {string} body @param {Record<string, string>} [headers]
      */
     servePage(file, body, headers = {}) {

@@ -42,8 +42,8 @@ export async function openSite() {
 }
 
 /**
- * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`, animations move
- * only by `playFor` and `playUntil`. `prepare` is called before anything is loaded.
+ * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`,
+ * animations move only by `playFor` and `playUntil`. `prepare` is called before anything is loaded.
  * @param {Pick<import('playwright-core').Browser, 'newPage'>} site
  * @param {{ prepare?: (page: import('playwright-core').Page) => Promise<unknown> } & Record<string, unknown>} [options]
  */
@@ -81,7 +81,9 @@ export async function openEmbed(site, body, { policy, ...options } = {}) {
   return { page, problems, asked };
 }
 
-/** The page with its first story, ready to be played; everything in `work` must pass without an error in the console. */
+/**
+ * The page with its first story, ready to be played; everything in `work` must pass without an error in the console.
+ */
 export async function withPage(site, options, work) {
   const { page, problems } = await openPage(site, options);
   try {
@@ -95,9 +97,9 @@ export async function withPage(site, options, work) {
 }
 
 /**
- * For tests that are not about loading: a page that shows this address. If the page that was given back last has the same
- * options, it is not loaded again but gets a new body, and so a new element. A test must therefore leave no routes, listeners or
- * replaced globals behind. `giveBack` fails if there was an error in the console.
+ * For tests that are not about loading: a page that shows this address. If the page that was given back last has the
+ * same options, it is not loaded again but gets a new body, and so a new element. A test must therefore leave no
+ * routes, listeners or replaced globals behind. `giveBack` fails if there was an error in the console.
  */
 export async function borrowPage(site, options, address) {
   const { viewport, colorScheme = 'light', ...fixedOptions } = options;

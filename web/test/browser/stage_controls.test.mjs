@@ -1,4 +1,5 @@
-// The lessons of free play, each with at most five presses on controls that are in sight, and with its consequence drawn.
+// The lessons of free play, each with at most five presses on controls that are in sight, and with its consequence
+// drawn.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -92,7 +92,9 @@ async function walk({ name, text, andBack, offArrows }) {
   return faults;
 }
 
-/** @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) => Promise<void>} */
+/**
+ * @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) => Promise<void>}
+ */
 const withStage = async (width, height, work) => {
   await setViewport(opened.page, { width, height });
   await work(opened.page);

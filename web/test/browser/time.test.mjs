@@ -1,5 +1,5 @@
-// Time as a person goes through it: playing to where nothing happens and on from there, steady pace both ways, the lanes and their
-// marks, the way from one run to another; by pointer and by keyboard alone.
+// Time as a person goes through it: playing to where nothing happens and on from there, steady pace both ways, the
+// lanes and their marks, the way from one run to another; by pointer and by keyboard alone.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

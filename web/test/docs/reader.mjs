@@ -15,8 +15,8 @@ const browser = await chromium.launch(/** @type {import('playwright-core').Launc
 after(() => browser.close());
 
 /**
- * Serves a folder and opens a page for the work. Console errors and requests that fail or would leave the machine are problems,
- * unless they match `tolerated`.
+ * Serves a folder and opens a page for the work. Console errors and requests that fail or would leave the machine are
+ * problems, unless they match `tolerated`.
  * @template Result
  * @param {string} folder
  * @param {Parameters<typeof serve>[1] & { tolerated?: RegExp | undefined }} options

@@ -28,7 +28,8 @@ export function configurationOf(name) {
  */
 export function buildSite(name, generator, { files, pasted }) {
   const tool = install(generator.tool);
-  // Node looks for packages in the folders above a site. Quarto ignores resources below a hidden folder such as the cache.
+  // Node looks for packages in the folders above a site. Quarto ignores resources below a hidden folder such as the
+  // cache.
   const needsPackages = existsSync(join(tool, 'package.json'));
   const site = needsPackages ? join(tool, `site-${name}`) : join(tmpdir(), `highwater-site-${name}`);
   const pages = pagesOf(generator, pasted);

@@ -1,6 +1,6 @@
 // @ts-check
-// `node web/test/engine/record_links.mjs RELEASE` stores the links that the last build makes: one for every caption of every
-// story, and one after every action in some sessions of free play. It is run once for each release.
+// `node web/test/engine/record_links.mjs RELEASE` stores the links that the last build makes: one for every caption of
+// every story, and one after every action in some sessions of free play. It is run once for each release.
 
 import assert from 'node:assert/strict';
 import { writeReleasedLinks } from './released_links.mjs';

@@ -3,7 +3,8 @@
 //
 // Only a correction of Kafka's behaviour may change that. It is listed in released_links/corrections.json:
 //   { "links": ["RELEASE/STORY/CAPTION", "RELEASE/STORY"], "changes": ["position"], "why": "What Kafka does, and the source." }
-// "changes" may name "position" (the number of steps), "time", "caption" and "outcome" (the page then shows its notice).
+// "changes" may name "position" (the number of steps), "time", "caption" and "outcome" (the page then shows its
+// notice).
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
-// The page's main path in Firefox: free play; the first story stands, plays forwards and backwards before and after the engine is there, a
-// record is produced, a broker is crashed by its menu, and the reason is asked for.
+// The page's main path in Firefox: free play; the first story stands, plays forwards and backwards before and after the
+// engine is there, a record is produced, a broker is crashed by its menu, and the reason is asked for.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -1,6 +1,6 @@
-// Stores and compares screenshots. They are stored at half the size, with 16 shades of each colour.
-// Compared by blocks of 16 by 16 pixels of the screen, so that another machine's anti-aliasing makes no difference, but what
-// is missing, moved or in another colour does.
+// Stores and compares screenshots. They are stored at half the size, with 16 shades of each colour. Compared by blocks
+// of 16 by 16 pixels of the screen, so that another machine's anti-aliasing makes no difference, but what is missing,
+// moved or in another colour does.
 
 import pixelmatch from 'pixelmatch';
 import { PNG } from 'pngjs';

@@ -1,4 +1,5 @@
-// What is photographed: the first story at five moments and free play in three sizes and both themes, and what else a page may show.
+// What is photographed: the first story at five moments and free play in three sizes and both themes, and what else a
+// page may show.
 
 import { openEmbed, openPage, shown, waitForEngine } from '../browser/site.mjs';
 import { useBundledFonts } from './fonts.mjs';

@@ -9,7 +9,10 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-/** Replaces `fetch` with a server that sends an "x" after each pause. The returned list collects each request's abort signal. */
+/**
+ * Replaces `fetch` with a server that sends an "x" after each pause. The returned list collects each request's abort
+ * signal.
+ */
 function serve(pausesMs: number[]): AbortSignal[] {
   const signals: AbortSignal[] = [];
   vi.stubGlobal('fetch', async (_: string, { signal }: { signal: AbortSignal }) => {

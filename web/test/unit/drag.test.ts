@@ -1,5 +1,5 @@
-// Dragging a connection on the stage adds latency to it. A drag below 12 px adds none; from there on the latency in ms is
-// pixels² / 100, rounded to at most two significant digits.
+// Dragging a connection on the stage adds latency to it. A drag below 12 px adds none; from there on the latency in ms
+// is pixels² / 100, rounded to at most two significant digits.
 
 import { expect, it } from 'vitest';
 import { latencyAt } from '../../src/render/drag';

@@ -10,7 +10,9 @@ import { rangeLabel } from '../../src/text/edit';
 /** The owner that stands for the whole cluster. */
 const CLUSTER = '';
 
-/** Describes a numeric setting with a minimum (`least`) of 1 and no maximum (`most`), unless `overrides` says otherwise. */
+/**
+ * Describes a numeric setting with a minimum (`least`) of 1 and no maximum (`most`), unless `overrides` says otherwise.
+ */
 const setting = (
   scope: ConfigScope,
   name: string,

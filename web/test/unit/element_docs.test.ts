@@ -1,5 +1,5 @@
-// Tests that the npm package's types, its custom-elements manifest and its README (docs/embedding.md) agree with the code of
-// the <highwater-playground> element.
+// Tests that the npm package's types, its custom-elements manifest and its README (docs/embedding.md) agree with the
+// code of the <highwater-playground> element.
 
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import readme from '../../../docs/embedding.md?raw';
@@ -97,7 +97,8 @@ it('events are those that are dispatched, and are listed in the README', () => {
 });
 
 it('custom properties are those of the tokens, with their defaults, and are listed in the README', () => {
-  // `tokens` is the style sheet that declares them. Its media queries override the defaults for forced colours and printing.
+  // `tokens` is the style sheet that declares them. Its media queries override the defaults for forced colours and
+  // printing.
   const [defaults = ''] = tokens.split('@media');
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): (.*);/g)].map(([, name, value]) => [name, value]);
   expect(manifest.cssProperties.map((property) => [property.name, property.default])).toEqual(declared);

@@ -1,6 +1,6 @@
-// Free play (the mode without a story) can answer the user's first act before the engine has loaded: `free_play.acts` holds a
-// recording of what follows each likely first act. Once loaded, the engine must continue with exactly the run that
-// it would have computed without the recording.
+// Free play (the mode without a story) can answer the user's first act before the engine has loaded: `free_play.acts`
+// holds a recording of what follows each likely first act. Once loaded, the engine must continue with exactly the run
+// that it would have computed without the recording.
 
 import { beforeAll, expect, test } from 'vitest';
 import { type Engine, type EngineHost, hostWithoutRestart } from '../../src/engine/engine';

@@ -1,6 +1,7 @@
-// Tests free play, the mode without a story, on the real engine. It starts with three brokers and the partition orders-0, which
-// holds the records A to C. The tests send intents (requests of the user) to the store; a `draft` intent edits the produce form.
-// A suggestion is the next act that the page proposes, and a stepper is a control with − and + buttons.
+// Tests free play, the mode without a story, on the real engine. It starts with three brokers and the partition
+// orders-0, which holds the records A to C. The tests send intents (requests of the user) to the store; a `draft`
+// intent edits the produce form. A suggestion is the next act that the page proposes, and a stepper is a control with −
+// and + buttons.
 
 import { beforeAll, expect, it } from 'vitest';
 import { type Engine, hostWithoutRestart } from '../../src/engine/engine';
@@ -61,7 +62,10 @@ it('under random acts, keeps narrating, never goes back in time, and pauses only
   }
 });
 
-/** Plays until the headline matches, and returns how many seconds that took on the screen. It returns `GIVE_UP_SECONDS` at most. */
+/**
+ * Plays until the headline matches, and returns how many seconds that took on the screen. It returns `GIVE_UP_SECONDS`
+ * at most.
+ */
 function secondsUntil(onScreen: () => ShownRun, headline: RegExp): number {
   const start = elapsedMs();
   while (!headline.test(onScreen().caption?.headline ?? '') && elapsedMs() - start < GIVE_UP_SECONDS * 1000)

@@ -1,6 +1,7 @@
-// Tests which moments playback shows separately and which as one group. With many partitions, it shows only the moments of
-// the partitions in focus, which a caption or an act of the user chooses. The fixtures (times in µs) are:
-// - `moment(position, time, kind, weight, partition)`. Weight is importance, from 1 to 10. The partition defaults to `p0`.
+// Tests which moments playback shows separately and which as one group. With many partitions, it shows only the moments
+// of the partitions in focus, which a caption or an act of the user chooses. The fixtures (times in µs) are:
+// - `moment(position, time, kind, weight, partition)`. Weight is importance, from 1 to 10. The partition defaults to
+//   `p0`.
 // - `caption(position, time, focus)` and `userAct(position, time, story line)`.
 // A moment of kind `pulled` is a follower copying records; `fetched` is a leader receiving a fetch.
 
@@ -9,7 +10,10 @@ import type { Timeline } from '../../src/engine/timeline';
 import { focusAt, groupMoments } from '../../src/model/grouping';
 import { caption, moment, p0, p1, timeline, userAct } from '../fixtures/moments';
 
-/** [position, number of moments] of each group. A caption alone is a group of 0. `openPartition` is the one that the user picked. */
+/**
+ * [position, number of moments] of each group. A caption alone is a group of 0. `openPartition` is the one that the
+ * user picked.
+ */
 const positionsAndCounts = (run: Timeline, openPartition: string | null = null) =>
   groupMoments(run, run.end, openPartition).map(({ place, count }) => [place.position, count]);
 

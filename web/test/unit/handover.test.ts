@@ -1,5 +1,5 @@
-// Tests the switch from a reel to the engine: which intents (requests of the user) the reel serves by
-// itself, and which wait for the engine. The engine is a fake whose story begins at `firstPosition`. The store gets either of the two
+// Tests the switch from a reel to the engine: which intents (requests of the user) the reel serves by itself, and which
+// wait for the engine. The engine is a fake whose story begins at `firstPosition`. The store gets either of the two
 // wrapped in a host.
 
 import { describe, expect, it } from 'vitest';
@@ -12,7 +12,10 @@ import { playFor, runFrames } from '../fixtures/animation_frames';
 import { fakeHost, firstPosition } from '../fixtures/fake_engine';
 import { viewport } from '../fixtures/viewport';
 
-/** Records the fake engine's story on a reel. Like a real reel, it can omit a position, which only the engine can then show. */
+/**
+ * Records the fake engine's story on a reel. Like a real reel, it can omit a position, which only the engine can then
+ * show.
+ */
 function reelWithout(omittedPosition: number | null): Reel {
   const { engine } = fakeHost({});
   const [listing, next] = engine.stories();

@@ -1,9 +1,11 @@
 // Tests the texts in the ledger on prepared rows. Times are in µs. A row's fields:
 // - `n` numbers the records of one producer.
-// - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0), `after` µs after sending.
+// - `fate` is what became of the record, and `told` is the producer's result (`unasked` with acks=0), `after` µs after
+//   sending.
 // - `places` are the offsets at which it was appended; `holds` says that the current leader still has it there.
-// - `keptWith` and `onceWith` list the remedies that would have prevented a loss or a duplicate. A remedy is a list of settings
-//   that are needed together. `onceWith` is null if there is no duplicate, and empty for a duplicate without a remedy.
+// - `keptWith` and `onceWith` list the remedies that would have prevented a loss or a duplicate. A remedy is a list of
+//   settings that are needed together. `onceWith` is null if there is no duplicate, and empty for a duplicate without a
+//   remedy.
 // - `promised` says that the producer had reported success for a lost record.
 
 import { describe, expect, it } from 'vitest';

@@ -1,6 +1,6 @@
-// A link is a URL fragment with compressed JSON: a story, the user's acts (`byHand`), a moment (`at`) and view options. These tests
-// check that any content is read back as it was written, and that an invalid link is refused with the faulty part named.
-// `readLink` returns `{ linked }` with the content, or `{ trouble }` with the message for the user.
+// A link is a URL fragment with compressed JSON: a story, the user's acts (`byHand`), a moment (`at`) and view options.
+// These tests check that any content is read back as it was written, and that an invalid link is refused with the
+// faulty part named. `readLink` returns `{ linked }` with the content, or `{ trouble }` with the message for the user.
 
 import { describe, expect, it } from 'vitest';
 import type { Entity } from '../../src/model/entity';
@@ -68,7 +68,10 @@ function randomContent(random: (below: number) => number): LinkContent {
 const linkWith = async (value: unknown) =>
   `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
 
-/** The JSON inside a valid link. Its keys differ from `LinkContent`'s: `done` is the user's acts, and `at` is [time, back?]. */
+/**
+ * The JSON inside a valid link. Its keys differ from `LinkContent`'s: `done` is the user's acts, and `at` is [time,
+ * back?].
+ */
 const validFields = {
   engine: '0.1.0',
   outcome: '0123456789abcdef',
@@ -162,7 +165,8 @@ describe('an invalid link', () => {
         link.slice(0, at) + letter + link.slice(at + 1),
       ][i % 4] as string;
       const result = await readLink(changed);
-      // A changed link may still be readable, since its last character has unused bits. Its content must then be the same.
+      // A changed link may still be readable, since its last character has unused bits. Its content must then be the
+      // same.
       if ('linked' in result) expect(result.linked).toEqual(minimalContent);
       else expect([linkProblems.damaged, linkProblems.tooLong]).toContain(result.trouble);
     }

@@ -1,5 +1,5 @@
-// Tests the menu of a thing on the stage (its target): which entries it has, and the story lines that they run.
-// `start` and `produced` are boards of a cluster with the brokers b1 to b3, the controller c1, the topic orders.placed and the
+// Tests the menu of a thing on the stage (its target): which entries it has, and the story lines that they run. `start`
+// and `produced` are boards of a cluster with the brokers b1 to b3, the controller c1, the topic orders.placed and the
 // producer order-service. In `start`, fetches are parked (waiting) at b1; in `produced`, a batch is on its way.
 
 import { describe, expect, it } from 'vitest';
@@ -31,7 +31,9 @@ const optional = (name: string, kind: ArgListing['kind'], overrides: Partial<Arg
 const required = (name: string, kind: ArgListing['kind'], overrides: Partial<ArgListing> = {}) =>
   optional(name, kind, { must: true, ...overrides });
 
-/** A command: `menus` are the kinds of entity that offer it, `words` its positional and `keys` its key=value arguments. */
+/**
+ * A command: `menus` are the kinds of entity that offer it, `words` its positional and `keys` its key=value arguments.
+ */
 const command = (
   name: string,
   menus: string[],

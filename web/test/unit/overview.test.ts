@@ -1,4 +1,5 @@
-// Tests the overview, a grid of brokers by partitions with a tile for each replica: its columns and rows, and its tiles' labels.
+// Tests the overview, a grid of brokers by partitions with a tile for each replica: its columns and rows, and its
+// tiles' labels.
 
 import { describe, expect, it } from 'vitest';
 import type { PartitionView } from '../../src/engine/view';
@@ -7,7 +8,10 @@ import { tileOf } from '../../src/scene/tile';
 import * as boards from '../fixtures/boards';
 import { paginatedBoard } from '../fixtures/paginated_board';
 
-/** The part of the grid on screen: `pageSize` partitions from index `pageStart`, of one topic, filtered by name (`nameFilter`) or health. */
+/**
+ * The part of the grid on screen: `pageSize` partitions from index `pageStart`, of one topic, filtered by name
+ * (`nameFilter`) or health.
+ */
 const page: OverviewPage = { pageStart: 0, pageSize: 40, topic: null, nameFilter: '', unhealthyOnly: false };
 
 describe('the overview of 1,024 partitions in four topics on 32 brokers', () => {

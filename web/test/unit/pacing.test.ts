@@ -1,7 +1,8 @@
-// Tests how long each part of a run is shown. Event pace lingers on events; steady pace is a fixed multiple of model time.
-// A schedule is a list of segments, each of which plays (time advances), holds (time stands still) or skips (a wait is shortened).
-// Model time is in µs, and wall time (time on screen) in ms. The fixtures are `caption(position, time)` and
-// `moment(position, time, kind, weight)`; weight is importance, from 1 to 10. Moments of different kinds are not merged.
+// Tests how long each part of a run is shown. Event pace lingers on events; steady pace is a fixed multiple of model
+// time. A schedule is a list of segments, each of which plays (time advances), holds (time stands still) or skips (a
+// wait is shortened). Model time is in µs, and wall time (time on screen) in ms. The fixtures are
+// `caption(position, time)` and `moment(position, time, kind, weight)`; weight is importance, from 1 to 10. Moments of
+// different kinds are not merged.
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';

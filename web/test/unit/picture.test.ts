@@ -1,5 +1,5 @@
-// Tests the SVG export of one moment, drawn from prepared boards. It must be well formed and self-contained and show the stage's
-// texts, whatever the user has put into keys, values and names.
+// Tests the SVG export of one moment, drawn from prepared boards. It must be well formed and self-contained and show
+// the stage's texts, whatever the user has put into keys, values and names.
 
 import { describe, expect, it } from 'vitest';
 import type { Board } from '../../src/engine/view';

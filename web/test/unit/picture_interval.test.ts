@@ -1,6 +1,6 @@
-// Tests pictures of runs of the real engine. A camera turns a moment of a run into a shot, the data from which one picture is
-// drawn. A storyboard has a shot for each caption of an interval, and an animation has a shot for each frame.
-// A shot has one pane (a run at one moment), or two in a comparison.
+// Tests pictures of runs of the real engine. A camera turns a moment of a run into a shot, the data from which one
+// picture is drawn. A storyboard has a shot for each caption of an interval, and an animation has a shot for each
+// frame. A shot has one pane (a run at one moment), or two in a comparison.
 
 import { GifReader } from 'omggif';
 import { describe, expect, it } from 'vitest';

@@ -1,5 +1,6 @@
-// Tests that the user's progress in the course is never lost: not through a second tab, a merge, damaged data or data of a newer
-// version. Progress has an entry for each level: whether it is done, its solutions, and which questions were answered right.
+// Tests that the user's progress in the course is never lost: not through a second tab, a merge, damaged data or data
+// of a newer version. Progress has an entry for each level: whether it is done, its solutions, and which questions were
+// answered right.
 
 import { expect, test } from 'vitest';
 import { mergeProgress, type Progress, progressOf, readProgress, SavedProgress } from '../../src/model/progress';

@@ -1,5 +1,6 @@
 // Tests how many recent events the page requests to draw the stage. Usually it needs none. But truncated records stay
-// visible for 250 ms of model time and are drawn from the `truncated` event, so the page then requests a full event log (`LOG_LINES`).
+// visible for 250 ms of model time and are drawn from the `truncated` event, so the page then requests a full event log
+// (`LOG_LINES`).
 
 import { expect, test } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';

@@ -7,7 +7,10 @@ import { pointAt, ScheduleBuilder, wallMsAt } from '../../src/model/schedule';
 
 const placeAt = (position: number, time: number): Place => ({ position, time });
 
-/** The three segments end at the wall times 100, 150 and 350 ms. `add` takes the mode, the place reached and the duration. */
+/**
+ * The three segments end at the wall times 100, 150 and 350 ms. `add` takes the mode, the place reached and the
+ * duration.
+ */
 function schedule() {
   return new ScheduleBuilder(placeAt(10, 0))
     .add('play', placeAt(14, 1000), 100)

@@ -1,5 +1,5 @@
-// Embed code loads the playground's files from a folder. The Share dialog proposes the one that this page's files come from.
-// For a local server it proposes only the path; if there is no path or no server, the usual /highwater/.
+// Embed code loads the playground's files from a folder. The Share dialog proposes the one that this page's files come
+// from. For a local server it proposes only the path; if there is no path or no server, the usual /highwater/.
 
 import { expect, test } from 'vitest';
 import { siteFolder } from '../../src/share/site_folder';

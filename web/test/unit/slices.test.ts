@@ -1,6 +1,7 @@
-// Tests long computations on the real engine. They run in slices, short pieces between which the page can respond. They must give
-// the same run as computing at once, and change nothing if they are stopped. `store.send` may compute in slices; `store.act` never
-// does. `state.progressPercent` is null unless slices are running. A branch is an alternative run that the user can return to.
+// Tests long computations on the real engine. They run in slices, short pieces between which the page can respond. They
+// must give the same run as computing at once, and change nothing if they are stopped. `store.send` may compute in
+// slices; `store.act` never does. `state.progressPercent` is null unless slices are running. A branch is an alternative
+// run that the user can return to.
 
 import { expect, test, vi } from 'vitest';
 import type { Store } from '../../src/model/store';

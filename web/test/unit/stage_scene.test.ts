@@ -1,9 +1,9 @@
-// Tests the scene, the data from which the stage is drawn: logs, messages, timers, what is left out for lack of room, and the
-// "internals", an optional layer with offsets, metadata and single messages. A frame is a board with view options; its `focus` is
-// what the caption names. Idle messages are heartbeats and empty fetches. Times are in µs.
-// In the fixture boards, broker 1 leads, every log ends at offset 42, and a batch of three records is then written. In `elected`,
-// broker 1 is down and broker 2 leads. `largeBoard` takes the numbers of brokers, partitions (big-0, big-1…) and messages, and
-// `message` takes kind, sender, receiver, and the times of sending and delivery.
+// Tests the scene, the data from which the stage is drawn: logs, messages, timers, what is left out for lack of room,
+// and the "internals", an optional layer with offsets, metadata and single messages. A frame is a board with view
+// options; its `focus` is what the caption names. Idle messages are heartbeats and empty fetches. Times are in µs. In
+// the fixture boards, broker 1 leads, every log ends at offset 42, and a batch of three records is then written. In
+// `elected`, broker 1 is down and broker 2 leads. `largeBoard` takes the numbers of brokers, partitions (big-0, big-1…)
+// and messages, and `message` takes kind, sender, receiver, and the times of sending and delivery.
 
 import { describe, expect, it } from 'vitest';
 import type { Board, Caption, LinkState, MessageView, ReplicaView } from '../../src/engine/view';

@@ -1,6 +1,7 @@
-// Tests what each intent (a request of the user) does to the store's state; `state.shownRun` is the part of the run on screen.
-// The engine is a fake that refuses any story line naming the broker b9. Its default story begins at `firstPosition` and has six
-// steps, the last after a long wait. Steps 0, 2 (at 4 ms), 3 (at 5 ms, with the id `pulled`) and 5 have captions.
+// Tests what each intent (a request of the user) does to the store's state; `state.shownRun` is the part of the run on
+// screen. The engine is a fake that refuses any story line naming the broker b9. Its default story begins at
+// `firstPosition` and has six steps, the last after a long wait. Steps 0, 2 (at 4 ms), 3 (at 5 ms, with the id
+// `pulled`) and 5 have captions.
 
 import { describe, expect, it } from 'vitest';
 import type { Branch } from '../../src/model/branch';

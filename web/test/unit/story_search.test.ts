@@ -1,5 +1,5 @@
-// Tests the search for stories by what people type. It searches the engine's listing of each story (title and summary), joined
-// with the story's entry in the catalogue, stories.json (the question that it answers, and keywords).
+// Tests the search for stories by what people type. It searches the engine's listing of each story (title and summary),
+// joined with the story's entry in the catalogue, stories.json (the question that it answers, and keywords).
 
 import { expect, it } from 'vitest';
 import catalogue from '../../../crates/scenario/stories.json';

@@ -1,5 +1,6 @@
-// Tests the page's console: undo, running consumers, the file editor and completion. The engine's shell, which runs the commands,
-// has its own tests in crates/scenario/tests/console. `enter` runs commands and returns their output and the page's notes.
+// Tests the page's console: undo, running consumers, the file editor and completion. The engine's shell, which runs the
+// commands, has its own tests in crates/scenario/tests/console. `enter` runs commands and returns their output and the
+// page's notes.
 
 import { expect, it, vi } from 'vitest';
 import { emptyViewport } from '../../src/engine/viewport';
@@ -31,7 +32,8 @@ it('reports an undone command as no longer in effect', () => {
   expect(enter('kafka-topics --list').output).toBe('payments\n');
   store.send({ kind: 'undo' });
   expect(enter('kafka-topics --list').output).toBe('orders\npayments\n');
-  // Each entry is a command. The deletion was undone (false); the two listings never changed the run, so they have no `act`.
+  // Each entry is a command. The deletion was undone (false); the two listings never changed the run, so they have no
+  // `act`.
   expect(terminal.entries.map(({ act }) => act && terminal.isInEffect(act))).toEqual([false, undefined, undefined]);
 });
 
@@ -86,7 +88,8 @@ it('explains each field that `kafka-topics --describe` prints', async () => {
   const { terminal, enter } = open();
   const { output } = enter('crash b1 b2 b3; sleep 15; kafka-topics --describe --topic orders');
   const meanings = terminal.annotate(output).flatMap(({ meaning }) => (meaning === null ? [] : say(meaning)));
-  // Five fields on the topic's line, then seven on the partition's: Topic, Partition, Leader, Replicas, Isr, Elr, LastKnownElr.
+  // Five fields on the topic's line, then seven on the partition's: Topic, Partition, Leader, Replicas, Isr, Elr,
+  // LastKnownElr.
   expect(meanings).toHaveLength(12);
   const leaderFieldIndex = 7;
   expect(meanings[leaderFieldIndex]).toMatch(/offline/);

@@ -1,5 +1,5 @@
-// Tests the helpers in src/text: durations, titles, the terms of the page's Kafka glossary, story lines, errors, and the list of
-// what the model leaves out.
+// Tests the helpers in src/text: durations, titles, the terms of the page's Kafka glossary, story lines, errors, and
+// the list of what the model leaves out.
 
 import { describe, expect, it } from 'vitest';
 import inspectorSource from '../../../crates/explain/src/inspector/partition.rs?raw';

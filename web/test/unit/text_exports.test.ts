@@ -1,5 +1,5 @@
-// Tests the exports of a run as an event log, a Mermaid sequence diagram and embed code. It uses the shipped stories, and
-// texts that try to inject markup.
+// Tests the exports of a run as an event log, a Mermaid sequence diagram and embed code. It uses the shipped stories,
+// and texts that try to inject markup.
 
 import { describe, expect, it } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
@@ -87,7 +87,10 @@ describe('an interval of the first story', () => {
   });
 });
 
-/** The rows that must not occur: a note placed over the wrong process, a delivery to a crashed one, and routine requests. */
+/**
+ * The rows that must not occur: a note placed over the wrong process, a delivery to a crashed one, and routine
+ * requests.
+ */
 function wrongRows(rows: Diagram['rows']): Diagram['rows'] {
   const crashedProcesses = new Set<string>();
   return rows.filter((row) => {

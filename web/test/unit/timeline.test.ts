@@ -1,7 +1,6 @@
-// Tests how the page joins the parts of a time line that the engine sends, and which lanes (rows of partitions) it draws.
-// `mergeTimeline(known, part, from, kinds)` keeps the moments, captions and acts before the position `from`, and takes the rest
-// from the new part.
-// The fixtures `caption` and `userAct` take a position and a time.
+// Tests how the page joins the parts of a time line that the engine sends, and which lanes (rows of partitions) it
+// draws. `mergeTimeline(known, part, from, kinds)` keeps the moments, captions and acts before the position `from`, and
+// takes the rest from the new part. The fixtures `caption` and `userAct` take a position and a time.
 
 import { describe, expect, it } from 'vitest';
 import { captionStop, mergeTimeline } from '../../src/engine/timeline';
@@ -9,7 +8,10 @@ import type { TimelinePart } from '../../src/engine/view';
 import { drawnLanes, laneRowsOf, VISIBLE_LANES } from '../../src/model/lanes';
 import { caption, userAct } from '../fixtures/moments';
 
-/** The engine's table of the kinds of moment. A weight is the kind's importance; these two are arbitrary and only passed on. */
+/**
+ * The engine's table of the kinds of moment. A weight is the kind's importance; these two are arbitrary and only passed
+ * on.
+ */
 const kinds = [
   { name: 'appended', weight: 6 },
   { name: 'acted', weight: 10 },
@@ -72,7 +74,8 @@ describe('the rows of the time line', () => {
   const names = ['t-10', 't-2', 'a-0', 't-0', 'with-dash-1', 't-1'];
 
   it('are the open partition, and the others sorted by topic and number', () => {
-    // `laneRowsOf` takes the names, the partition that the user has opened and the first visible row. It returns indexes of names.
+    // `laneRowsOf` takes the names, the partition that the user has opened and the first visible row. It returns
+    // indexes of names.
     const { openIndex, otherIndexes } = laneRowsOf(names, 't-2', 0);
     expect(openIndex).toBe(1);
     expect(otherIndexes.map((index) => names[index])).toEqual(['a-0', 't-0', 't-1', 't-10', 'with-dash-1']);

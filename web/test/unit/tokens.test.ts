@@ -1,5 +1,5 @@
-// Tests the design tokens, the page's CSS colours: each pair of text and background colour must reach the contrast of WCAG AA
-// (4.5 to 1) in both themes. This is tested here because the axe accessibility checker misses text in drawings.
+// Tests the design tokens, the page's CSS colours: each pair of text and background colour must reach the contrast of
+// WCAG AA (4.5 to 1) in both themes. This is tested here because the axe accessibility checker misses text in drawings.
 
 import { describe, expect, it } from 'vitest';
 import { EPOCH_COLOUR_COUNT, tokens } from '../../src/tokens/tokens';

@@ -13,8 +13,9 @@ async function searchIn(languageCode: string) {
   const translations: Translations = (await import(`../../../messages/${languageCode}/stories.json`)).default;
   vi.doMock('../../src/text/language', () => ({ language }));
   const { storySearch } = await import('../../src/lesson/search');
-  // A card is the searchable text of one story. A story's translations are its question, title and summary, in this order.
-  // They are taken by their order, not by their English key, so that rewording the English cannot fail this test.
+  // A card is the searchable text of one story. A story's translations are its question, title and summary, in this
+  // order. They are taken by their order, not by their English key, so that rewording the English cannot fail this
+  // test.
   const cards = catalogue.flatMap(({ stories }) =>
     stories.map(({ name, keywords }) => {
       const [question, title, summary] = Object.values(translations[name] ?? {}).map((text) => text ?? '');

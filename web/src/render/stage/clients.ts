@@ -1,5 +1,5 @@
-// Renders the clients of the stage, and the form that sends a record. A client lists its records as chips: small boxes with their
-// names. A `…Scene` is a laid-out part. `.interaction` tells input.ts what a node stands for.
+// Renders the clients of the stage, and the form that sends a record. A client lists its records as chips: small boxes
+// with their names. A `…Scene` is a laid-out part. `.interaction` tells input.ts what a node stands for.
 
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
@@ -43,7 +43,10 @@ function guardedSendForm({ sendForm: form, headings }: StageScene, context: Rend
   return guard(redrawInputs, () => sendForm(form, partition, names.length > 1, context));
 }
 
-/** The send button with its choice of acks. `send` passes any request of the user to the page's model, not only a record. */
+/**
+ * The send button with its choice of acks. `send` passes any request of the user to the page's model, not only a
+ * record.
+ */
 function sendForm(form: SendScene, partition: string, hasSeveralPartitions: boolean, { frame, send }: RenderContext) {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ kind: 'draft', change: { acks } })} />
@@ -79,7 +82,8 @@ function sendResults({ rect, recordLines }: SendResults, { frame, send }: Render
 }
 
 function recordLine({ records, label, isWarning, ellipsis }: RecordLine): TemplateResult {
-  // `mark` flags a fate such as 'lost' or 'duplicate'. `isDone` fills the chip: the record was written or, by a consumer, read.
+  // `mark` flags a fate such as 'lost' or 'duplicate'. `isDone` fills the chip: the record was written or, by a
+  // consumer, read.
   const chip = ({ name, shortName, epochColor, mark, isDone }: ListedRecord) =>
     html`<i class="st-chip epoch-${epochColor ?? 'none'}" data-record-mark=${mark ?? nothing} data-name=${name} ?data-done=${isDone}>${shortName}</i> `;
   return html`<p class="st-list" ?data-warns=${isWarning}>${ellipsis === 'before' ? '…' : ''}${records.map(chip)}${label}${ellipsis === 'after' ? '…' : ''} </p>`;

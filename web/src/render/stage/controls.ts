@@ -1,5 +1,6 @@
-// The controls on the stage in free play, the mode without a story to follow: steppers (− and + buttons) for the topic's settings,
-// and buttons at each fetch arrow that slow, cut or heal its connection (link). `send` passes a request to the page's model.
+// The controls on the stage in free play, the mode without a story to follow: steppers (− and + buttons) for the
+// topic's settings, and buttons at each fetch arrow that slow, cut or heal its connection (link). `send` passes a
+// request to the page's model.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

@@ -6,7 +6,9 @@ import { resourceText as text } from '../../text/resources';
 import { styled } from '../styled';
 import type { RenderContext } from './parts';
 
-/** `scene.rack` is the rack's name; a split has none. Each of `scene.controls` is a button that runs a line of a story. */
+/**
+ * `scene.rack` is the rack's name; a split has none. Each of `scene.controls` is a button that runs a line of a story.
+ */
 export function divider(scene: Divider, positionStyle: string, { frame, send }: RenderContext): TemplateResult {
   const { rack, title, state, controls, description } = scene;
   const button = ({ command, line }: Divider['controls'][number]) =>

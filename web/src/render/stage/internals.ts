@@ -1,5 +1,5 @@
-// Renders the stage's Internals layer: a band of details below each log, and lists of internal state and of messages in flight.
-// This is the entry point of a script that loads when the layer is first switched on.
+// Renders the stage's Internals layer: a band of details below each log, and lists of internal state and of messages in
+// flight. This is the entry point of a script that loads when the layer is first switched on.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isSelected } from '../../scene/frame';
@@ -32,7 +32,10 @@ function layer(scene: StageScene, context: RenderContext): TemplateResult {
     </section>`;
 }
 
-/** A band says what the leader knows of a replica, and its offsets. Screen readers skip it: the replica's label has the same facts. */
+/**
+ * A band says what the leader knows of a replica, and its offsets. Screen readers skip it: the replica's label has the
+ * same facts.
+ */
 function band({ panel, rect, leaderKnowledge, description, knownOffsetX, offsets }: internals.BandScene) {
   const { partition, replica } = panel;
   const entity = { kind: 'replica', partition: partition.name, broker: replica.broker } as const;

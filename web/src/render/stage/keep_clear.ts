@@ -1,6 +1,7 @@
-// When playback pauses for a story's caption, a message may cover some text. `keepClear` moves the message's element (its sprite)
-// along its route to the nearest free place. Measuring the DOM is slow, so it does so only in such pauses. A changed element gets
-// `data-moved`, whose value is `small` if it was shrunk, `away` if it was hidden, and otherwise empty.
+// When playback pauses for a story's caption, a message may cover some text. `keepClear` moves the message's element
+// (its sprite) along its route to the nearest free place. Measuring the DOM is slow, so it does so only in such pauses.
+// A changed element gets `data-moved`, whose value is `small` if it was shrunk, `away` if it was hidden, and otherwise
+// empty.
 
 import { captionStop } from '../../engine/timeline';
 import type { Place } from '../../engine/view';
@@ -14,7 +15,10 @@ import type { StageScene } from '../../scene/stage/scene';
 const OBSTACLES =
   '.st-panel .st-record, .st-fetch, .st-wait, .st-link, .st-flag, .st-span, .st-tile, .st-client > div, button';
 
-/** Whether playback is paused for a caption: where Next and Back stop, or at its beginning, where a link or an embed may open. */
+/**
+ * Whether playback is paused for a caption: where Next and Back stop, or at its beginning, where a link or an embed may
+ * open.
+ */
 function isPausedAtCaption({ timeline, board, time, animates }: Frame): boolean {
   const isHere = (mark: Place) => mark.position === board.position && mark.time === Math.round(time);
   return !animates && timeline.captions.some((caption) => isHere(caption) || isHere(captionStop(caption)));

@@ -1,4 +1,5 @@
-// Helpers shared by the stage's templates. A frame is the board with the time and the user's options; a scene is its layout.
+// Helpers shared by the stage's templates. A frame is the board with the time and the user's options; a scene is its
+// layout.
 
 import type { Send } from '../../model/intent';
 import type { Frame } from '../../scene/frame';
@@ -12,7 +13,10 @@ export interface RenderContext {
   send: Send;
 }
 
-/** Builds the stage for one frame: `contents` is what needs space, `scene` lays it out, and `drawLayers` draws the optional layers. */
+/**
+ * Builds the stage for one frame: `contents` is what needs space, `scene` lays it out, and `drawLayers` draws the
+ * optional layers.
+ */
 export interface StageBuilder {
   contents: StageContents;
   scene(layout: StageLayout): StageScene;

@@ -1,11 +1,14 @@
-// A Lit directive that reuses the DOM nodes of a log's records. A record keeps its node while it is visible, so it can animate
-// and keep the focus. After a jump to other offsets the existing nodes are reused in place, which costs less than new nodes.
+// A Lit directive that reuses the DOM nodes of a log's records. A record keeps its node while it is visible, so it can
+// animate and keep the focus. After a jump to other offsets the existing nodes are reused in place, which costs less
+// than new nodes.
 
 import { Directive, directive } from 'lit/directive.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { PanelScene } from '../../scene/stage/replica';
 
-/** The visible records of one replica's log, in the order of their offsets. A panel is the stage's box for one replica. */
+/**
+ * The visible records of one replica's log, in the order of their offsets. A panel is the stage's box for one replica.
+ */
 type Records = PanelScene['records'];
 
 export const recordNodes = directive(

@@ -1,5 +1,5 @@
-// Like Lit's `repeat`, but a new item takes over the node of one that has gone. After a seek all messages and waiting requests are
-// new, and changing a node costs far less than making and styling one.
+// Like Lit's `repeat`, but a new item takes over the node of one that has gone. After a seek all messages and waiting
+// requests are new, and changing a node costs far less than making and styling one.
 
 import { Directive, directive } from 'lit/directive.js';
 import { repeat } from 'lit/directives/repeat.js';

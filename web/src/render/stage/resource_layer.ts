@@ -1,6 +1,7 @@
-// Renders racks, network splits and gauges. This is the entry point of a script that loads when a board first has one of them.
-// A gauge is a labelled bar in a broker's row, such as its disk space or bandwidth in use. A divider is the heading of a rack or
-// of a split: `rect` is the heading's own box, and `area` (racks only) spans the heading and the rack's rows.
+// Renders racks, network splits and gauges. This is the entry point of a script that loads when a board first has one
+// of them. A gauge is a labelled bar in a broker's row, such as its disk space or bandwidth in use. A divider is the
+// heading of a rack or of a split: `rect` is the heading's own box, and `area` (racks only) spans the heading and the
+// rack's rows.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Frame } from '../../scene/frame';

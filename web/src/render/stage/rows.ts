@@ -1,6 +1,7 @@
-// Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full description. A card is
-// the box of a broker's row, a panel the box of one replica's log, and a span a labelled bracket along a log. A tile is a replica
-// drawn without its records. `.interaction` tells input.ts what a node stands for, and the class `unseen` is for screen readers only.
+// Renders the brokers and their replicas. For screen readers they form a table, in which each cell has a full
+// description. A card is the box of a broker's row, a panel the box of one replica's log, and a span a labelled bracket
+// along a log. A tile is a replica drawn without its records. `.interaction` tells input.ts what a node stands for, and
+// the class `unseen` is for screen readers only.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -84,7 +85,8 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
   const location = { partition: partition.name, broker: replica.broker };
   const entity: Entity = { kind: 'replica', ...location };
   const styleAt = (x: number) => `translate:${roundPx(x - rect.x)}px`;
-  // The width is set on each cell, not as a CSS variable of the panel: changing such a variable would restyle all its children.
+  // The width is set on each cell, not as a CSS variable of the panel: changing such a variable would restyle all its
+  // children.
   const cellStyleAt = (x: number) => `${styleAt(x)};width:${grid.cellWidth - 2 * CELL_MARGIN_PX}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${roundPx(grid.cellsTop)}px;--digits:${roundPx(grid.fontSize)}px`;
   const record = (cell: PanelScene['records'][number]) => {

@@ -1,5 +1,6 @@
-// Keeps the stage's DOM in step with each frame: a board with the time and the user's options. The scene, which is the frame laid
-// out, is rebuilt when the size or anything but the time changes; otherwise only messages and countdown rings are redrawn.
+// Keeps the stage's DOM in step with each frame: a board with the time and the user's options. The scene, which is the
+// frame laid out, is rebuilt when the size or anything but the time changes; otherwise only messages and countdown
+// rings are redrawn.
 
 import { html, render } from 'lit/html.js';
 import { needsExtension } from '../../model/picture';
@@ -18,12 +19,14 @@ import { elapsed, rows } from './rows';
 import { arrows, motion } from './traffic';
 
 /**
- * The number of records requested per log is a multiple of this, so that a small resize needs no new board. This many are
- * also enough for an exported picture, which is wider than a phone's stage.
+ * The number of records requested per log is a multiple of this, so that a small resize needs no new board. This many
+ * are also enough for an exported picture, which is wider than a phone's stage.
  */
 const RECORDS_STEP = 8;
 
-/** Separately bundled parts, loaded when a frame first needs them. Each extends the stage that the earlier ones make. */
+/**
+ * Separately bundled parts, loaded when a frame first needs them. Each extends the stage that the earlier ones make.
+ */
 const LAYERS = [
   {
     name: 'extension',
@@ -117,7 +120,10 @@ export class StageView {
     return { width, height, fontSize: this.#fontSizeProbe.clientWidth };
   }
 
-  /** Sets the minimum and preferred heights as CSS variables on the parent element, and lays the stage out in the size it then has. */
+  /**
+   * Sets the minimum and preferred heights as CSS variables on the parent element, and lays the stage out in the size
+   * it then has.
+   */
   #layoutFor(contents: StageContents) {
     const { minimum, preferred } = heightsFor(this.#availableSize ?? this.#measure(), contents);
     this.#root.parentElement?.style.setProperty('--stage-min-height', `${minimum}`);

@@ -1,11 +1,14 @@
-// Renders a replica as a tile: a small box with a label in place of records. A follower's tile is filled as far as it has caught up.
-// Clicking it brings its partition onto the stage.
+// Renders a replica as a tile: a small box with a label in place of records. A follower's tile is filled as far as it
+// has caught up. Clicking it brings its partition onto the stage.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { TileScene } from '../../scene/tile';
 import { styled } from '../styled';
 
-/** `position` is the inline style that places the tile. A folded tile is in a slim column of the stage, and names its partition. */
+/**
+ * `position` is the inline style that places the tile. A folded tile is in a slim column of the stage, and names its
+ * partition.
+ */
 export function tile(scene: TileScene, position: string, text: string, { isFolded = false } = {}): TemplateResult {
   const { partition, broker, description } = scene;
   // Users of voice control say the text that they see, so a visible name must be part of the label.

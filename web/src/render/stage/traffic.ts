@@ -1,5 +1,6 @@
-// Renders the stage's arrows, messages and countdown rings. Arrows change with the board; messages and rings are redrawn in every
-// frame. `.interaction` tells input.ts what a node stands for, and keep_clear.ts reads a message's `.scene`.
+// Renders the stage's arrows, messages and countdown rings. Arrows change with the board; messages and rings are
+// redrawn in every frame. `.interaction` tells input.ts what a node stands for, and keep_clear.ts reads a message's
+// `.scene`.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
@@ -53,7 +54,10 @@ export function motion({ messages, waits, layout }: StageScene, frame: Frame): T
   return html`${recycled(waits, (wait) => countdownRing(wait, frame))}${recycled(messages, (message) => sprite(message, layout, frame))}`;
 }
 
-/** One message: its records or else its symbol (glyph), and its label. `view` is the engine's message; `part` is one partition's share. */
+/**
+ * One message: its records or else its symbol (glyph), and its label. `view` is the engine's message; `part` is one
+ * partition's share.
+ */
 function sprite(scene: MessageScene, layout: StageLayout, frame: Frame): TemplateResult {
   const { view, part, glyph, recordLabels, cell, label } = scene;
   const { x, y, angle } = messagePosition(scene, frame);

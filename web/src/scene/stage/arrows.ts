@@ -1,5 +1,6 @@
-// Lays out each follower's fetch arrow. The arrow stays while the fetch travels, waits and is answered, so a still picture shows
-// who fetches from whom. A panel is the box of one replica's log, and a cell the box of one record. `em` is the font size in px.
+// Lays out each follower's fetch arrow. The arrow stays while the fetch travels, waits and is answered, so a still
+// picture shows who fetches from whom. A panel is the box of one replica's log, and a cell the box of one record. `em`
+// is the font size in px.
 
 import type { LinkState } from '../../engine/view';
 import type { Entity } from '../../model/entity';
@@ -14,7 +15,10 @@ import type { PanelScene } from './replica';
 
 export interface ArrowLine {
   route: Route;
-  /** `asking`: the request travels. `waiting`: the leader holds it. `answered`: the response travels. `resting`: no fetch. */
+  /**
+   * `asking`: the request travels. `waiting`: the leader holds it. `answered`: the response travels. `resting`: no
+   * fetch.
+   */
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
   linkFault: LinkState | null;
   /** Where the symbol of `linkFault` goes. */
@@ -91,7 +95,10 @@ function faultSymbolOf({ route, labelRect }: Pick<ArrowScene, 'route' | 'labelRe
 export const boxesAroundArrow = ({ route, linkFault, faultSymbol }: ArrowLine, em: number): Rect[] =>
   segmentBoxes(route, CLEARANCE * em).concat(linkFault === null ? [] : faultSymbolBox(faultSymbol, em));
 
-/** Places the connection's buttons on the side of the fetch label opposite the arrow. Null if they would cover other text. */
+/**
+ * Places the connection's buttons on the side of the fetch label opposite the arrow. Null if they would cover other
+ * text.
+ */
 function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Rect | null {
   const { rect: panel, grid, role, roleDetails, notes, em } = follower;
   const smallEm = smallFontSize(em);
@@ -121,7 +128,8 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
     if (part && kind === 'fetch' && from === broker.node) return fetch(to, 'asking', part.fetchOffset ?? undefined);
     if (part && kind === 'fetch-answer' && to === broker.node) return fetch(from, 'answered');
   }
-  // `parked` has the requests that brokers hold. The newest comes first, because a former leader may still hold an earlier one.
+  // `parked` has the requests that brokers hold. The newest comes first, because a former leader may still hold an
+  // earlier one.
   for (const { kind, from, broker: parkedAt, parts } of board.parked.toSorted((a, b) => b.since - a.since)) {
     const part = parts.find(isOfPartition);
     if (part && kind === 'fetch' && from === broker.node) return fetch(`b${parkedAt}`, 'waiting', part.offset);
@@ -133,7 +141,10 @@ function fetchOf({ frame: { board }, panels }: BaseScene, { broker, partition, r
   return fetch(leader.node, answers.some(({ from }) => from === leader.node) ? 'answered' : 'resting');
 }
 
-/** An arrow to a neighbouring row goes directly. Others detour around the rows between, so that no follower seems to relay records. */
+/**
+ * An arrow to a neighbouring row goes directly. Others detour around the rows between, so that no follower seems to
+ * relay records.
+ */
 function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader: PanelScene, offset: number) {
   const { grid, em, rect: panel, replica, truncatedRecords } = follower;
   const followerCell = cellRect(follower, offset);
@@ -159,7 +170,8 @@ function arrowRoutes({ panels, cards }: BaseScene, follower: PanelScene, leader:
     const route = roundedRoute([start, { x: start.x, y: turnY }, { x, y: turnY }, { x, y: tipY }], em);
     return { labelRect, route, recordRoute: roundedRoute([middle(followerCell), middle(leaderCell)], 0) };
   }
-  // The tip is further right than that of a direct arrow, and the detour keeps clear of records that were just truncated.
+  // The tip is further right than that of a direct arrow, and the detour keeps clear of records that were just
+  // truncated.
   const x = tipX(Math.max(leaderCell.width * DETOUR_TIP_SHARE, MIN_DETOUR_TIP_EM * em));
   const truncatedWidth = Math.max(...panels.map((other) => other.truncatedRecords.length)) * grid.cellWidth;
   const detourX = clamp(grid.detourX + truncatedWidth, right(labelRect) + 0.4 * em, right(panel));

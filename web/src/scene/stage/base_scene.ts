@@ -1,5 +1,5 @@
-// The parts of a scene (the laid-out stage) that are placed first. Arrows, messages and countdowns are positioned relative to them.
-// A panel is the box of one replica's log, and a cell the box of one record in it.
+// The parts of a scene (the laid-out stage) that are placed first. Arrows, messages and countdowns are positioned
+// relative to them. A panel is the box of one replica's log, and a cell the box of one record in it.
 
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';

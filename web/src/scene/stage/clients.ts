@@ -1,6 +1,6 @@
-// Places everything around the brokers: producers, consumers, a single controller, and the send form (the send button with its
-// choice of acks). Each client has a name, some lines of text and a list of records. `em` is the font size in px.
-// `layout.body` is the area of the brokers' rows. The caption is the text that explains the picture.
+// Places everything around the brokers: producers, consumers, a single controller, and the send form (the send button
+// with its choice of acks). Each client has a name, some lines of text and a list of records. `em` is the font size in
+// px. `layout.body` is the area of the brokers' rows. The caption is the text that explains the picture.
 
 import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
@@ -115,7 +115,9 @@ export function clientsScene(context: ClientsContext, reword = (client: Client) 
   return { ...arrangement, clients, sendResults };
 }
 
-/** Below the brokers, a client's lines follow its name. A narrow stage has space for either the lines or the records. */
+/**
+ * Below the brokers, a client's lines follow its name. A narrow stage has space for either the lines or the records.
+ */
 function linesFittingBelow({ name, lines, rect, recordLines }: ClientScene, { shape, em }: StageLayout): string[] {
   const fits = (label: string) => labelWidth(label, em) * WIDTH_SAFETY_FACTOR + PADDING_X * em <= rect.width;
   if (shape === 'narrow') return recordLines?.length ? [] : lines.filter(fits);
@@ -135,7 +137,10 @@ export function clientAnchor(scene: ClientsScene & { layout: StageLayout }, node
 const textHeightOf = ({ lines }: Client, em: number) =>
   ((1 + lines.length) * LINE_HEIGHT + PADDING_Y) * smallFontSize(em);
 
-/** Stacks as many clients as fit into a column. Each gets the height of its text, and an equal share of the rest for records. */
+/**
+ * Stacks as many clients as fit into a column. Each gets the height of its text, and an equal share of the rest for
+ * records.
+ */
 function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
   const fontSize = smallFontSize(em);
   const spareHeight = (column.height - sum(clients.map((client) => textHeightOf(client, em)))) / clients.length;
@@ -153,7 +158,9 @@ function stack(clients: Client[], column: Rect, em: number): PlacedClient[] {
   });
 }
 
-/** On the right, each consumer is level with the broker that it reads from, as far as those above and below it allow. */
+/**
+ * On the right, each consumer is level with the broker that it reads from, as far as those above and below it allow.
+ */
 function placeConsumers({ layout, cards, groupsBottom = 0 }: ClientsContext, consumers: Client[]): PlacedClient[] {
   const { body, em, width, quorumWidth } = layout;
   const sourceY = ({ sourceBroker = '' }: Client) => (cards.get(sourceBroker) ?? body).y;
@@ -169,7 +176,10 @@ function placeConsumers({ layout, cards, groupsBottom = 0 }: ClientsContext, con
   });
 }
 
-/** On a wide stage, producers and the send form share the left column. The form is at its top in free play, else at its bottom. */
+/**
+ * On a wide stage, producers and the send form share the left column. The form is at its top in free play, else at its
+ * bottom.
+ */
 function placeBeside(context: ClientsContext, producers: Client[], consumers: Client[]): Arrangement {
   const { frame, buttonsHeight = 0 } = context;
   const { body, em } = context.layout;
@@ -223,7 +233,10 @@ function placeBelow({ frame, layout, groupsBottom = 0 }: ClientsContext, clients
   return { placed, defaultAnchor, sendForm, resultsRect: { ...line, width: width - clientsWidth } };
 }
 
-/** `told` has a producer's records with their results. Those of a story's set-up (before time 0) are listed only if lost or the like. */
+/**
+ * `told` has a producer's records with their results. Those of a story's set-up (before time 0) are listed only if lost
+ * or the like.
+ */
 export const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
   told.filter(({ sentAt, mark }) => sentAt >= 0 || mark !== null);
 
@@ -234,12 +247,17 @@ function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
   return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records };
 }
 
-/** A raw client sends single Produce requests that a story spells out. Their acks and sequence numbers show if the caption names them. */
+/**
+ * A raw client sends single Produce requests that a story spells out. Their acks and sequence numbers show if the
+ * caption names them.
+ */
 function rawProducerOf(client: RawClientView, { frame, layout }: ClientsContext): Client[] {
-  // Reads an option from the story line that sent a record. The record's `act` is the position just before that line ran.
+  // Reads an option from the story line that sent a record. The record's `act` is the position just before that line
+  // ran.
   const optionOf = (name: string, act = 0) =>
     frame.timeline.acts.find(({ position }) => position === act + 1)?.line.match(` ${name}=(\\w+)`)?.[1];
-  // The label of a lost or duplicated record (one with a `mark`) is long already, so it gets its acks only if the caption names them.
+  // The label of a lost or duplicated record (one with a `mark`) is long already, so it gets its acks only if the
+  // caption names them.
   const acksOf = ({ act, mark, result }: SentRecordView) => {
     const acks = optionOf('acks', act);
     const isAcksInCaption = layout.shape === 'wide' && result === 'written' && captionMentions(frame, `acks=${acks}`);

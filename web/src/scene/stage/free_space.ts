@@ -1,4 +1,5 @@
-// Finds places for messages and their labels in a still picture, so that they cover nothing. The page and the export share it.
+// Finds places for messages and their labels in a still picture, so that they cover nothing. The page and the export
+// share it.
 
 import { bottom, distance, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { pointAlong } from '../route';
@@ -24,7 +25,10 @@ export function freeSpace({ layout: { width, height, em }, arrowBoxes, panels }:
     return free;
   };
   return {
-    /** The nearest free place on a message's route. Failing that, `shrink` gives a smaller box, which may also go beside the route. */
+    /**
+     * The nearest free place on a message's route. Failing that, `shrink` gives a smaller box, which may also go beside
+     * the route.
+     */
     placeMessage({ route, recordLabels, view, part, hasTrail, maxX }: MessageScene, box: Rect, shrink: () => Rect) {
       const origin = middle(box);
       const points = Array.from({ length: CANDIDATE_COUNT + 1 }, (_, i) => pointAlong(route, i / CANDIDATE_COUNT));
@@ -36,7 +40,8 @@ export function freeSpace({ layout: { width, height, em }, arrowBoxes, panels }:
           { ...point, x: point.x + ems * em },
           { ...point, y: point.y + ems * em },
         ]);
-      // Records in their sender's panel would look stored there, and a message on another's arrow would seem to follow it.
+      // Records in their sender's panel would look stored there, and a message on another's arrow would seem to follow
+      // it.
       const sender = recordLabels.length > 0 && findPanel(panels, view.from, part?.partition ?? '');
       const beyondColumn = { x: maxX, y: 0, width, height };
       const misleading = [...(sender ? [sender.rect, beyondColumn] : []), ...(hasTrail ? arrowBoxes : [])];
@@ -61,6 +66,9 @@ export function freeSpace({ layout: { width, height, em }, arrowBoxes, panels }:
   };
 }
 
-/** Messages with records or an error matter most, so they are placed first. Among equals, a label must not take another's place. */
+/**
+ * Messages with records or an error matter most, so they are placed first. Among equals, a label must not take
+ * another's place.
+ */
 export const placementPriority = ({ recordLabels, glyph, label }: MessageScene) =>
   2 * Number(recordLabels.length > 0 || glyph === 'error') + Number(label === '');

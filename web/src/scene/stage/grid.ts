@@ -1,6 +1,6 @@
-// Computes the columns for one partition's offsets. All its replicas share them, so the copies of a record line up vertically. A
-// panel is the box of one replica's log, a cell the box of one record, and a note a line of text below the cells. `em` is the font
-// size; all results are in px.
+// Computes the columns for one partition's offsets. All its replicas share them, so the copies of a record line up
+// vertically. A panel is the box of one replica's log, a cell the box of one record, and a note a line of text below
+// the cells. `em` is the font size; all results are in px.
 
 import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
 import { stageText } from '../../text/stage';
@@ -29,7 +29,9 @@ const FONT_SHARE = 0.34;
 const SPARE_SHARE_ABOVE = 0.6;
 export const MAX_NAME_LENGTH = 10;
 
-/** Shortens a name to `maxLength` characters. A name that ends in a digit keeps its end, which tells neighbours apart. */
+/**
+ * Shortens a name to `maxLength` characters. A name that ends in a digit keeps its end, which tells neighbours apart.
+ */
 export function shortName(name: string, maxLength: number): string {
   const chars = [...name];
   if (chars.length <= maxLength) return name;
@@ -94,7 +96,10 @@ function squareSide({ width }: Rect, { em, shape }: StageLayout): number {
   return Math.max((width < PANEL_WIDTH.narrow * em ? MIN_SIDE_IN_NARROW_PANEL : MIN_SIDE) * em, width / 10);
 }
 
-/** Chooses the cell size and the window of visible offsets for a panel. `focus` names records to keep visible (`orders-0@42`). */
+/**
+ * Chooses the cell size and the window of visible offsets for a panel. `focus` names records to keep visible
+ * (`orders-0@42`).
+ */
 export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: StageLayout, focus: string[]): Grid {
   const { em, shape } = layout;
   const smallEm = smallFontSize(layout.em);
@@ -115,7 +120,8 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const maxShortWidth = Math.floor(logWidth / MIN_CELLS);
   const isWide = panel.width > PANEL_WIDTH.wide * em;
   const [maxNameLength, kindLabelWidth] = isWide ? [MAX_NAME_LENGTH, 4.9 * smallEm] : [5, 3.9 * smallEm];
-  // A cell also fits a word for the kind of a coordinator's record (`gist`) and, in a wide panel, of a transaction's (`nature`).
+  // A cell also fits a word for the kind of a coordinator's record (`gist`) and, in a wide panel, of a transaction's
+  // (`nature`).
   const widthFor = ({ name = '', gist, nature }: RecordView) => {
     const widthOf = (maxLength: number) => Math.min(name.length, maxLength) * charWidth + widthBesideName;
     const whole = widthOf(MAX_NAME_LENGTH);
@@ -127,7 +133,8 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const recordWidths = replicas.flatMap(({ records }) => records.map(widthFor));
   const minCellWidth = Math.ceil(Math.max(offsetWidth, ...recordWidths));
   const usualCellWidth = Math.max(Math.ceil(Math.min(cellHeight, side)), minCellWidth);
-  // While the caption names a record, cells get narrower if that brings every log into view, with its truncated records.
+  // While the caption names a record, cells get narrower if that brings every log into view, with its truncated
+  // records.
   const focusedOffsets = focus.flatMap((item) => (item.startsWith(`${name}@`) ? Number(item.split('@')[1]) : []));
   const truncatedEnds = replicas.flatMap(({ cut = [] }) => cut.map(({ offset }) => offset + 1));
   const widthToFitAll = Math.floor(logWidth / (Math.max(endOffset, ...truncatedEnds) - startOffset));
@@ -142,7 +149,8 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   // The window over a long log advances by several cells at once, so that most new records do not move the others.
   const stride = Math.max(1, Math.floor(visibleCells / 3));
   const firstByStride = startOffset + Math.ceil(hiddenCells / stride) * stride;
-  // A record that the caption names, and the last of each log, stay in sight as long as the end of the longest log does.
+  // A record that the caption names, and the last of each log, stay in sight as long as the end of the longest log
+  // does.
   const lastOffsets = replicas.map(({ logEndOffset }) => logEndOffset - 1).filter((last) => last >= minFirstOffset);
   const firstOffset = Math.max(minFirstOffset, Math.min(firstByStride, ...focusedOffsets, ...lastOffsets));
   const xOf = (offset: number) => left + clamp(offset - firstOffset, 0, visibleCells) * cellWidth;

@@ -1,6 +1,7 @@
-// Data for the stage's Internals layer. Below each log it adds the offsets and what the leader knows of the replica. Below the
-// stage it lists the metadata, the clients' counters and every message. A panel is the box of one replica's log, an entity is
-// something that the user can select, and an idle message is routine traffic. `em` is the font size in px.
+// Data for the stage's Internals layer. Below each log it adds the offsets and what the leader knows of the replica.
+// Below the stage it lists the metadata, the clients' counters and every message. A panel is the box of one replica's
+// log, an entity is something that the user can select, and an idle message is routine traffic. `em` is the font size
+// in px.
 
 import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
 import { type Entity, sameEntity } from '../../model/entity';
@@ -69,7 +70,8 @@ export function bandOf(panel: PanelScene): BandScene {
   const lateness = behindSince === null ? 0 : frame.board.time - behindSince;
   const awaitedIds = partition.replicas.flatMap(({ counts: isAwaited, broker }) => (isAwaited ? broker : []));
   const leaderText = replica.standing === 'leads' ? text.highWatermarkWaitsFor(awaitedIds.sort((a, b) => a - b)) : '';
-  // `leaderKnows` is a follower's log end offset as its leader knows it: -1 before the first fetch, and null on a leader.
+  // `leaderKnows` is a follower's log end offset as its leader knows it: -1 before the first fetch, and null on a
+  // leader.
   const hasLeaderHeard = leaderKnows !== null && leaderKnows >= 0;
   const knownText = hasLeaderHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
   const followerText = joinDetails(knownText, lateness >= MIN_LATENESS_MICROS && text.followerLag(lateness));
@@ -164,7 +166,10 @@ function groupEntry(group: GroupView): ListEntry {
   return entry({ kind: 'group', name: group.name }, groupText.name(group.name), details);
 }
 
-/** Messages in flight, then requests that wait at brokers (`parked`). Those about no partition on the stage are left out. */
+/**
+ * Messages in flight, then requests that wait at brokers (`parked`). Those about no partition on the stage are left
+ * out.
+ */
 export function messageEntriesOf({ headings, frame: { board, idleMessages, selected } }: StageScene): ListEntry[] {
   const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
     parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));

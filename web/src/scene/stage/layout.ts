@@ -1,6 +1,7 @@
-// Computes the rows and columns of the stage from its size alone, so drawing measures nothing and an embedding page may scale the
-// stage. Each broker has a card (the box of its row), and in it a panel (the box of a log) for each partition. Constants and
-// reserved space are in em, multiples of the stage's font size; results are in px. Free play is the mode without a story to follow.
+// Computes the rows and columns of the stage from its size alone, so drawing measures nothing and an embedding page may
+// scale the stage. Each broker has a card (the box of its row), and in it a panel (the box of a log) for each
+// partition. Constants and reserved space are in em, multiples of the stage's font size; results are in px. Free play
+// is the mode without a story to follow.
 
 import { MAX_STAGE_PARTITIONS } from '../../model/picture';
 import { clamp, type Rect, sum } from '../geometry';
@@ -39,7 +40,10 @@ interface Reserved {
   gaugeHeights?: number[];
 }
 
-/** Clients are beside the brokers on a wide stage, and otherwise below them. A narrow one also shrinks names and buttons. */
+/**
+ * Clients are beside the brokers on a wide stage, and otherwise below them. A narrow one also shrinks names and
+ * buttons.
+ */
 export type Shape = 'wide' | 'medium' | 'narrow';
 
 export interface RowPlace {
@@ -135,10 +139,14 @@ function heightFor(width: number, em: number, contents: StageContents, logHeight
   return (outsideRows + Math.max(minRowsHeight, rowsHeight) + topicBarHeight(contents)) * em;
 }
 
-/** The stage's minimum and preferred height in px. They depend only on the width, so applying them cannot cause a resize loop. */
+/**
+ * The stage's minimum and preferred height in px. They depend only on the width, so applying them cannot cause a resize
+ * loop.
+ */
 export function heightsFor({ width, fontSize }: StageSize, contents: StageContents) {
   const em = clamp(Math.max(fontSize, width / USUAL_STAGE.width), MIN_FONT_SIZE, width / MIN_STAGE_WIDTH.narrow);
-  // The minimum leaves no space for the topic's controls, unless the user may have added a broker and needs them to remove it.
+  // The minimum leaves no space for the topic's controls, unless the user may have added a broker and needs them to
+  // remove it.
   const omittedBar = contents.brokerCount > FREE_PLAY_INITIAL_BROKERS ? 0 : topicBarHeight(contents);
   const { usual, withMarks, ofFiveOrMore } = PREFERRED_ROW_HEIGHT;
   const ofUpToFour = contents.markLines ? withMarks : usual;

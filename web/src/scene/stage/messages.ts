@@ -1,6 +1,7 @@
-// Lays out the messages in flight: their routes, symbols (glyphs) and labels. An idle message is routine traffic without news, and
-// a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the font size in px. A message
-// has a part for each partition. Each follower has an arrow to its leader, which is `resting` while no fetch is under way.
+// Lays out the messages in flight: their routes, symbols (glyphs) and labels. An idle message is routine traffic
+// without news, and a held one is stopped on its way by a fault. A panel is the box of one replica's log. `em` is the
+// font size in px. A message has a part for each partition. Each follower has an arrow to its leader, which is
+// `resting` while no fetch is under way.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
 import { apiLabel, responseError } from '../../text/api';
@@ -50,7 +51,10 @@ export function messagePosition(message: MessageScene, { time, reducedMotion }: 
   return { ...position, x: Math.min(position.x, message.maxX - widthRightOfCentre) };
 }
 
-/** The arrowheads of dotted routes, which show who refuses whom. That is plain for a client, whose text a head would cross. */
+/**
+ * The arrowheads of dotted routes, which show who refuses whom. That is plain for a client, whose text a head would
+ * cross.
+ */
 export function trailHeads(messages: readonly MessageScene[], em: number) {
   const refusals = messages.filter(({ hasTrail, glyph, view }) => hasTrail && glyph === 'error' && !isOfClient(view));
   const starts = refusals.map(({ route }) => pointAlong(trimRoute(route, em, 0), 0));
@@ -70,8 +74,9 @@ export function messageScenes(scene: BaseScene, arrows: readonly ArrowScene[]): 
 }
 
 /**
- * Of several messages with the same label, one keeps it: the latest refusal of a producer, or else the one with the most records.
- * The others have none, or just "refused" in place of an error. Held messages keep one label for each connection.
+ * Of several messages with the same label, one keeps it: the latest refusal of a producer, or else the one with the
+ * most records. The others have none, or just "refused" in place of an error. Held messages keep one label for each
+ * connection.
  */
 export function dedupeLabels(messages: readonly MessageScene[]): MessageScene[] {
   const keyOf = ({ label, view }: MessageScene) => (view.held ? `${label}|${view.from}|${view.to}` : label);
@@ -119,7 +124,8 @@ function fetchMessages(scene: BaseScene, message: MessageView, allArrows: readon
   const withoutArrow = message.parts.flatMap((part) => {
     const [from, to] = [requester, responder].map((node) => findPanel(scene.panels, node, part.partition));
     if (from === undefined || to === undefined || arrows.some(({ follower }) => follower === from)) return [];
-    // On a wide stage a refusal or a held answer passes left of the logs, where it cannot be taken for the new leader's.
+    // On a wide stage a refusal or a held answer passes left of the logs, where it cannot be taken for the new
+    // leader's.
     const x = (part.error || message.held) && scene.layout.shape === 'wide' ? to.rect.x - em : to.grid.detourX;
     const ends = [from, to].map((end) => ({ x, y: middle(cellRect(end, 0)).y }));
     return messageScene(scene, message, part, to, roundedRoute(ends, 0));
@@ -195,7 +201,9 @@ function heldLabel(message: MessageView): string {
   return message.kind === 'fetch' ? text.fetchHeld : boardText.held;
 }
 
-/** A message on a given route. `target` is the replica whose cell size its records take; null if it has no partition. */
+/**
+ * A message on a given route. `target` is the replica whose cell size its records take; null if it has no partition.
+ */
 export function messageScene(
   { frame, layout }: BaseScene,
   view: MessageView,

@@ -1,6 +1,7 @@
-// The list of records shown at a client: a producer's results, or what a consumer has read. Each record is a chip, a small box
-// with its name. Consecutive records with the same result share a line. A record's `mark` says that it is lost,
-// duplicated or the like. `text.told` has the words for what a producer was told, and `text.toldMark` those for a mark after that.
+// The list of records shown at a client: a producer's results, or what a consumer has read. Each record is a chip, a
+// small box with its name. Consecutive records with the same result share a line. A record's `mark` says that it is
+// lost, duplicated or the like. `text.told` has the words for what a producer was told, and `text.toldMark` those for a
+// mark after that.
 
 import type { ConsumerView, RecordMark, SentRecordView } from '../../engine/view';
 import { boardText } from '../../text/board';
@@ -30,7 +31,10 @@ export interface RecordLine extends Pick<ListedRecord, 'label' | 'error' | 'isWa
   ellipsis?: 'before' | 'after' | null;
 }
 
-/** These three are multiples of the list's font size, as in clients.css. A chip's `size` is its height and its minimum width. */
+/**
+ * These three are multiples of the list's font size, as in clients.css. A chip's `size` is its height and its minimum
+ * width.
+ */
 export const RECORD_LINE_HEIGHT = 1.75;
 export const CHIP = { size: 1.5, padding: 0.6, margin: 0.2 };
 const ELLIPSIS_WIDTH = 1.1;
@@ -76,7 +80,10 @@ interface ListSpace {
   namesInCaption?: string[];
 }
 
-/** Arranges records in lines. If not all fit, the priority is: those in the caption, warnings and pending records, the newest. */
+/**
+ * Arranges records in lines. If not all fit, the priority is: those in the caption, warnings and pending records, the
+ * newest.
+ */
 export function arrangeRecords(records: ListedRecord[], space: ListSpace): RecordLine[] {
   const lines = fittingLines(records, space);
   const widthBesideEllipsis = space.width - ELLIPSIS_WIDTH * space.fontSize;
@@ -85,11 +92,15 @@ export function arrangeRecords(records: ListedRecord[], space: ListSpace): Recor
     : lines;
 }
 
-/** Groups the records, leaves out the least important groups until the rest fit `maxLines`, and marks the gaps with an ellipsis. */
+/**
+ * Groups the records, leaves out the least important groups until the rest fit `maxLines`, and marks the gaps with an
+ * ellipsis.
+ */
 function fittingLines(all: ListedRecord[], { width, maxLines, fontSize, namesInCaption = [] }: ListSpace) {
   const fits = (records: ListedRecord[], label: string) =>
     sum(records.map(({ shortName = '' }) => chipWidth(shortName, fontSize))) + textWidth(label, fontSize) <= width;
-  // A group is a run of records with the same text. A single line is filled from the newest record, several from the oldest.
+  // A group is a run of records with the same text. A single line is filled from the newest record, several from the
+  // oldest.
   const groups: RecordLine[] = [];
   const isOldestFirst = maxLines > 1;
   const addInTimeOrder = <Item>(list: Item[], item: Item) => (isOldestFirst ? list.push(item) : list.unshift(item));

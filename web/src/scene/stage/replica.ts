@@ -1,7 +1,8 @@
-// Lays out one replica's panel, the box of its log: a line with its role and details, a cell for each record, the flag of its high
-// watermark, and notes below the cells. `em` is the font size in px. In the engine's view, `replica.named` means that the
-// controller names it as the leader, and `replica.standing` compares its own idea of its role with the controller's.
-// The caption is the text that explains the picture. Spans are labelled brackets along the log. `wordings` are alternative texts.
+// Lays out one replica's panel, the box of its log: a line with its role and details, a cell for each record, the flag
+// of its high watermark, and notes below the cells. `em` is the font size in px. In the engine's view, `replica.named`
+// means that the controller names it as the leader, and `replica.standing` compares its own idea of its role with the
+// controller's. The caption is the text that explains the picture. Spans are labelled brackets along the log.
+// `wordings` are alternative texts.
 
 import type { PartitionView, RecordView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/recent_events';
@@ -139,8 +140,8 @@ export function panelScene(placed: PlacedReplica): PanelScene {
 }
 
 /**
- * A diverging record is not doomed while the leader is down, because another replica may be elected. Nor is one that was copied
- * from the leader after the point of divergence, which happens only with a safety rule switched off.
+ * A diverging record is not doomed while the leader is down, because another replica may be elected. Nor is one that
+ * was copied from the leader after the point of divergence, which happens only with a safety rule switched off.
  */
 function isDoomed({ replicas, lost = [] }: PartitionView, record: RecordView): boolean {
   if (record.mark === 'lost') return true;
@@ -161,7 +162,10 @@ function noteAt({ rect, em }: PlacedReplica, wordings: readonly string[], x: num
   return { label: fitting ?? wordings.at(-1) ?? '', x, endsAtX: fitting !== undefined, isWarning: false };
 }
 
-/** Says where a log ends if that is out of view. Otherwise it labels a leader's flag, or what the leader knows of a follower. */
+/**
+ * Says where a log ends if that is out of view. Otherwise it labels a leader's flag, or what the leader knows of a
+ * follower.
+ */
 function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | null {
   const { frame, partition, replica, grid } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;

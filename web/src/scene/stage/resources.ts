@@ -1,6 +1,6 @@
-// Lays out what limits a cluster physically. Racks and network splits get a divider: a heading above a broker's row. Bandwidth, disk
-// space, throttles, log recovery and a follower's backlog are gauges: labelled bars at the bottom of a broker's row.
-// A panel is the box of one replica's log, and `em` is the font size in px.
+// Lays out what limits a cluster physically. Racks and network splits get a divider: a heading above a broker's row.
+// Bandwidth, disk space, throttles, log recovery and a follower's backlog are gauges: labelled bars at the bottom of a
+// broker's row. A panel is the box of one replica's log, and `em` is the font size in px.
 
 import type { Question } from '../../engine/question';
 import type { BacklogView, BandwidthView, BrokerView, RackView, SplitView } from '../../engine/view';
@@ -36,7 +36,9 @@ interface Gauge {
   question?: Question;
 }
 
-/** The dividers and gauges of each row. They decide how much space the rows need, so they are found before the layout. */
+/**
+ * The dividers and gauges of each row. They decide how much space the rows need, so they are found before the layout.
+ */
 type Resources = { dividers: Divider[]; gauges: Gauge[] }[];
 
 export interface ResourceScene extends StageScene {
@@ -71,7 +73,10 @@ export function resourcesOf(frame: Frame): Resources {
   });
 }
 
-/** The rows whose broker is on the other side than the one above. If there are none, the split is drawn above the first row. */
+/**
+ * The rows whose broker is on the other side than the one above. If there are none, the split is drawn above the first
+ * row.
+ */
 function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
   // A side is 0 or 1, so `1 - side` is the opposite one. -1 means that the broker is on neither side.
   const sides = brokers.map(({ node }) => split.sides.findIndex((side) => side.includes(node)));
@@ -123,7 +128,10 @@ function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, ban
   return bandwidth && !recovery ? [...gauges, bandwidthGauge(bandwidth)] : gauges;
 }
 
-/** Says whether and when a follower will catch up. `rate` is how fast it copies, and `writeRate` how fast the leader's log grows. */
+/**
+ * Says whether and when a follower will catch up. `rate` is how fast it copies, and `writeRate` how fast the leader's
+ * log grows.
+ */
 function outlookWordings({ outlook, rate, writeRate, endsAt, throttled, bottleneck }: BacklogView, time: number) {
   // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict the throttle's
   // gauge, so a burst gets only a wording without rates: the last of `notCatchingUp`, or `copiesInBursts`.
@@ -158,7 +166,10 @@ export function withResourceSpace(contents: StageContents, resources: Resources)
   return { ...contents, reserve };
 }
 
-/** Arranges as many gauges as fit in the strip at the bottom of a row. A label moves right, past arrows, if it fits there. */
+/**
+ * Arranges as many gauges as fit in the strip at the bottom of a row. A label moves right, past arrows, if it fits
+ * there.
+ */
 function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxes }: StageScene) {
   const { broker, gaugeStrip: strip } = row;
   const height = GAUGE.height * em;
@@ -197,7 +208,8 @@ export function withResources(scene: StageScene, resources: Resources): Resource
     }),
   );
   const gauges = rows.flatMap((row, index) => placeGauges(resources[index]?.gauges ?? [], row, scene));
-  // A large message shows its size. On the arrows of partitions for which it has no records, it says that it is the same one.
+  // A large message shows its size. On the arrows of partitions for which it has no records, it says that it is the
+  // same one.
   const messages = scene.messages.map((message) => {
     const { view, label } = message;
     if (!view.bytes || view.held || label) return message;

@@ -1,6 +1,7 @@
-// The line above a replica's log, such as "follower · in sync · epoch 2": its role, and the details that follow it. Some details
-// appear only while the caption (the text that explains the picture) is about them. `replica.named`: the controller lists it as leader.
-// `replica.standing` compares the replica's own idea of its role with the controller's. `em` is the font size in px.
+// The line above a replica's log, such as "follower · in sync · epoch 2": its role, and the details that follow it.
+// Some details appear only while the caption (the text that explains the picture) is about them. `replica.named`: the
+// controller lists it as leader. `replica.standing` compares the replica's own idea of its role with the controller's.
+// `em` is the font size in px.
 
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
@@ -40,14 +41,18 @@ function membershipDetails({ partition, replica, broker: { fenced } }: PlacedRep
   if (inElr) return [text.eligible];
   if (isNamedLeader) return [];
   if (membership === 'in' && role === 'offline') return [text.stillInIsr];
-  // The controller has added the follower to the ISR, but the leader treats it as joining until the controller's answer arrives.
+  // The controller has added the follower to the ISR, but the leader treats it as joining until the controller's answer
+  // arrives.
   if (membership === 'joining' && partition.isr.includes(broker)) return [text.joined, text.leaderUnaware];
   // The controller has removed a fenced follower from the ISR, but the leader waits for it until the news arrives.
   if (membership === 'out' && fenced && isAwaitedByLeader) return [text.membership.out, text.leaderUnaware];
   return [text.membership[membership]];
 }
 
-/** How a follower differs from its leader: its log ends in a diverging epoch, or a safety rule is off and the leader ignores it. */
+/**
+ * How a follower differs from its leader: its log ends in a diverging epoch, or a safety rule is off and the leader
+ * ignores it.
+ */
 function disagreementDetails({ frame, partition, replica }: PlacedReplica): (string | false)[] {
   const leader = partition.replicas.find(({ standing }) => standing === 'leads');
   const lastEpoch = replica.epochs.at(-1)?.epoch;

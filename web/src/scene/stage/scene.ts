@@ -1,7 +1,7 @@
-// Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns, and
-// offsets run to the right. A card is the box of a broker's row, and a panel the box of one replica's log in it. A partition
-// without space for logs gets a slim column of tiles: small boxes that each summarise a replica. The caption is the text that
-// explains the picture. `wordings` are alternative texts, longest first. `em` is the font size in px.
+// Builds the scene: everything on the stage with its position, as plain data. Brokers are rows, partitions are columns,
+// and offsets run to the right. A card is the box of a broker's row, and a panel the box of one replica's log in it. A
+// partition without space for logs gets a slim column of tiles: small boxes that each summarise a replica. The caption
+// is the text that explains the picture. `wordings` are alternative texts, longest first. `em` is the font size in px.
 
 import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
@@ -64,7 +64,10 @@ export interface StageScene extends BaseScene {
   highlightedSubjects: string[];
 }
 
-/** A broker's header has its name, a text about its state, and a button (see rows.css). Heights are multiples of `smallFontSize`. */
+/**
+ * A broker's header has its name, a text about its state, and a button (see rows.css). Heights are multiples of
+ * `smallFontSize`.
+ */
 const MIN_BUTTON_PX = 44;
 const BUTTON_HEIGHT = 2.9;
 const STATE_LINE_HEIGHT = 1.3;
@@ -81,7 +84,9 @@ const HEADING_PADDING_WITH_BUTTON = 5.5;
 /** Shorter times between two captions are not mentioned. */
 const MIN_ELAPSED_MICROS = 400_000;
 
-/** What the layout has to make space for. In a cluster with more brokers than rows, the stage shows a single partition. */
+/**
+ * What the layout has to make space for. In a cluster with more brokers than rows, the stage shows a single partition.
+ */
 export function contentsOf(frame: Frame): StageContents {
   const { board, canAct, isFreePlay, internals: showsInternals } = frame;
   const partitionCount = board.brokers.length > MAX_STAGE_BROKERS ? 1 : partitionsOnStage(frame).length;
@@ -176,9 +181,11 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
   });
   const padding = (hiddenCount > 0 ? HEADING_PADDING_WITH_BUTTON : HEADING_PADDING) * em;
   const freeWidth = rect.width - padding - labelWidth(partition.name, em, { mono: true });
-  // If no wording fits beside the partition's name, the label is omitted. A warning stays, and the name is shortened instead.
+  // If no wording fits beside the partition's name, the label is omitted. A warning stays, and the name is shortened
+  // instead.
   const isrLabel = wordings.find((label) => labelWidth(label, em) < freeWidth) ?? (isWarning ? wordings.at(-1) : '');
-  // To keep the first screen of free play simple, a healthy ISR is listed only after the user's first act (one that is `byHand`).
+  // To keep the first screen of free play simple, a healthy ISR is listed only after the user's first act (one that is
+  // `byHand`).
   const isFirstScreen = frame.isFreePlay && !isWarning && !frame.timeline.acts.some(({ byHand }) => byHand);
   return { partition, rect, isrLabel: isFirstScreen ? '' : (isrLabel ?? ''), isWarning };
 }
@@ -192,12 +199,15 @@ export function commandFor(state: ProcessState): RowScene['command'] {
   return state === 'paused' ? 'resume' : 'crash';
 }
 
-/** The text and the button in a broker's header. `canAct` is false where the user may only watch, so there is no button. */
+/**
+ * The text and the button in a broker's header. `canAct` is false where the user may only watch, so there is no button.
+ */
 function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: StageLayout) {
   const { board, isFreePlay, canAct } = frame;
   const ownLinks = board.links.filter(({ from, to }) => [from, to].includes(broker.node));
-  // The text names the broker's faulty links to clients and controllers: cut, slow, or held (their messages wait for release).
-  // Links between brokers (`b1`, `b2`) are left to the fetch arrows, and network splits have a heading of their own.
+  // The text names the broker's faulty links to clients and controllers: cut, slow, or held (their messages wait for
+  // release). Links between brokers (`b1`, `b2`) are left to the fetch arrows, and network splits have a heading of
+  // their own.
   const faults = (['cut', 'held', 'slow'] as const).flatMap((state) => {
     const links = ownLinks.filter((link) => link.state === state && !link.split);
     const peers = [...new Set(links.flatMap(({ from, to }) => [from, to]))].filter((node) => !/^b\d+$/.test(node));
@@ -211,7 +221,8 @@ function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: Stag
   const [delay, ...otherDelays] = new Set(ownLinks.map((link) => link.delay));
   const hasOneDelay = delay !== undefined && otherDelays.length === 0 && faults.at(-1)?.state === 'slow';
   const longest = hasOneDelay ? `${long} (+${formatDuration(delay)})` : long;
-  // `ended` is how the process of a down broker ended, such as by a crash. The last wording is shown even if it does not fit.
+  // `ended` is how the process of a down broker ended, such as by a crash. The last wording is shown even if it does
+  // not fit.
   const downWordings = broker.ended ? [text.downBy[broker.ended], text.down] : [text.down];
   const wordings = broker.state === 'down' ? downWordings : [longest, long, brief, withState([]) || brief];
   const minHeightForState = MIN_BUTTON_PX + MIN_HEIGHT_OF_NAME_AND_STATE * layout.em;

@@ -1,5 +1,5 @@
-// Chooses the partitions and brokers that the stage shows, and their order. Internal partitions are those of Kafka's own topics,
-// such as `__consumer_offsets`. The caption is the text that explains the picture.
+// Chooses the partitions and brokers that the stage shows, and their order. Internal partitions are those of Kafka's
+// own topics, such as `__consumer_offsets`. The caption is the text that explains the picture.
 
 import type { Board, BrokerView, PartitionView } from '../../engine/view';
 import { isInternal } from '../../model/partition_name';
@@ -23,7 +23,10 @@ function byRack(a: BrokerView, b: BrokerView): number {
   return a.rack < b.rack ? -1 : 1;
 }
 
-/** The names of all partitions, internal ones last. The board of a large cluster lacks some, so the time line supplies them. */
+/**
+ * The names of all partitions, internal ones last. The board of a large cluster lacks some, so the time line supplies
+ * them.
+ */
 export function allPartitions({ board, timeline: { partitions } }: Frame): readonly string[] {
   const isLargeCluster = board.topics.length > 0;
   const all = isLargeCluster ? partitions : board.partitions.map(({ name }) => name);
@@ -31,8 +34,8 @@ export function allPartitions({ board, timeline: { partitions } }: Frame): reado
 }
 
 /**
- * Up to `count` partitions: those that the user picked or the caption mentions (`frame.focus`), and their neighbours. An internal
- * partition is shown only if picked or mentioned, in the last column.
+ * Up to `count` partitions: those that the user picked or the caption mentions (`frame.focus`), and their neighbours.
+ * An internal partition is shown only if picked or mentioned, in the last column.
  */
 export function partitionsOnStage(frame: Frame, count = MAX_STAGE_PARTITIONS): string[] {
   const all = allPartitions(frame);
@@ -44,7 +47,8 @@ export function partitionsOnStage(frame: Frame, count = MAX_STAGE_PARTITIONS): s
   const ordinaryCount = count - internal.length;
   if (ordinaryCount === 0) return internal;
   const wantedIndexes = wanted.map((name) => ordinary.indexOf(name)).filter((index) => index >= 0);
-  // Neighbours fill the remaining columns. They come from the page (group of `ordinaryCount`) with the first wanted partition.
+  // Neighbours fill the remaining columns. They come from the page (group of `ordinaryCount`) with the first wanted
+  // partition.
   const [firstWanted = 0] = wantedIndexes;
   const pageStart = clamp(firstWanted - (firstWanted % ordinaryCount), 0, ordinary.length - ordinaryCount);
   const neighbours = Array.from({ length: ordinaryCount }, (_, column) => pageStart + column);

@@ -1,5 +1,6 @@
-// Spans are labelled brackets along a log. They mark lost, duplicated and reordered records, a consumer's `lag`, and how far a
-// follower is `behind`. The last kind is below the records, and the others are above them. `em` is the font size in px.
+// Spans are labelled brackets along a log. They mark lost, duplicated and reordered records, a consumer's `lag`, and
+// how far a follower is `behind`. The last kind is below the records, and the others are above them. `em` is the font
+// size in px.
 
 import type { RecordView } from '../../engine/view';
 import { stageText as text } from '../../text/stage';
@@ -11,7 +12,10 @@ import { SAFETY_FACTOR } from './role';
 import { isRowAbove } from './selection';
 
 interface OffsetRange {
-  /** `reused` is a lost record whose offset another has taken. It gets no bracket, which would seem to mark that other record. */
+  /**
+   * `reused` is a lost record whose offset another has taken. It gets no bracket, which would seem to mark that other
+   * record.
+   */
   kind: 'lost' | 'reused' | 'duplicate' | 'reordered' | 'lag' | 'behind';
   label: string;
   /** The wording for the line of the replica's role, which has little space. */
@@ -53,14 +57,18 @@ function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof 
   });
 }
 
-/** The ranges to mark on a replica: faulty records on the leader, the most lagging consumer, and a follower's missing records. */
+/**
+ * The ranges to mark on a replica: faulty records on the leader, the most lagging consumer, and a follower's missing
+ * records.
+ */
 function rangesOf(placed: PlacedReplica): OffsetRange[] {
   const { frame, partition, replica } = placed;
   const { highWatermark, logEndOffset, behind } = replica;
   const faultKinds = partition.leader === replica.broker ? (['lost', 'duplicate', 'reordered'] as const) : [];
   const ranges = faultKinds.flatMap((kind) => faultyRanges(placed, kind));
   const [slowest] = consumerPositionsOn(frame.board, partition, replica).sort((a, b) => a.position - b.position);
-  // The lag is omitted while an open transaction (`holder`) holds back the last stable offset, whose label needs the space.
+  // The lag is omitted while an open transaction (`holder`) holds back the last stable offset, whose label needs the
+  // space.
   if (slowest && highWatermark !== null && slowest.position < highWatermark && replica.holder === undefined) {
     const { node, position } = slowest;
     ranges.push({ kind: 'lag', label: text.lag(node, highWatermark - position), from: position, to: highWatermark });
@@ -74,7 +82,8 @@ function rangesOf(placed: PlacedReplica): OffsetRange[] {
 export function spansOf(placed: PlacedReplica, notesBelow: readonly { isWarning: boolean }[]): SpanScene[] {
   const { frame, em, partition, replica, grid, rect: panel } = placed;
   const isAbove = (broker: number | null) => isRowAbove(frame.board, broker, replica.broker);
-  // Fetch arrows come down from the rows above. They end in a cell of the leader's log, and pass other logs anywhere further right.
+  // Fetch arrows come down from the rows above. They end in a cell of the leader's log, and pass other logs anywhere
+  // further right.
   const followersAbove = partition.replicas.filter(({ broker, role }) => role === 'follower' && isAbove(broker));
   const arrowWidth = replica.role === 'leader' ? Math.max(grid.cellWidth, 2.5 * em) : panel.width;
   const arrowXs = followersAbove.map(({ logEndOffset }) => grid.xOf(logEndOffset));
@@ -83,7 +92,8 @@ export function spansOf(placed: PlacedReplica, notesBelow: readonly { isWarning:
   occupiedRangesAbove.unshift({ start: flagX, end: flagX + FLAG_WIDTH * grid.cellHeight });
   const hasLineAbove = grid.cellsTop >= ROLE_AND_LABEL_HEIGHT * smallFontSize(em);
   const gap = 0.3 * em;
-  // The label for `behind` may go right of the log, unless free play's controls, or an arrow to this row or one below, are there.
+  // The label for `behind` may go right of the log, unless free play's controls, or an arrow to this row or one below,
+  // are there.
   const isFreeRightOfLog = !frame.isFreePlay && isAbove(partition.leader) && replica.role !== 'leader';
   return rangesOf(placed).map(({ kind, label, shortLabel = label, from, to }) => {
     const x = grid.xOf(from);

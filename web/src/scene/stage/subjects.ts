@@ -1,12 +1,16 @@
-// Looks up what the caption (the text that explains the picture) is about: its subjects. The stage highlights them, and draws some
-// only then. The story language calls a subject a sign if it is a kind of element, such as `epochs` or `racks` (docs/stories.md).
+// Looks up what the caption (the text that explains the picture) is about: its subjects. The stage highlights them, and
+// draws some only then. The story language calls a subject a sign if it is a kind of element, such as `epochs` or
+// `racks` (docs/stories.md).
 
 import type { RackView, SignName } from '../../engine/view';
 import type { Frame } from '../frame';
 
 export const isCaptionAbout = ({ caption }: Frame, sign: SignName) => caption?.subjects.signs.includes(sign) ?? false;
 
-/** Whether any caption of the run is about this sign. Used for elements that would change the layout if they came and went. */
+/**
+ * Whether any caption of the run is about this sign. Used for elements that would change the layout if they came and
+ * went.
+ */
 export const isAnyCaptionAbout = ({ timeline }: Frame, sign: SignName): boolean =>
   timeline.captions.some(({ subjects }) => subjects.signs.includes(sign));
 
@@ -21,7 +25,10 @@ export const isHighlighted = ({ caption, focus }: Frame, node: string): boolean 
 /** Matches a story line that acts on a rack, unlike those that only put brokers into racks. */
 const ACT_ON_RACK = /^(?!cluster|add-broker).* rack[=:]/;
 
-/** The racks to draw. Racks of one broker each are hidden in a run with captions, unless the caption or an act is about racks. */
+/**
+ * The racks to draw. Racks of one broker each are hidden in a run with captions, unless the caption or an act is about
+ * racks.
+ */
 export function racksOnStage(frame: Frame): RackView[] {
   const { racks = [] } = frame.board;
   const { captions, acts } = frame.timeline;

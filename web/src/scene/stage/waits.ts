@@ -1,6 +1,6 @@
-// Lays out the waits, each of which is drawn as a countdown ring. A wait is a parked request (one that a broker holds in Kafka's
-// purgatory for a later answer) or a timer: a silent broker's session, or a lagging follower's time left in the ISR. A panel is the
-// box of one replica's log, and a cell the box of one record. `em` is the font size in px.
+// Lays out the waits, each of which is drawn as a countdown ring. A wait is a parked request (one that a broker holds
+// in Kafka's purgatory for a later answer) or a timer: a silent broker's session, or a lagging follower's time left in
+// the ISR. A panel is the box of one replica's log, and a cell the box of one record. `em` is the font size in px.
 
 import type { Entity } from '../../model/entity';
 import { boardText } from '../../text/board';
@@ -55,7 +55,10 @@ export const timerBoxes = (waits: readonly WaitScene[], em: number): Rect[] =>
 
 const fitsAt = (label: string, x: number, { rect, em }: PanelScene) => x + labelWidth(label, em) + em < right(rect);
 
-/** Followers' fetches are concentric rings in the cell of the next record. A produce request is a ring on its last record. */
+/**
+ * Followers' fetches are concentric rings in the cell of the next record. A produce request is a ring on its last
+ * record.
+ */
 function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBoxes: readonly Rect[]): WaitScene[] {
   const { board } = frame;
   const { em, shape } = layout;
@@ -70,7 +73,8 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
   });
   const fetches = requests.filter(({ kind }) => kind === 'fetch');
   const hasSpaceAbove = grid.cellsTop > MIN_SPACE_ABOVE_CELLS * em;
-  // The space right of the fetch rings may be needed by an arrow to a newer leader, a timer, or a message from a client below.
+  // The space right of the fetch rings may be needed by an arrow to a newer leader, a timer, or a message from a client
+  // below.
   const activeKinds = board.messages.filter(({ idle }) => !idle).map(({ kind }) => kind);
   const hasClientMessage = activeKinds.some((kind) => /^(produce|consumer-fetch-answer)/.test(kind));
   const isRightFree =
@@ -83,7 +87,8 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
     const entity = { kind: 'parked', key } as const;
     const wait = { key: `${key}|${partition.name}`, entity, since, until, description };
     if (kind === 'produce') {
-      // Only a lone ring at the end of the log gets a label. Anywhere else the label would cover records or fetch rings.
+      // Only a lone ring at the end of the log gets a label. Anywhere else the label would cover records or fetch
+      // rings.
       const isAloneAtLogEnd = fetches.length === 0 && grid.xOf(replica.logEndOffset) === cell.x;
       const labelBox = { x: cell.x + 0.3 * em, y: cell.y - em, width: labelWidth(text.ackWaits, em), height: em };
       const isFree = fitsAt(text.ackWaits, cell.x, panel) && !arrowBoxes.some((box) => overlaps(box, labelBox));
@@ -100,7 +105,10 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
   });
 }
 
-/** At most one ring: a silent broker's session timeout (in its first panel only), or else a late follower's time left in the ISR. */
+/**
+ * At most one ring: a silent broker's session timeout (in its first panel only), or else a late follower's time left in
+ * the ISR.
+ */
 function timerRingIn({ frame: { board }, panels }: BaseScene, panel: PanelScene): WaitScene[] {
   const { broker, replica, partition } = panel;
   const session = sessionCountdown(board, broker);

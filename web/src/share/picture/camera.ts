@@ -1,5 +1,6 @@
-// A camera captures shots of a run, which are the moments that an exported picture shows. It has its own `Presenter`, the class
-// that derives the page's state from a run, so a shot has the caption and highlights that the page would show.
+// A camera captures shots of a run, which are the moments that an exported picture shows. It has its own `Presenter`,
+// the class that derives the page's state from a run, so a shot has the caption and highlights that the page would
+// show.
 
 import { type Engine, hostWithoutRestart } from '../../engine/engine';
 import { captionStop } from '../../engine/timeline';
@@ -25,7 +26,9 @@ export interface Camera {
   /** The schedule maps the page's playing time to places. It is computed at least up to `end`. */
   planUpTo(end: Place): Pick<PlaybackPlan, 'schedule'>;
   positionOf(point: SchedulePoint): number;
-  /** The places of a few still pictures that summarise an interval. It may stop early once it has more than `maxCount`. */
+  /**
+   * The places of a few still pictures that summarise an interval. It may stop early once it has more than `maxCount`.
+   */
   stills(interval: Interval, maxCount: number): Place[];
   shot(place: Place, options?: { isPlaying: boolean }): Shot;
 }
@@ -36,9 +39,9 @@ const RECORDS_PER_LOG = 32;
 const MAX_SAMPLES = 100;
 
 /**
- * Makes a frame (the input of drawing) that has the records of every log on the stage. A viewport tells the engine which records
- * to put into a board, but only a board shows which logs are on the stage. So this makes a first frame, and if that needs other
- * records, it updates `owner.viewport`, which `makeFrame` must use, and makes the frame again.
+ * Makes a frame (the input of drawing) that has the records of every log on the stage. A viewport tells the engine
+ * which records to put into a board, but only a board shows which logs are on the stage. So this makes a first frame,
+ * and if that needs other records, it updates `owner.viewport`, which `makeFrame` must use, and makes the frame again.
  */
 export function frameWithRecords(owner: { viewport: Viewport }, makeFrame: () => Frame): Frame {
   const frame = makeFrame();
@@ -90,7 +93,10 @@ export class RunCamera implements Camera {
     return this.run.positionAtTimeWithin(time, minPosition, maxPosition);
   }
 
-  /** One place for each caption: where playback pauses for a story's caption, or where a sentence about the user's act first appears. */
+  /**
+   * One place for each caption: where playback pauses for a story's caption, or where a sentence about the user's act
+   * first appears.
+   */
   stills({ from, to }: Interval, maxCount: number): Place[] {
     const { timeline } = this.run;
     const isWithin = ({ position }: Place) => position >= from.position && position <= to.position;

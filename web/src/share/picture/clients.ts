@@ -1,5 +1,6 @@
-// Draws the producers, consumers and single controller of an exported picture. A client lists its records as chips, which are
-// small boxes with a record's name. The styles mirror render/stage/clients.css. `pen.small` is the small font size.
+// Draws the producers, consumers and single controller of an exported picture. A client lists its records as chips,
+// which are small boxes with a record's name. The styles mirror render/stage/clients.css. `pen.small` is the small font
+// size.
 
 import { middle, type Point, right } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
@@ -7,7 +8,10 @@ import { CHIP, chipWidth, RECORD_LINE_HEIGHT, type RecordLine } from '../../scen
 import { drawProcessLabel } from './figures';
 import { HIGHLIGHT, type Pen } from './pen';
 
-/** On a wide stage, clients stand beside the brokers. Otherwise they stand below them, with producers left and consumers right. */
+/**
+ * On a wide stage, clients stand beside the brokers. Otherwise they stand below them, with producers left and consumers
+ * right.
+ */
 export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean): void {
   const { kind, name, lines, recordLines = [], rect, isHighlighted, variant = '' } = client;
   const isGroupMember = variant.startsWith('member');
@@ -30,7 +34,10 @@ export function drawClient(pen: Pen, client: ClientScene, isWideStage: boolean):
   drawContent(pen, { x: box.x + pen.gap, y: middle(box).y - content.height / 2 });
 }
 
-/** The scene gives a controller `lines` only if it is not running. To fit them, the label is then wider than `rect` on both sides. */
+/**
+ * The scene gives a controller `lines` only if it is not running. To fit them, the label is then wider than `rect` on
+ * both sides.
+ */
 export function drawController(pen: Pen, { name, lines, rect, isHighlighted }: ClientScene): void {
   const nameLine = { text: name, size: pen.small, suffix: { text: ` ${lines.join(' ')}`, colour: 'warning' } };
   const process = { name: nameLine, isRunning: lines.length === 0, isHighlighted, outline: 'wire' };

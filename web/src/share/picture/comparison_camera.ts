@@ -1,5 +1,6 @@
-// Captures the two runs of *What if …?* side by side for export. They number their steps differently, so on their shared time
-// line the time (µs) serves as the position. A side is one run, a pane is its picture, and a shot is both panes at one time.
+// Captures the two runs of *What if …?* side by side for export. They number their steps differently, so on their
+// shared time line the time (µs) serves as the position. A side is one run, a pane is its picture, and a shot is both
+// panes at one time.
 
 import { emptyViewport } from '../../engine/viewport';
 import { type Comparison, placeAtTime } from '../../model/comparison';

@@ -1,6 +1,7 @@
-// Draws the parts of an exported picture that only some clusters have: the controller quorum, consumer groups, labelled offsets,
-// racks and gauges. The styles mirror the CSS in render/stage. `pen.box` and `pen.badge` take a named corner radius, such as
-// `card`. Colours have the page's names: `epoch-2` is the third epoch colour, and `epoch-2 8% card` mixes it into `card`.
+// Draws the parts of an exported picture that only some clusters have: the controller quorum, consumer groups, labelled
+// offsets, racks and gauges. The styles mirror the CSS in render/stage. `pen.box` and `pen.badge` take a named corner
+// radius, such as `card`. Colours have the page's names: `epoch-2` is the third epoch colour, and `epoch-2 8% card`
+// mixes it into `card`.
 
 import { bottom, middle, right, sum } from '../../scene/geometry';
 import type { GroupScene } from '../../scene/stage/extended/groups';
@@ -24,7 +25,10 @@ export function drawQuorum(pen: Pen, { heading, voters, placement }: QuorumScene
   for (const voter of voters) drawVoter(pen, voter, placement);
 }
 
-/** A voter is a controller of the quorum. `collapsed` shows only its name, and `within` puts it into its combined broker's card. */
+/**
+ * A voter is a controller of the quorum. `collapsed` shows only its name, and `within` puts it into its combined
+ * broker's card.
+ */
 function voterCardStyle(voter: VoterScene, placement: QuorumScene['placement']): ShapeStyle {
   const epoch = `epoch-${voter.epochColor}`;
   const claimsLeadership = ['leader', 'candidate', 'prospective'].includes(voter.member.role ?? '');
@@ -65,7 +69,10 @@ export function drawGroup(pen: Pen, { card, head, title, lag, status, isWarning 
   pen.lines(area, lines);
 }
 
-/** A mark labels an offset, such as a consumer's position. Its stem is a line to that offset. Stems are drawn first, below all labels. */
+/**
+ * A mark labels an offset, such as a consumer's position. Its stem is a line to that offset. Stems are drawn first,
+ * below all labels.
+ */
 export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
   for (const { kind, stem } of marks) {
     if (stem === null) continue;
@@ -88,7 +95,10 @@ export function drawDivider(pen: Pen, { rect, area, title, state }: ResourceScen
   pen.text(title, rect, { ...colours, bold: true, indent: pen.em, suffix: { text: ` ${state}`, colour: 'warning' } });
 }
 
-/** Draws a labelled bar, such as a disk's use. `shares` are its filled fractions; a second one is replication's bandwidth. */
+/**
+ * Draws a labelled bar, such as a disk's use. `shares` are its filled fractions; a second one is replication's
+ * bandwidth.
+ */
 export function drawGauge(pen: Pen, { rect, label, indent, color, shares }: ResourceScene['gauges'][number]): void {
   const y = bottom(rect) - GAUGE_BAR_PX - pen.gap;
   const drawBar = (share: number, fill: string) =>

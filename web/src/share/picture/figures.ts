@@ -1,5 +1,6 @@
-// The figures that brokers and controllers have in common in an exported picture. The styles mirror render/stage/rows.css.
-// Colours have the page's names, such as `ink` and `wire`, and `epoch-0 14% paper` is a mix. A cell is the box of one record.
+// The figures that brokers and controllers have in common in an exported picture. The styles mirror
+// render/stage/rows.css. Colours have the page's names, such as `ink` and `wire`, and `epoch-0 14% paper` is a mix. A
+// cell is the box of one record.
 
 import { middle, type Rect } from '../../scene/geometry';
 import type { RecordState } from '../../scene/replica';
@@ -9,14 +10,19 @@ export const DOWN_CARD = { stroke: 'wire', strokeWidth: 1.5, dashed: true };
 /** The style of a record that is lost or will be truncated. */
 export const DOOMED_RECORD = { fill: 'card', stroke: 'error', strokeWidth: 2, dashed: true, colour: 'error' };
 const HATCH_SPACING_PX = 14;
-/** A flag rises above its cell by a share of the cell's height. Its triangle's width and height are multiples of that rise. */
+/**
+ * A flag rises above its cell by a share of the cell's height. Its triangle's width and height are multiples of that
+ * rise.
+ */
 export const FLAG_RISE = 0.2;
 export const FLAG_WIDTH = 1.4;
 export const FLAG_HEIGHT = 1.1;
 
 type Process = { name: TextLine; isRunning: boolean; isHighlighted: boolean; outline?: string };
 
-/** Draws a process's name after a dot, which is filled while it runs, and `details` below. They are centred vertically. */
+/**
+ * Draws a process's name after a dot, which is filled while it runs, and `details` below. They are centred vertically.
+ */
 export function drawProcessLabel(pen: Pen, rect: Rect, process: Process, ...details: TextLine[]): void {
   const { size = pen.em } = process.name;
   const height = LINE_HEIGHT * (size + details.length * pen.small);

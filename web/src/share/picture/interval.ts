@@ -1,5 +1,6 @@
-// Turns an interval of a run into shots (moments to draw): a few stills for a storyboard, or every frame of an animation at the
-// page's pace. Both throw a `RangeError` if the interval exceeds their limit. Wall time (`wallMs`) is real playing time.
+// Turns an interval of a run into shots (moments to draw): a few stills for a storyboard, or every frame of an
+// animation at the page's pace. Both throw a `RangeError` if the interval exceeds their limit. Wall time (`wallMs`) is
+// real playing time.
 
 import { pointAt, wallMsAt } from '../../model/schedule';
 import { pictureLimits } from '../../text/picture';

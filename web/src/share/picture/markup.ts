@@ -1,5 +1,5 @@
-// Builds SVG markup as text. Every plain string is escaped, because record keys, values, and topic and client names may contain
-// anything.
+// Builds SVG markup as text. Every plain string is escaped, because record keys, values, and topic and client names may
+// contain anything.
 
 /** Text that is already markup. */
 export type Markup = { markup: string };
@@ -9,7 +9,10 @@ export type Attributes = Record<string, string | number | null>;
 const FRACTION = /-?\d+\.\d+(e-\d+)?/g;
 const roundNumber = (digits: string) => String(Math.round(100 * Number(digits)) / 100);
 
-/** Attributes that are null are left out. Numbers in the others, also in paths and transforms, are rounded to two decimals. */
+/**
+ * Attributes that are null are left out. Numbers in the others, also in paths and transforms, are rounded to two
+ * decimals.
+ */
 export function element(name: string, attributes: Attributes, ...children: (Markup | string)[]): Markup {
   const attributeText = Object.entries(attributes)
     .filter(([, value]) => value !== null)
@@ -26,8 +29,8 @@ export function escapeMarkup(text: string): string {
 }
 
 /**
- * Replaces with U+FFFD the characters that are invalid in XML or would reorder nearby text: control characters, lone surrogates
- * and bidirectional controls.
+ * Replaces with U+FFFD the characters that are invalid in XML or would reorder nearby text: control characters, lone
+ * surrogates and bidirectional controls.
  */
 export function replaceUnsafeCharacters(text: string): string {
   const unsafe = /[\p{Cc}\p{Cs}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;

@@ -1,5 +1,6 @@
-// Draws the overview of many partitions for an exported picture. Each replica is a tile, a small box that is less filled the
-// further it is behind. A large cluster gets a health map of each topic instead, with a small cell for each partition.
+// Draws the overview of many partitions for an exported picture. Each replica is a tile, a small box that is less
+// filled the further it is behind. A large cluster gets a health map of each topic instead, with a small cell for each
+// partition.
 
 import type { Board } from '../../engine/view';
 import { emptyViewport } from '../../engine/viewport';
@@ -41,7 +42,9 @@ export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): numb
   return y;
 }
 
-/** Draws a row of topic names, a row of partition numbers, and a row of tiles for each broker. Returns the height in px. */
+/**
+ * Draws a row of topic names, a row of partition numbers, and a row of tiles for each broker. Returns the height in px.
+ */
 export function drawTileGrid(pen: Pen, board: Board, width: number): number {
   const unfilteredView = { ...emptyViewport, pageSize: board.partitionCount, topic: null };
   const { columns, topics, rows } = overviewScene(board, unfilteredView);

@@ -1,11 +1,14 @@
-// Reads the page's colours and fonts from the CSS text `tokens`. An exported picture cannot use a style sheet, because a strict
-// content security policy allows only attributes.
+// Reads the page's colours and fonts from the CSS text `tokens`. An exported picture cannot use a style sheet, because
+// a strict content security policy allows only attributes.
 
 import { tokens } from '../../tokens/tokens';
 
 export type Theme = 'light' | 'dark';
 
-/** Matches `--hw-ink: light-dark(#111111, #eeeeee)`. A percentage after that means that the colour is mixed into `paper`. */
+/**
+ * Matches `--hw-ink: light-dark(#111111, #eeeeee)`. A percentage after that means that the colour is mixed into
+ * `paper`.
+ */
 const COLOUR_TOKEN = /--(?:hw-)?(?<name>[\w-]+): .*light-dark\((?<light>#\w+), (?<dark>#\w+)\)(?: (?<percent>\d+)%)?/g;
 const colourTokens = new Map([...tokens.matchAll(COLOUR_TOKEN)].map(({ groups }) => [groups?.name, groups]));
 

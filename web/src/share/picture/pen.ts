@@ -1,5 +1,6 @@
-// A pen collects the SVG shapes of an exported picture. Lengths are in px. A colour is the name of one of the page's colours,
-// such as `ink` for text, `quiet` for secondary text and `paper` for the background, or a mix such as `accent 16% paper`.
+// A pen collects the SVG shapes of an exported picture. Lengths are in px. A colour is the name of one of the page's
+// colours, such as `ink` for text, `quiet` for secondary text and `paper` for the background, or a mix such as
+// `accent 16% paper`.
 
 import { bottom, middle, type Point, type Rect, right, sum } from '../../scene/geometry';
 import { smallFontSize } from '../../scene/stage/layout';
@@ -9,7 +10,10 @@ import { type FontStyle, measureText, truncate } from './text';
 
 /** The background of what the caption mentions. */
 export const HIGHLIGHT = 'accent 16% paper';
-/** As multiples of the font size: the line spacing, the letters' height, and the distance from their middle to the baseline. */
+/**
+ * As multiples of the font size: the line spacing, the letters' height, and the distance from their middle to the
+ * baseline.
+ */
 export const LINE_HEIGHT = 1.3;
 export const TEXT_HEIGHT = 1.2;
 export const BASELINE = 0.35;
@@ -103,7 +107,10 @@ export class Pen {
     return { x, y, width: Math.max(...rects.map(right)) - x, height: Math.max(...rects.map(bottom)) - y };
   }
 
-  /** Writes one line, centred vertically in a rectangle or on a point, and returns its width. It is shortened to fit a rectangle. */
+  /**
+   * Writes one line, centred vertically in a rectangle or on a point, and returns its width. It is shortened to fit a
+   * rectangle.
+   */
   text(fullText: string, area: Point & Partial<Rect>, style: TextStyle = {}): number {
     const { size = this.small, colour = 'quiet', anchor = 'start', indent = 0, background, suffix } = style;
     const x = area.x + indent + ANCHOR_SHARE[anchor] * (area.width ?? 0);
@@ -138,7 +145,10 @@ export class Pen {
     return y;
   }
 
-  /** Draws a badge: a box with lines of text in its middle. `style` applies to both. The lines move closer together if they must. */
+  /**
+   * Draws a badge: a box with lines of text in its middle. `style` applies to both. The lines move closer together if
+   * they must.
+   */
   badge(rect: Rect, corners: Corners, style: ShapeStyle & TextStyle, ...lines: TextLine[]): void {
     const centred = lines.filter(({ text }) => text).map((line): TextLine => ({ ...style, ...line, anchor: 'middle' }));
     const totalFontSize = sum(centred.map(({ size = this.small }) => size));

@@ -1,5 +1,6 @@
-// Renders moments of a run as a self-contained SVG: caption, overview, stage, and a description for screen readers. The SVG has
-// no style sheet, script, id or external reference. The overview is a grid of all partitions above the stage. Lengths are in px.
+// Renders moments of a run as a self-contained SVG: caption, overview, stage, and a description for screen readers. The
+// SVG has no style sheet, script, id or external reference. The overview is a grid of all partitions above the stage.
+// Lengths are in px.
 
 import type { Frame } from '../../scene/frame';
 import { pictureWords } from '../../text/picture';
@@ -28,7 +29,10 @@ const MAX_LINE_EM = 70;
 /** The share of the footer that the story's title may fill. */
 const MAX_TITLE_SHARE = 0.4;
 
-/** The widths of a pane and a shot, and the heights of a shot's parts. They fit all shots, so that nothing jumps in an animation. */
+/**
+ * The widths of a pane and a shot, and the heights of a shot's parts. They fit all shots, so that nothing jumps in an
+ * animation.
+ */
 export function commonSizes(shots: readonly Shot[], requestedPaneWidth?: number) {
   const panes = shots.flatMap((shot) => shot.panes);
   const isComparison = shots[0]?.panes.length === 2;

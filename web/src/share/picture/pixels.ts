@@ -1,5 +1,5 @@
-// Raster export: the scale of a PNG, and the encoding of an animated GIF. The page and the command line each supply their own
-// rasteriser.
+// Raster export: the scale of a PNG, and the encoding of an animated GIF. The page and the command line each supply
+// their own rasteriser.
 
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { pictureLimits } from '../../text/picture';
@@ -53,7 +53,8 @@ export async function encodeGif({ count, shotAt }: AnimationFrames, options: Gif
   for (let index = 0; index < count; ) {
     const picture = next;
     const first = index;
-    // Advances to the next frame that differs. The identical ones before it are written as one, which is shown for longer.
+    // Advances to the next frame that differs. The identical ones before it are written as one, which is shown for
+    // longer.
     while (next.svg === picture.svg && ++index < count) next = draw(index);
     encoder.writeFrame(toIndexes(await options.rasterise(picture)), picture.width, picture.height, {
       delay: (index - first) * FRAME_MS + (index === count ? LAST_FRAME_MS : 0),
@@ -68,7 +69,10 @@ export async function encodeGif({ count, shotAt }: AnimationFrames, options: Gif
   return encoder.bytes();
 }
 
-/** Returns a function that maps each successive frame to indexes into `colours`, and an unchanged pixel to `colours.length`. */
+/**
+ * Returns a function that maps each successive frame to indexes into `colours`, and an unchanged pixel to
+ * `colours.length`.
+ */
 function frameIndexer(colours: number[][]): (rgba: Uint8Array | Uint8ClampedArray) => Uint8Array {
   const nearest = new Map<number, number>();
   let previous: Uint32Array = new Uint32Array();
@@ -86,7 +90,10 @@ function frameIndexer(colours: number[][]): (rgba: Uint8Array | Uint8ClampedArra
   };
 }
 
-/** The stage's exact flat colours, and blends for anti-aliased edges. Automatic quantisation would merge the pale backgrounds. */
+/**
+ * The stage's exact flat colours, and blends for anti-aliased edges. Automatic quantisation would merge the pale
+ * backgrounds.
+ */
 function colourTable(theme: Theme): number[][] {
   const epochs = Array.from({ length: EPOCH_COLOUR_COUNT }, (_, index) => `epoch-${index}`);
   const inks = ['ink', 'quiet', 'wire', 'accent', 'warning', 'error', 'good', ...epochs];

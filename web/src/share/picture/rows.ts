@@ -1,7 +1,8 @@
-// Draws the brokers and their logs for an exported picture. A panel is the box of one replica's log, and a cell is the place of
-// one record in it. The styles mirror render/stage/rows.css. Colours have the page's names, and `epoch-0 8% card` is a mix.
-// A record's `nature` is its state in a transaction, and its `mark` a fault such as a duplicate. A replica's `standing` compares
-// its own idea of its role with the controller's. A `Pen` collects the SVG shapes, and takes named corner radii such as `cell`.
+// Draws the brokers and their logs for an exported picture. A panel is the box of one replica's log, and a cell is the
+// place of one record in it. The styles mirror render/stage/rows.css. Colours have the page's names, and
+// `epoch-0 8% card` is a mix. A record's `nature` is its state in a transaction, and its `mark` a fault such as a
+// duplicate. A replica's `standing` compares its own idea of its role with the controller's. A `Pen` collects the SVG
+// shapes, and takes named corner radii such as `cell`.
 
 import { bottom, middle, right } from '../../scene/geometry';
 import { cellRect } from '../../scene/stage/base_scene';
@@ -32,7 +33,10 @@ export function drawPartitionHeading(pen: Pen, heading: HeadingScene, isIsrHighl
   pen.text(isrLabel, { x: rect.x + indent, y: middle(rect).y }, isrStyle);
 }
 
-/** Draws one broker: its card, its name with its state below, its logs, and the tiles of partitions that have no space for a log. */
+/**
+ * Draws one broker: its card, its name with its state below, its logs, and the tiles of partitions that have no space
+ * for a log.
+ */
 export function drawRow(pen: Pen, row: RowScene): void {
   const { broker, card, header, panels, replicas, tiles, stateLabel, isHighlighted } = row;
   pen.box(card, 'card', broker.state === 'down' ? DOWN_CARD : { fill: 'card', stroke: 'line' });
@@ -81,7 +85,10 @@ function drawLog(pen: Pen, panel: PanelScene): void {
   if (highWatermarkX !== null) drawFlag(pen, { ...firstCell, x: highWatermarkX });
 }
 
-/** A duplicate, a reordered record or one of an open transaction gets a double outline. An aborted one is pale and slashed. */
+/**
+ * A duplicate, a reordered record or one of an open transaction gets a double outline. An aborted one is pale and
+ * slashed.
+ */
 function drawRecord(pen: Pen, panel: PanelScene, record: RecordScene): void {
   const { nature, mark } = record.view;
   const isMarker = nature?.endsWith('marker');

@@ -1,5 +1,5 @@
-// Draws the stage for an exported picture. The page's scene says where everything is; the files beside this one apply the
-// styles that the page gets from CSS. A `Frame` is the input of a scene: a board, a time and the user's options.
+// Draws the stage for an exported picture. The page's scene says where everything is; the files beside this one apply
+// the styles that the page gets from CSS. A `Frame` is the input of a scene: a board, a time and the user's options.
 
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
 import { needsExtension } from '../../model/picture';
@@ -22,12 +22,15 @@ const FONT_SIZE = 16;
 const PLAIN_STAGE_WIDTH = 1000;
 const FULL_STAGE_WIDTH = 1232;
 
-/** Removes the buttons. Free play has a producer for each acks value; they are shown as one, with the acks used last. */
+/**
+ * Removes the buttons. Free play has a producer for each acks value; they are shown as one, with the acks used last.
+ */
 function withoutControls(frame: Frame): Frame {
   const { board } = frame;
   const toMerge = board.producers.filter(({ node }) => frame.isFreePlay && FREE_PLAY_PRODUCERS.includes(node));
   const sent = toMerge.flatMap(sentSinceBegin);
-  // `told` lists a producer's records with their results. A record's `act` is the position in the run at which it was sent.
+  // `told` lists a producer's records with their results. A record's `act` is the position in the run at which it was
+  // sent.
   const lastAct = Math.max(...sent.map(({ act }) => act));
   const acks = toMerge.find(({ told }) => told?.some(({ act }) => act === lastAct))?.acks;
   const merged = toMerge.slice(0, 1).map((first) => ({ ...first, told: sent, acks: acks ?? first.acks }));
@@ -35,7 +38,10 @@ function withoutControls(frame: Frame): Frame {
   return { ...frame, board: { ...board, producers }, canAct: false, internals: false, reducedMotion: false };
 }
 
-/** What the layout must make space for. The extension draws a quorum, groups and transactions; resources are racks and gauges. */
+/**
+ * What the layout must make space for. The extension draws a quorum, groups and transactions; resources are racks and
+ * gauges.
+ */
 function contentsForExport(pageFrame: Frame): StageContents {
   const frame = withoutControls(pageFrame);
   return withResourceSpace((needsExtension(frame.board) ? extendedContents : contentsOf)(frame), resourcesOf(frame));
@@ -56,7 +62,8 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
   const pen = new Pen(picturePen.theme, layout.em);
   const isWide = layout.shape === 'wide';
   const highlights = scene.highlightedSubjects;
-  // While playback fast-forwards, parked fetches and messages would only flicker. Held messages and slow transfers stay.
+  // While playback fast-forwards, parked fetches and messages would only flicker. Held messages and slow transfers
+  // stay.
   const messages = scene.messages.filter(({ view }) => view.held || view.transfer || !frame.skipsWait);
   const countdownRings = scene.waits.filter(({ kind }) => kind !== 'fetch' || !frame.skipsWait);
 

@@ -1,5 +1,6 @@
 // Measures and wraps the text of an exported picture. An SVG is shown with the viewer's fonts, so text is measured in
-// DejaVu Sans, which is the widest of the usual fonts and the one that the command line uses. Widths and font sizes are in px.
+// DejaVu Sans, which is the widest of the usual fonts and the one that the command line uses. Widths and font sizes are
+// in px.
 
 import { sum } from '../../scene/geometry';
 import advances from './advances.json';
@@ -9,7 +10,10 @@ export type FontStyle = { bold?: boolean; mono?: boolean };
 /** Chinese, Japanese and Korean characters, and emoji. */
 const FULL_WIDTH = /[\u2e80-\ud7ff\uf900-\uffef\u{10000}-\u{10ffff}]/u;
 
-/** An advance is a character's width in hundredths of an em. `advances.json` lists U+0020 to U+00FF; these are for the rest. */
+/**
+ * An advance is a character's width in hundredths of an em. `advances.json` lists U+0020 to U+00FF; these are for the
+ * rest.
+ */
 const ADVANCE = { fullWidth: 100, emoji: 130, mono: 61, lowerCase: 80, other: 100 };
 
 function advanceOf(character: string, { bold, mono }: FontStyle): number {
@@ -35,7 +39,10 @@ export function truncate(text: string, width: number, size: number, font: FontSt
   return `${prefix}…`;
 }
 
-/** A unit that must not be split across lines, with its leading space: a word, or a Chinese character with its punctuation. */
+/**
+ * A unit that must not be split across lines, with its leading space: a word, or a Chinese character with its
+ * punctuation.
+ */
 const UNBREAKABLE = / ?[（“《「]*(?:[\u2e80-\ud7ff]|[^ \u2e80-\ud7ff（《「]+)[，。、；：！？）”》」,.;:!?)]*| ?\S/gu;
 
 /** Wraps a text into at most `maxLines` lines. A word that is longer than a line is split. */

@@ -1,5 +1,6 @@
-// Draws the arrows, messages and countdown rings of an exported picture. The styles mirror render/stage/traffic.css.
-// An arrow's phase is `asking` while its fetch travels, and `resting` while there is none. A parked request waits at a broker.
+// Draws the arrows, messages and countdown rings of an exported picture. The styles mirror render/stage/traffic.css. An
+// arrow's phase is `asking` while its fetch travels, and `resting` while there is none. A parked request waits at a
+// broker.
 
 import type { Frame } from '../../scene/frame';
 import { middle, type Point, type Rect, rectAround, right } from '../../scene/geometry';
@@ -74,7 +75,10 @@ export function drawArrowsAndTrails(pen: Pen, arrows: ArrowScene[], messages: Me
   }
 }
 
-/** Draws the countdown ring of a parked request or a timer: a full grey circle, and over it an arc from the top for the time left. */
+/**
+ * Draws the countdown ring of a parked request or a timer: a full grey circle, and over it an arc from the top for the
+ * time left.
+ */
 export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlighted: boolean): void {
   const { kind, x, y, radius } = wait;
   const isTimer = kind === 'timer';
@@ -92,8 +96,8 @@ export function drawWait(pen: Pen, wait: WaitScene, time: number, isFetchHighlig
 }
 
 /**
- * Draws each message as the records that it carries, or else as a glyph, with its label beside it. In a still picture a message
- * moves, and may shrink, so that it covers nothing.
+ * Draws each message as the records that it carries, or else as a glyph, with its label beside it. In a still picture a
+ * message moves, and may shrink, so that it covers nothing.
  */
 export function drawMessages(pen: Pen, messages: MessageScene[], frame: Frame, scene: StageScene): void {
   const space = frame.animates ? null : freeSpace(scene, pen.occupied);
@@ -114,7 +118,9 @@ export function drawMessages(pen: Pen, messages: MessageScene[], frame: Frame, s
   }
 }
 
-/** A message's box at full size, and when it has shrunk. `position` is the centre of its glyph or of its first record. */
+/**
+ * A message's box at full size, and when it has shrunk. `position` is the centre of its glyph or of its first record.
+ */
 function boxesOf({ em, small, gap }: Pen, { recordLabels, cell }: MessageScene, position: Point): [Rect, Rect] {
   const count = recordLabels.length;
   const glyphBox = (sizeEm: number) => rectAround(position, sizeEm * em, sizeEm * em);
@@ -133,7 +139,9 @@ function drawRecords(pen: Pen, { recordState, epochColor, recordLabels }: Messag
   }
 }
 
-/** A request points along `angle`. Each path of a glyph is `solid`, a bare `stroke`, or else an outline that is filled. */
+/**
+ * A request points along `angle`. Each path of a glyph is `solid`, a bare `stroke`, or else an outline that is filled.
+ */
 function drawGlyph(pen: Pen, glyph: Glyph, box: Rect, angle: number): void {
   const { colour = 'ink', zoom = 1, hasDisc } = GLYPH_STYLES[glyph] ?? {};
   if (hasDisc) pen.box(box, 'card', { fill: 'accent' });

@@ -1,4 +1,5 @@
-// The entry point of the script that draws the quorum, groups and transactions. The stage loads it when a board first needs it.
+// The entry point of the script that draws the quorum, groups and transactions. The stage loads it when a board first
+// needs it.
 
 import { html } from 'lit/html.js';
 import type { Frame } from '../../../scene/frame';
@@ -11,7 +12,10 @@ import quorumStyle from './quorum.css?inline';
 
 export const style = quorumStyle + groupsStyle;
 
-/** Every layer of the stage exports an `extend` that wraps the stage so far. This one ignores it: `extendedScene` builds all of it. */
+/**
+ * Every layer of the stage exports an `extend` that wraps the stage so far. This one ignores it: `extendedScene` builds
+ * all of it.
+ */
 export const extend = (_plain: StageBuilder, frame: Frame): StageBuilder => ({
   contents: extendedContents(frame),
   scene: (layout) => extendedScene(frame, layout),

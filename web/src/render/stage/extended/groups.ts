@@ -1,5 +1,6 @@
-// Renders the cards of consumer groups, the marks on logs (labels that a line, the stem, joins to an offset), and the buttons of
-// transactions. Group members are rendered with the other clients. `.interaction` tells input.ts what a node stands for.
+// Renders the cards of consumer groups, the marks on logs (labels that a line, the stem, joins to an offset), and the
+// buttons of transactions. Group members are rendered with the other clients. `.interaction` tells input.ts what a node
+// stands for.
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing } from 'lit/html.js';

@@ -40,7 +40,8 @@ export function extendedClients(context: ClientsContext): ExtendedClients {
   const adjusted = { ...withoutMembers, groupsBottom, buttonsHeight: withButtons.length * height };
   const base = clientsScene(adjusted, (client) => withState(board, client));
 
-  // Buttons go below their producer and push the next ones down, while the column has space. The menu has the same actions.
+  // Buttons go below their producer and push the next ones down, while the column has space. The menu has the same
+  // actions.
   const columnEnd = frame.isFreePlay || base.sendForm === null ? bottom(body) : base.sendForm.rect.y;
   const freeHeight = columnEnd - bottom(base.clients.findLast(({ kind }) => kind === 'producer')?.rect ?? body);
   const buttons: ExtendedClients['buttons'] = [];

@@ -1,5 +1,5 @@
-// Lays out consumer groups. Each is a card with a heading and its members: to the right of the brokers on a wide stage, and below
-// them otherwise. `em` is the font size in px, and `body` the area of the brokers' rows.
+// Lays out consumer groups. Each is a card with a heading and its members: to the right of the brokers on a wide stage,
+// and below them otherwise. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Question } from '../../../engine/question';
 import type { Board, GroupView } from '../../../engine/view';
@@ -36,7 +36,10 @@ const MAX_RECORD_LINES = 2;
 /** The width of a card beside the brokers, and the heights of its parts, in em of the small text. */
 export const GROUP_WIDTH = 13.4;
 const HEIGHT_BESIDE = { head: 6.2, member: 4.9, minMember: 3.6, button: 3.7 };
-/** For a card below the brokers, in em: the heights of its heading and of the whole card, and the spacing of its members. */
+/**
+ * For a card below the brokers, in em: the heights of its heading and of the whole card, and the spacing of its
+ * members.
+ */
 const SIZE_BELOW = { head: 3.2, card: 6.6, minMemberWidth: 8, padding: 0.3 };
 const GAP = 0.4;
 
@@ -123,7 +126,9 @@ function membersOf(frame: Frame, group: GroupView, count: number) {
   });
 }
 
-/** Asks why a group lags, preferably on a partition that does. For a group without offsets it asks about the rebalance. */
+/**
+ * Asks why a group lags, preferably on a partition that does. For a group without offsets it asks about the rebalance.
+ */
 function lagQuestion({ name: group, offsets }: GroupView): Question {
   const partition = (offsets.find(({ lag }) => lag !== 0) ?? offsets[0])?.partition;
   return partition === undefined ? { kind: 'rebalance', group } : { kind: 'lag', group, partition };

@@ -1,5 +1,6 @@
-// Places marks (labels that point at an offset) in a panel, the box of one replica's log. Below the records are the consumers'
-// positions and the groups' committed ("saved") offsets; above them is the producer that holds back the last stable offset.
+// Places marks (labels that point at an offset) in a panel, the box of one replica's log. Below the records are the
+// consumers' positions and the groups' committed ("saved") offsets; above them is the producer that holds back the last
+// stable offset.
 
 import type { Question } from '../../../engine/question';
 import { groupText, transactionText } from '../../../text/group_stage';
@@ -11,7 +12,10 @@ import { LABEL_SAFETY, labelWidth, smallFontSize } from '../layout';
 import type { PanelScene } from '../replica';
 import { fitRoleDetails, splitRoleDetails } from '../role';
 
-/** A mark to place. `saved` is a committed offset, `pending` one committed in an open transaction, and `stable` the last stable offset. */
+/**
+ * A mark to place. `saved` is a committed offset, `pending` one committed in an open transaction, and `stable` the last
+ * stable offset.
+ */
 interface MarkRequest {
   /** The name of its consumer or group. */
   key: string;
@@ -39,7 +43,10 @@ const GAP_BELOW_CELLS = 0.3;
 const STEM_PX = 2;
 const EDGE_GAP_PX = 4;
 
-/** The marks below a log. With too few lines, consumers outside any group are left out: their own text has their position. */
+/**
+ * The marks below a log. With too few lines, consumers outside any group are left out: their own text has their
+ * position.
+ */
 function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCount: number): MarkRequest[] {
   const positions = consumerPositionsOn(board, partition, replica).map(({ node, position: offset }): MarkRequest => {
     const question = { kind: 'consumer', node } as const;
@@ -59,7 +66,10 @@ function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCo
   return [...(isCrowded ? positions.filter(isMember) : positions), ...saved].sort((a, b) => a.offset - b.offset);
 }
 
-/** The possible places for a mark on the line at `y`, best first. Left of its offset is best, because arrows are on the right. */
+/**
+ * The possible places for a mark on the line at `y`, best first. Left of its offset is best, because arrows are on the
+ * right.
+ */
 function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel: PanelScene, y: number): MarkScene[] {
   const { grid, partition, em } = panel;
   const cell = cellRect(panel, offset);
@@ -86,7 +96,9 @@ function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel
 /** Whether two marks on one line overlap by more than the width of a stem. */
 const collide = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - STEM_PX && b.x < right(a) - STEM_PX;
 
-/** Places the marks of one panel. The text of a mark that does not fit is appended to the replica's role label instead. */
+/**
+ * Places the marks of one panel. The text of a mark that does not fit is appended to the replica's role label instead.
+ */
 export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkScene[] } {
   const { grid, replica, partition } = panel;
   const smallEm = smallFontSize(panel.em);
@@ -120,7 +132,8 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
     place({ key: '', kind: 'stable', offset, wordings, question }, ys);
   }
 
-  // Marks displace the panel's notes (its text below the records), so warnings and the high watermark's label move after the role.
+  // Marks displace the panel's notes (its text below the records), so warnings and the high watermark's label move
+  // after the role.
   const isLeader = replica.role === 'leader';
   const displaced = marks.length > 0 ? panel.notes : [];
   const isWatermarkLabelDisplaced = isLeader && highWatermark !== null && displaced.some(({ isWarning }) => !isWarning);

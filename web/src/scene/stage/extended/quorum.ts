@@ -1,6 +1,7 @@
-// Lays out the controllers as cards, each with its copy of the metadata log: a cell for each batch. They are placed beside the
-// brokers if they fit, and above them otherwise. In a run that is not about them, they collapse to one line of names. A voter is
-// Kafka's word for a controller of the quorum. `em` is the font size in px, and `body` the area of the brokers' rows.
+// Lays out the controllers as cards, each with its copy of the metadata log: a cell for each batch. They are placed
+// beside the brokers if they fit, and above them otherwise. In a run that is not about them, they collapse to one line
+// of names. A voter is Kafka's word for a controller of the quorum. `em` is the font size in px, and `body` the area of
+// the brokers' rows.
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
@@ -65,7 +66,9 @@ const HEAD_HEIGHT = { withNote: 4, withoutNote: 3.1 };
 const CELL = { minWidth: 5.2, maxWidth: 6, maxHeight: 3.6 };
 const MAX_CELLS = 5;
 
-/** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
+/**
+ * Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout.
+ */
 function isAboutQuorum(frame: Frame): boolean {
   const { board, timeline, selected, isFreePlay, idleMessages } = frame;
   const isHealthy = board.quorum?.state === 'active' && board.controllers.every(({ state }) => state === 'running');
@@ -135,7 +138,8 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
   const hasButton = frame.canAct && shape !== 'narrow' && (placement === 'above' || placement === 'beside');
   const isWorking = controller.active && quorum.state === 'active';
   const hasNote = card.height > CARD_HEIGHT.withNote * em;
-  // The head has the name, role and button. The log is to its right in a card above the brokers, and otherwise below it.
+  // The head has the name, role and button. The log is to its right in a card above the brokers, and otherwise below
+  // it.
   const headWidth =
     (shape === 'narrow' ? HEAD_WIDTH.narrow : HEAD_WIDTH[hasButton ? 'withButton' : 'withoutButton']) * em;
   const headHeight = hasNote ? HEAD_HEIGHT.withNote * em : Math.min(card.height, HEAD_HEIGHT.withoutNote * em);
@@ -187,7 +191,10 @@ export function isolatedControllers(board: Board): string[] {
   return nodes.filter((node) => nodes.length > 1 && unreachablePeers(board, node).length === nodes.length - 1);
 }
 
-/** Says from which controllers this one is cut off; empty if from none. Isolated peers are omitted: their own cards say so. */
+/**
+ * Says from which controllers this one is cut off; empty if from none. Isolated peers are omitted: their own cards say
+ * so.
+ */
 function cutOffLabel(board: Board, node: string): string {
   const isolated = isolatedControllers(board);
   if (isolated.includes(node)) return text.isolated;
@@ -201,7 +208,10 @@ function isStuckWithUncommitted({ quorum, controllers }: Board, { node, follows,
   return uncommitted > 0 && !(quorum?.state === 'active' && leadsOrFollowsActive);
 }
 
-/** A cell for each batch that changes metadata. A controller that is stuck with only no-op records uncommitted gets one more for them. */
+/**
+ * A cell for each batch that changes metadata. A controller that is stuck with only no-op records uncommitted gets one
+ * more for them.
+ */
 function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect'>[] {
   const cells = member.batches.map((batch) => ({
     index: batch.index,

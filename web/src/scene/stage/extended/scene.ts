@@ -1,5 +1,6 @@
-// Lays out a cluster with a controller quorum, groups or transactions, by adding them to the plain scene, which has only brokers and
-// clients. A panel is the box of one replica's log, and a mark is a label that points at an offset, such as a consumer's position.
+// Lays out a cluster with a controller quorum, groups or transactions, by adding them to the plain scene, which has
+// only brokers and clients. A panel is the box of one replica's log, and a mark is a label that points at an offset,
+// such as a consumer's position.
 
 import { isInternal } from '../../../model/partition_name';
 import { coordinatorRecordLabel, transactionText } from '../../../text/group_stage';
@@ -28,7 +29,10 @@ const PLAIN_WIDTH = 40.5;
 const CONSUMER_WIDTH = 10;
 const CELL_PADDING_PX = 8;
 
-/** Adds the partitions of topics that the caption names, such as internal ones, to `focus`: what the stage must keep in view. */
+/**
+ * Adds the partitions of topics that the caption names, such as internal ones, to `focus`: what the stage must keep in
+ * view.
+ */
 function withNamedTopics(frame: Frame): Frame {
   // With two or more ordinary partitions, the stage has no column to spare.
   if (frame.board.partitions.filter(({ name }) => !isInternal(name)).length > 1) return frame;
@@ -52,7 +56,9 @@ export function extendedContents(frame: Frame): StageContents {
   };
 }
 
-/** Removes the messages and connection faults that the plain stage must not draw: those of controllers and coordinators. */
+/**
+ * Removes the messages and connection faults that the plain stage must not draw: those of controllers and coordinators.
+ */
 function withoutCoordination(frame: Frame): Frame {
   const { board } = frame;
   const messages = board.messages.filter((message) => !isCoordination(board, message));
@@ -62,7 +68,10 @@ function withoutCoordination(frame: Frame): Frame {
   return { ...frame, board: { ...board, messages, links } };
 }
 
-/** Adds a word below each record's offset: what a coordinator's record stores (`gist`), or its part in a transaction (`nature`). */
+/**
+ * Adds a word below each record's offset: what a coordinator's record stores (`gist`), or its part in a transaction
+ * (`nature`).
+ */
 function withKindLabels(panel: PanelScene): PanelScene {
   const { grid, em } = panel;
   const records = panel.records.map((record) => {
@@ -73,7 +82,8 @@ function withKindLabels(panel: PanelScene): PanelScene {
     const kindLabel = wordings.find((word) => hasHeight && labelWidth(word, em) < grid.cellWidth - CELL_PADDING_PX);
     return { ...record, kindLabel };
   });
-  // A marker's shortest label is a tick or a cross. A key to the newest one follows the replica's role, space permitting.
+  // A marker's shortest label is a tick or a cross. A key to the newest one follows the replica's role, space
+  // permitting.
   const keys = records.flatMap(({ kindLabel = '' }) => transactionText.markerKeys[kindLabel] ?? []);
   return { ...panel, records, roleDetails: [panel.roleDetails, ...keys.slice(-1)].join(' · ') };
 }

@@ -1,5 +1,6 @@
-// Lays out the messages of the quorum and of coordinators, and each standby controller's arrow to the controller that it fetches
-// from. A `VoterScene` is a controller's card. An idle message is routine traffic without news. `em` is the font size in px.
+// Lays out the messages of the quorum and of coordinators, and each standby controller's arrow to the controller that
+// it fetches from. A `VoterScene` is a controller's card. An idle message is routine traffic without news. `em` is the
+// font size in px.
 
 import type { Board, MessageView } from '../../../engine/view';
 import { isForCoordinator, messageLabel } from '../../../text/coordination';
@@ -51,7 +52,8 @@ function glyphOf(message: MessageView, isRefusal: boolean): Glyph {
 export function coordinationMessages(scene: StageScene, quorum: QuorumScene | null): MessageScene[] {
   const { board, idleMessages } = scene.frame;
   const messages = board.messages.flatMap((message): MessageScene[] => {
-    // A message on a cut connection is hidden like an idle one, because it would stay in the picture until the cut ends.
+    // A message on a cut connection is hidden like an idle one, because it would stay in the picture until the cut
+    // ends.
     const isRoutine = message.idle || linkState(board, message.from, message.to) === 'cut';
     const isWanted = isCoordination(board, message) && (idleMessages || !isRoutine);
     const route = isWanted ? routeOf(message, scene, quorum) : null;
@@ -74,7 +76,8 @@ function routeOf(message: MessageView, scene: StageScene, quorum: QuorumScene | 
   const from = findVoter(quorum, requester);
   const to = findVoter(quorum, responder);
   if (quorum && from && to) return quorum.placement === 'collapsed' ? null : voterRoute(quorum, from, to, em);
-  // The route runs along the brokers' right side if a consumer or controller is there, and otherwise along their left side.
+  // The route runs along the brokers' right side if a consumer or controller is there, and otherwise along their left
+  // side.
   const isConsumer = scene.clients.some(({ node, kind }) => node === requester && kind === 'consumer');
   const isOnTheRight = shape === 'wide' && (isConsumer || (to !== undefined && quorumWidth > 0));
   const x = isOnTheRight ? right(body) + 0.5 * em : Math.max(0.3 * em, body.x - 0.5 * em);
