@@ -67,9 +67,13 @@ async function* stepsOf(page, wanted) {
 /** @type {(steps: Step[], format: typeof FORMATS.desktop) => string} */
 function sheetOf(steps, { viewport, deviceScaleFactor, columns }) {
   const figure = (/** @type {Step} */ { name, picture, faults }) =>
-    `<figure><img src="data:image/jpeg;base64,${picture.toString('base64')}"><b>${name}</b> ${faults.join('; ').replaceAll('<', '&lt;')}</figure>`;
+    `<figure><img src="data:image/jpeg;base64,${picture.toString('base64')}">` +
+    `<b>${name}</b> ${faults.join('; ').replaceAll('<', '&lt;')}</figure>`;
   return `<style>
-    body { display: inline-grid; grid-template-columns: repeat(${columns}, ${viewport.width * deviceScaleFactor}px); gap: 4px; margin: 0; background: #333; }
+    body {
+      display: inline-grid; grid-template-columns: repeat(${columns}, ${viewport.width * deviceScaleFactor}px);
+      gap: 4px; margin: 0; background: #333;
+    }
     figure { margin: 0; color: #fb8; font: 14px sans-serif; overflow-wrap: anywhere; }
     img { display: block; }
     b { color: white; }

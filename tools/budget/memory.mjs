@@ -71,7 +71,8 @@ async function measure(site, body, seen) {
   }
   await tab.waitForTimeout(1000);
   const bytes = await tab.evaluate(
-    'performance.measureUserAgentSpecificMemory().then(({ bytes }) => bytes + (globalThis.engineMemory?.buffer.byteLength ?? 0))',
+    'performance.measureUserAgentSpecificMemory().then(({ bytes }) => bytes + ' +
+      '(globalThis.engineMemory?.buffer.byteLength ?? 0))',
   );
   await tab.close();
   return { engines, megabytes: Number(bytes) / 1e6 };

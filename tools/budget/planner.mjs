@@ -33,12 +33,14 @@ function described({ partitions, brokers }) {
     const replicas = [...ids];
     if (n % 10 === 0) {
       lines.push(
-        `Topic: ${topic}\tTopicId: AAAAAAAAAAAAAAAAAAAAAA\tPartitionCount: 10\tReplicationFactor: 3\tConfigs: min.insync.replicas=2`,
+        `Topic: ${topic}\tTopicId: AAAAAAAAAAAAAAAAAAAAAA\tPartitionCount: 10\tReplicationFactor: 3\t` +
+          'Configs: min.insync.replicas=2',
       );
     }
     const isr = replicas.slice(0, n % 1000 === 999 ? 2 : 3);
     lines.push(
-      `\tTopic: ${topic}\tPartition: ${n % 10}\tLeader: ${replicas[0]}\tReplicas: ${replicas}\tIsr: ${isr}\tElr: \tLastKnownElr: `,
+      `\tTopic: ${topic}\tPartition: ${n % 10}\tLeader: ${replicas[0]}\tReplicas: ${replicas}\tIsr: ${isr}\t` +
+        'Elr: \tLastKnownElr: ',
     );
   }
   return `${lines.join('\n')}\n`;

@@ -8,8 +8,9 @@ import { serveBuilt } from './served.mjs';
 /** @import { Browser, Page } from 'playwright-core' */
 /** @import { Build } from '../budget.mjs' */
 /**
- * @typedef {HTMLElement & { shadowRoot: ShadowRoot, digest?: string, play(): void, pause(): void, seek(at: string): void }}
- *   Playground
+ * @typedef {HTMLElement & {
+ *   shadowRoot: ShadowRoot, digest?: string, play(): void, pause(): void, seek(at: string): void
+ * }} Playground
  */
 /**
  * @typedef {object} Site
@@ -37,7 +38,8 @@ export async function withSite({ folder }, flags, work) {
         const name = `measured-${pages.size}.html`;
         pages.set(
           `/${name}`,
-          `<!doctype html><html lang="en"><title>Measured</title><link rel="icon" href="data:,"><script type="module" src="highwater-playground.js"></script><body style="margin:0">${body}`,
+          '<!doctype html><html lang="en"><title>Measured</title><link rel="icon" href="data:,">' +
+            `<script type="module" src="highwater-playground.js"></script><body style="margin:0">${body}`,
         );
         return address + name;
       },
@@ -55,7 +57,8 @@ export async function withSite({ folder }, flags, work) {
 
 /** @param {string} story */
 export const element = (story, attributes = '') =>
-  `<highwater-playground ${attributes} style="display:block;height:100vh"><script type="text/x-highwater">${story}</script></highwater-playground>`;
+  `<highwater-playground ${attributes} style="display:block;height:100vh"><script type="text/x-highwater">` +
+  `${story}</script></highwater-playground>`;
 
 /**
  * Waits until the engine runs in an element, and returns the page's clock then.

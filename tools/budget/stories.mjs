@@ -22,7 +22,8 @@ function produce(record, count, rate) {
  * @param {number} seconds
  */
 export const steady = (seconds) =>
-  `${cluster(3)}producer p linger.ms=100 acks=all enable.idempotence=false\nbegin\n${produce(`key=k-{n} value=${'x'.repeat(100)}`, 100 * seconds, 100)}`;
+  `${cluster(3)}producer p linger.ms=100 acks=all enable.idempotence=false\nbegin\n` +
+  `${produce(`key=k-{n} value=${'x'.repeat(100)}`, 100 * seconds, 100)}`;
 
 /**
  * Each record is a batch of its own.

@@ -9,13 +9,15 @@ import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
 const crates = order(
-  'byte_size < {replication paste allocator} < simulation < tools < scenario < {explorer planner} < view < explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
+  'byte_size < {replication paste allocator} < simulation < tools < scenario < {explorer planner} < view < ' +
+    'explain < {bindings planner_bindings loss_bindings lab} < real_kafka < cli < highwater',
 );
 const replication = order(
   'base < log < message < outbox < input < partition < quorum < controller < broker < client < node',
 );
 const web = order(
-  '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < lesson < cluster < element',
+  '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < ' +
+    'lesson < cluster < element',
 );
 
 /**

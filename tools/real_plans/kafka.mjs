@@ -40,7 +40,8 @@ export class Kafka {
       log,
       'rootLogger=ERROR,err\nappender.err.type=Console\nappender.err.name=err\nappender.err.target=SYSTEM_ERR\n',
     );
-    const java = `java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlog4j2.configurationFile='${log}' -cp '${libs}/*'`;
+    const jvmOptions = '-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1';
+    const java = `java ${jvmOptions} -Dlog4j2.configurationFile='${log}' -cp '${libs}/*'`;
     mkdirSync(join(this.folder, 'bin'));
     /** @param {string} name @param {string} body */
     const script = (name, body) =>

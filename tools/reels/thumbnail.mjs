@@ -34,7 +34,10 @@ export function thumbnail({ brokers, partitions, quorum }) {
   const all = quorum === undefined ? brokers.map((broker) => brokerRow(broker, own)) : controllerRows(quorum);
   const rows = all.map((row, i) => `<g transform="translate(0 ${i * ROW})">${row}</g>`);
   const text = 'font-family="system-ui,sans-serif" font-size="11" font-weight="600" text-anchor="middle"';
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${rows.length * ROW}" ${text} aria-hidden="true">${rows.join('')}</svg>`;
+  return (
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${rows.length * ROW}" ${text} ` +
+    `aria-hidden="true">${rows.join('')}</svg>`
+  );
 }
 
 /**
@@ -84,8 +87,10 @@ function row(name, isDown, panels) {
 }
 
 /**
- * @param {{ role: string | null, membership?: string, highWatermark: number | null, records: Pick<RecordView, 'offset' | 'epoch' | 'committed' | 'nature'>[] }}
- *   log
+ * @param {{
+ *   role: string | null, membership?: string, highWatermark: number | null,
+ *   records: Pick<RecordView, 'offset' | 'epoch' | 'committed' | 'nature'>[]
+ * }} log
  * @param {number} first The first offset to draw.
  * @param {number} width
  */
@@ -94,13 +99,15 @@ function panel({ role, membership, records, highWatermark }, first, width) {
   const left = (offset) => INDENT + (offset - first) * CELL;
   const dashes = membership === 'out' ? ' stroke-dasharray="3"' : '';
   const parts = [
-    `<rect y="2" width="${width}" height="32" rx="6" fill="${paper}" stroke="${role === 'leader' ? accent : wire}"${dashes}/>`,
+    `<rect y="2" width="${width}" height="32" rx="6" fill="${paper}" ` +
+      `stroke="${role === 'leader' ? accent : wire}"${dashes}/>`,
   ];
   if (role === 'leader') parts.push(`<path d="M11 12l3.6 11-9.4-6.8h11.6L7.4 23z" fill="${accent}"/>`);
   for (const { offset, epoch, committed, nature } of records.filter(({ offset }) => offset >= first)) {
     const tone = epochs[epoch % epochs.length];
     parts.push(
-      `<rect x="${left(offset) + 2}" y="11" width="19" height="19" rx="${nature?.endsWith('marker') ? 10 : 3}" fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
+      `<rect x="${left(offset) + 2}" y="11" width="19" height="19" rx="${nature?.endsWith('marker') ? 10 : 3}" ` +
+        `fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
       `<text x="${left(offset) + CELL / 2}" y="24.5" fill="${committed ? paper : tone}">${offset}</text>`,
     );
   }

@@ -17,7 +17,9 @@ export function page() {
 export function stories() {
   const cards = JSON.parse(read('crates/scenario/stories.json')).flatMap(({ stories }) => stories);
   // Free play has a second caption for when it starts again with fewer partitions.
-  const restarted = read('web/src/model/stage_controls.ts').match(/(?<=')"[A-Z].*"(?=')/g);
+  // A long caption is written as a sum of strings.
+  const stageControls = read('web/src/model/stage_controls.ts').replace(/' \+\s+'/g, '');
+  const restarted = stageControls.match(/(?<=')"[A-Z].*"(?=')/g);
   const freePlay = [read('web/src/model/free_play.story'), ...restarted.map((words) => `say free-play ${words}`)];
   return [
     ...captions('free_play', freePlay.join('\n')),

@@ -35,8 +35,11 @@ export function blankOut(text: string): string {
 /** An optional `[source,LANGUAGE]` line and title, then code between two equal rows of dashes. */
 const ASCIIDOC = /^(?<head>(?:\[[^,\n]*, *(?<info>.*)\]\n(?:\..*\n)?)?(?<rule>-{4,})\n)(?<body>[\s\S]*?)^\k<rule>$/gm;
 /** A `.. code-block:: LANGUAGE` directive with its `:option:` lines, then the more deeply indented code. */
-const RESTRUCTURED_TEXT =
-  /^(?<head>(?<indent> *)\.\. (?:code-block|code|sourcecode):: *(?<info>.*\n(?: +:.*\n)*))(?<body>(?:\n|\k<indent> .*)*)/gm;
+const RESTRUCTURED_TEXT = new RegExp(
+  String.raw`^(?<head>(?<indent> *)\.\. (?:code-block|code|sourcecode):: *(?<info>.*\n(?: +:.*\n)*))` +
+    String.raw`(?<body>(?:\n|\k<indent> .*)*)`,
+  'gm',
+);
 
 function blocksMatching(text: string, pattern: RegExp): CodeSpan[] {
   return [...text.matchAll(pattern)].map(({ 0: whole, index, groups: { head = '', info = '', body = '' } = {} }) => ({

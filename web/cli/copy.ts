@@ -19,7 +19,8 @@ export function copy(folder: string): void {
   const clashingName = names.find((name) => existsSync(join(folder, name)));
   if (clashingName !== undefined && !isEarlierCopy) {
     throw new Error(
-      `${join(folder, clashingName)} would be overwritten. Use a separate folder, such as ${join(folder, 'highwater')}.`,
+      `${join(folder, clashingName)} would be overwritten. ` +
+        `Use a separate folder, such as ${join(folder, 'highwater')}.`,
     );
   }
   for (const name of names) cpSync(join(packageFolder, name), join(folder, name), { recursive: true });

@@ -17,7 +17,8 @@ const HELP = `Usage:
 ${PICTURE_HELP}
 ${PLAN_HELP}
 
-Exit status of check, copy and picture: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
+Exit status of check, copy and picture: 0 on success, 1 if a story fails or none is found, \
+2 if the command cannot run.`;
 
 /** Resolves to the exit status. `plan` and `picture` parse their own options. */
 async function main(): Promise<number> {
@@ -47,7 +48,8 @@ async function main(): Promise<number> {
     );
   } else
     throw new Error(
-      `Expected "check PATTERN...", "copy FOLDER", "picture STORY" or "plan FILE...", found "${positionals.join(' ')}".\n\n${HELP}`,
+      'Expected "check PATTERN...", "copy FOLDER", "picture STORY" or "plan FILE...", ' +
+        `found "${positionals.join(' ')}".\n\n${HELP}`,
     );
   return 0;
 }

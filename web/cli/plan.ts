@@ -14,7 +14,8 @@ export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ig
       QUESTION is --health, --restart TARGET, --crash TARGET, --gone TARGET, --reassignment, --rolling-restart,
       --weak-spots, --controllers or --lag GROUP. TARGET is a broker's id, a rack's name, or rack:NAME.
       --bandwidth, --write-rate and --throttle take a rate such as 50MB/s, and decide how long copying takes.
-      With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, 3 for unknown, 2 for unusable input.`;
+      With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, \
+3 for unknown, 2 for unusable input.`;
 
 /** Equals the planner's limit (`TEXT_BYTES` in crates/paste). Stops a huge file or endless pipe from filling memory. */
 const MAX_MEBIBYTES = 64;

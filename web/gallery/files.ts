@@ -32,7 +32,9 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
 /** One story's article. Its embed code appears twice: as text to copy, and as the live element. */
 function storyArticle({ name, title, question = title, minutes, picture = '' }: ListedStory): string {
   const fallback = title.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
-  const code = `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n</highwater-playground>`;
+  const code =
+    `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n` +
+    '</highwater-playground>';
   return `<article id="${name}">
 <div>
 <h3><a href="#${name}">${escapeMarkup(question)}</a></h3>
@@ -46,5 +48,8 @@ ${code}
 
 /** A block of code with a copy button. */
 function copyableCode(code: string): string {
-  return `<div class="code"><pre>${code.split('\n').map(escapeMarkup).join('\n')}</pre><button type="button" aria-live="polite">Copy code</button></div>`;
+  return (
+    `<div class="code"><pre>${code.split('\n').map(escapeMarkup).join('\n')}</pre>` +
+    '<button type="button" aria-live="polite">Copy code</button></div>'
+  );
 }

@@ -29,14 +29,25 @@ export function analysisView(model: ClusterModel, analysis: Analysis, actions: P
         <p class="subtitle">${answer.reason}</p>
       </div>
       <div class="actions">
-      ${button(play === '' ? words.openOnStage : words.play, () => actions.openOnStage(setup + play), { variant: 'primary' })}
+      ${button(play === '' ? words.openOnStage : words.play, () => actions.openOnStage(setup + play), {
+        variant: 'primary',
+      })}
       ${faultButtons(model, analysis)}
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
-    <div class="row questions" role="group" aria-label=${words.questions}>${questionButtons(model, analysis)} ${button(pageWords.findLoss, actions.findLoss)}</div>
+    <div class="row questions" role="group" aria-label=${words.questions}>
+      ${questionButtons(model, analysis)} ${button(pageWords.findLoss, actions.findLoss)}
+    </div>
     ${clusterSummary(model, analysis, actions)}
-    <div class="body">${answerDetails(model, analysis)} ${analysis.question.kind === 'lag' ? lagTable(model, analysis, analysis.question.group) : replicaGrid(model, analysis)}</div>`;
+    <div class="body">
+      ${answerDetails(model, analysis)}
+      ${
+        analysis.question.kind === 'lag'
+          ? lagTable(model, analysis, analysis.question.group)
+          : replicaGrid(model, analysis)
+      }
+    </div>`;
 }
 
 /** A summary of the pasted cluster, with links to change, open and share it. */
@@ -57,8 +68,18 @@ function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }
       ${undoStack.length === 0 ? nothing : linkButton(words.undo, () => model.undo())}
     </div>
     <div class="row notices">
-      ${overview.minIsrUnknown && question.kind !== 'lag' ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsrButton)}</span></p>` : nothing}
-      ${hasReplaced ? html`<p class="row">${words.clusterReplaced} ${linkButton(words.addInstead, () => model.addToPrevious())}</p>` : nothing}
+      ${
+        overview.minIsrUnknown && question.kind !== 'lag'
+          ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span>
+            <span class="row">${[1, 2, 3].map(minIsrButton)}</span></p>`
+          : nothing
+      }
+      ${
+        hasReplaced
+          ? html`<p class="row">${words.clusterReplaced}
+            ${linkButton(words.addInstead, () => model.addToPrevious())}</p>`
+          : nothing
+      }
     </div>`;
 }
 
@@ -70,11 +91,18 @@ function questionButtons(model: ClusterModel, { overview, question }: Analysis):
       pressed: question.kind === 'what-if' && question.target === target,
     });
   const firstGroup = overview.groups[0]?.name;
-  return html`${firstGroup === undefined ? nothing : button(words.lag.name, () => model.ask({ kind: 'lag', group: firstGroup }), { pressed: question.kind === 'lag' })}
+  const lagButton =
+    firstGroup === undefined
+      ? nothing
+      : button(words.lag.name, () => model.ask({ kind: 'lag', group: firstGroup }), {
+          pressed: question.kind === 'lag',
+        });
+  return html`${lagButton}
     ${questionButton(words.health, 'health')} ${questionButton(words.weakSpots, 'weak-spots')}
     ${questionButton(words.rollingRestart, 'rolling-restart')}
     ${overview.controllers.length > 0 ? questionButton(words.controllers, 'controllers') : nothing}
-    ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(rackFailureButton)}`;
+    ${overview.hasReassignment ? questionButton(words.reassignment, 'reassignment') : nothing}
+    ${overview.racks.map(rackFailureButton)}`;
 }
 
 /**
@@ -87,7 +115,8 @@ function faultButtons(model: ClusterModel, { overview, question }: Analysis): Te
   const isRunning = overview.brokers.some(({ broker }) => !broker.down && [broker.id, broker.rack].includes(target));
   const faultButton = (fault: Fault, text = words.faults[fault]) =>
     button(text, () => model.ask({ ...question, fault }), { pressed: question.fault === fault });
-  return html`<span class="row faults" role="group" aria-label=${typeof target === 'number' ? words.broker(target) : words.rack(target)}>
+  return html`<span class="row faults" role="group"
+    aria-label=${typeof target === 'number' ? words.broker(target) : words.rack(target)}>
     ${isRunning ? [faultButton('stop'), faultButton('crash')] : faultButton('stop', words.start)} ${faultButton('gone')}
   </span>`;
 }

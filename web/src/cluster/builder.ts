@@ -37,20 +37,30 @@ export function builderForm(model: ClusterModel, analysis: Analysis): TemplateRe
   return html`<div class="builder">
       <section>
         <h3>${words.brokers}</h3>
-        <table>${headerRow(words.id, words.rack)} ${repeat(brokers, rowKey, (broker) => brokerRow(model, analysis, broker))}</table>
+        <table>
+          ${headerRow(words.id, words.rack)} ${repeat(brokers, rowKey, (broker) => brokerRow(model, analysis, broker))}
+        </table>
         ${button(words.addBroker, () => model.changeChoices(withNewBroker))}
         ${quorumDropDown(model, input.choices)}
       </section>
       <section>
         <h3>${words.topics}</h3>
-        <table>${headerRow(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, rowKey, (name) => topicRow(model, analysis, name))}</table>
-        ${pastedTopics.length > MAX_TOPIC_ROWS ? html`<p class="muted">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>` : nothing}
+        <table>
+          ${headerRow(words.name, words.partitions, words.copies, words.minIsr)}
+          ${repeat(topics, rowKey, (name) => topicRow(model, analysis, name))}
+        </table>
+        ${
+          pastedTopics.length > MAX_TOPIC_ROWS
+            ? html`<p class="muted">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>`
+            : nothing
+        }
         ${button(words.addTopic, () => model.changeChoices((choices) => withNewTopic(choices, overview)))}
       </section>
     </div>
     <div class="footer">
       ${errorNote(model.state.error)}
-      <p class="row"><span class="muted">${overview.summary}</span> ${button(words.done, () => model.set({ builderOpen: false }), { variant: 'primary' })}</p>
+      <p class="row"><span class="muted">${overview.summary}</span>
+        ${button(words.done, () => model.set({ builderOpen: false }), { variant: 'primary' })}</p>
     </div>`;
 }
 
@@ -158,5 +168,6 @@ function numberField(label: string, value: number, set: (value: number) => void,
     const field = target as HTMLInputElement;
     if (field.reportValidity()) set(field.valueAsNumber);
   };
-  return html`<input type="number" required min=${min} max=${MAX_INT32} aria-label=${label} .value=${String(value)} @change=${onChange} />`;
+  return html`<input type="number" required min=${min} max=${MAX_INT32} aria-label=${label} .value=${String(value)}
+    @change=${onChange} />`;
 }

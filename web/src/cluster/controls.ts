@@ -9,7 +9,8 @@ import { clusterWords as words } from '../text/cluster';
 type ButtonOptions = { variant?: 'primary' | 'link'; pressed?: boolean; label?: string };
 
 export function button(text: string, onClick: () => void, { variant, pressed, label }: ButtonOptions = {}) {
-  return html`<button type="button" class=${variant ?? nothing} aria-pressed=${pressed ?? nothing} aria-label=${label ?? nothing}
+  return html`<button type="button" class=${variant ?? nothing} aria-pressed=${pressed ?? nothing}
+    aria-label=${label ?? nothing}
     @click=${onClick}>${text}</button>`;
 }
 
@@ -17,9 +18,12 @@ export const linkButton = (text: string, onClick: () => void) => button(text, on
 
 /** A drop-down list under a title. `choose` gets the index of the chosen option. */
 export function titledDropDown(title: string, options: string[], chosenIndex: number, choose: (i: number) => void) {
+  const optionElements = options.map(
+    (option, index) => html`<option .selected=${index === chosenIndex}>${option}</option>`,
+  );
   return html`<label class="row choice"><strong>${title}</strong>
     <select @change=${({ target }: Event) => choose((target as HTMLSelectElement).selectedIndex)}>
-      ${options.map((option, index) => html`<option .selected=${index === chosenIndex}>${option}</option>`)}</select></label>`;
+      ${optionElements}</select></label>`;
 }
 
 export function errorNote(error: string | null): TemplateResult | typeof nothing {
@@ -41,7 +45,10 @@ export function copyableCommand(text: string): unknown {
     getSelection()?.selectAllChildren(code);
   };
   const visibleText = text.length > MAX_VISIBLE_CHARACTERS ? `${text.slice(0, MAX_VISIBLE_CHARACTERS)} …` : text;
-  const row = html`<div class="command"><code tabindex="0" .textContent=${visibleText}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`;
+  const row = html`<div class="command">
+    <code tabindex="0" .textContent=${visibleText}></code><button type="button" class="link" .textContent=${words.copy}
+      @click=${copy}></button>
+  </div>`;
   // Another command gets new elements, so that its button does not still say "Copied".
   return keyed(text, row);
 }

@@ -29,7 +29,11 @@ export function answerDetails(model: ClusterModel, analysis: Analysis): Template
     </div>
     ${waitsForCopying ? rateFields(model, input.choices) : nothing}
     <ol class="steps">
-      ${answer.steps.map((step) => html`<li class=${canLoseRecords(step) ? 'loses' : nothing}>${step.text} ${step.command === null ? nothing : copyableCommand(step.command)}</li>`)}
+      ${answer.steps.map(
+        (step) =>
+          html`<li class=${canLoseRecords(step) ? 'loses' : nothing}>${step.text}
+            ${step.command === null ? nothing : copyableCommand(step.command)}</li>`,
+      )}
     </ol>
     ${findingList(harmful)} ${pasteNotes(model, overview.notes)} ${findingList(harmless)}
   </div>`;
@@ -55,8 +59,12 @@ function pasteNotes(model: ClusterModel, notes: Note[]): TemplateResult {
   });
   const toggle = preventingDefault(() => model.set({ notesOpen: !model.state.notesOpen }));
   return html`<details class="notes" .open=${live(model.state.notesOpen)}>
-    <summary @click=${toggle}><strong>${words.whatWasRead}</strong> <span class="warning">${warningCounts.join(', ')}</span></summary>
-    ${notes.map(({ kind, text }) => html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'muted'}>${kind}:</strong> ${text}</p>`)}
+    <summary @click=${toggle}><strong>${words.whatWasRead}</strong>
+      <span class="warning">${warningCounts.join(', ')}</span></summary>
+    ${notes.map(
+      ({ kind, text }) =>
+        html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'muted'}>${kind}:</strong> ${text}</p>`,
+    )}
   </details>`;
 }
 
@@ -66,6 +74,13 @@ function findingItem({ label, tone, partitions }: Finding): TemplateResult {
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>
     <dd>
       ${partitions.slice(0, COLLAPSED_PARTITIONS).join(', ')}
-      ${hiddenPartitions.length === 0 ? nothing : html`<details><summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>${hiddenPartitions.join(', ')}${truncationNote}</details>`}
+      ${
+        hiddenPartitions.length === 0
+          ? nothing
+          : html`<details>
+            <summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>
+            ${hiddenPartitions.join(', ')}${truncationNote}
+          </details>`
+      }
     </dd>`;
 }

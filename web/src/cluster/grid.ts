@@ -25,11 +25,19 @@ export function replicaGrid(model: ClusterModel, analysis: Analysis): TemplateRe
   const hasReplicaBehind = columns.some(({ roles }) => Object.values(roles).some(isBehind));
   const hint = hasReplicaBehind ? html`<p class="muted">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
-    ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="muted">${words.controllers}</span> ${controllers.map(controllerBadge)}</p>`}
+    ${
+      controllers.length === 0
+        ? nothing
+        : html`<p class="row controllers"><span class="muted">${words.controllers}</span>
+          ${controllers.map(controllerBadge)}</p>`
+    }
     <div class="grid ${brokers.length > DENSE_THRESHOLD ? 'dense' : ''}">
       <table aria-label=${words.gridLabel}>
         <thead>
-          <tr><th class="corner muted" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeaders(columns)}<td class="filler"></td></tr>
+          <tr>
+            <th class="corner muted" rowspan="2"
+              scope="col">${words.ifRestarted}</th>${topicHeaders(columns)}<td class="filler"></td>
+          </tr>
           <tr>${columns.map(partitionHeader)}<td></td></tr>
         </thead>
         <tbody>${brokers.map((row) => brokerRow(model, analysis, row, columns))}</tbody>
@@ -41,7 +49,8 @@ export function replicaGrid(model: ClusterModel, analysis: Analysis): TemplateRe
 
 function controllerBadge({ id, state }: ControllerRow): TemplateResult {
   const variant = { down: 'off', unknown: 'unsure', active: '', standby: '' }[state];
-  return html`<span data-state=${state}><strong class="id ${variant}">${id}</strong> ${words.controllerStates[state]}</span>`;
+  return html`<span data-state=${state}><strong class="id ${variant}">${id}</strong>
+    ${words.controllerStates[state]}</span>`;
 }
 
 function searchField(model: ClusterModel, visibleCount: number, matchCount: number): TemplateResult {
@@ -49,7 +58,11 @@ function searchField(model: ClusterModel, visibleCount: number, matchCount: numb
     <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${model.state.filter}
       @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
     ${words.partitionsShown(visibleCount, matchCount)}
-    ${visibleCount < matchCount ? linkButton(words.showMore, () => model.showColumns({ partitionLimit: visibleCount + PARTITIONS_PER_PAGE })) : nothing}
+    ${
+      visibleCount < matchCount
+        ? linkButton(words.showMore, () => model.showColumns({ partitionLimit: visibleCount + PARTITIONS_PER_PAGE }))
+        : nothing
+    }
   </p>`;
 }
 
@@ -58,7 +71,8 @@ function topicHeaders(columns: GridColumn[]): TemplateResult[] {
   const groups = columns.flatMap(({ topic }, start) => (topic === columns[start - 1]?.topic ? [] : { topic, start }));
   return groups.map(
     ({ topic, start }, i) =>
-      html`<th class="topic" scope="col" colspan=${(groups[i + 1]?.start ?? columns.length) - start} title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
+      html`<th class="topic" scope="col" colspan=${(groups[i + 1]?.start ?? columns.length) - start}
+        title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
   );
 }
 
@@ -67,7 +81,9 @@ const breakable = (name: string) => name.split(/(?<=[._-])/).map((part) => html`
 
 function partitionHeader({ name, number, description, finding }: GridColumn): TemplateResult {
   const warning = finding?.tone === 'good' ? undefined : finding;
-  return html`<th class="number ${warning?.tone ?? 'muted'}" scope="col" title="${name} ${description}">${number}${warning && html` <span role="img" aria-label=${warning.label}>!</span>`}</th>`;
+  const warningSign = warning && html` <span role="img" aria-label=${warning.label}>!</span>`;
+  return html`<th class="number ${warning?.tone ?? 'muted'}" scope="col"
+    title="${name} ${description}">${number}${warningSign}</th>`;
 }
 
 /** A `new` replica is one that a reassignment is adding. */
@@ -92,17 +108,21 @@ function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, 
     if (role === undefined) return nothing;
     if (!isBehind(role)) return html`<span class="replica ${role}">${role}</span>`;
     const label = words.replicaCaughtUp(role, name, id);
-    return html`<button type="button" class="replica late" aria-label=${label} title=${label} @click=${() => catchUp(name)}>${role}</button>`;
+    return html`<button type="button" class="replica late" aria-label=${label} title=${label}
+      @click=${() => catchUp(name)}>${role}</button>`;
   };
   return html`<tr class=${isQuestionTarget ? 'chosen' : nothing}>
     <th scope="row"><div class="broker">
       <div>
-        <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="muted">${rack === null ? nothing : words.rack(rack)}</span>
+        <strong class="id ${down ? 'off' : ''}">${id}</strong>
+        <span class="muted">${rack === null ? nothing : words.rack(rack)}</span>
         <p class=${tone}>${verdict}</p>
         ${isDownGuessed && !isInvented ? brokerLink(down ? words.markLate : words.markDown, correctGuess) : nothing}
         ${isLate ? brokerLink(words.markCaughtUp, () => catchUp(null)) : nothing}
       </div>
-      ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.brokerButtonLabel(words.whatIf, id) })}
+      ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), {
+        label: words.brokerButtonLabel(words.whatIf, id),
+      })}
     </div></th>
     ${columns.map((column) => html`<td data-tone=${column.finding?.tone ?? nothing}>${replica(column)}</td>`)}
     <td></td>

@@ -95,7 +95,11 @@ export class ClusterPage {
     const hadFocus = this.#root.activeElement !== null;
     render(
       html`<section class="cluster" aria-label=${words.name} aria-busy=${isBusy}>
-          ${shownAnalysis === null ? pasteForm(model, importedStory) : analysisView(model, shownAnalysis, { openOnStage: this.#openOnStage, findLoss })}
+          ${
+            shownAnalysis === null
+              ? pasteForm(model, importedStory)
+              : analysisView(model, shownAnalysis, { openOnStage: this.#openOnStage, findLoss })
+          }
         </section>
         <div role="status">${isBusy ? html`<p class="working">${this.#busyText()}</p>` : nothing}</div>
         <dialog aria-label=${words.editCluster} @close=${() => model.set({ builderOpen: false, error: null })}>

@@ -35,15 +35,21 @@ export function pasteForm(model: ClusterModel, importedStory: string | null): Te
     <p class="collect">${words.scriptIntroduction}</p>
     ${copyableCommand(collectScript.trimEnd())}
     <label for="paste">${isAppendingToPaste ? words.addLabel : words.pasteLabel}</label>
-    <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder} .value=${pasteFieldText ?? ''}
-      @paste=${onPaste} @input=${({ target }: Event) => model.set({ pasteFieldText: (target as HTMLTextAreaElement).value })}></textarea>
+    <textarea id="paste" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${words.placeholder}
+      .value=${pasteFieldText ?? ''}
+      @paste=${onPaste}
+      @input=${({ target }: Event) => model.set({ pasteFieldText: (target as HTMLTextAreaElement).value })}></textarea>
     ${errorNote(error)}
     <div class="row">
       ${button(words.readPaste, () => model.submitPasteField(pasteFieldText ?? ''), { variant: 'primary' })}
       <label class="file">${words.openFile}<input type="file" multiple @change=${onFilesChosen} /></label>
       ${button(words.tryExample, () => model.importText(EXAMPLE_PASTE))}
       ${button(words.buildByClicking, () => model.open(BUILDER_START, { builderOpen: true, notesOpen: false }))}
-      ${importedStory === null || analysis !== null ? nothing : button(words.fromStage, () => model.importText(importedStory))}
+      ${
+        importedStory === null || analysis !== null
+          ? nothing
+          : button(words.fromStage, () => model.importText(importedStory))
+      }
       ${analysis === null ? nothing : linkButton(words.back, () => model.set({ pasteFieldText: null, error: null }))}
     </div>
     <p class="muted"><strong>${words.privacyNote}</strong> ${words.otherFormats}</p>

@@ -22,7 +22,8 @@ import { formatSeconds } from '../text/quantity';
 const compareWith = (change: string | null): Intent => ({ kind: 'what-if', whatIf: { change, time: null } });
 
 const closeButton = (send: Send) =>
-  html`<button type="button" class="way what-if-close" @click=${() => send({ kind: 'what-if', whatIf: null })}>${pageWords.close}</button>`;
+  html`<button type="button" class="way what-if-close"
+    @click=${() => send({ kind: 'what-if', whatIf: null })}>${pageWords.close}</button>`;
 
 /** The list of settings and safety rules that can be changed, with a button for each new value. */
 export function changeList({ settings, problem }: WhatIf, state: State, send: Send): TemplateResult {
@@ -56,19 +57,34 @@ function bothRuns({ report, runs, partition }: Comparison, send: Send): Template
   const openPartition = (partition: string) => send({ kind: 'open-partition', partition });
   return html`<div class="what-if-title">
       <h2 tabindex="-1">${say(report.headline)}</h2>
-      ${partitions.length > 1 ? dropDown(words.partitionSelector, asOptions(partitions), partition ?? '', openPartition) : nothing}
+      ${
+        partitions.length > 1
+          ? dropDown(words.partitionSelector, asOptions(partitions), partition ?? '', openPartition)
+          : nothing
+      }
     </div>
     <p class="caption-text">${say(report.summary)}</p>
-    <div class="what-if-sides">${report.sides.map((side, index) => runColumn(side, { isChanged: index > 0 }, send))}</div>
-    ${report.notes.length === 0 ? nothing : html`<div class="what-if-notes"><h3>${words.notesHeading}</h3><ul>${report.notes.map((note) => html`<li>${say(note)}</li>`)}</ul></div>`}`;
+    <div class="what-if-sides">
+      ${report.sides.map((side, index) => runColumn(side, { isChanged: index > 0 }, send))}
+    </div>
+    ${
+      report.notes.length === 0
+        ? nothing
+        : html`<div class="what-if-notes">
+          <h3>${words.notesHeading}</h3><ul>${report.notes.map((note) => html`<li>${say(note)}</li>`)}</ul>
+        </div>`
+    }`;
 }
 
 function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = false }, send: Send): TemplateResult {
   const setting = isChanged
-    ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange(say(label))} @click=${() => send(compareWith(null))}>${say(label)}</button>`
+    ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange(say(label))}
+      @click=${() => send(compareWith(null))}>${say(label)}</button>`
     : html`<span class="what-if-setting">${say(label)}</span>`;
   return html`<div class="what-if-side" role="group" aria-label=${isChanged ? words.changedRun : words.originalRun}>
-    <div class="what-if-outcome">${setting}<p><span class="quiet">${words.outcomePrefix}</span> <b ?data-harmed=${harmed}>${say(outcome)}</b></p></div>
+    <div class="what-if-outcome">
+      ${setting}<p><span class="quiet">${words.outcomePrefix}</span> <b ?data-harmed=${harmed}>${say(outcome)}</b></p>
+    </div>
     <div class="what-if-stage"></div>
     <dl>${facts.map(([name, value]) => html`<dt>${say(name)}</dt><dd>${say(value)}</dd>`)}</dl>
   </div>`;
@@ -92,15 +108,30 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
   const timeText = words.seconds(formatSeconds(time));
   return html`<div class="what-if-time" role="group" aria-label=${timeWords.timeBar}>
     ${control('stepBack', timeWords.back, { kind: 'back' })}
-    ${playing ? control('pause', timeWords.pause, { kind: 'pause' }, 'play') : control('play', timeWords.play, { kind: 'play', direction: 'forwards' }, 'play')}
+    ${
+      playing
+        ? control('pause', timeWords.pause, { kind: 'pause' }, 'play')
+        : control('play', timeWords.play, { kind: 'play', direction: 'forwards' }, 'play')
+    }
     ${control('step', words.next, { kind: 'next' })}
     <div class="what-if-track">
-      <input type="range" aria-label=${words.timeSlider} aria-valuetext=${timeText} max=${Math.ceil(schedule.durationMs)}
+      <input type="range" aria-label=${words.timeSlider} aria-valuetext=${timeText}
+        max=${Math.ceil(schedule.durationMs)}
         .value=${live(String(Math.ceil(comparison.wallMsAtTime(time))))} @input=${scrub} @keydown=${stepByArrowKey} />
-      ${differenceTime === null ? nothing : html`<span class="what-if-mark" ${styled(`left:${(100 * comparison.wallMsAtTime(differenceTime)) / schedule.durationMs}%`)}></span>`}
+      ${
+        differenceTime === null
+          ? nothing
+          : html`<span class="what-if-mark"
+            ${styled(`left:${(100 * comparison.wallMsAtTime(differenceTime)) / schedule.durationMs}%`)}></span>`
+      }
     </div>
     <output class="clock" aria-live="off">${timeText}</output>
-    ${differenceTime === null ? nothing : html`<button type="button" class="way what-if-difference" @click=${() => comparison.seek(differenceTime)}>${words.firstDifference}</button>`}
+    ${
+      differenceTime === null
+        ? nothing
+        : html`<button type="button" class="way what-if-difference"
+          @click=${() => comparison.seek(differenceTime)}>${words.firstDifference}</button>`
+    }
     ${closeButton(send)}
   </div>`;
 }

@@ -18,7 +18,8 @@ export function createRulesTab(store: Store, redraw: () => void) {
       redraw();
     };
     return html`<li class=${isOn ? '' : 'off'}>
-      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${words.switchLabel(name)} aria-describedby="rule-${name}" @click=${toggle}>
+      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${words.switchLabel(name)}
+        aria-describedby="rule-${name}" @click=${toggle}>
         <span class="knob" aria-hidden="true">${isOn ? words.on : words.off}</span></button>
       <div id="rule-${name}">
         <p class="edit-rule">${statement}</p>

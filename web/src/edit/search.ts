@@ -7,7 +7,8 @@ import { inputValue } from '../panel/controls';
 /** `data-first` gives the field the focus when the dialog opens. */
 export function searchField(label: string, query: string, onInput: (query: string) => void): TemplateResult {
   return html`<input type="search" class="input" aria-label=${label} placeholder=${label} .value=${live(query)}
-    maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${(event: Event) => onInput(inputValue(event))} />`;
+    maxlength="80" spellcheck="false" autocapitalize="off" data-first
+    @input=${(event: Event) => onInput(inputValue(event))} />`;
 }
 
 /** Whether each word of the query occurs in one of the texts, ignoring case. */

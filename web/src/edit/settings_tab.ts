@@ -141,11 +141,15 @@ export function createSettingsTab(
     // Applying '' restores the default.
     const resetButton = isExplicit && setting.dynamic ? button(words.resetToDefault, () => applyNow(row, '')) : nothing;
     return html`<form class="edit-setting" autocomplete="off" @submit=${submit}>
-      <div><code class="edit-name">${setting.name}</code> ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
-        <p>${setting.meaning} <span class="quiet">${defaultAndRange}. ${doBrokersDiffer ? words.brokersDiffer(values) : nothing}
+      <div><code class="edit-name">${setting.name}</code>
+        ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
+        <p>${setting.meaning} <span class="quiet">${defaultAndRange}.
+          ${doBrokersDiffer ? words.brokersDiffer(values) : nothing}
           ${pendingValue === undefined ? nothing : words.pending}</span></p></div>
       ${isReadOnly ? html`<code>${value}</code>` : valueField(field, value, onInput)}
-      <div class="edit-done">${errorNote(row.failure?.error)}${recoveryButton(row)}${isEdited ? applyButtons(row, value) : resetButton}</div>
+      <div class="edit-done">
+        ${errorNote(row.failure?.error)}${recoveryButton(row)}${isEdited ? applyButtons(row, value) : resetButton}
+      </div>
     </form>`;
   }
 
@@ -155,7 +159,9 @@ export function createSettingsTab(
     const canChangeMidRun = configLine(setting, owner, value) !== null;
     const offersApplyFromHere = !setting.dynamic && canChangeMidRun;
     return html`<button type="submit" class="primary">${setting.dynamic ? words.apply : words.applyAndRerun}</button>
-      ${offersApplyFromHere ? button(words.applyFromHere, () => applyNow(row, value), words.applyFromHereHint) : nothing}`;
+      ${
+        offersApplyFromHere ? button(words.applyFromHere, () => applyNow(row, value), words.applyFromHereHint) : nothing
+      }`;
   }
 
   /** What to offer after a failed rerun. If the user has acted, those acts may be the cause, so offer to drop them. */

@@ -65,12 +65,14 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
       loadRunText();
       redraw();
     };
+    const highlightedLines = guard([text, errors], () => highlight(errors).map(highlightedLine));
     return html`<p class="edit-about">${words.introduction}</p>
       <div class="editor ${isFileDraggedOver ? 'over' : ''}" @dragover=${onDrag} @dragleave=${onDrag} @drop=${onDrag}>
         <div class="editor-page">
-          <div class="editor-lines" aria-hidden="true">${guard([text, errors], () => highlight(errors).map(highlightedLine))}</div>
+          <div class="editor-lines" aria-hidden="true">${highlightedLines}</div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
-            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)} ${ref(adoptTextArea)}
+            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(text)}
+            ${ref(adoptTextArea)}
             @input=${onInput} @keydown=${onKeyDown} @keyup=${redraw} @click=${redraw}></textarea>
         </div>
         ${isFileDraggedOver ? html`<p class="editor-drop">${words.dropHint}</p>` : nothing}
@@ -78,10 +80,13 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
       ${guard([text, caret], () => completions(text.slice(0, caret)))}
       ${errors.length === 0 ? nothing : html`<ol class="editor-errors">${errors.map(errorItem)}</ol>`}
       <div class="edit-foot">
-        <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys} @click=${run}>${words.run}</button>
-        <label class="quiet-button editor-file">${words.openFile}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${onFileChosen} /></label>
+        <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys}
+          @click=${run}>${words.run}</button>
+        <label class="quiet-button editor-file">${words.openFile}<input class="unseen" type="file"
+          accept=".story,.txt,text/plain" @change=${onFileChosen} /></label>
         ${text === runText ? nothing : button(loadedRunText === runText ? words.revert : words.loadCurrentRun, revert)}
-        <div id="story-state" class="editor-state" role="status">${fileMessage || (hasRunFailed ? words.runFailed : checkResult)}</div>
+        <div id="story-state" class="editor-state"
+          role="status">${fileMessage || (hasRunFailed ? words.runFailed : checkResult)}</div>
       </div>`;
   }
 
@@ -177,7 +182,8 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
   function errorItem(error: StoryError): TemplateResult {
     return html`<li>
-      <button type="button" class="plain" @click=${() => selectError(error)}>${words.errorLocation(error.line, error.column)}</button>
+      <button type="button" class="plain"
+        @click=${() => selectError(error)}>${words.errorLocation(error.line, error.column)}</button>
       <span class="error">${error.reason}</span></li>`;
   }
 
@@ -216,10 +222,15 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
       textArea?.setRangeText(word.endsWith('=') ? word : `${word} `, wordStart, beforeCaret.length, 'end');
       textArea?.dispatchEvent(new Event('input'));
     };
+    const proposals = completion?.proposals.map(
+      (word) =>
+        html`<li><button type="button" class="entry short"
+          @click=${() => insert(word)}><code>${word}</code></button></li>`,
+    );
     return html`<div class="editor-help">
       <p title=${command?.help ?? ''}>${usage}</p>
       <ul class="editor-proposals chips" aria-label=${words.suggestions} title=${words.suggestionsHint}>
-        ${completion?.proposals.map((word) => html`<li><button type="button" class="entry short" @click=${() => insert(word)}><code>${word}</code></button></li>`)}
+        ${proposals}
       </ul>
     </div>`;
   }
@@ -258,5 +269,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
 
 /** A line of the highlighted copy. Whitespace in this template would show in the editor. */
 function highlightedLine(tokens: readonly Token[]): TemplateResult {
-  return html`<div class=${tokens.some(isErrorToken) ? 'wrong' : ''}>${tokens.map(([style, text]) => html`<span class="is-${style}">${text}</span>`)}</div>`;
+  return html`<div class=${tokens.some(isErrorToken) ? 'wrong' : ''}>
+    ${tokens.map(([style, text]) => html`<span class="is-${style}">${text}</span>`)}
+  </div>`;
 }

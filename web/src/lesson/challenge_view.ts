@@ -17,7 +17,8 @@ const WAIT_BUTTON_MICROS = [100_000, 1_000_000, 10_000_000];
 
 /** A disabled button stays focusable, so that the keyboard does not lose its place. */
 const actionButton = (label: unknown, className: string, onClick: () => unknown, isEnabled = true) =>
-  html`<button type="button" class=${className} aria-disabled=${!isEnabled} @click=${() => isEnabled && onClick()}>${label}</button>`;
+  html`<button type="button" class=${className} aria-disabled=${!isEnabled}
+    @click=${() => isEnabled && onClick()}>${label}</button>`;
 
 const withGlossaryTerms = (text: string) => guard([text], () => withTerms(text));
 
@@ -56,7 +57,8 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
     // A goal that is still open after a failed ending can no longer be reached.
     const isMissed = failed && ending !== null && goalStates[index] === 'open';
     const state = isMissed ? 'broken' : (goalStates[index] ?? 'open');
-    return html`<li data-state=${state}><i aria-hidden="true"></i><span><span class="unseen">${words.goalStates[state]} </span>${text}</span></li>`;
+    const stateName = html`<span class="unseen">${words.goalStates[state]} </span>`;
+    return html`<li data-state=${state}><i aria-hidden="true"></i><span>${stateName}${text}</span></li>`;
   };
   const score = `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim();
   const solvedText = () => (play.isOwnWork ? score : words.solutionWasShown);
@@ -93,12 +95,17 @@ function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
     const onClick = () =>
       isEnabled ? play.move(line) : play.showNotice(isOver ? words.failed : words.moveUnavailable);
     // A no-break space keeps "broker" and its number on one line.
-    return html`<button type="button" class="move" aria-disabled=${!isEnabled} @click=${onClick}>${label.replace(/ (?=\d+$)/, '\u00a0')}</button>`;
+    return html`<button type="button" class="move" aria-disabled=${!isEnabled}
+      @click=${onClick}>${label.replace(/ (?=\d+$)/, '\u00a0')}</button>`;
   };
   const canStartEnding = !isOver && !play.hasEndingStarted;
+  const finishButton =
+    ending && actionButton(words.startTest, 'move finish', () => play.playLines(ending), canStartEnding);
   return html`<div class="moves" role="group" aria-label=${words.moves} ?data-solved=${verdict.solvedAt !== null}>
     <h3>${words.moves}</h3>
-    <div>${challenge.moves.map(moveButton)}${ending && actionButton(words.startTest, 'move finish', () => play.playLines(ending), canStartEnding)}</div>
+    <div>
+      ${challenge.moves.map(moveButton)}${finishButton}
+    </div>
     <p class="quiet">${words.moveCount(verdict.moves)} ${comparedWithFewest(challenge, null)}</p>
   </div>`;
 }
@@ -106,10 +113,15 @@ function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
 function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): TemplateResult {
   const { store } = play.context;
   const waitButton = (micros: number) =>
-    html`<button type="button" class="plain" aria-label=${words.waitFor(micros)} @click=${() => play.wait(micros)}>${formatDuration(micros)}</button>`;
+    html`<button type="button" class="plain" aria-label=${words.waitFor(micros)}
+      @click=${() => play.wait(micros)}>${formatDuration(micros)}</button>`;
   return html`<div class="challenge-time" role="group" aria-label=${words.time}>
     ${actionButton(words.oneStep, 'primary try', () => play.oneStep())}
-    ${store.state.playing === null ? actionButton(words.letItRun, 'primary', () => play.letItRun()) : actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }))}
+    ${
+      store.state.playing === null
+        ? actionButton(words.letItRun, 'primary', () => play.letItRun())
+        : actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }))
+    }
     <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAIT_BUTTON_MICROS.map(waitButton)}
       <span class="elapsed">${words.elapsed(formatSeconds(time - timeline.begin.time))}</span></div>
   </div>`;
@@ -129,11 +141,16 @@ function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResul
   const hintLabel = shownCount === 0 ? words.hint : words.anotherHint;
   const isSolutionListed = shownCount > hints.length && solution !== '';
   const hintTexts = hints.slice(0, shownCount).map((text) => html`<p>${withGlossaryTerms(text)}</p>`);
-  return html`<div class="hints" data-news=${shownCount > 0 ? `hint ${shownCount}` : nothing} role="status" aria-atomic="false" ?hidden=${solvedAt !== null && !store.state.story?.showsSolution}>
+  return html`<div class="hints" data-news=${shownCount > 0 ? `hint ${shownCount}` : nothing} role="status"
+    aria-atomic="false" ?hidden=${solvedAt !== null && !store.state.story?.showsSolution}>
       ${isSolutionListed ? html`<p><b>${words.solution}</b></p><ol>${solutionSteps(play.challenge)}</ol>` : hintTexts}
     </div>
     <div class="help-buttons">
-      ${offersHint ? actionButton(hintLabel, 'plain', () => saveNotes({ hints: shownCount + 1 })) : solution && actionButton(words.showSolution, 'plain', showSolution)}
+      ${
+        offersHint
+          ? actionButton(hintLabel, 'plain', () => saveNotes({ hints: shownCount + 1 }))
+          : solution && actionButton(words.showSolution, 'plain', showSolution)
+      }
       ${actionButton(pageWords.undo, 'plain', () => store.send({ kind: 'undo' }), store.state.actToUndo !== null)}
       ${actionButton(pageWords.startOver, 'plain', () => play.restart())}
       ${ownSolution && actionButton(words.replayOwnSolution, 'plain', () => play.replay(ownSolution))}

@@ -72,18 +72,27 @@ export class CourseDialog extends Modal {
       <p class="quiet">${summary} <span>${words.doneCount(this.#countDone(levels), levels.length)}</span></p>
       ${this.levelList(levels)}
     </li>`;
+    const notice = this.#notice && html`<p class="note">${this.#notice}</p>`;
     return html`<div class="course-head">
         <h2 id="course-title">${words.title}</h2>
         ${closeButton(() => this.#store.send({ kind: 'learn', page: null }))}
         <p class="quiet">${words.introduction}</p>
-        ${nextLevel && html`<button type="button" class="primary" autofocus @click=${() => this.#openLevel(nextLevel)}>${nextLabel(nextLevel.title)}</button>`}
+        ${
+          nextLevel &&
+          html`<button type="button" class="primary" autofocus
+            @click=${() => this.#openLevel(nextLevel)}>${nextLabel(nextLevel.title)}</button>`
+        }
       </div>
-      <div role="status">${this.#notice && html`<p class="note">${this.#notice}</p>`}${this.storageNote(this.#redraw)}</div>
+      <div role="status">${notice}${this.storageNote(this.#redraw)}</div>
       <ol class="chapters">${this.chapters.map(chapterItem)}</ol>
       <div class="course-foot">
         <p class="quiet">${this.#store.isFullPage ? words.storedLocally : words.notStored}</p>
         ${button(words.moveProgress, () => void this.#copyProgressLink())}
-        ${link && html`<label class="field">${words.linkLabel} ${link.copyStatus}<input class="input" readonly .value=${link.address} /></label>`}
+        ${
+          link &&
+          html`<label class="field">${words.linkLabel}
+            ${link.copyStatus}<input class="input" readonly .value=${link.address} /></label>`
+        }
       </div>`;
   }
 
@@ -124,9 +133,11 @@ export class CourseDialog extends Modal {
       this.#openLevel(level);
     };
     return html`<li data-state=${done ? 'holds' : 'open'}>
-      <a href=${this.#addressOf(name)} data-level=${name} aria-current=${name === this.#store.state.story?.level} @click=${onClick}>
+      <a href=${this.#addressOf(name)} data-level=${name} aria-current=${name === this.#store.state.story?.level}
+        @click=${onClick}>
         <i role=${done ? 'img' : nothing} aria-label=${done ? words.isDone : nothing}></i>
-        <span>${title} <small>${solutionText || scoreText || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>
+        <span>${title}
+          <small>${solutionText || scoreText || (hasQuestions ? words.predict : words.kinds[kind])}</small></span>
       </a>
     </li>`;
   }
@@ -139,6 +150,7 @@ export class CourseDialog extends Modal {
       this.progress.setAside();
       redraw();
     };
-    return html`<p class="note">${words.storageProblems[problem]} ${problem === 'refused' ? nothing : button(words.backUp, backUp, 'plain')}</p>`;
+    return html`<p class="note">${words.storageProblems[problem]}
+      ${problem === 'refused' ? nothing : button(words.backUp, backUp, 'plain')}</p>`;
   }
 }

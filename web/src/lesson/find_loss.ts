@@ -84,8 +84,12 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
       <div class="field"><span>${words.allowedFaults}</span>
         <div class="loss-kinds" role="group" aria-label=${words.allowedFaults}>${FAULT_KINDS.map(checkbox)}</div></div>
       <div class="loss-fields">
-        ${choiceField(words.maxFaults, asOptions(['1', '2', '3', '4', '5', '6']), [maxFaults], (maxFaults) => this.#change({ maxFaults }))}
-        ${choiceField(words.acks, [['', words.asConfigured], ...asOptions(['0', '1', 'all'])], [acks[tab]], (value) => this.#change({ acks: { ...acks, [tab]: value } }))}
+        ${choiceField(words.maxFaults, asOptions(['1', '2', '3', '4', '5', '6']), [maxFaults], (maxFaults) =>
+          this.#change({ maxFaults }),
+        )}
+        ${choiceField(words.acks, [['', words.asConfigured], ...asOptions(['0', '1', 'all'])], [acks[tab]], (value) =>
+          this.#change({ acks: { ...acks, [tab]: value } }),
+        )}
       </div>
       ${this.#search.view(words.search, () => this.#startSearch())}`;
   }
@@ -98,9 +102,12 @@ export class FindLossDialog extends TabbedDialog<Form['tab']> {
       this.#change({ paste: await readTextFiles([...files]) });
     };
     return html`<label class="field"><span class="hint">${words.pasteLabel}</span>
-        <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${EXAMPLE_PASTE} .value=${this.#form.paste}
-          @input=${(event: Event) => this.#change({ paste: inputValue(event) })} @drop=${(event: DragEvent) => readFiles(event, event.dataTransfer?.files)}></textarea></label>
+        <textarea class="input" rows="5" wrap="off" spellcheck="false" autocapitalize="off" placeholder=${EXAMPLE_PASTE}
+          .value=${this.#form.paste}
+          @input=${(event: Event) => this.#change({ paste: inputValue(event) })}
+          @drop=${(event: DragEvent) => readFiles(event, event.dataTransfer?.files)}></textarea></label>
       <label class="hint">${words.openFile}
-        <input type="file" multiple @change=${(event: Event) => readFiles(event, (event.target as HTMLInputElement).files)} /></label>`;
+        <input type="file" multiple
+          @change=${(event: Event) => readFiles(event, (event.target as HTMLInputElement).files)} /></label>`;
   }
 }

@@ -235,7 +235,8 @@ export class Learn {
     return html`${this.#lesson instanceof Questions ? outline : nothing}${course.storageNote(this.#draw)}
       <div class="level-nav" role="group" aria-label=${words.levels}>
         ${iconButton('stepBack', words.previous, () => this.#openNeighbour(-1))}
-        <button type="button" class="plain" aria-haspopup="dialog" @click=${() => this.#requestPage('')}>${label}</button>
+        <button type="button" class="plain" aria-haspopup="dialog"
+          @click=${() => this.#requestPage('')}>${label}</button>
         ${iconButton('step', words.skip, () => this.#openNeighbour(1))}
       </div>`;
   }

@@ -101,7 +101,8 @@ export class LossSearch {
       };
       const losingCase = cases[outcome.case];
       return html`<h3 class="error">${words.lossFound(outcome.faults.length)}</h3>
-        <p>${losingCase && words.searchedSettings(losingCase)}. ${cases.length > 1 ? words.weakestCombination(cases.length) : nothing}</p>
+        <p>${losingCase && words.searchedSettings(losingCase)}.
+          ${cases.length > 1 ? words.weakestCombination(cases.length) : nothing}</p>
         <ol>${outcome.faults.map((fault) => html`<li>${words.fault(fault)}</li>`)}</ol>
         ${button(words.play, playLoss, 'primary')}${assumptions}`;
     }
@@ -110,7 +111,9 @@ export class LossSearch {
       return outcome.refusingWithOneDown.includes(caseIndex) ? words.refusesWrites : nothing;
     };
     return html`<h3>${noLossHeadline}</h3>
-      ${cases.map((settings, index) => html`<p>${words.searchedSettings(settings)}. <strong>${warning(index)}</strong></p>`)}
+      ${cases.map(
+        (settings, index) => html`<p>${words.searchedSettings(settings)}. <strong>${warning(index)}</strong></p>`,
+      )}
       <p class="quiet">${words.searchSummary(runCount, stateCount, request.faults, request.allow)} ${words.method}</p>
       <p class="quiet">${words.notTried}</p>${assumptions}`;
   }

@@ -65,7 +65,8 @@ export class MetricCharts extends TabbedDialog<Tab> {
     if (!shownRun || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
     const all = [...(this.#history?.series.values() ?? [])];
     const charted = tab === 'all' ? all : ALERT_METRICS.flatMap((wanted) => all.filter(({ name }) => name === wanted));
-    return html`<p class="quiet">${words.introduction} ${shownRun.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
+    return html`<p class="quiet">${words.introduction}
+      ${shownRun.timeline.moments.length > MAX_MOMENTS ? words.sampled : nothing}</p>
       <ul>${charted.map((series) => this.#chart(series, shownRun))}</ul>`;
   }
 

@@ -96,7 +96,8 @@ export class Questions {
     const isPast =
       isRevealed && shownRun.position > ask.reveal.position && previousStop(shownRun).position >= ask.reveal.position;
     const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
-    return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast} aria-label=${words.predict}>
+    return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast}
+      aria-label=${words.predict}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
         <h3>${this.#questions.length === 1 ? words.predict : words.numbered(number, this.#questions.length)}</h3>
         <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.beforeQuestion}</p>
@@ -114,8 +115,10 @@ export class Questions {
       const resultIcon = answer.isRight ? 'holds' : 'broken';
       const spokenPrefix = answer.isRight ? words.rightAnswerPrefix : answer === chosen && words.ownAnswerPrefix;
       return html`<li data-state=${isExplained ? resultIcon : nothing}>
-        <button type="button" class="answer" aria-pressed=${answer === chosen} aria-disabled=${isRevealed} aria-keyshortcuts=${index + 1}
-          @click=${() => this.answer(index)}><i aria-hidden="true">${isExplained ? nothing : index + 1}</i><span><span class="unseen">${(isRevealed && spokenPrefix) || ''} </span>${answer.text}</span></button>
+        <button type="button" class="answer" aria-pressed=${answer === chosen} aria-disabled=${isRevealed}
+          aria-keyshortcuts=${index + 1}
+          @click=${() => this.answer(index)}><i aria-hidden="true">${isExplained ? nothing : index + 1}</i><span><span
+            class="unseen">${(isRevealed && spokenPrefix) || ''} </span>${answer.text}</span></button>
         ${isExplained ? html`<p>${answer.explanation}</p>` : nothing}
       </li>`;
     };

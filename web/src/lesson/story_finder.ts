@@ -68,7 +68,8 @@ export class StoryFinder extends Modal {
       html`<button type="button" class="quiet-button" aria-pressed=${word === this.#query}
         @click=${() => this.#showResults(word === this.#query ? '' : word)}>${word}</button>`;
     return html`<form role="search" @submit=${submit}>
-      <input type="search" aria-label=${words.search} placeholder=${words.placeholder} .value=${live(this.#query)} ?autofocus=${!isTouch}
+      <input type="search" aria-label=${words.search} placeholder=${words.placeholder} .value=${live(this.#query)}
+        ?autofocus=${!isTouch}
         autocapitalize="off" spellcheck="false" @input=${(event: Event) => this.#showResults(inputValue(event))} />
       <div role="group" aria-label=${words.examplesLabel}>${words.examples.map(exampleButton)}</div>
     </form>`;
@@ -87,7 +88,8 @@ export class StoryFinder extends Modal {
       const isCurrent = name === this.#store.state.story?.name;
       const facts = [captionCount !== undefined && words.storyLength(captionCount, minutes), isCurrent && words.isOpen];
       // `unsafeHTML` is safe here: the picture is SVG from our own build, and contains no text of any story.
-      return html`<li><button type="button" class="story-card" data-story=${name} aria-current=${isCurrent} @click=${() => this.#openStory(story)}>
+      return html`<li><button type="button" class="story-card" data-story=${name} aria-current=${isCurrent}
+        @click=${() => this.#openStory(story)}>
         ${unsafeHTML(picture)}
         <strong>${question ?? title}</strong>
         <span>${question === undefined ? summary : title}</span>

@@ -80,8 +80,8 @@ function voterCommands({ quorum }: Board, controller: string): Availability {
 
 const RARE_COMMANDS =
   `lose-disk, unregister, config process, config cluster, retention, hold-replica, release-replica, reassign cancel,
-  reassign list, delete-topic, describe, get-offsets, console-producer, print, hold, release, step, reset, transaction copy,
-  add-controller, bandwidth, capacity, config broker`.split(/,\s+/);
+  reassign list, delete-topic, describe, get-offsets, console-producer, print, hold, release, step, reset,
+  transaction copy, add-controller, bandwidth, capacity, config broker`.split(/,\s+/);
 
 /** Whether a menu keeps the entry under "More actions". A new command is shown until it is listed here. */
 export const isRare = (command: string, choice: string): boolean =>

@@ -84,7 +84,9 @@ function addReplica({ brokers }: Board, partitions: PartitionView[], replicaCoun
  */
 function restartWith(partitions: PartitionView[]): Intent {
   const brokers = Math.max(FREE_PLAY_BROKERS, ...partitions.flatMap(targetReplicas));
-  const topicOptions = `assignment=${partitions.map(targetReplicas).join('/')} min.insync.replicas=${partitions[0]?.minInsyncReplicas}`;
+  const topicOptions =
+    `assignment=${partitions.map(targetReplicas).join('/')} ` +
+    `min.insync.replicas=${partitions[0]?.minInsyncReplicas}`;
   const addedIds = Array.from({ length: brokers - FREE_PLAY_BROKERS }, (_, index) => FREE_PLAY_BROKERS + 1 + index);
   const delays = addedIds.map((id) => `${delayLine(`b${id}`)}\n`);
   const text = FREE_PLAY.replace('brokers=3', `brokers=${brokers}`)
@@ -97,7 +99,8 @@ function restartWith(partitions: PartitionView[]): Intent {
 
 const WELCOME_CAPTION = '"Kafka keeps three copies of this log." "Send a record, then crash the leader."';
 const RESTARTED_CAPTION =
-  '"Kafka cannot remove a partition, so the run has started again." "In a real cluster you would create a new topic and copy the records."';
+  '"Kafka cannot remove a partition, so the run has started again." ' +
+  '"In a real cluster you would create a new topic and copy the records."';
 
 /** The lines for a connection such as b3-b1. Healing also ends free play's own delay, which is then set again. */
 export const connectionLines = (connection: string) => ({

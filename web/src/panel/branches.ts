@@ -27,7 +27,11 @@ export function branchControls(state: State, send: Send): OptionalTemplate {
   return html`<div class="past" part="past">
     ${branches.length < 2 ? nothing : branchList(state, send)}
     <div class="past-ways">
-      ${canCompare ? historyButton('compare', { kind: 'switch-branch', branch: previous.id }, runName(previous)) : nothing}
+      ${
+        canCompare
+          ? historyButton('compare', { kind: 'switch-branch', branch: previous.id }, runName(previous))
+          : nothing
+      }
       ${actToUndo === null ? nothing : historyButton('undo', { kind: 'undo' }, actToUndo.label)}
       ${branchToRedo === null ? nothing : historyButton('redo', { kind: 'redo' })}
     </div>
@@ -59,9 +63,11 @@ function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
     const { value } = event.target as HTMLInputElement;
     send({ kind: 'rename-branch', branch: id, title: value === name ? (branch.title ?? '') : value });
   };
-  const goToButton = html`<button type="button" class="quiet-button" aria-label=${words.goToNamed(name)} @click=${() => send({ kind: 'switch-branch', branch: id })}>${words.goTo}</button>`;
+  const goToButton = html`<button type="button" class="quiet-button" aria-label=${words.goToNamed(name)}
+    @click=${() => send({ kind: 'switch-branch', branch: id })}>${words.goTo}</button>`;
   return html`<li class=${isCurrent ? 'here' : ''}>
-    <span class="branch-words"><input class="branch-name" aria-label=${words.nameField(name)} .value=${name} maxlength="80" size=${Math.max(MIN_NAME_FIELD_CHARACTERS, name.length)} @change=${rename} />
+    <span class="branch-words"><input class="branch-name" aria-label=${words.nameField(name)} .value=${name}
+      maxlength="80" size=${Math.max(MIN_NAME_FIELD_CHARACTERS, name.length)} @change=${rename} />
       <span class="quiet">${storyNote}${originNote}${words.laterActs(branch.laterActCount)}</span></span>
     ${isCurrent ? html`<span class="quiet">${words.isCurrent}</span>` : goToButton}
   </li>`;

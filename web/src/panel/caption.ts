@@ -16,12 +16,15 @@ export function caption(state: StateWithRun, send: Send): TemplateResult {
   const { shownRun, story } = state;
   const headline = shownRun.caption?.headline ?? (story?.title || words.untitled);
   const text = shownRun.caption?.text ?? story?.summary ?? '';
+  const secondary = state.playing === null ? secondaryButton(shownRun, send) : nothing;
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">
       <h2 id="headline">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
     </div>
-    <div class="caption-way">${nextButton(state, send)}${state.playing === null ? secondaryButton(shownRun, send) : nothing}${changesPopover(shownRun)}</div>
+    <div class="caption-way">
+      ${nextButton(state, send)}${secondary}${changesPopover(shownRun)}
+    </div>
     ${idleStopNote(state, send)}
   </section>`;
 }
@@ -57,8 +60,11 @@ function secondaryButton(shownRun: ShownRun, send: Send): OptionalTemplate {
 /** Lists every change since the user's act. The caption reports only the most important one. */
 function changesPopover({ narration }: ShownRun): OptionalTemplate {
   if (!narration?.changes.length) return nothing;
-  return html`<button type="button" class="plain suggestion" popovertarget="changes">${words.changesButton(narration.changes.length)}</button>
-    <ol id="changes" class="changes" popover aria-label=${words.changesTitle}>${narration.changes.map((change) => html`<li>${say(change)}</li>`)}</ol>`;
+  return html`<button type="button" class="plain suggestion"
+    popovertarget="changes">${words.changesButton(narration.changes.length)}</button>
+    <ol id="changes" class="changes" popover aria-label=${words.changesTitle}>
+      ${narration.changes.map((change) => html`<li>${say(change)}</li>`)}
+    </ol>`;
 }
 
 /** Says why playback stopped by itself. With the time line expanded, it also offers to go to the next timer. */

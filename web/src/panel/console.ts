@@ -21,7 +21,8 @@ export function consolePanel({ shownRun, console: view }: State, send: Send): un
     const { meaning } = (target as HTMLElement).dataset;
     if (meaning !== undefined) send({ kind: 'console-status', words: meaning });
   };
-  return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${showMeaning} @focusin=${showMeaning}>
+  return html`<section class="console ${isTerminal ? 'typing' : ''}" part="console" aria-labelledby="console-title"
+    @click=${showMeaning} @focusin=${showMeaning}>
     <div class="console-head">
       <h3 id="console-title">${pageWords.console}</h3>
       ${button(words.copy, (event) => copyOutput(event, send))}
@@ -35,8 +36,10 @@ export function consolePanel({ shownRun, console: view }: State, send: Send): un
 }
 
 function toolOutput(tool: Tool, outputs: readonly Printed[]): TemplateResult {
-  const transcriptEntry = ({ command, spans, done: hasFinished }: Printed) =>
-    html`<b class="ran">${command}</b>${'\n'}${explainedOutput(spans)}${hasFinished ? nothing : html`<i class="quiet">${words.waiting}</i>${'\n'}`}`;
+  const transcriptEntry = ({ command, spans, done: hasFinished }: Printed) => {
+    const waitingNote = hasFinished ? nothing : html`<i class="quiet">${words.waiting}</i>${'\n'}`;
+    return html`<b class="ran">${command}</b>${'\n'}${explainedOutput(spans)}${waitingNote}`;
+  };
   const content =
     tool === 'ran' ? outputs.map(transcriptEntry) : explainedOutput(outputs.flatMap(({ spans }) => spans));
   return html`${tool === 'ran' ? nothing : html`<code class="prompt">$ ${outputs[0]?.command}</code>`}
@@ -77,10 +80,31 @@ function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, sen
   const optionsOfTool = Object.entries(toolOptions[view.tool] ?? {});
   return html`<div class="console-tools">
     ${choiceButtons(words.tool, common, [view.tool], choose)}
-    ${dropDown(words.otherTool, [['', words.moreTools], ...others], COMMON_TOOLS.includes(view.tool) ? '' : view.tool, choose)}
-    ${topics.length > 1 ? dropDown(words.topic, [['', words.everyTopic], ...asOptions(topics)], view.topic ?? '', (topic) => changeView({ topic: topic || null })) : nothing}
-    ${clients.length > 1 ? dropDown(words.client, asOptions(clients), view.client ?? clients[0] ?? '', (client) => changeView({ client })) : nothing}
-    ${optionsOfTool.length > 0 ? dropDown(words.option, optionsOfTool, view.option, (option) => changeView({ option })) : nothing}
+    ${dropDown(
+      words.otherTool,
+      [['', words.moreTools], ...others],
+      COMMON_TOOLS.includes(view.tool) ? '' : view.tool,
+      choose,
+    )}
+    ${
+      topics.length > 1
+        ? dropDown(words.topic, [['', words.everyTopic], ...asOptions(topics)], view.topic ?? '', (topic) =>
+            changeView({ topic: topic || null }),
+          )
+        : nothing
+    }
+    ${
+      clients.length > 1
+        ? dropDown(words.client, asOptions(clients), view.client ?? clients[0] ?? '', (client) =>
+            changeView({ client }),
+          )
+        : nothing
+    }
+    ${
+      optionsOfTool.length > 0
+        ? dropDown(words.option, optionsOfTool, view.option, (option) => changeView({ option }))
+        : nothing
+    }
   </div>`;
 }
 

@@ -42,7 +42,8 @@ export function button(label: unknown, onClick: (event: Event) => void, classNam
 }
 
 export function iconButton(name: Icon, label: string, onClick: (event: Event) => void, css = 'plain icon-button') {
-  return html`<button type="button" class=${css} aria-label=${label} title=${label} @click=${onClick}>${icon(name)}</button>`;
+  return html`<button type="button" class=${css} aria-label=${label} title=${label}
+    @click=${onClick}>${icon(name)}</button>`;
 }
 
 export const closeButton = (onClick: (event: Event) => void, label: string = pageWords.close) =>
@@ -97,7 +98,8 @@ export function moveFocus(event: KeyboardEvent, selector: string, stepByKey: Rec
 export function tabList<T extends string>(label: string, tabs: Options<T>, chosen: T, choose: (tab: T) => void) {
   const onKey = (event: KeyboardEvent) => moveFocus(event, '[role=tab]', { ArrowLeft: -1, ArrowRight: 1 })?.click();
   const tabButton = ([tab, name]: Options<T>[number]) =>
-    html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1} data-name=${name} @click=${() => choose(tab)}>${name}</button>`;
+    html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1}
+      data-name=${name} @click=${() => choose(tab)}>${name}</button>`;
   return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${onKey}>${tabs.map(tabButton)}</div>`;
 }
 
@@ -143,5 +145,6 @@ export async function copyText(text: string): Promise<boolean> {
 
 /** Switches an optional layer of the stage on or off. */
 export function layerCheckbox(label: string, kind: 'idle-messages' | 'disk-layer', isShown: boolean, send: Send) {
-  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ kind, isOn: !isShown })} /> ${label}</label>`;
+  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)}
+    @change=${() => send({ kind, isOn: !isShown })} /> ${label}</label>`;
 }

@@ -18,9 +18,12 @@ export function eventLog(state: StateWithRun, send: Send): TemplateResult {
   const { shownRun } = state;
   const currentPartition = partitionInView(shownRun.board, state.selected, state.openPartition, shownRun.focus)?.name;
   const isAtNewestEvent = shownRun.log.at(-1)?.lastPosition === shownRun.position;
-  return html`<section class="happened ${tabVisibilityClass(state, 'happened')}" part="what-happened" aria-labelledby="happened-title">
+  return html`<section class="happened ${tabVisibilityClass(state, 'happened')}" part="what-happened"
+    aria-labelledby="happened-title">
     <h3 id="happened-title">${words.title}</h3>
-    <div class="log">${guard([shownRun.log, isAtNewestEvent, currentPartition], () => logLines(shownRun, currentPartition, send))}</div>
+    <div class="log">
+      ${guard([shownRun.log, isAtNewestEvent, currentPartition], () => logLines(shownRun, currentPartition, send))}
+    </div>
   </section>`;
 }
 
@@ -28,14 +31,17 @@ function logLines(shownRun: ShownRun, currentPartition: string | undefined, send
   if (shownRun.log.length === 0) return html`<p class="quiet">${words.empty}</p>`;
   const markedTerms = new Set<Term>();
   const lineItem = ({ position, lastPosition, time, message, rule, refused, partition }: LogLine) => {
-    const ruleButton = html`<button type="button" class="plain rule-sign" aria-haspopup="dialog" aria-label=${words.showRule} title=${words.showRule}
+    const ruleButton = html`<button type="button" class="plain rule-sign" aria-haspopup="dialog"
+      aria-label=${words.showRule} title=${words.showRule}
       @click=${(event: Event) => send({ kind: 'rule', rule: { name: rule, at: controlRect(event) } })}>§</button>`;
     const whyButton = html`<button type="button" class="plain ask-here" aria-label=${words.whyRefused}
       @click=${() => send({ kind: 'ask', question: { kind: 'refusal', position } })}>${pageWords.tabs.why}?</button>`;
     const isOfOtherPartition = partition !== null && partition !== currentPartition;
+    const partitionName = isOfOtherPartition ? html` <code>${partition}</code>` : nothing;
     return html`<li class=${lastPosition === shownRun.position ? 'newest' : ''}>
-      <button type="button" class="plain at" title=${words.goToEvent} @click=${() => send({ kind: 'go', position, time })}>${formatSeconds(time)}</button>
-      <span>${withTerms(say(message), markedTerms)}${ruleButton}${refused ? whyButton : nothing}${isOfOtherPartition ? html` <code>${partition}</code>` : nothing}</span>
+      <button type="button" class="plain at" title=${words.goToEvent}
+        @click=${() => send({ kind: 'go', position, time })}>${formatSeconds(time)}</button>
+      <span>${withTerms(say(message), markedTerms)}${ruleButton}${refused ? whyButton : nothing}${partitionName}</span>
     </li>`;
   };
   return html`<ol class="log-lines">${shownRun.log.map(lineItem)}</ol>`;

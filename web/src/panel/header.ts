@@ -32,7 +32,8 @@ function currentSection({ clusterOpen, story, shownRun }: State): Section {
 function headerContent(state: State, send: Send): TemplateResult {
   const current = currentSection(state);
   const sectionButton = (section: Section, intent: Intent) =>
-    html`<button type="button" class="way" aria-current=${section === current ? 'page' : nothing} @click=${() => send(intent)}>${words[section]}</button>`;
+    html`<button type="button" class="way" aria-current=${section === current ? 'page' : nothing}
+      @click=${() => send(intent)}>${words[section]}</button>`;
   // Free play that is already running is not started again: the button only closes "Your cluster", which may cover it.
   const toFreePlay: Intent = state.shownRun?.isFreePlay ? { kind: 'your-cluster', open: false } : { kind: 'free-play' };
   return html`<div class="header" part="header">
@@ -65,7 +66,8 @@ function headerContent(state: State, send: Send): TemplateResult {
  */
 function toolEntries(state: State, send: Send): TemplateResult {
   const entry = (label: string, intent: Intent, className = '', isPressed?: boolean) =>
-    html`<button type="button" class=${className} aria-pressed=${isPressed ?? nothing} @click=${() => send(intent)}>${label}</button>`;
+    html`<button type="button" class=${className} aria-pressed=${isPressed ?? nothing}
+      @click=${() => send(intent)}>${label}</button>`;
   const openClusterMenu = (event: Event) =>
     send({ kind: 'menu', target: { kind: 'cluster' }, at: toolsButtonOf(event)?.getBoundingClientRect() ?? null });
   const hasConsole = state.console !== null;
@@ -73,7 +75,8 @@ function toolEntries(state: State, send: Send): TemplateResult {
   return html`${entry(words.share, { kind: 'share', open: true }, 'narrow-only')}
     ${viewSwitches(state, 'narrow-only', send)}
     ${entry(words.produce, { kind: 'tab', tab: 'produce' }, 'acts')}
-    <button type="button" class="cluster-button" aria-haspopup="dialog" title=${words.clusterActions} @click=${openClusterMenu}>${words.cluster}</button>
+    <button type="button" class="cluster-button" aria-haspopup="dialog" title=${words.clusterActions}
+      @click=${openClusterMenu}>${words.cluster}</button>
     ${entry(words.settings, { kind: 'edit', editing: { tab: 'settings', owner: null } }, 'acts')}
     ${entry(words.console, { kind: 'console', view: hasConsole ? null : initialConsole }, 'console-button', hasConsole)}
     ${entry(words.ledger, { kind: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
@@ -89,8 +92,10 @@ function toolEntries(state: State, send: Send): TemplateResult {
  */
 export function viewSwitches(state: State, className: string, send: Send): TemplateResult {
   const toggle = (kind: 'overview' | 'internals', isOn: boolean) =>
-    html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]} @click=${() => send({ kind, isOn: !isOn })}>${words.viewSwitches[kind]}</button>`;
-  return html`${offersOverview(state) ? toggle('overview', hasOverview(state)) : nothing}${toggle('internals', state.internals)}`;
+    html`<button type="button" class=${className} aria-pressed=${isOn} title=${words.viewSwitchHints[kind]}
+      @click=${() => send({ kind, isOn: !isOn })}>${words.viewSwitches[kind]}</button>`;
+  const overviewToggle = offersOverview(state) ? toggle('overview', hasOverview(state)) : nothing;
+  return html`${overviewToggle}${toggle('internals', state.internals)}`;
 }
 
 /** Puts the menu below its button. */

@@ -22,10 +22,14 @@ function helpContent(close: () => void): TemplateResult {
   const link = (file: string, text: string) =>
     html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
   const glossary = allTerms.map((term) => html`<dt>${headingOf(term)}</dt><dd>${definitions[term]}</dd>`);
-  return html`<div class="help-head"><h2 id="help-title" tabindex="-1" autofocus>${words.title}</h2>${closeButton(close)}</div>
+  return html`<div class="help-head">
+    <h2 id="help-title" tabindex="-1" autofocus>${words.title}</h2>${closeButton(close)}
+  </div>
     <p>${words.description}</p>
     <p>${words.howToRead}</p>
-    ${isServedFromPackage ? [link('conformance.html', words.conformance), link('gallery.html', words.gallery)] : nothing}
+    ${
+      isServedFromPackage ? [link('conformance.html', words.conformance), link('gallery.html', words.gallery)] : nothing
+    }
     <h3>${words.globalKeys}</h3>
     ${keyList(keyHelp.global)}
     ${collapsible(words.stageKeys, keyList(keyHelp.stage))}
@@ -46,5 +50,7 @@ function keyList(rows: readonly KeyHelp[]): TemplateResult {
 }
 
 function leftOutChapter({ chapter, points }: (typeof leftOut)[number]): TemplateResult {
-  return html`<h4>${chapter}</h4><dl>${points.map(({ title, text }) => html`<dt>${title}</dt><dd>${withCode(text)}</dd>`)}</dl>`;
+  return html`<h4>${chapter}</h4><dl>
+    ${points.map(({ title, text }) => html`<dt>${title}</dt><dd>${withCode(text)}</dd>`)}
+  </dl>`;
 }

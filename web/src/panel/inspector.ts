@@ -18,15 +18,22 @@ export function inspectorPanel(state: StateWithRun, send: Send): unknown {
   const { inspection = null, questions = [] } = shownRun.inspectorContent ?? {};
   const isEngineLoaded = shownRun.inspectorContent !== null;
   const isSelectionGone = isEngineLoaded && inspection === null;
+  const openMenu = (event: Event) => send({ kind: 'menu', target: selected, at: controlRect(event) });
   const menuButton = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
-    @click=${(event: Event) => send({ kind: 'menu', target: selected, at: controlRect(event) })}>${menuWords.actions} …</button>`;
+    @click=${openMenu}>${menuWords.actions} …</button>`;
   const placeholder = html`<p class="quiet">${isSelectionGone ? menuWords.doesNotExist : menuWords.needsEngine}</p>`;
-  return html`<section class="inspector ${tabVisibilityClass(state, 'inspector')}" part="inspector" aria-labelledby="inspector-title">
+  const clearButton = button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }));
+  return html`<section class="inspector ${tabVisibilityClass(state, 'inspector')}" part="inspector"
+    aria-labelledby="inspector-title">
     <h3 id="inspector-title">${say(inspection?.title ?? pageWords.tabs.inspector)}</h3>
     <div class="inspector-actions">
-      ${isSelectionGone ? nothing : menuButton}${button(menuWords.clearSelection, () => send({ kind: 'select', entity: null }))}
+      ${isSelectionGone ? nothing : menuButton}${clearButton}
     </div>
-    ${inspection === null ? placeholder : [inspectionDetails(inspection, questionButtons(questions, send)), jmxMetrics(shownRun.metrics)]}
+    ${
+      inspection === null
+        ? placeholder
+        : [inspectionDetails(inspection, questionButtons(questions, send)), jmxMetrics(shownRun.metrics)]
+    }
   </section>`;
 }
 
@@ -42,9 +49,12 @@ function inspectionDetails({ notes, sections }: Inspection, questions: unknown):
     const label = term ? glossaryButton(say(name), term) : say(name);
     return factRow(label, say(value), withTerms(say(meaning), markedTerms));
   };
-  const section = ({ title, fields }: Inspection['sections'][number]) =>
-    html`${title === null ? nothing : html`<h4>${say(title)}</h4>`}${fields.length === 0 ? nothing : html`<dl class="facts">${fields.map(field)}</dl>`}`;
-  return html`${notes.map((note) => html`<p class="inspector-note">${withTerms(say(note), markedTerms)}</p>`)}${questions}
+  const section = ({ title, fields }: Inspection['sections'][number]) => {
+    const heading = title === null ? nothing : html`<h4>${say(title)}</h4>`;
+    return html`${heading}${fields.length === 0 ? nothing : html`<dl class="facts">${fields.map(field)}</dl>`}`;
+  };
+  const paragraphs = notes.map((note) => html`<p class="inspector-note">${withTerms(say(note), markedTerms)}</p>`);
+  return html`${paragraphs}${questions}
     ${sections.map(section)}`;
 }
 
@@ -52,10 +62,14 @@ function inspectionDetails({ notes, sections }: Inspection, questions: unknown):
 function jmxMetrics(metrics: readonly ExplainedMetric[]): unknown {
   if (metrics.length === 0) return nothing;
   const row = ({ mbean, name, value, meaning }: ExplainedMetric, i: number) =>
-    html`${mbean === metrics[i - 1]?.mbean ? nothing : html`<h4>${mbean}</h4>`}<dl class="facts">${factRow(name, String(value), say(meaning))}</dl>`;
+    html`${mbean === metrics[i - 1]?.mbean ? nothing : html`<h4>${mbean}</h4>`}<dl class="facts">
+      ${factRow(name, String(value), say(meaning))}
+    </dl>`;
   return collapsible(metricWords.title, html`<p class="quiet hint">${metricWords.note}</p>${metrics.map(row)}`);
 }
 
 function factRow(name: unknown, value: string, meaning: unknown): TemplateResult {
-  return html`<div><dt><code>${name}</code></dt><dd><code>${value}</code><span class="quiet">${meaning}</span></dd></div>`;
+  return html`<div>
+    <dt><code>${name}</code></dt><dd><code>${value}</code><span class="quiet">${meaning}</span></dd>
+  </div>`;
 }

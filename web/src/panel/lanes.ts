@@ -100,10 +100,16 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
     row('offsets', words.offsets, offsetChart(lane, xOf)),
     row('clients', words.clients, markRow(clients, words.clientLane(partition), LANE_HEIGHTS.clients, send)),
   ];
-  return html`<div class="lane-folds" aria-hidden="true"><svg width="100%" height="100%">${shortenedWaits(schedule)}</svg></div>
+  return html`<div class="lane-folds" aria-hidden="true">
+    <svg width="100%" height="100%">${shortenedWaits(schedule)}</svg>
+  </div>
     ${openPartitionRows}
     ${laneRows.otherIndexes.length === 0 ? nothing : otherPartitionList(laneRows.otherIndexes.length, laneData, send)}
-    ${row('acts', timeline.findings.length > 0 ? words.actsAndViolations : words.acts, markRow(acts, words.actLane, LANE_HEIGHTS.acts, send))}
+    ${row(
+      'acts',
+      timeline.findings.length > 0 ? words.actsAndViolations : words.acts,
+      markRow(acts, words.actLane, LANE_HEIGHTS.acts, send),
+    )}
     ${row('axis', '', timeAxis(schedule))}`;
 }
 
@@ -134,8 +140,10 @@ function bands(kind: 'leader' | 'isr', { lane, xOf, partition }: LaneData, send:
     const endTime = states[i + 1]?.time;
     const description = kind === 'isr' ? describe.isr(label, state.time, endTime) : describe.leader(state, endTime);
     // A nested svg clips a label that does not fit.
-    return svg`<svg class="band ${kind === 'isr' ? kind : epochColourClass(state)}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1}
-      x=${percent(from)} width=${percent(to - from)} y=${remOf((LANE_HEIGHTS[kind] - BAND.height) / 2)} height=${remOf(BAND.height)}>
+    return svg`<svg class="band ${kind === 'isr' ? kind : epochColourClass(state)}" role="button"
+      aria-label=${description} tabindex=${i === 0 ? 0 : -1}
+      x=${percent(from)} width=${percent(to - from)} y=${remOf((LANE_HEIGHTS[kind] - BAND.height) / 2)}
+      height=${remOf(BAND.height)}>
       <rect width="100%" height="100%" rx="2" />
       <text x=${remOf(BAND.textX)} y=${remOf(BAND.textY)} aria-hidden="true">${label}</text>
       <title>${description}</title>
@@ -154,7 +162,8 @@ function offsetChart({ offsets }: Lane, xOf: LaneData['xOf']): SVGTemplateResult
     bottom - ((offset - lowest) / (highest - lowest || 1)) * (bottom - OFFSET_CHART_PADDING);
   const steps = (field: 'logEndOffset' | 'highWatermark') =>
     intervals.map(({ state, from, to }, i) => `${i === 0 ? `M${from} ` : 'V'}${yOf(state[field])}H${to}`).join('');
-  return svg`<svg viewBox="0 0 1 ${LANE_HEIGHTS.offsets}" preserveAspectRatio="none" role="img" aria-label=${describe.offsets(offsets)}>
+  return svg`<svg viewBox="0 0 1 ${LANE_HEIGHTS.offsets}" preserveAspectRatio="none" role="img"
+    aria-label=${describe.offsets(offsets)}>
     <path class="log-end" d=${steps('logEndOffset')} /><path class="high-watermark" d=${steps('highWatermark')} />
     <title>${describe.offsets(offsets)}</title>
   </svg>`;
@@ -171,13 +180,19 @@ function otherPartitionList(count: number, { otherPartitions, xOf }: LaneData, s
   };
   const rows = otherPartitions.map(
     ({ partition, row, lane }, i) =>
-      html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * LANE_HEIGHTS.other)}`}>
-        <button type="button" class="lane-name" title=${partition} aria-label=${words.showInFull(partition)} tabindex=${i === 0 ? 0 : -1}
+      html`<div class="lane other" data-lane="other" data-partition=${partition}
+        .style=${`top: ${remOf(row * LANE_HEIGHTS.other)}`}>
+        <button type="button" class="lane-name" title=${partition} aria-label=${words.showInFull(partition)}
+          tabindex=${i === 0 ? 0 : -1}
           @click=${() => send({ kind: 'open-partition', partition })}>${partitionName(partition)}</button>
-        <svg class="lane-line" height=${remOf(LANE_HEIGHTS.other)} role="img" aria-label=${describe.thinLane(partition, lane?.bands ?? [])}>${lane && thinLane(lane, xOf)}</svg>
+        <svg class="lane-line" height=${remOf(LANE_HEIGHTS.other)} role="img"
+          aria-label=${describe.thinLane(partition, lane?.bands ?? [])}>
+          ${lane && thinLane(lane, xOf)}
+        </svg>
       </div>`,
   );
-  return html`<div class="other-lanes" role="group" aria-label=${words.otherPartitions} .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`}
+  return html`<div class="other-lanes" role="group" aria-label=${words.otherPartitions}
+    .style=${`--rows: ${Math.min(VISIBLE_LANES + 0.5, count)}`}
     @scroll=${onScroll} @keydown=${(event: KeyboardEvent) => moveFocus(event, 'button', { ArrowUp: -1, ArrowDown: 1 })}>
     <div .style=${`height: ${remOf(count * LANE_HEIGHTS.other)}`}>${rows}</div>
   </div>`;
@@ -186,7 +201,8 @@ function otherPartitionList(count: number, { otherPartitions, xOf }: LaneData, s
 /** The partition's number has its own span, so that it stays visible when the topic's name is truncated. */
 function partitionName(partition: string): TemplateResult {
   const dash = partition.lastIndexOf('-');
-  return html`<span class="partition" title=${partition}><span>${partition.slice(0, dash)}</span><span>${partition.slice(dash)}</span></span>`;
+  return html`<span class="partition"
+    title=${partition}><span>${partition.slice(0, dash)}</span><span>${partition.slice(dash)}</span></span>`;
 }
 
 /** A bar for the leader, above a line for the ISR. The line is dashed where the ISR is below its largest size. */
@@ -195,11 +211,13 @@ function thinLane({ bands }: Lane, xOf: LaneData['xOf']): SVGTemplateResult[] {
   const largestIsr = Math.max(...bands.map(({ isr }) => isr.length));
   const leaderBars = intervalsOf(bands, xOf, bandLabel.leader).map(
     ({ state, from, to }) =>
-      svg`<rect class="thin ${epochColourClass(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(leaderY)} height=${remOf(leaderHeight)} />`,
+      svg`<rect class="thin ${epochColourClass(state)}" x=${percent(from)} width=${percent(to - from)}
+        y=${remOf(leaderY)} height=${remOf(leaderHeight)} />`,
   );
   const isrLines = intervalsOf(bands, xOf, bandLabel.isr).map(
     ({ state, from, to }) =>
-      svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(isrY)} y2=${remOf(isrY)} />`,
+      svg`<line class="thin-isr ${state.isr.length < largestIsr ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)}
+        y1=${remOf(isrY)} y2=${remOf(isrY)} />`,
   );
   return [...leaderBars, ...isrLines];
 }
@@ -207,7 +225,8 @@ function thinLane({ bands }: Lane, xOf: LaneData['xOf']): SVGTemplateResult[] {
 /** Shades the waits that playback shortens, across all lanes. */
 function shortenedWaits({ segments, durationMs }: PlaybackSchedule): SVGTemplateResult[] {
   const shade = ({ startMs, endMs }: (typeof segments)[number]) =>
-    svg`<rect class="fold" x=${percent(startMs / durationMs)} width=${percent((endMs - startMs) / durationMs)} height="100%" />`;
+    svg`<rect class="fold" x=${percent(startMs / durationMs)} width=${percent((endMs - startMs) / durationMs)}
+      height="100%" />`;
   return segments.filter(({ mode }) => mode === 'skip').map(shade);
 }
 
@@ -219,7 +238,8 @@ function timeAxis(schedule: PlaybackSchedule): unknown[] {
   });
   const tick = (label: string, i: number) =>
     svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / AXIS_TICK_COUNT)} overflow="visible">
-      <line y2=${remOf(AXIS_TICK.height)} /><text x=${remOf(AXIS_TICK.textX)} y=${remOf(AXIS_TICK.height)}>${label}</text></svg>`;
+      <line y2=${remOf(AXIS_TICK.height)} /><text x=${remOf(AXIS_TICK.textX)}
+        y=${remOf(AXIS_TICK.height)}>${label}</text></svg>`;
   return labels.map((label, i) => (label === labels[i - 1] ? nothing : tick(label, i)));
 }
 

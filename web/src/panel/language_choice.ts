@@ -19,8 +19,10 @@ export function languageChoice(): unknown {
   const options = [{ code: 'en', name: 'English' }, ...translations].map(
     ({ code, name }) => html`<option value=${code} lang=${code} ?selected=${code === currentCode}>${name}</option>`,
   );
+  const onChange = ({ target }: Event) => switchTo((target as HTMLSelectElement).value);
   return html`<div class="language-choice" ?data-translated=${currentCode !== 'en'}>
-    <label>${words.label} <select @change=${({ target }: Event) => switchTo((target as HTMLSelectElement).value)}>${options}</select></label>
+    <label>${words.label}
+      <select @change=${onChange}>${options}</select></label>
     <p>${words.modelMade}</p>
   </div>`;
 }

@@ -31,7 +31,9 @@ export function ledgerPanel({ shownRun, ledger: view, diskLayer }: State, send: 
     <div class="ledger-head">
       <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
       <p class="quiet ledger-summary">${say(content.summary)}</p>
-      ${choiceButtons(words.viewSelector, optionsFromLabels(words.views), [view.part], (part) => send({ kind: 'ledger-part', part }))}
+      ${choiceButtons(words.viewSelector, optionsFromLabels(words.views), [view.part], (part) =>
+        send({ kind: 'ledger-part', part }),
+      )}
       ${closeButton(close, words.close)}
     </div>
     <div class="ledger-scroll">${guard([content, view, diskLayer], body)}</div>
@@ -62,7 +64,9 @@ function recordTable(content: ExplainedLedger, view: OpenLedger, diskLayer: bool
     </table>
     ${omittedRowsNote === null ? nothing : html`<p class="quiet ledger-note">${say(omittedRowsNote)}</p>`}
     <div class="ledger-legend quiet">
-      ${Object.entries(COPY_SHAPES).map(([where, shape]) => html`<span class="sample">${symbol(shape)} ${words[where as CopyPlace]}</span>`)}
+      ${Object.entries(COPY_SHAPES).map(
+        ([where, shape]) => html`<span class="sample">${symbol(shape)} ${words[where as CopyPlace]}</span>`,
+      )}
       <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.processDown}</span>
       ${layerCheckbox(words.showFlushed, 'disk-layer', diskLayer, send)}
     </div>`;
@@ -75,7 +79,8 @@ function recordRow(row: LedgerRow, history: History | null, send: Send): Templat
   const toggle = () =>
     send({ kind: 'ledger-row', row: isOpen ? null : { producer, n }, record: isOpen ? null : recordEntityOf(row) });
   return html`<tr class="ledger-row ${row.fate} ${isOpen ? 'open' : ''}" @click=${toggle}>
-      <th scope="row" class="record"><button type="button" class="plain" aria-expanded=${isOpen}>${symbol(CHEVRON, 'opener')}${ledgerCells.name(row)}</button></th>
+      <th scope="row" class="record"><button type="button" class="plain"
+        aria-expanded=${isOpen}>${symbol(CHEVRON, 'opener')}${ledgerCells.name(row)}</button></th>
       <td class="producer">${producer}</td>
       <td class="with">${row.acks}</td>
       <td class="place">${ledgerCells.location(row)}</td>
@@ -83,12 +88,19 @@ function recordRow(row: LedgerRow, history: History | null, send: Send): Templat
       <td class="copies">${row.copies.map(copyOnBroker)}</td>
       <td class="fate">${symbol(FATE_SHAPES[fateSign(row)])} ${ledgerCells.fate(row)}</td>
     </tr>
-    ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${recordHistory(row, history)}</td></tr>` : nothing}`;
+    ${
+      isOpen
+        ? html`<tr class="ledger-chain"><td class="text" colspan="7">${recordHistory(row, history)}</td></tr>`
+        : nothing
+    }`;
 }
 
 function copyOnBroker(copy: LedgerCopy): TemplateResult {
   const description = ledgerCells.copy(copy);
-  return html`<span class="copy ${copy.process === 'down' ? 'down' : ''}" title=${description}><span aria-hidden="true"><span class="broker">${copy.broker}</span>${symbol(COPY_SHAPES[copyPlace(copy)])}</span><span class="unseen">${description}; </span></span>`;
+  const shape = symbol(COPY_SHAPES[copyPlace(copy)]);
+  const sign = html`<span aria-hidden="true"><span class="broker">${copy.broker}</span>${shape}</span>`;
+  return html`<span class="copy ${copy.process === 'down' ? 'down' : ''}"
+    title=${description}>${sign}<span class="unseen">${description}; </span></span>`;
 }
 
 /**
@@ -98,7 +110,8 @@ function copyOnBroker(copy: LedgerCopy): TemplateResult {
 function recordHistory(row: LedgerRow, { problems, steps }: History): TemplateResult {
   const markedTerms = new Set<Term>();
   const remedy = ({ settings, reason }: Problem['prevention']['remedies'][number]) =>
-    html`<li>${settings.map((setting, i) => html`${i === 0 ? '' : ' '}<code>${say(setting)}</code>`)}: ${say(reason)}</li>`;
+    html`<li>${settings.map((setting, i) => html`${i === 0 ? '' : ' '}<code>${say(setting)}</code>`)}:
+      ${say(reason)}</li>`;
   const problem = ({ message, prevention: { title, remedies } }: Problem) =>
     html`<div class="verdict"><p>${withTerms(say(message), markedTerms)}</p><p class="kept-with">${say(title)}</p>
       ${remedies.length === 0 ? nothing : html`<ul class="remedies">${remedies.map(remedy)}</ul>`}</div>`;

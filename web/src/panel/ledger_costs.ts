@@ -17,9 +17,22 @@ export function costTables(costs: Costs): TemplateResult {
   const noLatencies = html`<h4>${words.latencyTitle}</h4><p class="quiet">${words.noLatencies}</p>`;
   const omitted = omittedCount === 0 ? nothing : html`<p class="quiet">+ ${plural(omittedCount, 'replica')}</p>`;
   return html`<div class="costs">
-    <div>${latencies.length === 0 ? noLatencies : html`${table(words.latencyTitle, words.latencyColumns, latencyRows)}<p class="quiet">${words.latencyNote}</p>`}</div>
-    <div>${table(words.bytesTitle, Object.values(words.byteColumns), byteRows)}<p class="quiet">${words.bytesNote}</p></div>
-    ${replicas.length === 0 ? nothing : collapsible(words.replicaSizes, [table('', words.sizeColumns, sizeRows), omitted])}
+    <div>
+      ${
+        latencies.length === 0
+          ? noLatencies
+          : html`${table(words.latencyTitle, words.latencyColumns, latencyRows)}<p
+            class="quiet">${words.latencyNote}</p>`
+      }
+    </div>
+    <div>
+      ${table(words.bytesTitle, Object.values(words.byteColumns), byteRows)}<p class="quiet">${words.bytesNote}</p>
+    </div>
+    ${
+      replicas.length === 0
+        ? nothing
+        : collapsible(words.replicaSizes, [table('', words.sizeColumns, sizeRows), omitted])
+    }
   </div>`;
 }
 
@@ -28,7 +41,11 @@ function table(caption: string, columns: string[], rows: unknown[][]): TemplateR
   const cell = (value: unknown) =>
     html`<td class="number">${typeof value === 'number' ? withThousandsSeparators(value) : value}</td>`;
   return html`<table>${caption === '' ? nothing : html`<caption>${caption}</caption>`}
-    <thead><tr>${columns.map((name, index) => html`<th scope="col" class=${index === 0 ? '' : 'number'}>${name}</th>`)}</tr></thead>
-    <tbody>${rows.map(([header, ...values]) => html`<tr><th scope="row">${header}</th>${values.map(cell)}</tr>`)}</tbody>
+    <thead>
+      <tr>${columns.map((name, index) => html`<th scope="col" class=${index === 0 ? '' : 'number'}>${name}</th>`)}</tr>
+    </thead>
+    <tbody>
+      ${rows.map(([header, ...values]) => html`<tr><th scope="row">${header}</th>${values.map(cell)}</tr>`)}
+    </tbody>
   </table>`;
 }

@@ -8,7 +8,8 @@ import { icon } from './icon';
 
 /** A sample record, named C at offset 2, below or above the high watermark. */
 const record = (state: 'below' | 'above', { epoch = 0, isLost = false } = {}) =>
-  html`<span class="st-record epoch-${epoch}" data-state=${state} ?data-doomed=${isLost}><b>C</b><small>2</small></span>`;
+  html`<span class="st-record epoch-${epoch}" data-state=${state}
+    ?data-doomed=${isLost}><b>C</b><small>2</small></span>`;
 
 /** The sample that stands beside each explanation of `words.meanings`. `flag` is the symbol of the high watermark. */
 const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
@@ -35,5 +36,6 @@ function fillPopover({ target, newState }: ToggleEvent): void {
 }
 
 export const stageLegend = (): TemplateResult => html`
-  <button type="button" class="way" popovertarget="stage-legend" aria-label=${words.title}>${icon('question')}<span>${words.title}</span></button>
+  <button type="button" class="way" popovertarget="stage-legend"
+    aria-label=${words.title}>${icon('question')}<span>${words.title}</span></button>
   <dl id="stage-legend" class="stage-legend" popover aria-label=${words.title} @beforetoggle=${fillPopover}></dl>`;

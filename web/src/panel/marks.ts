@@ -35,7 +35,8 @@ export const MARK_SHAPES: Record<string, SVGTemplateResult> = {
 export function markRow(marks: readonly LaneMark[], label: string, laneHeight: number, send: Send): unknown {
   // A nested svg can be positioned by a percentage while its shape stays in px.
   const markNode = ({ x, sign, description }: LaneMark, i: number) =>
-    svg`<svg class="mark ${sign}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1} x="${x * 100}%" y=${remOf(laneHeight / 2)} overflow="visible">
+    svg`<svg class="mark ${sign}" role="button" aria-label=${description} tabindex=${i === 0 ? 0 : -1} x="${x * 100}%"
+      y=${remOf(laneHeight / 2)} overflow="visible">
       <circle class="ring" r="9" />${MARK_SHAPES[sign]}<title>${description}</title>
     </svg>`;
   return marks.length === 0 ? nothing : seekingToolbar('marks', label, marks, marks.map(markNode), send);

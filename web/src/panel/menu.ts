@@ -51,7 +51,8 @@ export function menuDialog(state: State, send: Send): TemplateResult {
     dialog.querySelector<HTMLElement>('.entry, .primary')?.focus();
   };
   const closeIfOnBackdrop = (event: Event) => event.target === event.currentTarget && close();
-  return html`<dialog class="menu" aria-labelledby="menu-title" ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
+  return html`<dialog class="menu" aria-labelledby="menu-title"
+    ${whenChanged([JSON.stringify([open?.target, open?.formKey])], onNewContent)}
     @cancel=${onCancel} @close=${close} @toggle=${onToggle} @keydown=${moveAmongEntries} @click=${closeIfOnBackdrop}>
     ${open === null || run === null ? nothing : menuContent(state, run, open, send)}
   </dialog>`;
@@ -111,12 +112,18 @@ function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu
   if (isServer(target)) rareRows.push(row(words.selectMore, { kind: 'select-more' }, send));
   const connectionButton = (target: Menu['connections'][number]) =>
     button(words.connectionWith(target.to), () => send({ kind: 'menu', target }), 'entry short');
-  return html`${target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing}
+  const filter =
+    target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing;
+  return html`${filter}
     ${errorNote(error)}
     ${sections.length + connections.length === 0 ? html`<p class="quiet">${words.nothingToDo}</p>` : nothing}
     ${rows({ rare: false })}${clusterAndGroupRows(shownRun, target, send)}
     ${rareRows.length === 0 ? nothing : collapsible(words.moreActions, rareRows)}
-    ${connections.length === 0 ? nothing : collapsible(words.connections, html`<div class="chips">${connections.map(connectionButton)}</div>`)}`;
+    ${
+      connections.length === 0
+        ? nothing
+        : collapsible(words.connections, html`<div class="chips">${connections.map(connectionButton)}</div>`)
+    }`;
 }
 
 function row([label, help = '']: readonly string[], intent: Intent, send: Send, optionsButton: unknown = nothing) {
@@ -130,7 +137,8 @@ function commandRow(entry: MenuEntry, send: Send): TemplateResult {
   const runsAtOnce = intent.kind === 'act';
   const restriction = entry.applicableNodes.length === 0 ? '' : ` (${words.appliesOnlyTo(entry.applicableNodes)})`;
   const label = `${entryLabel(entry)}${runsAtOnce ? '' : ' …'}${restriction}`;
-  const optionsButton = html`<button type="button" class="plain icon-button" aria-label=${words.optionsOf(entry.label)} title=${words.options}
+  const optionsButton = html`<button type="button" class="plain icon-button" aria-label=${words.optionsOf(entry.label)}
+    title=${words.options}
     @click=${() => send({ kind: 'menu-form', key: entry.key })}>${icon('options')}</button>`;
   const help = words.electionHelp[entry.choice] ?? entry.command.summary;
   return row([label, help], intent, send, runsAtOnce && entry.fields.length > 0 ? optionsButton : nothing);
@@ -173,7 +181,12 @@ function clusterAndGroupRows(shownRun: ShownRun, target: MenuTarget, send: Send)
     const chosen = QUORUMS.find((quorum) => words.quorum(quorum) === label);
     if (chosen && label !== current) send({ kind: 'controllers', ...chosen });
   };
-  return html`${addMember}${row(words.addTransactionalProducer, { kind: 'act', line: addTransactionalProducerLines(shownRun) }, send)}
+  const addProducer = row(
+    words.addTransactionalProducer,
+    { kind: 'act', line: addTransactionalProducerLines(shownRun) },
+    send,
+  );
+  return html`${addMember}${addProducer}
     ${choiceField(words.controllersLabel, asOptions(QUORUMS.map(words.quorum)), [current], choose)}`;
 }
 
@@ -182,8 +195,18 @@ function trafficFilter({ formValues, trafficKinds }: State, from: string, to: st
   const { direction: directionKey, traffic: trafficKey } = CONNECTION_FIELDS;
   const setField = (key: string) => (value: string) => send({ kind: 'menu-input', key, value });
   return html`<div class="ways">
-    ${choiceButtons(words.direction, Object.entries(words.directions(from, to)), [formValues[directionKey] ?? 'both'], setField(directionKey))}
-    ${dropDown(words.traffic, [['', words.allTraffic], ...asOptions(trafficKinds)], formValues[trafficKey] ?? '', setField(trafficKey))}
+    ${choiceButtons(
+      words.direction,
+      Object.entries(words.directions(from, to)),
+      [formValues[directionKey] ?? 'both'],
+      setField(directionKey),
+    )}
+    ${dropDown(
+      words.traffic,
+      [['', words.allTraffic], ...asOptions(trafficKinds)],
+      formValues[trafficKey] ?? '',
+      setField(trafficKey),
+    )}
   </div>`;
 }
 
@@ -193,8 +216,14 @@ export function selectionBar({ shownRun, selected, alsoSelected, isAddingToSelec
   const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shownRun.board, entity) ?? []);
   const openMenu = (event: Event) => send({ kind: 'menu', target: { kind: 'several', nodes }, at: controlRect(event) });
   return html`<div class="selection" part="selection" role="group" aria-label=${words.joinProcessNames(nodes)}>
-    <p role="status"><strong>${words.joinProcessNames(nodes)}</strong> ${isAddingToSelection ? words.chooseMore : nothing}</p>
-    ${alsoSelected.length === 0 ? nothing : html`<button type="button" class="primary" aria-haspopup="dialog" @click=${openMenu}>${words.actOnAll}</button>`}
+    <p role="status"><strong>${words.joinProcessNames(nodes)}</strong>
+      ${isAddingToSelection ? words.chooseMore : nothing}</p>
+    ${
+      alsoSelected.length === 0
+        ? nothing
+        : html`<button type="button" class="primary" aria-haspopup="dialog"
+          @click=${openMenu}>${words.actOnAll}</button>`
+    }
     ${button(words.clearSelection, () => send({ kind: 'select', entity: null }))}
   </div>`;
 }

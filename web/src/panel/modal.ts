@@ -81,8 +81,13 @@ export class TabbedDialog<Tab extends string> extends Modal {
     const { name, words, panel, onTabChange, onClose } = this.#options;
     if (tab === null) this.close();
     else
-      this.show(html`<div class="tabbed-head"><h2 id="${name}-title">${words.title}</h2>${closeButton(() => onClose())}</div>
+      this.show(html`<div class="tabbed-head">
+        <h2 id="${name}-title">${words.title}</h2>${closeButton(() => onClose())}
+      </div>
         ${tabList(words.title, optionsFromLabels(words.tabs), tab, onTabChange)}
-        ${keyed(tab, html`<div class="${name}-panel ${tab}" role="tabpanel" aria-label=${words.tabs[tab]}>${panel(tab)}</div>`)}`);
+        ${keyed(
+          tab,
+          html`<div class="${name}-panel ${tab}" role="tabpanel" aria-label=${words.tabs[tab]}>${panel(tab)}</div>`,
+        )}`);
   }
 }

@@ -76,6 +76,11 @@ export function notKafkaBanner(rulesOff: readonly string[], isMinimal: boolean, 
   const openRules = () => send({ kind: 'edit', editing: { tab: 'rules', owner: null } });
   return html`<div class="not-kafka" part="not-kafka" role="status">
     <p><strong>${pageWords.notKafka}</strong> ${pageWords.rulesOff(rulesOff)}</p>
-    ${isMinimal ? nothing : html`<button type="button" class="quiet-button" aria-haspopup="dialog" @click=${openRules}>${pageWords.openRules}</button>`}
+    ${
+      isMinimal
+        ? nothing
+        : html`<button type="button" class="quiet-button" aria-haspopup="dialog"
+          @click=${openRules}>${pageWords.openRules}</button>`
+    }
   </div>`;
 }

@@ -41,5 +41,6 @@ export function onDemand(isOpen: boolean, draw: (panels: typeof import('./panels
   if (lazyPanels !== null) return draw(lazyPanels);
   if (!isOpen) return nothing;
   void fetchPanels();
-  return html`<p class="loading for-panel" role="status">${hasDownloadFailed ? panelMissing : partLoading('panel')}</p>`;
+  return html`<p class="loading for-panel"
+    role="status">${hasDownloadFailed ? panelMissing : partLoading('panel')}</p>`;
 }

@@ -35,13 +35,18 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
   const showsCluster = !isMinimal && state.clusterOpen && !isClusterLoading && state.progressPercent === null;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
   return html`<section class="playground ${isMinimal ? 'bare' : ''}" lang=${language ? language.tag : 'en'}
-      aria-label=${pageWords.playgroundLabel(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
+      aria-label=${pageWords.playgroundLabel(storyTitle(state.story?.title ?? ''))}
+    @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send)}
       <div class="cluster-page" ?hidden=${!showsCluster}></div>
       <div class="main">
         ${notices(state, isMinimal, send)}
         ${hasRun(state) ? caption(state, send) : nothing}
-        ${isSelectingSeveral ? fullPageOnly(isSelectingSeveral, ({ selectionBar }) => selectionBar(state, send)) : nothing}
+        ${
+          isSelectingSeveral
+            ? fullPageOnly(isSelectingSeveral, ({ selectionBar }) => selectionBar(state, send))
+            : nothing
+        }
         <div class="overview" ?hidden=${!hasOverview(state)}></div>
         ${showAllBrokersButton(state, send)}
         <div class="board" ?data-internals=${state.internals} ?hidden=${!hasRun(state)}></div>
@@ -64,7 +69,9 @@ function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
   const dismiss = shownRun && (() => send({ kind: 'dismiss' }));
   const panicLink = problem?.kind === 'engine-stopped' ? state.linkToReproducePanic : null;
   const loadingText = loadingPart === null ? pageWords.loadingEngine(state.queuedActCount) : partLoading(loadingPart);
-  return html`${problem === null ? nothing : problemBanner(problem, () => send({ kind: 'recover' }), dismiss, panicLink)}
+  const problemNotice =
+    problem === null ? nothing : problemBanner(problem, () => send({ kind: 'recover' }), dismiss, panicLink);
+  return html`${problemNotice}
     ${loadingPart !== null || state.isWaitingForDownload ? loadingNote(loadingText) : nothing}
     ${state.editing === null ? progressBar(state.progressPercent, send) : nothing}
     ${notKafkaBanner(shownRun?.board.rulesOff ?? [], isMinimal, send)}`;

@@ -64,10 +64,15 @@ function partitionField({ shownRun, draft }: StateWithRun, change: ChangeDraft):
       ? textField('partition', isAuto ? '' : draft.partition, words.partitionByKey, choose)
       : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
           ${choiceButtons(words.partition, options, [String(draft.partition)], choose)}</div>`;
-  return html`${field}${isAuto ? html`<p class="quiet hint">${words.partitionHint(draft.key, shownRun.keyPartition)}</p>` : nothing}`;
+  const hint = isAuto
+    ? html`<p class="quiet hint">${words.partitionHint(draft.key, shownRun.keyPartition)}</p>`
+    : nothing;
+  return html`${field}${hint}`;
 }
 
 function textField(name: keyof Draft, value: string | number, placeholder: string, onInput: (text: string) => void) {
-  return html`<label class="field ${name}"><span>${words[name]}</span><input class="input" name=${name} .value=${live(String(value))}
-    placeholder=${placeholder} spellcheck="false" autocapitalize="off" enterkeyhint="send" @input=${(event: Event) => onInput(inputValue(event))} /></label>`;
+  return html`<label class="field ${name}"><span>${words[name]}</span><input class="input" name=${name}
+    .value=${live(String(value))}
+    placeholder=${placeholder} spellcheck="false" autocapitalize="off" enterkeyhint="send"
+    @input=${(event: Event) => onInput(inputValue(event))} /></label>`;
 }

@@ -18,20 +18,29 @@ export function rulePopover(state: State, send: Send): TemplateResult {
   const rule = eventRules.find(({ name }) => name === request?.name);
   const onToggle = ({ newState }: ToggleEvent) => newState === 'closed' && send({ kind: 'rule', rule: null });
   return html`<div class="definition rule" popover role="dialog" aria-label=${words.title} @toggle=${onToggle}
-    ${whenChanged([request], (popover) => request && openAt(popover, request.at))}>${rule && ruleContent(rule, state)}</div>`;
+    ${whenChanged([request], (popover) => request && openAt(popover, request.at))}>
+    ${rule && ruleContent(rule, state)}
+  </div>`;
 }
 
 /** A rule's switches are the parts of it that the user can switch off. */
 function ruleContent(rule: EventRule, { rules, shownRun }: State): TemplateResult {
   const switches = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
-  const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) =>
-    html`<li><code>${name}</code> <span class="quiet">${words.since(since)}</span>
-      <p>${statement} ${effectWhenOff}${shownRun?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing}</p></li>`;
+  const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) => {
+    const offNote = shownRun?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing;
+    return html`<li><code>${name}</code> <span class="quiet">${words.since(since)}</span>
+      <p>${statement}
+        ${effectWhenOff}${offNote}</p></li>`;
+  };
   return html`<div class="rule-head"><strong>${words.title}</strong>${closeButton(close)}</div>
     <p>${rule.says}</p>
     ${rule.source === '' ? nothing : html`<p class="quiet">${words.source} <code>${rule.source}</code></p>`}
-    ${switches.length === 0 ? nothing : html`<p class="quiet">${words.switchesHeading}</p><ul>${switches.map(switchItem)}</ul>`}`;
+    ${
+      switches.length === 0
+        ? nothing
+        : html`<p class="quiet">${words.switchesHeading}</p><ul>${switches.map(switchItem)}</ul>`
+    }`;
 }
 
 function openAt(popover: HTMLElement, anchor: ScreenRect): void {

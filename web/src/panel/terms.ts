@@ -29,8 +29,10 @@ export function glossaryButton(label: string, term: Term): TemplateResult {
     placeNear(popover, controlRect(event));
   };
   // A span, because a button cannot wrap across lines and would allow a line break before a following comma.
-  return html`<span class="term" role="button" tabindex="0" title=${definitions[term]} @click=${showDefinition} @keydown=${showDefinition}>${label}</span>`;
+  return html`<span class="term" role="button" tabindex="0" title=${definitions[term]} @click=${showDefinition}
+    @keydown=${showDefinition}>${label}</span>`;
 }
 
 /** The one popover that all terms share. The page draws it once, and `glossaryButton` fills it. */
-export const definitionPopover = html`<div id="definition" class="definition" popover role="note"><strong></strong><p></p></div>`;
+export const definitionPopover = html`<div id="definition" class="definition" popover
+  role="note"><strong></strong><p></p></div>`;

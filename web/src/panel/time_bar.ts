@@ -29,23 +29,34 @@ export function timeBar(state: StateWithRun, isMinimal: boolean, send: Send, ope
   const canStartOver = !isMinimal && shownRun.isFreePlay && (hasUserActed || state.branches.length > 1);
   const openWhatIf = () => send({ kind: 'what-if', whatIf: { change: null, time: null } });
   const labelledIcon = (name: Icon, label: string, onClick: () => void) =>
-    html`<button type="button" class="way" aria-label=${label} title=${label} @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
+    html`<button type="button" class="way" aria-label=${label} title=${label}
+      @click=${onClick}>${icon(name)}<span>${label}</span></button>`;
   // The controls are redrawn only when these change. With the lanes open they show the clock, so every new state
   // counts.
   const controlInputs = [playing, shownRun.isFreePlay, lanesOpen && state];
-  return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar} @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
+  const toggleLanes = () => send({ kind: 'details', open: !lanesOpen });
+  return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.timeBar}
+    @keydown=${(event: KeyboardEvent) => handleKey(event, state, send)}>
     <div class="controls">${guard(controlInputs, () => playbackControls(state, send))}</div>
     ${timeLine(state, send)}
     <p class="fold-note">${playbackNote(state)}</p>
     <div class="time-way">${nextButton(state, send)}</div>
     <div class="views">
-      ${showsWhatIfAndUndo && (hasUserActed || isStoryOver) ? button(pageWords.whatIf, openWhatIf, 'way wide-only what-if-button') : nothing}
-      ${showsWhatIfAndUndo && hasUserActed ? button(pageWords.undo, () => send({ kind: 'undo' }), 'way roomy undo-button') : nothing}
+      ${
+        showsWhatIfAndUndo && (hasUserActed || isStoryOver)
+          ? button(pageWords.whatIf, openWhatIf, 'way wide-only what-if-button')
+          : nothing
+      }
+      ${
+        showsWhatIfAndUndo && hasUserActed
+          ? button(pageWords.undo, () => send({ kind: 'undo' }), 'way roomy undo-button')
+          : nothing
+      }
       ${canStartOver ? labelledIcon('restart', pageWords.startOver, () => send({ kind: 'free-play' })) : nothing}
       ${viewSwitches(state, 'way roomy', send)}
       ${guard([], stageLegend)}
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${pageWords.details}
-        @click=${() => send({ kind: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${pageWords.details}</span></button>
+        @click=${toggleLanes}>${icon('lanes')}<span>${pageWords.details}</span></button>
       ${openInFull === null ? nothing : labelledIcon('full', pageWords.openInFull, openInFull)}
     </div>
   </section>`;
@@ -60,15 +71,18 @@ function playbackControls({ shownRun, playing, lanesOpen, pace }: StateWithRun, 
       ? control('pause', timeWords.pause, { kind: 'pause' }, name)
       : control(name, label, { kind: 'play', direction }, name);
   const playButton = playOrPause('forwards', 'play', timeWords.play);
-  if (!lanesOpen)
-    return html`${control('stepBack', timeWords.back, { kind: 'back' }, shownRun.isFreePlay ? 'roomy' : '')}${playButton}`;
+  if (!lanesOpen) {
+    const backButton = control('stepBack', timeWords.back, { kind: 'back' }, shownRun.isFreePlay ? 'roomy' : '');
+    return html`${backButton}${playButton}`;
+  }
   return html`${control('start', timeWords.start, { kind: 'start' }, 'start')}
     ${control('stepBack', timeWords.stepBack, { kind: 'step', by: -1 })}
     ${playOrPause('backwards', 'backwards', timeWords.playBackwards)}
     ${playButton}
     ${control('step', timeWords.step, { kind: 'step', by: 1 })}
     ${paceSelector(pace, send)}
-    <output class="clock" aria-live="off">${formatSeconds(shownRun.time)} s<span class="quiet"> ${timeWords.stepNumber(shownRun.position - shownRun.timeline.begin.position)}</span></output>`;
+    <output class="clock" aria-live="off">${formatSeconds(shownRun.time)} s<span
+      class="quiet"> ${timeWords.stepNumber(shownRun.position - shownRun.timeline.begin.position)}</span></output>`;
 }
 
 /** Event pace gives each event time to be seen. Steady pace plays a fixed amount of model time per second. */
@@ -80,7 +94,8 @@ function paceSelector(pace: Pace, send: Send): TemplateResult {
   };
   const currentFactor = pace.kind === 'event' ? pace.speed : pace.rate;
   const option = (kind: Pace['kind'], factor: number) =>
-    html`<option value="${kind} ${factor}" .selected=${pace.kind === kind && factor === currentFactor}>${timeWords.paceOption(kind, factor)}</option>`;
+    html`<option value="${kind} ${factor}"
+      .selected=${pace.kind === kind && factor === currentFactor}>${timeWords.paceOption(kind, factor)}</option>`;
   return html`<label class="pace"><span class="unseen">${timeWords.pace}</span>
     <select @change=${choose}>
       <optgroup label=${timeWords.eventPace}>${EVENT_SPEEDS.map((speed) => option('event', speed))}</optgroup>

@@ -41,11 +41,17 @@ export function timeLine(state: StateWithRun, send: Send): TemplateResult {
   const scrub = (event: Event) =>
     send({ kind: 'scrub', wallMs: (Number(inputValue(event)) / SLIDER_STEPS) * track.spanMs });
   const spokenValue = [`${formatSeconds(shownRun.time)} s`, shownRun.caption?.headline].filter(Boolean).join(', ');
-  return html`<div class="track ${lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => seekAndScrub(event, track, send)}
+  return html`<div class="track ${lanesOpen ? 'open' : ''}"
+    @pointerdown=${(event: PointerEvent) => seekAndScrub(event, track, send)}
       @pointermove=${(event: PointerEvent) => showReadout(event, track)} @pointerleave=${hideReadout}>
-    ${lanesOpen ? html`<div class="lanes">${guard([track.laneData], () => lanes(shownRun, track.laneData, send))}</div>` : rail(track, playedShare)}
+    ${
+      lanesOpen
+        ? html`<div class="lanes">${guard([track.laneData], () => lanes(shownRun, track.laneData, send))}</div>`
+        : rail(track, playedShare)
+    }
     <div class="over">
-      <input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1" .value=${live(String(Math.round(playedShare * SLIDER_STEPS)))}
+      <input type="range" class="scrubber" min="0" max=${SLIDER_STEPS} step="1"
+        .value=${live(String(Math.round(playedShare * SLIDER_STEPS)))}
         aria-label=${timeWords.scrubber} aria-valuetext=${spokenValue} @input=${scrub} />
       <div class="playhead" ${styled(`transform: translateX(${playedShare * 100}%)`)} aria-hidden="true"></div>
       <div class="peek" aria-hidden="true" hidden></div>
@@ -141,7 +147,8 @@ const LEGEND_SAMPLES: Record<string, SVGTemplateResult> = {
   nobody: bandSample,
   isr: bandSample,
   offsets: svg`<path class="log-end" d="M10 13V4h26" /><path class="high-watermark" d="M0 13h22V4h14" />`,
-  shrunk: svg`<rect class="thin epoch-0" y="4" width="36" height="6" /><path class="thin-isr" d="M0 13h16" /><path class="thin-isr shrunk" d="M16 13h20" />`,
+  shrunk: svg`<rect class="thin epoch-0" y="4" width="36" height="6" />
+    <path class="thin-isr" d="M0 13h16" /><path class="thin-isr shrunk" d="M16 13h20" />`,
   wait: svg`<rect x="12" width="12" height="18" />`,
 };
 
@@ -149,7 +156,8 @@ function legend(): TemplateResult {
   const sample = (sign: string) =>
     LEGEND_SAMPLES[sign] ?? svg`<g class="mark ${sign}" transform="translate(18 9)">${MARK_SHAPES[sign]}</g>`;
   const item = ([sign, meaning]: [string, string]) =>
-    html`<li><svg class="sample ${sign}" width="36" height="18" viewBox="0 0 36 18" aria-hidden="true">${sample(sign)}</svg> <span>${meaning}</span></li>`;
+    html`<li><svg class="sample ${sign}" width="36" height="18" viewBox="0 0 36 18"
+      aria-hidden="true">${sample(sign)}</svg> <span>${meaning}</span></li>`;
   return html`<button type="button" class="legend-button" popovertarget="legend">${laneWords.legend}</button>
     <div id="legend" class="legend" popover role="note" aria-label=${laneWords.legendTitle}>
       <strong>${laneWords.legendTitle}</strong>

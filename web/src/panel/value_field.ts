@@ -24,7 +24,8 @@ export function valueField(field: ValueField, value: string, setValue: (value: s
   if (choices.length > 0) return choiceButtons(label, asOptions(choices), [chosen], toggle);
   return html`<div class="value-field">
     ${presets.length === 0 ? nothing : choiceButtons(menuWords.presets, asOptions(presets), [chosen], setValue)}
-    <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false" autocapitalize="off"
+    <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false"
+      autocapitalize="off"
       enterkeyhint="done" @input=${(event: Event) => setValue(inputValue(event))} />
   </div>`;
 }

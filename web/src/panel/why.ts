@@ -32,11 +32,16 @@ export function whyPanel(state: StateWithRun, send: Send): TemplateResult {
   const offersDefaultQuestion = (selected !== null || userQuestion !== null) && !isDefaultQuestionListed;
   const focusIfUserAsked = (heading: HTMLElement) => userQuestion !== null && heading.focus();
   return html`<section class="why ${tabVisibilityClass(state, 'why')}" part="why" aria-labelledby="why-title">
-    <h3 id="why-title" tabindex="-1" ${whenChanged([userQuestion], focusIfUserAsked)}>${say(answer?.title ?? pageWords.tabs.why)}</h3>
+    <h3 id="why-title" tabindex="-1"
+      ${whenChanged([userQuestion], focusIfUserAsked)}>${say(answer?.title ?? pageWords.tabs.why)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${chain.length === 0 ? html`<p class="quiet">${words.nothingToAsk}</p>` : causeList(chain, style)}
     ${questionButtons(otherQuestions, send)}
-    ${offersDefaultQuestion ? button(words.askAboutHighWatermark, () => send({ kind: 'select', entity: null }), 'plain ask') : nothing}
+    ${
+      offersDefaultQuestion
+        ? button(words.askAboutHighWatermark, () => send({ kind: 'select', entity: null }), 'plain ask')
+        : nothing
+    }
   </section>`;
 }
 
@@ -71,7 +76,11 @@ function causeList(chain: readonly Cause[], style: AnswerStyle): TemplateResult 
   const middle = chain.slice(1, -1);
   if (!style.isLong || middle.length < 2) return html`<ol class="chain">${items(chain, style)}</ol>`;
   return html`<ol class="chain">${items(chain.slice(0, 1), style)}
-    <li class="between"><details><summary>${words.stepsBetween(middle.length)}</summary><ol class="chain">${items(middle, forCollapsedText(style))}</ol></details></li>
+    <li class="between"><details>
+      <summary>${words.stepsBetween(middle.length)}</summary><ol class="chain">
+        ${items(middle, forCollapsedText(style))}
+      </ol>
+    </details></li>
     ${items(chain.slice(-1), style)}</ol>`;
 }
 
@@ -83,9 +92,22 @@ function causeItem({ message, branches }: Cause, isLast: boolean, style: AnswerS
   const expanded = branches.slice(0, branches.length - collapsed.length);
   const items = (chains: Cause[][], style: AnswerStyle) =>
     chains.map((chain) => html`<li>${causeList(chain, style)}</li>`);
+  const rootLabel = isRoot ? html`<span class="unseen">${words.rootCause}: </span>` : nothing;
   return html`<li class=${isRoot ? 'root' : ''}>
-    ${isRoot ? html`<span class="unseen">${words.rootCause}: </span>` : nothing}${withTerms(say(message), style.markedTerms)}
-    ${expanded.length === 0 ? nothing : html`<ul class="branching" aria-label=${words.allCausesApply}>${items(expanded, style)}</ul>`}
-    ${collapsed.length === 0 ? nothing : html`<details class="between"><summary>${words.moreBranches(collapsed.length)}</summary><ul class="branching">${items(collapsed, forCollapsedText(style))}</ul></details>`}
+    ${rootLabel}${withTerms(say(message), style.markedTerms)}
+    ${
+      expanded.length === 0
+        ? nothing
+        : html`<ul class="branching" aria-label=${words.allCausesApply}>${items(expanded, style)}</ul>`
+    }
+    ${
+      collapsed.length === 0
+        ? nothing
+        : html`<details class="between">
+          <summary>${words.moreBranches(collapsed.length)}</summary><ul class="branching">
+            ${items(collapsed, forCollapsedText(style))}
+          </ul>
+        </details>`
+    }
   </li>`;
 }

@@ -142,12 +142,16 @@ export class OverviewView {
     const field = (event: Event) => event.target as HTMLInputElement;
     const topicItem = (topic: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${topic.name === this.#page.topic}
-        .interaction=${{ onActivate: () => this.#setPage({ topic: topic.name, pageStart: 0 }) }}><b>${topic.name}</b> ${text.topicSummary(topic)}</span>
+        .interaction=${{ onActivate: () => this.#setPage({ topic: topic.name, pageStart: 0 }) }}><b>${topic.name}</b>
+        ${text.topicSummary(topic)}</span>
       ${guard([topic.name, topic.health, this.#size], () => this.#healthMap(topic))}
     </li>`;
     return html`<div class="ov-finder">
-        <input type="search" placeholder=${text.find} aria-label=${text.find} @input=${(event: Event) => this.#setPage({ nameFilter: field(event).value.trim(), pageStart: 0 })} />
-        <label><input type="checkbox" @change=${(event: Event) => this.#setPage({ unhealthyOnly: field(event).checked, pageStart: 0 })} /> ${text.onlyTroubled}</label>
+        <input type="search" placeholder=${text.find} aria-label=${text.find}
+          @input=${(event: Event) => this.#setPage({ nameFilter: field(event).value.trim(), pageStart: 0 })} />
+        <label><input type="checkbox"
+          @change=${(event: Event) => this.#setPage({ unhealthyOnly: field(event).checked, pageStart: 0 })} />
+          ${text.onlyTroubled}</label>
         <span class="ov-counts" role="status">${text.summary(partitionCount, isSearching ? total : null, topics)}</span>
       </div>
       <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topicItem)}</ul>`;
@@ -168,9 +172,14 @@ export class OverviewView {
           handleCell(`${topic.name}-${index}`, topic.health[index] as Health, map);
       };
     const paths = Object.entries(healthMapPaths(topic, cellsPerRow, cell));
+    const showTitle = withCellAtPointer((name, health, map) =>
+      map.setAttribute('title', `${name}: ${text.health[health]}`),
+    );
     return html`<div class="ov-map" aria-hidden="true" @click=${withCellAtPointer(this.#intents.openPartition)}
-      @pointermove=${withCellAtPointer((name, health, map) => map.setAttribute('title', `${name}: ${text.health[health]}`))}>
-      <svg width=${cellsPerRow * cell} height=${Math.ceil(topic.health.length / cellsPerRow) * cell}>${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}</svg>
+      @pointermove=${showTitle}>
+      <svg width=${cellsPerRow * cell} height=${Math.ceil(topic.health.length / cellsPerRow) * cell}>
+        ${paths.map(([health, d]) => svg`<path data-health=${health} d=${d} />`)}
+      </svg>
     </div>`;
   }
 
@@ -178,10 +187,12 @@ export class OverviewView {
     const { pageStart, pageSize } = this.#page;
     const button = (label: string, symbol: string, newFirst: number) => {
       const hasPage = newFirst > -pageSize && newFirst < total;
-      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage} @click=${() => hasPage && this.#setPage({ pageStart: Math.max(0, newFirst) })}>${symbol}</button>`;
+      return html`<button type="button" aria-label=${label} aria-disabled=${!hasPage}
+        @click=${() => hasPage && this.#setPage({ pageStart: Math.max(0, newFirst) })}>${symbol}</button>`;
     };
     return html`<div class="ov-pager">${button(text.previous, '‹', pageStart - pageSize)}
-      ${text.pageRange(pageStart + 1, Math.min(total, pageStart + pageSize), total)} ${button(text.next, '›', pageStart + pageSize)}</div>`;
+      ${text.pageRange(pageStart + 1, Math.min(total, pageStart + pageSize), total)}
+      ${button(text.next, '›', pageStart + pageSize)}</div>`;
   }
 
   #grid({ columns, topics, rows }: OverviewScene): TemplateResult {
@@ -189,13 +200,25 @@ export class OverviewView {
     const columnEm = Math.min(COLUMN_WIDTH.max, freeEm / Math.max(1, columns.length));
     const head = ({ partition: { name, partition }, warning }: OverviewScene['columns'][number]) => {
       const description = warning === '' ? name : `${name}: ${warning}`;
-      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description} data-partition=${name} aria-selected=${this.#partitionsOnStage.includes(name)} ?data-warns=${warning !== ''}
-        .interaction=${{ entity: { kind: 'partition', name }, opensPartition: name, tooltip: description }}>${partition}${warning !== '' && columnEm > COLUMN_WIDTH.withWarning ? ` · ${warning}` : ''}</span>`;
+      const warningSuffix = warning !== '' && columnEm > COLUMN_WIDTH.withWarning ? ` · ${warning}` : '';
+      const interaction = { entity: { kind: 'partition', name }, opensPartition: name, tooltip: description };
+      return html`<span class="ov-partition" role="columnheader" tabindex="-1" aria-label=${description}
+        data-partition=${name} aria-selected=${this.#partitionsOnStage.includes(name)} ?data-warns=${warning !== ''}
+        .interaction=${interaction}>${partition}${warningSuffix}</span>`;
     };
-    return html`<div class="ov-grid" role="grid" aria-label=${text.label} ?data-dense=${rows.length > MAX_STAGE_BROKERS} ?data-narrow=${this.#namesWidth === NAMES_WIDTH.narrow}
+    return html`<div class="ov-grid" role="grid" aria-label=${text.label} ?data-dense=${rows.length > MAX_STAGE_BROKERS}
+      ?data-narrow=${this.#namesWidth === NAMES_WIDTH.narrow}
       ${styled(`--columns:${this.#namesWidth}em repeat(${Math.max(1, columns.length)},${columnEm.toFixed(3)}em)`)}>
-      <div class="ov-row" aria-hidden="true">${topics.map(({ name, column, span }) => html`<b class="ov-topic" title=${name} ${styled(`grid-column:${column + FIRST_GRID_COLUMN}/span ${span}`)}>${name}</b>`)}</div>
-      <div class="ov-row" role="row"><span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}</div>
+      <div class="ov-row" aria-hidden="true">
+        ${topics.map(
+          ({ name, column, span }) =>
+            html`<b class="ov-topic" title=${name}
+              ${styled(`grid-column:${column + FIRST_GRID_COLUMN}/span ${span}`)}>${name}</b>`,
+        )}
+      </div>
+      <div class="ov-row" role="row">
+        <span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}
+      </div>
       ${rows.map((row, index) => this.#row(row, rows[index - 1], columnEm))}
     </div>`;
   }
@@ -209,11 +232,17 @@ export class OverviewView {
     const facts = stateLabel || text.leads(leads);
     const newRack = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
     const description = `${boardText.broker(id)}: ${facts}`;
-    return html`${newRack ? html`<div role="row"><div role="gridcell">${divider(rackDivider(newRack), '', { frame, send })}</div></div>` : nothing}
+    const rackRow = newRack
+      ? html`<div role="row"><div role="gridcell">${divider(rackDivider(newRack), '', { frame, send })}</div></div>`
+      : nothing;
+    return html`${rackRow}
     <div class="ov-row" role="row" data-ov-broker=${id}>
-      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description} aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${stateLabel !== ''}
+      <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description}
+        aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${stateLabel !== ''}
         .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
-      ${tiles.map((placed) => tile(placed.tile, `grid-column:${placed.column + FIRST_GRID_COLUMN}`, tileLabel(placed.tile, columnEm)))}
+      ${tiles.map((placed) =>
+        tile(placed.tile, `grid-column:${placed.column + FIRST_GRID_COLUMN}`, tileLabel(placed.tile, columnEm)),
+      )}
     </div>`;
   }
 }

@@ -116,7 +116,8 @@ export class ShareDialog {
         : formatMermaid(shared.title, session.exportDiagram(first, last, withRoutineMessages)),
     );
     const toggleRoutine = () => this.#choose({ withRoutineMessages: !withRoutineMessages });
-    const form = html`<div class="share-choices">${rangeFields(range, shared.textTimes, (range) => this.#choose({ range }))}
+    const form = html`<div
+      class="share-choices">${rangeFields(range, shared.textTimes, (range) => this.#choose({ range }))}
       ${tab === 'diagram' ? checkbox(words.includeRoutineTraffic, withRoutineMessages, toggleRoutine) : nothing}</div>`;
     return { text, error: text === '' && words.emptyInterval, above: form };
   }
@@ -124,15 +125,21 @@ export class ShareDialog {
   #tabPanel(tab: Tab, { text, error, above, below, buttons }: TabContent): TemplateResult {
     const selectAll = ({ target }: Event) => (target as HTMLTextAreaElement).select();
     const textArea = html`<label class="share-content ${tab}"><span class="unseen">${words.contentLabels[tab]}</span>
-      <textarea readonly spellcheck="false" rows=${tab === 'link' ? 3 : 6} .value=${text} @focus=${selectAll}></textarea></label>`;
+      <textarea readonly spellcheck="false" rows=${tab === 'link' ? 3 : 6} .value=${text}
+        @focus=${selectAll}></textarea></label>`;
     return html`<div class="share-scroll"><p class="share-about">${words.introductions[tab]}</p>
         ${above}${error ? html`<p>${error}</p>` : textArea}${below}
       </div>
       <div class="share-ways">
-        <button type="button" class="primary" ?disabled=${Boolean(error) || text === ''} @click=${() => this.#copy(text)}>${words.copyButtons[tab]}</button>
+        <button type="button" class="primary" ?disabled=${Boolean(error) || text === ''}
+          @click=${() => this.#copy(text)}>${words.copyButtons[tab]}</button>
         ${buttons?.()}
         <span class="share-status" role="status">${this.#status}</span>
-        ${tab === 'link' && text !== '' ? html`<span class="quiet share-length">${words.characterCount(text.length)}</span>` : nothing}
+        ${
+          tab === 'link' && text !== ''
+            ? html`<span class="quiet share-length">${words.characterCount(text.length)}</span>`
+            : nothing
+        }
       </div>`;
   }
 

@@ -57,7 +57,11 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
       return `${script}<highwater-playground${attributes}>\n\n${codeFence(story)}\n\n${image}\n\n${endTag}\n`;
     }
     case 'iframe':
-      return `<iframe src="${pageLink(hasMinimalControls ? 'controls=minimal' : '')}" title="${escapeText(description)}" width="100%" height="640" loading="lazy"></iframe>\n<noscript>${image}</noscript>\n`;
+      return (
+        `<iframe src="${pageLink(hasMinimalControls ? 'controls=minimal' : '')}" ` +
+        `title="${escapeText(description)}" width="100%" height="640" loading="lazy"></iframe>\n` +
+        `<noscript>${image}</noscript>\n`
+      );
   }
 }
 

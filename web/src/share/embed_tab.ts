@@ -41,7 +41,9 @@ export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices
       tryStorage(() => localStorage.setItem(STORAGE_KEY, JSON.stringify({ ...readStored(), ...change })));
   };
   const form = html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>
-      ${embedFormats.map((name) => radio('format', words.formats[name], name === format, () => choose({ format: name })))}
+      ${embedFormats.map((name) =>
+        radio('format', words.formats[name], name === format, () => choose({ format: name })),
+      )}
     </div>
     <label class="share-folder">${words.folder}
       <input type="text" spellcheck="false" autocapitalize="off" aria-describedby="folder-hint" .value=${choices.folder}
@@ -49,7 +51,11 @@ export function embedTab(shared: SharedRun, choices: Choices, onChange: (choices
     <p class="share-about" id="folder-hint">${folderHint(folder, format)}</p>
     <div class="share-choices">
       ${checkbox(words.minimalControls, bare, () => choose({ bare: !bare }))}
-      ${format === 'iframe' ? nothing : checkbox(words.withScript, withScript, () => choose({ withScript: !withScript }))}
+      ${
+        format === 'iframe'
+          ? nothing
+          : checkbox(words.withScript, withScript, () => choose({ withScript: !withScript }))
+      }
     </div>`;
   const preview = html`<div class="share-preview embed" role="group" aria-label=${shareWords.preview}>
     <highwater-playground link=${link} controls=${bare ? 'minimal' : nothing}></highwater-playground>

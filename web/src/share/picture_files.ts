@@ -38,7 +38,8 @@ export class PictureFiles {
       (target as HTMLElement).parentElement?.querySelector<HTMLElement>('button:enabled')?.focus();
       this.finish(words.stopped);
     };
-    return html`<progress .value=${this.#job.share} aria-label=${words.encoding}></progress> ${button(words.stop, stop)}`;
+    return html`<progress .value=${this.#job.share} aria-label=${words.encoding}></progress>
+      ${button(words.stop, stop)}`;
   }
 
   download(name: string, file: Blob): void {

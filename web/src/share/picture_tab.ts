@@ -38,9 +38,13 @@ export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: C
     frames && (() => files.save(`${name}.gif`, ({ gifFile }, onProgress) => gifFile(frames, { theme, onProgress })));
   // A button without `onClick` is disabled. An animation needs an interval, so its button first asks for one.
   const button = (label: string, onClick?: () => unknown) =>
-    html`<button type="button" class="quiet-button" ?disabled=${!onClick} aria-disabled=${files.isBusy} @click=${() => !files.isBusy && onClick?.()}>${label}</button>`;
+    html`<button type="button" class="quiet-button" ?disabled=${!onClick} aria-disabled=${files.isBusy}
+      @click=${() => !files.isBusy && onClick?.()}>${label}</button>`;
   const buttons = () => html`${button(words.download('SVG'), saveSvg)} ${button(words.download('PNG'), savePng)}
-    ${button(isInterval ? words.download('GIF') : words.downloadGif, isInterval ? saveGif : () => choose({ isInterval: true }))}
+    ${button(
+      isInterval ? words.download('GIF') : words.downloadGif,
+      isInterval ? saveGif : () => choose({ isInterval: true }),
+    )}
     ${files.progressBar()}`;
   // It is parsed as XML, like the saved file, so that the preview shows malformed markup.
   const svg = picture && new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement;

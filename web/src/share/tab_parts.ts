@@ -23,11 +23,13 @@ export type TimeRange = Record<'from' | 'to', number>;
 const MICROS_PER_SECOND = 1e6;
 
 export function checkbox(label: string, isChecked: boolean, toggle: () => void): TemplateResult {
-  return html`<label class="share-check"><input type="checkbox" .checked=${isChecked} @change=${toggle} /> ${label}</label>`;
+  return html`<label class="share-check"><input type="checkbox" .checked=${isChecked} @change=${toggle} />
+    ${label}</label>`;
 }
 
 export function radio(group: string, label: string, isChecked: boolean, choose: () => void): TemplateResult {
-  return html`<label class="share-check"><input type="radio" name=${group} .checked=${isChecked} @change=${choose} /> ${label}</label>`;
+  return html`<label class="share-check"><input type="radio" name=${group} .checked=${isChecked} @change=${choose} />
+    ${label}</label>`;
 }
 
 /** The fields for both ends of a range, and buttons for the two usual ranges. */

@@ -42,10 +42,12 @@ export function createPrompt(terminal: Terminal, view: PromptView) {
   function template(): TemplateResult {
     const { isProducing } = terminal;
     const suggestion = (candidate: Candidate) =>
-      html`<button type="button" title=${candidate.help || nothing} @click=${() => insertCompletion([candidate])}>${candidate.text}</button>`;
+      html`<button type="button" title=${candidate.help || nothing}
+        @click=${() => insertCompletion([candidate])}>${candidate.text}</button>`;
     return html`<div class="command-line">
         <span aria-hidden="true">${isProducing ? '>' : '$'}</span>
-        <textarea rows=${Math.min(MAX_ROWS, text.split('\n').length)} spellcheck="false" autocapitalize="off" autocomplete="off"
+        <textarea rows=${Math.min(MAX_ROWS, text.split('\n').length)} spellcheck="false" autocapitalize="off"
+          autocomplete="off"
           autocorrect="off" enterkeyhint="send" aria-label=${isProducing ? words.record : words.command}
           placeholder=${isProducing ? words.recordPlaceholder : words.placeholder} .value=${live(text)}
           @input=${refresh} @focus=${refresh} @click=${refresh} @keydown=${onKeyDown}></textarea>

@@ -80,7 +80,8 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
     };
     return html`<div class="file-editor">
       <label>${editor.name}
-        <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)} @input=${onInput}></textarea>
+        <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)}
+          @input=${onInput}></textarea>
       </label>
       ${button(editor.pending === null ? words.save : words.saveAndRun, save)}${button(words.cancel, cancel)}
     </div>`;

@@ -26,7 +26,8 @@ export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void):
     // Only the latest output gets explanations of its fields, because each explained field is a tab stop.
     const annotator = isLast ? terminal : null;
     return html`<div class="typed ${isUndone ? 'undone' : failureClass}">
-      <p class="typed-head"><b>${entry.command}</b> <span class="typed-status">${isUndone ? words.notInEffect : failureLabel}</span></p>
+      <p class="typed-head"><b>${entry.command}</b>
+        <span class="typed-status">${isUndone ? words.notInEffect : failureLabel}</span></p>
       ${guard([entry.output.length, isLast], () => output(entry, annotator))}
       ${entry.id === foreground?.entry ? lastLines(foreground.output, terminal) : nothing}
     </div>`;

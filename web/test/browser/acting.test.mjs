@@ -198,10 +198,11 @@ test('the console prints what kafka-topics prints, explains each field, and copi
   await withDetails(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
     await openTool(page, 'Console');
     const output = await page.locator('.output').textContent();
-    assert.match(
-      output,
-      /^Topic: orders\.placed\tTopicId: [\w-]{22}\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: \S+\n\tTopic: orders\.placed\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: \n/,
-    );
+    const topicLine =
+      /^Topic: orders\.placed\tTopicId: [\w-]{22}\tPartitionCount: 2\tReplicationFactor: 3\tConfigs: \S+\n/;
+    const partitionLine =
+      /\tTopic: orders\.placed\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: \n/;
+    assert.match(output, new RegExp(topicLine.source + partitionLine.source));
     await page.locator('.printed').getByText('Isr: 1,2,3').first().focus();
     await page
       .locator('.meaning')

@@ -28,8 +28,8 @@ after(async () => {
 
 /**
  * Sets the whole of the reader's surroundings, so that no test depends on the one before.
- * @param {{ width?: number, height?: number, text?: string } & Parameters<import('playwright-core').Page['emulateMedia']>[0]}
- *   options
+ * @param {{ width?: number, height?: number, text?: string } &
+ *   Parameters<import('playwright-core').Page['emulateMedia']>[0]} options
  */
 async function surround({ width = 1280, height = 800, text = '100%', ...media }) {
   const { page } = opened;
@@ -59,7 +59,9 @@ function show(step) {
 
 /** Shows a cluster with a broker down, and with so many partitions that it has an overview. */
 async function showOverview() {
-  const text = `cluster brokers=4\ntopic orders partitions=60 replication-factor=2\nsettle\ncrash b3\nrun 12s\nbegin\nrun 1ms`;
+  const text =
+    'cluster brokers=4\ntopic orders partitions=60 replication-factor=2\nsettle\ncrash b3\n' +
+    'run 12s\nbegin\nrun 1ms';
   await opened.page.evaluate((text) => {
     const element = /** @type {HTMLElement} */ (document.querySelector('highwater-playground'));
     history.replaceState(null, '', '#');

@@ -13,7 +13,10 @@ const laptop = { viewport: { width: 1280, height: 800 }, permissions: ['clipboar
 /** @param {string} file */
 const form = (file) => readFileSync(`crates/paste/tests/forms/${file}`, 'utf8');
 /** Broker 3 is late in billing-1 only. */
-const cluster = `k1:9092 (id: 1 rack: east)\nk2:9092 (id: 2 rack: east)\nk3:9092 (id: 3 rack: west)\nk4:9092 (id: 4 rack: west)
+const cluster = `k1:9092 (id: 1 rack: east)
+k2:9092 (id: 2 rack: east)
+k3:9092 (id: 3 rack: west)
+k4:9092 (id: 4 rack: west)
 Topic: billing PartitionCount: 2 ReplicationFactor: 3 Configs: min.insync.replicas=2
 Topic: billing Partition: 0 Leader: 4 Replicas: 4,3,1 Isr: 4,1,3
 Topic: billing Partition: 1 Leader: 1 Replicas: 1,3,2 Isr: 1,2\n`;

@@ -29,7 +29,7 @@ async function outcomes(within) {
 const stageBoxes = (page) =>
   page.locator('.what-if-stage').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
-test('a change is chosen from the menu, and its link and embeds show the same comparison, stacked on a phone', async () => {
+test('a change is chosen from the menu; its link and embeds show the same comparison, stacked on a phone', async () => {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(`${site.address}?story=${STORY}`);
   await shown(page);
@@ -94,7 +94,8 @@ test('a change is chosen from the menu, and its link and embeds show the same co
   assert.deepEqual(small.problems, []);
   await small.page.close();
 
-  const element = `<highwater-playground story="${STORY}" what-if="acks=all" at="2s" controls="minimal"></highwater-playground>`;
+  const element = `<highwater-playground story="${STORY}" what-if="acks=all" at="2s"
+    controls="minimal"></highwater-playground>`;
   const embed = await openEmbed(site, element, desktop);
   assert.deepEqual(await outcomes(embed.page), OUTCOMES);
   assert.match(await clock(embed.page), /^2\.000/);

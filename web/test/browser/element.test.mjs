@@ -96,7 +96,8 @@ test('a strict content security policy lets it run', async () => {
 test('the attributes choose story, place, controls and theme', async () => {
   const { page, problems } = await openEmbed(
     site,
-    '<highwater-playground story="replication_factor_one" at="1ms" controls="minimal" theme="dark"></highwater-playground>',
+    '<highwater-playground story="replication_factor_one" at="1ms" controls="minimal" theme="dark">' +
+      '</highwater-playground>',
     { colorScheme: 'light' },
   );
   await openDetails(page);
@@ -178,7 +179,9 @@ test('a script can ask before anybody has looked, and is told what happens', asy
 });
 
 test('in a plain frame the address of the page chooses the story, and the page fills the frame', async () => {
-  const frame = `<iframe title="A story" width="640" height="480" src="index.html?story=replication_factor_one&controls=minimal&at=1ms&theme=dark"></iframe>`;
+  const frame =
+    '<iframe title="A story" width="640" height="480" ' +
+    'src="index.html?story=replication_factor_one&controls=minimal&at=1ms&theme=dark"></iframe>';
   const { page, problems } = await openEmbed(site, frame, { viewport: { width: 800, height: 600 } });
   const inside = page.frameLocator('iframe');
   await inside.locator('highwater-playground .time-bar').waitFor();
@@ -324,7 +327,8 @@ test('when the engine takes over, the picture stays as it is', async () => {
 test('an element with the least controls needs no engine to play its story', async () => {
   const { page, problems, asked } = await openEmbed(
     site,
-    '<highwater-playground story="acks_0_1_and_all_wait_for_different_things" controls="minimal"></highwater-playground>',
+    '<highwater-playground story="acks_0_1_and_all_wait_for_different_things" controls="minimal">' +
+      '</highwater-playground>',
   );
   await shown(page);
   const begin = await of(page, 'position');
@@ -365,7 +369,7 @@ for (const [what, files] of [
   });
 }
 
-test('a story of the page itself needs the engine: when that does not load it is told, and can be tried again', async () => {
+test('a story of the page itself needs the engine: a failed download is told, and can be tried again', async () => {
   const own = `<highwater-playground><script type="text/x-highwater">
     cluster brokers=1
     topic logs assignment=1
@@ -415,7 +419,7 @@ test('an element that is taken out and put in again shows its story again', asyn
   await page.close();
 });
 
-test('when the engine stops on an internal error, every element of the page is built again in a fresh one', async () => {
+test('after an internal error of the engine, every element of the page is built again in a fresh one', async () => {
   const { page, problems } = await openPage(site, desktop);
   // The first instance traps as a panic does when it is asked to play on; the next one is sound.
   await page.addInitScript(() => {

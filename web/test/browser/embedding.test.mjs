@@ -48,7 +48,8 @@ test('the HTML of every generator is read as the story that was written', async 
   }
   const text = 'cluster brokers=3\nbegin\nrun 1s';
   for (const code of [
-    `<div class="highlight-highwater"><table><tr><td class="linenos"><pre>1\n2</pre></td><td class="code"><pre>${text}\n</pre></td></tr></table></div>`,
+    '<div class="highlight-highwater"><table><tr><td class="linenos"><pre>1\n' +
+      `2</pre></td><td class="code"><pre>${text}\n</pre></td></tr></table></div>`,
     `<pre>${text.replaceAll('\n', '<br>').replace('3', '<span>3</span>')}<button>Copy</button></pre>`,
     `<div class="language-highwater">${text}</div>`,
   ]) {
@@ -163,7 +164,7 @@ test('an embed opens in full at its moment, where Share gives a frame and rememb
   assert.equal(await of(page.frames()[1], 'position'), position);
 });
 
-test('the gallery has every story, loads only what is looked at, and plays them all without the engine', async (context) => {
+test('the gallery has every story, loads only those in view, and plays all without the engine', async (context) => {
   const options = { viewport: { width: 640, height: 800 }, permissions: ['clipboard-read', 'clipboard-write'] };
   const { page, problems } = await openPage(site, options);
   context.after(() => page.close());

@@ -158,7 +158,8 @@ test('in forced colours every control has a frame or is seen by its text, and no
         if (color === backgroundColor) faults.push(`${button.className}: ${color} on itself`);
       }
       for (const framed of root.querySelectorAll(
-        '.st-record, .st-verb, .st-send, .st-fetch, .control, .send, .primary, .choices button, .field input, .field select',
+        '.st-record, .st-verb, .st-send, .st-fetch, .control, .send, .primary, .choices button, ' +
+          '.field input, .field select',
       )) {
         if (!seen(framed)) continue;
         const { borderTopStyle, borderTopWidth, borderTopColor, backgroundColor } = getComputedStyle(framed);

@@ -35,7 +35,7 @@ const toSee = [
 const headline = (page) => page.getByRole('heading', { level: 2 }).first();
 
 for (const [name, options] of Object.entries(sizes)) {
-  test(`within a minute one has seen append, pull, high watermark, acknowledgement, and may crash the leader, ${name}`, async () => {
+  test(`a minute shows append, pull, high watermark, acknowledgement, and offers a leader crash, ${name}`, async () => {
     await withPage(site, { ...options, driven: true }, async (page) => {
       await page.getByRole('button', { name: 'Details', exact: true }).click();
       await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();

@@ -43,7 +43,7 @@ function without(name, [left, top, right, bottom]) {
   return picture;
 }
 
-test('a picture without its caption, a log or its producer, of another moment, or in the other theme is another picture', () => {
+test('a picture differs without its caption, a log or its producer, at another moment, or in the other theme', () => {
   const name = 'desktop-light-committed';
   assert.equal(difference(golden(name), golden(name)), 0);
   for (const [what, other] of Object.entries({

@@ -80,7 +80,9 @@ test('every part of version 0.1.0 can still be styled', async () => {
   const afterSelecting = ['inspector', 'selection'];
   const tools = ['Console', 'Ledger'];
   const rules = [...always, ...afterActing, ...afterSelecting, ...tools].map((part) => `::part(${part.toLowerCase()})`);
-  const body = `<style>${rules} { outline-offset: 7px }</style><highwater-playground story="without_emptying_the_elr_a_stale_replica_leads" at="full"></highwater-playground>`;
+  const body =
+    `<style>${rules} { outline-offset: 7px }</style>` +
+    '<highwater-playground story="without_emptying_the_elr_a_stale_replica_leads" at="full"></highwater-playground>';
   const { page } = await openEmbed(site, body, desktop);
   const styled = async (...parts) => {
     for (const part of parts) {

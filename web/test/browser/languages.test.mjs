@@ -159,7 +159,7 @@ async function stepsIn(code) {
   return steps;
 }
 
-test('in each language, stories and the first chapter have no English left, nothing clipped, and the highlights of the English', async () => {
+test('in each language, stories and chapter 1 have no English, nothing clipped, and the same highlights', async () => {
   const inEnglish = await stepsIn('en');
   assert.ok([...inEnglish.values()].some(({ lit }) => lit.length > 0));
   const faults = [];
@@ -185,7 +185,7 @@ test('in each language, stories and the first chapter have no English left, noth
 
 const languageOf = (page, nth = 0) => page.locator('.playground').nth(nth).getAttribute('lang');
 
-test("the page offers the browser's language once, remembers the choice, keeps the work, and loads no other language", async () => {
+test("the browser's language is offered once; the choice and the work are kept; no other language loads", async () => {
   const { page } = await openPage(site, { ...desktop, locale: 'es-MX' });
   let scripts = [];
   page.on('request', (request) => scripts.push(...(request.url().match(/(?<=playground\.)\w+(?=\.js$)/) ?? [])));
@@ -223,8 +223,9 @@ test("the page offers the browser's language once, remembers the choice, keeps t
   await page.close();
 });
 
-test('an embed is English unless it has a lang, plays translated without the engine, and leaves own captions alone', async () => {
-  const own = `cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nsay start "Three copies, one leader." "My own words."`;
+test('an embed is English without a lang, plays translated without the engine, and keeps own captions', async () => {
+  const own =
+    'cluster brokers=3\ntopic t assignment=1,2,3\nbegin\n' + 'say start "Three copies, one leader." "My own words."';
   const element = (attributes, content = '') =>
     `<highwater-playground controls="minimal" style="height: 450px" ${attributes}>${content}</highwater-playground>`;
   const body = `<div lang="es">${['', 'lang="ES-mx"', 'lang="fr"'].map((lang) => element(lang)).join('')}</div>`;

@@ -303,7 +303,8 @@ test('embeds report answers and solved goals, and download nothing of this befor
   /** @param {string} text */
   const embed = (text) =>
     page.evaluate((text) => {
-      document.body.innerHTML = `<highwater-playground controls="minimal"><pre class="language-highwater">${text}</pre>`;
+      const code = `<pre class="language-highwater">${text}</pre>`;
+      document.body.innerHTML = `<highwater-playground controls="minimal">${code}`;
       const heard = /** @type {unknown[]} */ ([]);
       Object.assign(globalThis, { heard });
       for (const name of ['highwater-answer', 'highwater-solved'])

@@ -94,7 +94,7 @@ test('the element opens the link in its attribute, beside a strict content secur
   await page.close();
 });
 
-test('a link to a moment of a shipped story is shown from its reel: without controls no engine is fetched', async () => {
+test('a link into a shipped story is shown from its reel: without controls no engine is fetched', async () => {
   const { link, position } = await fresh();
   const { page, problems, asked } = await openEmbed(
     site,

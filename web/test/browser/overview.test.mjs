@@ -27,7 +27,9 @@ begin
 run 1ms`;
 
 async function openMany(t, options) {
-  const element = `<highwater-playground style="height:100vh"><script type="text/x-highwater">${MANY}</script></highwater-playground>`;
+  const element =
+    '<highwater-playground style="height:100vh"><script type="text/x-highwater">' +
+    `${MANY}</script></highwater-playground>`;
   const { page, problems } = await openEmbed(site, `<body style="margin:0">${element}`, options);
   t.after(async () => {
     await page.close();

@@ -61,7 +61,7 @@ for (const [acks, told] of [
   ['1', /because the leader wrote it \(acks=1\)/],
   ['all', /because every in-sync replica has it \(acks=all\)/],
 ]) {
-  test(`a record produced with acks=${acks} is appended, and its producer is told what acks=${acks} promises`, async () => {
+  test(`a record produced with acks=${acks} is appended, and its producer is told what that promises`, async () => {
     await withDetails(site, desktop, async (page) => {
       await openTab(page, 'Produce');
       await page.locator('[name=key]').fill('ord-7');
@@ -84,9 +84,10 @@ test('everything is reached and done by keyboard alone', async () => {
     const focused = () =>
       page.evaluate(() => {
         const inner = document.activeElement?.shadowRoot?.activeElement;
-        return inner === null || inner === undefined
-          ? ''
-          : `${inner.localName}.${inner.className} ${inner.getAttribute('aria-label') ?? inner.getAttribute('name') ?? `in ${inner.parentElement?.ariaLabel}`}`;
+        if (inner === null || inner === undefined) return '';
+        const name =
+          inner.getAttribute('aria-label') ?? inner.getAttribute('name') ?? `in ${inner.parentElement?.ariaLabel}`;
+        return `${inner.localName}.${inner.className} ${name}`;
       });
     await openTab(page, 'Produce');
     await control(page, 'Free play').focus();

@@ -51,7 +51,9 @@ test('a panic of the engine: three elements are built again, each with its acts 
   await page.route('**/three.html', (route) =>
     route.fulfill({
       contentType: 'text/html; charset=utf-8',
-      body: `<!doctype html><html lang="en"><title>Three</title><script type="module" src="highwater-playground.js"></script>${'<highwater-playground></highwater-playground>'.repeat(3)}`,
+      body:
+        '<!doctype html><html lang="en"><title>Three</title><script type="module" src="highwater-playground.js">' +
+        `</script>${'<highwater-playground></highwater-playground>'.repeat(3)}`,
     }),
   );
   await page.goto(`${site.address}three.html`);

@@ -133,7 +133,7 @@ inFreePlay('a new visit to the plain address starts afresh', async (page) => {
   assert.deepEqual(await actsOf(page), []);
 });
 
-test('acts made before the engine has loaded are kept, also through a reload that does not get the engine', async () => {
+test('acts made before the engine has loaded are kept, also through a reload without the engine', async () => {
   const { page } = await openPage(site, desktop);
   await page.route('**/*.wasm*', () => {});
   await page.goto(site.address);

@@ -22,7 +22,8 @@ run 1ms`;
 test('a rack is crashed, started, cut off and healed, and limits are set from the menus', async () => {
   const { page, problems } = await openEmbed(
     site,
-    `<highwater-playground style="height:800px"><script type="text/x-highwater">${story}</script></highwater-playground>`,
+    '<highwater-playground style="height:800px"><script type="text/x-highwater">' +
+      `${story}</script></highwater-playground>`,
     { viewport: { width: 1280, height: 820 }, hasTouch: true, driven: true, reducedMotion: 'reduce' },
   );
   await waitForEngine(page);

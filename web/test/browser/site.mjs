@@ -66,7 +66,8 @@ export async function openPage(site, { driven = false, prepare, ...options } = {
 export function serveEmbed(site, body, policy) {
   site.servePage(
     'embed.html',
-    `<!doctype html><html lang="en"><title>Embed</title><link rel="icon" href="data:," /><script type="module" src="highwater-playground.js"></script>${body}</html>`,
+    '<!doctype html><html lang="en"><title>Embed</title><link rel="icon" href="data:," />' +
+      `<script type="module" src="highwater-playground.js"></script>${body}</html>`,
     policy === undefined ? {} : { 'content-security-policy': policy },
   );
   return `${site.address}embed.html`;

@@ -46,7 +46,7 @@ test("a clicker's keys go on and back on the full page, whatever has the focus",
   });
 });
 
-test('following the suggestions of free play shows a failover, a loss and a refusal; Start over undoes it all', async () => {
+test('the suggestions of free play show a failover, a loss and a refusal; Start over undoes it all', async () => {
   const { page, problems } = await openPage(site, desktop);
   await page.goto(site.address);
   await waitForEngine(page);
@@ -71,7 +71,7 @@ test('following the suggestions of free play shows a failover, a loss and a refu
   await page.close();
 });
 
-test('after an act in a story has come to rest, Play and Play on show the routine, and the notice says so', async (t) => {
+test('once an act in a story is at rest, Play and Play on show the routine, and the notice says so', async (t) => {
   const page = await embed(t, { story: THREE });
   await button(page, 'Crash: broker 3').click();
   await playUntil(page, page.getByText('The cluster has come to rest.'));
@@ -176,7 +176,9 @@ test('a reassignment shows which replica comes and which goes', async (t) => {
 for (const brokers of [6, 8]) {
   test(`${brokers} brokers and a long name are in sight, and no label covers another`, async (t) => {
     const topic = 'long'.repeat(62);
-    const story = `cluster brokers=${brokers}\ntopic ${topic} partitions=2 replication-factor=${brokers}\nproduce ${topic} k{n} count=300\nsettle\ncrash b2\nrun 1s`;
+    const story =
+      `cluster brokers=${brokers}\ntopic ${topic} partitions=2 replication-factor=${brokers}\n` +
+      `produce ${topic} k{n} count=300\nsettle\ncrash b2\nrun 1s`;
     const page = await embed(t, { story });
     assert.equal(await page.locator('.st-row').count(), brokers);
     assert.ok(await isInViewport(page.locator('.st-panel')));

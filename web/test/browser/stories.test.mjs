@@ -93,7 +93,8 @@ async function walk({ name, text, andBack, offArrows }) {
 }
 
 /**
- * @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) => Promise<void>}
+ * @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) =>
+ *   Promise<void>}
  */
 const withStage = async (width, height, work) => {
   await setViewport(opened.page, { width, height });

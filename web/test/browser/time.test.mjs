@@ -29,8 +29,12 @@ const seconds = async (page) => Number.parseFloat(await page.locator('.clock').t
 
 /** An embedding page with an inline story, ready to play. */
 async function withStory(lines, work, options = desktop) {
-  const story = `# A story of this test.\n# Source: none.\ncluster brokers=3\ntopic t assignment=1,2,3/2,3,1 min.insync.replicas=2\nproducer p acks=all enable.idempotence=false retries=0\nbegin\n${lines}`;
-  const body = `<highwater-playground style="display:block;height:780px"><script type="text/x-highwater">${story}</script></highwater-playground>`;
+  const story =
+    '# A story of this test.\n# Source: none.\ncluster brokers=3\ntopic t assignment=1,2,3/2,3,1 ' +
+    `min.insync.replicas=2\nproducer p acks=all enable.idempotence=false retries=0\nbegin\n${lines}`;
+  const body =
+    '<highwater-playground style="display:block;height:780px"><script type="text/x-highwater">' +
+    `${story}</script></highwater-playground>`;
   await withBorrowedPage(site, options, serveEmbed(site, body), async (page) => {
     await openDetails(page);
     await work(page);

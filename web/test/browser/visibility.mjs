@@ -34,7 +34,8 @@ export const collisions = (page) => page.locator('.st-stage').evaluate(collision
 /** Runs in the page: labels and records of the stage that cover each other or leave it. */
 export function collisionsOn(stage) {
   const parts =
-    '.st-role, .st-note, .st-fetch, .st-link, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, .st-heading > *, .st-client, .st-sender, .st-mark, .st-batch, .st-group-head';
+    '.st-role, .st-note, .st-fetch, .st-link, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, ' +
+    '.st-heading > *, .st-client, .st-sender, .st-mark, .st-batch, .st-group-head';
   const boxes = [...stage.querySelectorAll(parts)].map((part) => [
     part.textContent.trim() || part.classList[0],
     part.getBoundingClientRect(),

@@ -102,9 +102,10 @@ test('a term opens its meaning by key, and is read with its line', async () => {
   });
 });
 
-test('beside the stage a long answer is shown from its top, folded between where it begins and what it comes down to', async () => {
+test('beside the stage a long answer is shown from its top, folded between its start and its conclusion', async () => {
   const story =
-    '<body style="margin:0"><highwater-playground style="height:800px" at="real" story="isolated_leader_is_a_zombie_until_it_learns"></highwater-playground></body>';
+    '<body style="margin:0"><highwater-playground style="height:800px" at="real" ' +
+    'story="isolated_leader_is_a_zombie_until_it_learns"></highwater-playground></body>';
   const { page, problems } = await openEmbed(site, story, desktop);
   await waitForEngine(page);
   await page

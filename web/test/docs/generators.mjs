@@ -160,7 +160,8 @@ export const generators = {
     assets: 'supplemental-ui',
     // Antora reads its pages from a repository with at least one commit.
     build:
-      'git init -q && git -c user.name=test -c user.email=test@example.org commit -qm site --allow-empty && antora playbook.yml',
+      'git init -q && git -c user.name=test -c user.email=test@example.org commit -qm site --allow-empty ' +
+      '&& antora playbook.yml',
     output: 'build/site',
     served: '_/highwater',
     stories: 'modules/ROOT/attachments',

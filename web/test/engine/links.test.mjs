@@ -98,7 +98,9 @@ test(`${MUTATED_LINKS} mutated links neither panic the engine nor exceed the wor
     };
     // One line more than the engine's own, whose work is not counted.
     const text = `${mutations.story(mutations.one(stories), lines)}\n`;
-    const done = `run to ${mutations.random(3000)}ms steps=${mutations.random(5)}\n${mutations.one(lines)}\nrun 10ms\n${mutations.one(lines)}`;
+    const done =
+      `run to ${mutations.random(3000)}ms steps=${mutations.random(5)}\n${mutations.one(lines)}\nrun 10ms\n` +
+      `${mutations.one(lines)}`;
     return JSON.stringify({ ...of, text, ...(mutations.random(3) ? {} : { done: mutations.story(done, lines) }) });
   };
 

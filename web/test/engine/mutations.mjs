@@ -82,10 +82,10 @@ export class Mutations {
   }
 }
 
-const numbers =
-  '0 1 2 3 -1 7 31 32 33 255 256 1024 65535 2147483647 -2147483648 4294967296 9007199254740993 18446744073709551615 1e9 0.5'.split(
-    ' ',
-  );
+const numbers = (
+  '0 1 2 3 -1 7 31 32 33 255 256 1024 65535 2147483647 -2147483648 4294967296 9007199254740993 ' +
+  '18446744073709551615 1e9 0.5'
+).split(' ');
 const values = [
   'null',
   'true',
@@ -101,11 +101,15 @@ const values = [
   '"\\ud800"',
   '{"kind":"broker","id":1}',
 ];
-const names =
-  'b1 b2 b3 b9 c1 * b1,b2 b1-b2 b2>b1 b3-b1:fetch t t-0 t-1 orders.placed orders.placed-0 p producer admin reporting order-service all 0 1 none preferred unclean 0s 1ms 5s 3600s 1us isr'.split(
-    ' ',
-  );
-const settings =
-  'acks key value count=3 partition=0 from=p seed=9 isr=1,2 hw=3 leo=1 min.insync.replicas=3 replica.lag.time.max.ms=1 linger.ms=0 batch.size=1 max.in.flight.requests.per.connection=1 enable.idempotence=true delivery.timeout.ms=1 retries=0 request.timeout.ms=1 session.timeout.ms=1 heartbeat.interval.ms=1 unclean.leader.election.enable=true assignment=1,2,3:2,3,1 partitions=4 replication-factor=3 replication-factor=1 isolation.level=read_committed max=1s by=1ms rate=1000 brokers=3 racks=a,b,c controllers=3 steps=2 wait=isr isr epoch 0 -1 "x" \u202e'.split(
-    ' ',
-  );
+const names = (
+  'b1 b2 b3 b9 c1 * b1,b2 b1-b2 b2>b1 b3-b1:fetch t t-0 t-1 orders.placed orders.placed-0 p producer admin ' +
+  'reporting order-service all 0 1 none preferred unclean 0s 1ms 5s 3600s 1us isr'
+).split(' ');
+const settings = (
+  'acks key value count=3 partition=0 from=p seed=9 isr=1,2 hw=3 leo=1 min.insync.replicas=3 ' +
+  'replica.lag.time.max.ms=1 linger.ms=0 batch.size=1 max.in.flight.requests.per.connection=1 ' +
+  'enable.idempotence=true delivery.timeout.ms=1 retries=0 request.timeout.ms=1 session.timeout.ms=1 ' +
+  'heartbeat.interval.ms=1 unclean.leader.election.enable=true assignment=1,2,3:2,3,1 partitions=4 ' +
+  'replication-factor=3 replication-factor=1 isolation.level=read_committed max=1s by=1ms rate=1000 brokers=3 ' +
+  'racks=a,b,c controllers=3 steps=2 wait=isr isr epoch 0 -1 "x" \u202e'
+).split(' ');

@@ -22,7 +22,8 @@ const SESSIONS = {
   controller: 'crash c1 1000; crash b1 12000; start c1 15000; send 2000',
   group: 'consumer app group.id=billing 10; subscribe orders by=app 9000; send 6000; crash b1 14000; close app 2000',
   transaction:
-    'producer writer transactional.id=tx 5000; transaction begin writer 100; produce orders value=a from=writer 3000; ' +
+    'producer writer transactional.id=tx 5000; transaction begin writer 100; ' +
+    'produce orders value=a from=writer 3000; ' +
     'transaction commit writer 3000',
 };
 

@@ -2,7 +2,8 @@
 // Every link that a release made opens, through the page's own code, at the same moment and without a notice.
 //
 // Only a correction of Kafka's behaviour may change that. It is listed in released_links/corrections.json:
-//   { "links": ["RELEASE/STORY/CAPTION", "RELEASE/STORY"], "changes": ["position"], "why": "What Kafka does, and the source." }
+//   { "links": ["RELEASE/STORY/CAPTION", "RELEASE/STORY"], "changes": ["position"],
+//     "why": "What Kafka does, and the source." }
 // "changes" may name "position" (the number of steps), "time", "caption" and "outcome" (the page then shows its
 // notice).
 

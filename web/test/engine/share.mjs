@@ -5,7 +5,10 @@ import { createServer } from 'vite';
 
 /**
  * The exports of the modules; `close` ends what loads them.
- * @returns {Promise< typeof import('../../src/share/open') & typeof import('../../src/share/make') & typeof import('../../src/model/store') & { close: () => Promise<void> }
+ * @returns {Promise<
+ *   typeof import('../../src/share/open') & typeof import('../../src/share/make') &
+ *   typeof import('../../src/model/store') &
+ *   { close: () => Promise<void> }
  * >}
  */
 export async function loadShare() {

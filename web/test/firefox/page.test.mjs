@@ -35,7 +35,9 @@ const text = (selector) =>
   );
 /** A script that finds the button whose name is as the pattern says. */
 const button = (name) =>
-  `() => [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('button, [role=button], [role=tab]')].find((one) => (one.getAttribute('aria-label') ?? one.textContent).trim().match(/^${name}$/) && one.checkVisibility())`;
+  `() => [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('button, [role=button], ` +
+  `[role=tab]')].find((one) => (one.getAttribute('aria-label') ?? one.textContent).trim().match(/^${name}$/) && ` +
+  'one.checkVisibility())';
 const within = (selector) =>
   `() => document.querySelector('highwater-playground').shadowRoot.querySelector('${selector}')`;
 

@@ -56,7 +56,8 @@ export async function takeAll(site, shot) {
 async function embed(site) {
   const { page } = await openEmbed(
     site,
-    '<body style="margin:0"><highwater-playground at="appended" controls="minimal" style="height:640px"></highwater-playground>',
+    '<body style="margin:0">' +
+      '<highwater-playground at="appended" controls="minimal" style="height:640px"></highwater-playground>',
     { viewport: { width: 320, height: 640 }, reducedMotion: 'reduce', prepare: useBundledFonts },
   );
   await shown(page);
@@ -76,7 +77,8 @@ say many "Thirty-two brokers, thirty-two partitions." "Each partition has three 
 run 1s`;
   const { page } = await openEmbed(
     site,
-    `<body style="margin:0"><highwater-playground style="height:800px"><script type="text/x-highwater">${story}</script></highwater-playground>`,
+    '<body style="margin:0"><highwater-playground style="height:800px"><script type="text/x-highwater">' +
+      `${story}</script></highwater-playground>`,
     { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', prepare: useBundledFonts },
   );
   await shown(page);

@@ -121,7 +121,7 @@ test('an act that comes before the recordings starts when they arrive', () => {
   expect([store.state.isWaitingForDownload, userActsOf(store).length]).toEqual([false, 1]);
 });
 
-test('acts after the first wait for the engine, even if its download fails once, and each record keeps its acks', () => {
+test('later acts wait for the engine, even if its download fails once, and each record keeps its acks', () => {
   const { store, finishRecordingsDownload } = freePlayOnReel();
   finishRecordingsDownload();
   for (const intent of [...sendWith('all'), ...sendWith('1'), ...sendWith('0'), ...crash(2)]) store.send(intent);

@@ -28,7 +28,8 @@ const textsOf = (element: XmlElement): string[] =>
   element.name === 'text' ? [element.text] : element.children.flatMap(textsOf);
 /** A story with the captions "Step 0.", "Step 1." and so on, one second apart. */
 const storyWithCaptions = (count: number) =>
-  `cluster brokers=1\ntopic t assignment=1\nbegin\n${Array.from({ length: count }, (_, n) => `say s${n} "Step ${n}." "Text."\nrun 1s\n`).join('')}`;
+  'cluster brokers=1\ntopic t assignment=1\nbegin\n' +
+  `${Array.from({ length: count }, (_, n) => `say s${n} "Step ${n}." "Text."\nrun 1s\n`).join('')}`;
 
 it('draws every story where its last caption stops, with the whole text of that caption', () => {
   for (const { name } of engine.stories()) {

@@ -51,7 +51,7 @@ it('no reel is larger than 30 KiB', () => {
   expect(large).toEqual([]);
 });
 
-it('a reel shows what the engine shows, at every position that it has and at every time that playback does not skip', async () => {
+it('a reel shows what the engine shows, at each of its positions and each time that playback shows', async () => {
   const cards: StoryCard[] = JSON.parse(await unzip('all.stories'));
   const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
   for (const [i, listing] of listings.entries()) {

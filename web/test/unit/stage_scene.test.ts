@@ -126,7 +126,8 @@ describe('logs', () => {
   it('are read out in full, with what is flushed only where that is shown', () => {
     expect(drawnLog(boards.confirmedByOneFollower, 1)?.description).toBe(
       'orders.placed-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 42, ' +
-        'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. Consumer reporting is at 42.',
+        'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. ' +
+        'Consumer reporting is at 42.',
     );
     const flushed = drawnLog(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
     expect(flushed?.description).toContain('Flushed to disk below 40.');
@@ -146,7 +147,7 @@ describe('messages', () => {
     ]).toEqual([0.5, 0.5]);
   });
 
-  it('under a bandwidth limit have travelled as far as the share of bytes sent, and stand there while nothing is transferred', () => {
+  it('under a bandwidth limit advance by the share of bytes sent, and stand while nothing is transferred', () => {
     const [fetch] = scene(boards.copiedByOneFollower).messages;
     if (!fetch) throw new Error('no message');
     // `progress` is in thousandths.

@@ -15,7 +15,9 @@ const open = () => openTerminal(STORY);
 
 it('applies pasted commands to the run, and replaying the recorded actions gives the same state', () => {
   const { enter, store } = open();
-  const paste = `kafka-topics --delete --topic payments\nstop b3\nsleep 5\nseq 3 | kafka-console-producer --topic orders; ${READ_ALL_ORDERS}`;
+  const paste =
+    'kafka-topics --delete --topic payments\nstop b3\nsleep 5\n' +
+    `seq 3 | kafka-console-producer --topic orders; ${READ_ALL_ORDERS}`;
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
   const replayed = engine.open(STORY, store.read((run) => run.session.userActsText()) ?? '');

@@ -26,7 +26,8 @@ export function clients(scene: StageScene, context: RenderContext): TemplateResu
 
 function client({ kind, node, name, lines, recordLines = [], rect, isHighlighted, variant }: ClientScene) {
   return html`<div class="st-client" data-kind=${kind} data-variant=${variant ?? nothing} ${styled(rectStyle(rect))}>
-    <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${isHighlighted} .interaction=${{ entity: { kind, node } }}>
+    <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${isHighlighted}
+      .interaction=${{ entity: { kind, node } }}>
       <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}${recordLines.map(recordLine)}
     </div>
   </div>`;
@@ -49,7 +50,8 @@ function guardedSendForm({ sendForm: form, headings }: StageScene, context: Rend
  */
 function sendForm(form: SendScene, partition: string, hasSeveralPartitions: boolean, { frame, send }: RenderContext) {
   const choice = (acks: Acks) => html`<label>
-    <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ kind: 'draft', change: { acks } })} />
+    <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)}
+      @change=${() => send({ kind: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
   </label>`;
   // There is no response to lose with acks=0 or without a leader.
@@ -63,7 +65,12 @@ function sendForm(form: SendScene, partition: string, hasSeveralPartitions: bool
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!form.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
     </div>
-    ${frame.isFreePlay ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!expectsResponse} @click=${sendAndLoseResponse}>${text.loseAnswer}</button>` : nothing}
+    ${
+      frame.isFreePlay
+        ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!expectsResponse}
+          @click=${sendAndLoseResponse}>${text.loseAnswer}</button>`
+        : nothing
+    }
   </div>`;
 }
 
@@ -76,7 +83,8 @@ function sendResults({ rect, recordLines }: SendResults, { frame, send }: Render
   if (recordLines.length === 0 || last === undefined) return nothing;
   const question = { kind: last.mark === 'lost' ? 'loss' : 'acknowledgement', producer: last.node, n: last.n } as const;
   return html`<div class="st-told" ${styled(rectStyle(rect))}>
-    <b>${text.wasTold}</b> <button type="button" class="plain" @click=${() => send({ kind: 'ask', question })}>${text.why}</button>
+    <b>${text.wasTold}</b>
+    <button type="button" class="plain" @click=${() => send({ kind: 'ask', question })}>${text.why}</button>
     ${recordLines.map(recordLine)}
   </div>`;
 }
@@ -85,6 +93,9 @@ function recordLine({ records, label, isWarning, ellipsis }: RecordLine): Templa
   // `mark` flags a fate such as 'lost' or 'duplicate'. `isDone` fills the chip: the record was written or, by a
   // consumer, read.
   const chip = ({ name, shortName, epochColor, mark, isDone }: ListedRecord) =>
-    html`<i class="st-chip epoch-${epochColor ?? 'none'}" data-record-mark=${mark ?? nothing} data-name=${name} ?data-done=${isDone}>${shortName}</i> `;
-  return html`<p class="st-list" ?data-warns=${isWarning}>${ellipsis === 'before' ? '…' : ''}${records.map(chip)}${label}${ellipsis === 'after' ? '…' : ''} </p>`;
+    html`<i class="st-chip epoch-${epochColor ?? 'none'}" data-record-mark=${mark ?? nothing} data-name=${name}
+      ?data-done=${isDone}>${shortName}</i> `;
+  const before = ellipsis === 'before' ? '…' : '';
+  const after = ellipsis === 'after' ? '…' : '';
+  return html`<p class="st-list" ?data-warns=${isWarning}>${before}${records.map(chip)}${label}${after} </p>`;
 }

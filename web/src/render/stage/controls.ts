@@ -25,9 +25,11 @@ export function topicControls({ layout, headings }: StageScene, { frame, send }:
 function stepper({ name, value, decrease, increase }: Stepper, send: Send): TemplateResult {
   const labels = text.steppers[name];
   const button = (symbol: string, label: string, intent: Intent | null) =>
-    html`<button type="button" aria-label=${label} title=${label} aria-disabled=${intent === null} @click=${() => intent && send(intent)}>${symbol}</button>`;
+    html`<button type="button" aria-label=${label} title=${label} aria-disabled=${intent === null}
+      @click=${() => intent && send(intent)}>${symbol}</button>`;
   return html`<div class="st-stepper">
-    ${button('−', labels.less, decrease)}<span><b>${value}</b> <i>${labels.unit(value)}</i></span>${button('+', labels.more, increase)}
+    ${button('−', labels.less, decrease)}<span><b>${value}</b>
+      <i>${labels.unit(value)}</i></span>${button('+', labels.more, increase)}
   </div>`;
 }
 
@@ -41,9 +43,12 @@ export function linkControls({ arrows }: StageScene, { send }: RenderContext): u
     if (controlsRect === null || firstArrowIndex !== index) return nothing;
     const storyLines = connectionLines(`${follower.broker.node}-${leader.broker.node}`);
     const button = (verb: keyof typeof storyLines) =>
-      html`<button type="button" data-link-verb=${verb} aria-label=${text.linkVerbOn(linkVerbs[verb], follower.broker.id, leader.broker.id)} @click=${() => send({ kind: 'act', line: storyLines[verb] })}>${linkVerbs[verb]}</button>`;
+      html`<button type="button" data-link-verb=${verb}
+        aria-label=${text.linkVerbOn(linkVerbs[verb], follower.broker.id, leader.broker.id)}
+        @click=${() => send({ kind: 'act', line: storyLines[verb] })}>${linkVerbs[verb]}</button>`;
+    const slowButton = linkFault === 'cut' ? nothing : button(linkFault === 'slow' ? 'heal' : 'slow');
     return html`<span class="st-link-controls" ${styled(rectStyle(controlsRect))}>
-      ${linkFault === 'cut' ? nothing : button(linkFault === 'slow' ? 'heal' : 'slow')}${button(linkFault === 'cut' ? 'heal' : 'cut')}
+      ${slowButton}${button(linkFault === 'cut' ? 'heal' : 'cut')}
     </span>`;
   };
   return repeat(arrows, ({ key }) => key, controls);

@@ -12,12 +12,16 @@ import type { RenderContext } from './parts';
 export function divider(scene: Divider, positionStyle: string, { frame, send }: RenderContext): TemplateResult {
   const { rack, title, state, controls, description } = scene;
   const button = ({ command, line }: Divider['controls'][number]) =>
-    html`<button type="button" data-verb=${command} aria-label="${text.controls[command]}: ${title}" @click=${() => send({ kind: 'act', line })}>${text.controls[command]}</button>`;
+    html`<button type="button" data-verb=${command} aria-label="${text.controls[command]}: ${title}"
+      @click=${() => send({ kind: 'act', line })}>${text.controls[command]}</button>`;
   const openMenu = ({ target }: Event) =>
     rack &&
     send({ kind: 'menu', target: { kind: 'rack', name: rack }, at: (target as Element).getBoundingClientRect() });
-  const menuButton = html`<button type="button" aria-haspopup="dialog" aria-label="${text.moreActions}: ${title}" @click=${openMenu}>…</button>`;
-  return html`<div class="st-divider" role="group" aria-label=${description} title=${description} data-rack=${rack ?? nothing} ${styled(positionStyle)}>
-    <span><b>${title}</b> ${state}</span>${frame.canAct ? html`${controls.map(button)}${rack ? menuButton : nothing}` : nothing}
+  const menuButton = html`<button type="button" aria-haspopup="dialog" aria-label="${text.moreActions}: ${title}"
+    @click=${openMenu}>…</button>`;
+  return html`<div class="st-divider" role="group" aria-label=${description} title=${description}
+    data-rack=${rack ?? nothing} ${styled(positionStyle)}>
+    <span><b>${title}</b>
+      ${state}</span>${frame.canAct ? html`${controls.map(button)}${rack ? menuButton : nothing}` : nothing}
   </div>`;
 }

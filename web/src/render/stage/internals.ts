@@ -39,12 +39,15 @@ function layer(scene: StageScene, context: RenderContext): TemplateResult {
 function band({ panel, rect, leaderKnowledge, description, knownOffsetX, offsets }: internals.BandScene) {
   const { partition, replica } = panel;
   const entity = { kind: 'replica', partition: partition.name, broker: replica.broker } as const;
-  return html`<div class="st-band" aria-hidden="true" ?data-counts=${replica.counts} ${styled(rectStyle(rect))} .interaction=${{ entity, tooltip: `${description}\n${offsets}`.trim() }}>
-    ${knownOffsetX === null ? nothing : html`<i ${styled(`width:${roundPx(knownOffsetX)}px`)}></i>`}<span>${leaderKnowledge}</span><span>${offsets}</span>
+  const bar = knownOffsetX === null ? nothing : html`<i ${styled(`width:${roundPx(knownOffsetX)}px`)}></i>`;
+  return html`<div class="st-band" aria-hidden="true" ?data-counts=${replica.counts} ${styled(rectStyle(rect))}
+    .interaction=${{ entity, tooltip: `${description}\n${offsets}`.trim() }}>
+    ${bar}<span>${leaderKnowledge}</span><span>${offsets}</span>
   </div>`;
 }
 
 function line({ entity, name, details }: internals.ListEntry, { frame }: RenderContext): TemplateResult {
   if (entity === null) return html`<li><span><b>${name}</b> ${details}</span></li>`;
-  return html`<li><span role="button" tabindex="-1" ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}><b>${name}</b> ${details}</span></li>`;
+  return html`<li><span role="button" tabindex="-1" ?data-selected=${isSelected(frame, entity)}
+    .interaction=${{ entity }}><b>${name}</b> ${details}</span></li>`;
 }

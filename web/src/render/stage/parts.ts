@@ -25,5 +25,8 @@ export interface StageBuilder {
 
 /** The style that puts an element at a rectangle of the stage; `origin` is the corner of its parent. */
 export function rectStyle({ x, y, width, height }: Rect, origin: Point = { x: 0, y: 0 }): string {
-  return `left:${roundPx(x - origin.x)}px;top:${roundPx(y - origin.y)}px;width:${roundPx(width)}px;height:${roundPx(height)}px`;
+  return (
+    `left:${roundPx(x - origin.x)}px;top:${roundPx(y - origin.y)}px;width:${roundPx(width)}px;` +
+    `height:${roundPx(height)}px`
+  );
 }

@@ -21,9 +21,15 @@ export function extend({ contents, scene, drawLayers }: StageBuilder, frame: Fra
   return {
     contents: withResourceSpace(contents, resources),
     scene: (layout) => withResources(scene(layout), resources),
-    drawLayers: (builtScene: ResourceScene, context) => html`${drawLayers?.(builtScene, context)}
-      ${builtScene.dividers.map(({ area }) => (area ? html`<div class="st-rack" ${styled(rectStyle(area))}></div>` : nothing))}
-      ${builtScene.dividers.map((heading) => divider(heading, rectStyle(heading.rect), context))}${builtScene.gauges.map((gaugeScene) => gauge(gaugeScene, context))}`,
+    drawLayers: (builtScene: ResourceScene, context) => {
+      const dividers = builtScene.dividers.map(({ area }) =>
+        area ? html`<div class="st-rack" ${styled(rectStyle(area))}></div>` : nothing,
+      );
+      const gauges = builtScene.gauges.map((gaugeScene) => gauge(gaugeScene, context));
+      return html`${drawLayers?.(builtScene, context)}
+      ${dividers}
+      ${builtScene.dividers.map((heading) => divider(heading, rectStyle(heading.rect), context))}${gauges}`;
+    },
   };
 }
 
@@ -33,8 +39,10 @@ function gauge(scene: ResourceScene['gauges'][number], { frame, send }: RenderCo
   // `shares` are the filled fractions of the bar. Only a bandwidth gauge has two: clients' traffic, then replication.
   const replicationShare = shares[1] ?? 0;
   const barStyle = `background-size:${100 * replicationShare}% 100%,${100 * sum(shares)}% 100%`;
-  return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${color} data-of-broker=${broker}
-    ${styled(rectStyle(rect))} .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
+  return html`<div class="st-gauge" role="button" tabindex="-1" aria-description=${description} data-tone=${color}
+    data-of-broker=${broker}
+    ${styled(rectStyle(rect))}
+    .interaction=${{ entity: { kind: 'broker', id: broker }, onActivate, tooltip: description }}>
     <span ${styled(`left:${indent}px`)}>${label}</span><i ?hidden=${shares.length === 0} ${styled(barStyle)}></i>
   </div>`;
 }

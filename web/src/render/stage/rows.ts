@@ -37,32 +37,47 @@ function heading(scene: HeadingScene, hidden: StageScene['hiddenPartitions'], { 
   const { partition, rect, isrLabel, isWarning } = scene;
   const { name, topic } = scene.partition;
   return html`<div class="st-heading" role="columnheader" ${styled(rectStyle(rect))}>
-    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} .interaction=${{ entity: { kind: 'partition', name } }}><span>${topic}</span>-${partition.partition}</span>
+    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name}
+      .interaction=${{ entity: { kind: 'partition', name } }}><span>${topic}</span>-${partition.partition}</span>
     <span class="st-isr" ?data-warns=${isWarning}>${isrLabel}</span>
-    ${hidden === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(hidden.next)} @click=${() => send({ kind: 'open-partition', partition: hidden.next })}>${text.morePartitions(hidden.count)}<span class="unseen"> ${text.showPartition(hidden.next)}</span></button>`}
+    ${hidden === null ? nothing : moreButton(hidden, send)}
   </div>`;
+}
+
+function moreButton({ next, count }: NonNullable<StageScene['hiddenPartitions']>, send: RenderContext['send']) {
+  const open = () => send({ kind: 'open-partition', partition: next });
+  return html`<button type="button" class="st-more" title=${text.showPartition(next)}
+    @click=${open}>${text.morePartitions(count)}<span class="unseen"> ${text.showPartition(next)}</span></button>`;
 }
 
 function row(scene: RowScene, context: RenderContext): TemplateResult {
   const { broker, card, header, panels, replicas, tiles, stateLabel, command, isHighlighted } = scene;
   const entity: Entity = { kind: 'broker', id: broker.id };
-  const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
+  const verb = commandButton(command, broker.node, context);
+  const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog"
+    aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
   const emptyCell = (column: number, label: string) =>
-    html`<div class="st-empty" role="gridcell" ${styled(rectStyle(panels[column] as Rect, card))}><span>${label}</span></div>`;
-  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${isHighlighted} ${styled(rectStyle(card))}>
-    <div class="st-broker" role="rowheader" aria-selected=${isSelected(context.frame, entity) || nothing} ${styled(rectStyle(header, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${command === null ? nothing : 'dialog'} .interaction=${{ entity }}>
+    html`<div class="st-empty" role="gridcell"
+      ${styled(rectStyle(panels[column] as Rect, card))}><span>${label}</span></div>`;
+  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state}
+    ?data-lit=${isHighlighted} ${styled(rectStyle(card))}>
+    <div class="st-broker" role="rowheader" aria-selected=${isSelected(context.frame, entity) || nothing}
+      ${styled(rectStyle(header, card))}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${command === null ? nothing : 'dialog'}
+        .interaction=${{ entity }}>
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state ${scene.hidesState ? 'unseen' : ''}" title=${stateLabel}>${stateLabel}</span>
       </span>
-      <span class="st-verbs">${commandButton(command, broker.node, context)}${command === 'crash' ? menuButton : nothing}</span>
+      <span class="st-verbs">${verb}${command === 'crash' ? menuButton : nothing}</span>
     </div>
     ${repeat(
       replicas,
       (replica, column) => replica?.partition.name ?? column,
       (replica, column) => (replica === null ? emptyCell(column, boardText.noReplica) : panel(replica, card)),
     )}
-    ${tiles.map((placed) => tile(placed.tile, rectStyle(placed.rect, card), placed.lines.join('\n'), { isFolded: true }))}
+    ${tiles.map((placed) =>
+      tile(placed.tile, rectStyle(placed.rect, card), placed.lines.join('\n'), { isFolded: true }),
+    )}
     ${replicas.length === 0 ? emptyCell(0, noTopicLabel(broker)) : nothing}
   </div>`;
 }
@@ -73,7 +88,9 @@ export const elapsed = ({ elapsed }: StageScene): unknown =>
 
 export function commandButton(command: RowScene['command'], node: string, { send }: RenderContext): unknown {
   if (command === null) return nothing;
-  return html`<button type="button" class="st-verb" data-verb=${command} aria-label=${text.verbOn(text.verbs[command], node)} @click=${() => send({ kind: 'act', line: `${command} ${node}` })}>${text.verbs[command]}</button>`;
+  return html`<button type="button" class="st-verb" data-verb=${command}
+    aria-label=${text.verbOn(text.verbs[command], node)}
+    @click=${() => send({ kind: 'act', line: `${command} ${node}` })}>${text.verbs[command]}</button>`;
 }
 
 const cellText = ({ name, fontSize, offset }: CellName & { offset: number }) =>
@@ -93,25 +110,65 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
     const { view, offset, epochColor, state, isDoomed, kindLabel } = cell;
     const facts = boardText.recordFacts(view);
     const entity: Entity = { kind: 'record', ...location, offset };
-    return html`<span class="st-record hw-record-stop epoch-${epochColor}" role="button" tabindex="-1" aria-label=${`${facts.join(', ')}, ${text.shownAs} ${cell.name} ${offset}`} data-state=${state} data-nature=${view.nature ?? nothing} data-word=${kindLabel ?? nothing} data-name=${view.name ?? nothing} ?data-lit=${cell.isHighlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${isDoomed} ?data-selected=${isSelected(frame, entity)} ${styled(cellStyleAt(grid.xOf(offset)))} .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(cell)}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${epochColor}" role="button" tabindex="-1"
+      aria-label=${`${facts.join(', ')}, ${text.shownAs} ${cell.name} ${offset}`} data-state=${state}
+      data-nature=${view.nature ?? nothing} data-word=${kindLabel ?? nothing} data-name=${view.name ?? nothing}
+      ?data-lit=${cell.isHighlighted} data-record-mark=${view.mark ?? nothing} ?data-doomed=${isDoomed}
+      ?data-selected=${isSelected(frame, entity)} ${styled(cellStyleAt(grid.xOf(offset)))}
+      .interaction=${{ entity, tooltip: facts.join('\n') }}>${cellText(cell)}</span>`;
   };
   const span = ({ kind, label, x, width, labelX }: SpanScene) =>
-    html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${styleAt(x)};width:${Math.max(0, width - 2 * CELL_MARGIN_PX)}px`)}></span>
-      ${labelX === null ? nothing : html`<span class="st-span-label" data-span=${kind} ${styled(styleAt(labelX))}>${label}</span>`}`;
-  return html`<div class="st-panel epoch-${scene.epochColor}" role="gridcell" tabindex="-1" aria-selected=${isSelected(frame, entity) || nothing}
-    data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.isHighlighted} ?data-inline=${grid.isInline}
+    html`<span class="st-span" data-span=${kind} ?hidden=${width === 0}
+      ${styled(`${styleAt(x)};width:${Math.max(0, width - 2 * CELL_MARGIN_PX)}px`)}></span>
+      ${
+        labelX === null
+          ? nothing
+          : html`<span class="st-span-label" data-span=${kind} ${styled(styleAt(labelX))}>${label}</span>`
+      }`;
+  return html`<div class="st-panel epoch-${scene.epochColor}" role="gridcell" tabindex="-1"
+    aria-selected=${isSelected(frame, entity) || nothing}
+    data-partition=${partition.name} data-standing=${replica.standing}
+    ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.isHighlighted} ?data-inline=${grid.isInline}
     ${styled(`${rectStyle(rect, card)};${sizes}`)} .interaction=${{ entity }}>
     <span class="st-description" role="img" aria-label=${scene.description}></span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
-      ${rolePieces(scene).map(({ x, y, bold, plain }) => html`<span class="st-role" ?data-warns=${scene.isWarning} ${styled(`--indent:${roundPx(x - rect.x)}px;top:${roundPx(y - rect.y)}px`)}><b>${bold}</b>${plain}</span>`)}
-      ${scene.truncatedRecords.map((truncated) => html`<span class="st-record" data-state="truncated" data-name=${truncated.fullName ?? nothing} ${styled(cellStyleAt(truncated.x))}>${cellText(truncated)}</span>`)}
-      ${scene.hasHiddenRecords ? html`<span class="st-earlier" ${styled(styleAt(grid.xOf(grid.firstOffset)))}>…</span>` : nothing}
+      ${rolePieces(scene).map(
+        ({ x, y, bold, plain }) =>
+          html`<span class="st-role" ?data-warns=${scene.isWarning}
+            ${styled(`--indent:${roundPx(x - rect.x)}px;top:${roundPx(y - rect.y)}px`)}><b>${bold}</b>${plain}</span>`,
+      )}
+      ${scene.truncatedRecords.map(
+        (truncated) =>
+          html`<span class="st-record" data-state="truncated" data-name=${truncated.fullName ?? nothing}
+            ${styled(cellStyleAt(truncated.x))}>${cellText(truncated)}</span>`,
+      )}
+      ${
+        scene.hasHiddenRecords
+          ? html`<span class="st-earlier" ${styled(styleAt(grid.xOf(grid.firstOffset)))}>…</span>`
+          : nothing
+      }
       ${scene.spans.map(span)}
-      ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellStyleAt(grid.xOf(replica.logEndOffset)))}></span>` : nothing}
-      ${scene.lastStableX === null ? nothing : html`<span class="st-stable" ${styled(styleAt(scene.lastStableX))}></span>`}
-      ${scene.highWatermarkX === null ? nothing : html`<span class="st-flag" ${styled(styleAt(scene.highWatermarkX))}></span>`}
-      ${scene.notes.map(({ label, x, endsAtX, isWarning }) => html`<span class="st-note" ?data-ends=${endsAtX} ?data-warns=${isWarning} ${styled(styleAt(x))}>${label}</span>`)}
+      ${
+        replica.role === 'leader'
+          ? html`<span class="st-next" ${styled(cellStyleAt(grid.xOf(replica.logEndOffset)))}></span>`
+          : nothing
+      }
+      ${
+        scene.lastStableX === null
+          ? nothing
+          : html`<span class="st-stable" ${styled(styleAt(scene.lastStableX))}></span>`
+      }
+      ${
+        scene.highWatermarkX === null
+          ? nothing
+          : html`<span class="st-flag" ${styled(styleAt(scene.highWatermarkX))}></span>`
+      }
+      ${scene.notes.map(
+        ({ label, x, endsAtX, isWarning }) =>
+          html`<span class="st-note" ?data-ends=${endsAtX} ?data-warns=${isWarning}
+            ${styled(styleAt(x))}>${label}</span>`,
+      )}
     </div>
   </div>`;
 }

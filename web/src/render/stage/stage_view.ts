@@ -2,7 +2,7 @@
 // frame laid out, is rebuilt when the size or anything but the time changes; otherwise only messages and countdown
 // rings are redrawn.
 
-import { html, render } from 'lit/html.js';
+import { render } from 'lit/html.js';
 import { needsExtension } from '../../model/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
 import { heightsFor, type StageContents, type StageSize, smallFontSize, stageLayout } from '../../scene/stage/layout';
@@ -162,7 +162,15 @@ export class StageView {
     this.#root.style.setProperty('--small-em', `${smallFontSize(layout.em)}`);
     Object.assign(this.#root.dataset, { shape: layout.shape, lit: scene.highlightedSubjects.join(' ') });
     this.#root.toggleAttribute('data-compact', layout.isCompact);
-    const stillParts = html`${elapsed(scene)}${clients(scene, context)}${topicControls(scene, context)}${rows(scene, context)}${drawLayers?.(scene, context)}${arrows(scene)}${linkControls(scene, context)}`;
+    const stillParts = [
+      elapsed(scene),
+      clients(scene, context),
+      topicControls(scene, context),
+      rows(scene, context),
+      drawLayers?.(scene, context),
+      arrows(scene),
+      linkControls(scene, context),
+    ];
     this.#redraw(() => {
       render(stillParts, this.#stillParts);
       render(motion(scene, frame), this.#movingParts);

@@ -14,7 +14,10 @@ export function tile(scene: TileScene, position: string, text: string, { isFolde
   // Users of voice control say the text that they see, so a visible name must be part of the label.
   const ariaLabel = isFolded ? `${text.replace(/\s+/g, ' ')}: ${description}` : description;
   const entity = { kind: 'replica', partition, broker };
-  return html`<span class="st-tile ${isFolded ? 'st-folded' : ''} epoch-${scene.epochColor}" role="gridcell" tabindex="-1" aria-label=${ariaLabel} data-partition=${partition}
-    data-role=${scene.role} ?data-behind=${scene.recordsBehind > 0} ?data-out=${scene.isOutOfIsr} ?data-diverges=${scene.diverges}
-    ${styled(`${position};background-size:${scene.role === 'follower' ? 100 * scene.filledShare : 100}% 100%`)} .interaction=${{ entity, opensPartition: partition, tooltip: description }}>${text}</span>`;
+  return html`<span class="st-tile ${isFolded ? 'st-folded' : ''} epoch-${scene.epochColor}" role="gridcell"
+    tabindex="-1" aria-label=${ariaLabel} data-partition=${partition}
+    data-role=${scene.role} ?data-behind=${scene.recordsBehind > 0} ?data-out=${scene.isOutOfIsr}
+    ?data-diverges=${scene.diverges}
+    ${styled(`${position};background-size:${scene.role === 'follower' ? 100 * scene.filledShare : 100}% 100%`)}
+    .interaction=${{ entity, opensPartition: partition, tooltip: description }}>${text}</span>`;
 }

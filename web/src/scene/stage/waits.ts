@@ -116,7 +116,8 @@ function timerRingIn({ frame: { board }, panels }: BaseScene, panel: PanelScene)
   if (countdown === null || (session && panels.find((peer) => peer.broker === broker) !== panel)) return [];
   const label = session ? text.session : text.lagTime;
   const entity = { kind: 'replica', partition: partition.name, broker: broker.id } as const;
-  const description = `${boardText.broker(broker.id)}: ${waitLabel({ kind: 'timer', label, ...countdown }, board.time)}`;
+  const description =
+    `${boardText.broker(broker.id)}: ` + `${waitLabel({ kind: 'timer', label, ...countdown }, board.time)}`;
   const key = `timer|${broker.node}|${partition.name}`;
   return [{ key, kind: 'timer', entity, description, ...countdown, ...placeTimer(panel, label) }];
 }

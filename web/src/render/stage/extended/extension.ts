@@ -20,5 +20,5 @@ export const extend = (_plain: StageBuilder, frame: Frame): StageBuilder => ({
   contents: extendedContents(frame),
   scene: (layout) => extendedScene(frame, layout),
   drawLayers: (scene: ExtendedScene, context) =>
-    html`${quorum(scene, context)}${groups(scene, context)}${transactionButtons(scene, context)}${marks(scene, context)}`,
+    html`${[quorum, groups, transactionButtons, marks].map((layer) => layer(scene, context))}`,
 });

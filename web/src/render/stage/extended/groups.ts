@@ -20,11 +20,19 @@ export function groups(scene: ExtendedScene, context: RenderContext): unknown {
     const entity: Entity = { kind: 'group', name };
     return html`<div class="st-group" role="group" aria-label=${title} ${styled(rectStyle(card))}>
       <div class="st-group-head" ${styled(rectStyle(head, card))}>
-        <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>${title}</b>
-        <span class="st-lag">${lag} ${question === undefined ? nothing : why(question, groupText.whyLag(name), context)}</span>
-        <span class="st-group-status" ?data-warns=${isWarning}>${status.map((line) => html`<span>${line}</span> `)}</span>
+        <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing}
+          ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>${title}</b>
+        <span class="st-lag">${lag}
+          ${question === undefined ? nothing : why(question, groupText.whyLag(name), context)}</span>
+        <span class="st-group-status"
+          ?data-warns=${isWarning}>${status.map((line) => html`<span>${line}</span> `)}</span>
       </div>
-      ${addButton === null ? nothing : html`<button type="button" class="st-add" ${styled(rectStyle(addButton.rect, card))} @click=${() => send({ kind: 'act', line: addButton.lines })}>${groupText.addMember}</button>`}
+      ${
+        addButton === null
+          ? nothing
+          : html`<button type="button" class="st-add" ${styled(rectStyle(addButton.rect, card))}
+            @click=${() => send({ kind: 'act', line: addButton.lines })}>${groupText.addMember}</button>`
+      }
     </div>`;
   };
   return repeat(scene.groups, ({ group: { name } }) => name, group);
@@ -33,7 +41,8 @@ export function groups(scene: ExtendedScene, context: RenderContext): unknown {
 export function marks(scene: ExtendedScene, { send }: RenderContext): unknown {
   const mark = ({ kind, label, description, rect, stem, question }: MarkScene) =>
     html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} ${styled(rectStyle(stem))}></span>`}
-      <span class="st-mark" role="button" tabindex="-1" aria-label=${description} data-mark=${kind} ${styled(rectStyle(rect))}
+      <span class="st-mark" role="button" tabindex="-1" aria-label=${description} data-mark=${kind}
+        ${styled(rectStyle(rect))}
         .interaction=${{ onActivate: () => send({ kind: 'ask', question }) }}>${label}</span>`;
   return repeat(scene.marks, ({ key }) => key, mark);
 }
@@ -43,7 +52,8 @@ export function transactionButtons({ buttons }: ExtendedScene, { send }: RenderC
     ({ node, verbs, rect }) =>
       html`<div class="st-buttons" ${styled(rectStyle(rect))}>${verbs.map((verb) => {
         const label = transactionText.buttons[verb];
-        return html`<button type="button" class="st-verb" aria-label=${transactionText.buttonLabel(label, node)} @click=${() => send({ kind: 'act', line: `transaction ${verb} ${node}` })}>${label}</button>`;
+        return html`<button type="button" class="st-verb" aria-label=${transactionText.buttonLabel(label, node)}
+          @click=${() => send({ kind: 'act', line: `transaction ${verb} ${node}` })}>${label}</button>`;
       })}</div>`,
   );
 }

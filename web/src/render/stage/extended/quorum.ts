@@ -19,7 +19,8 @@ import { arrow } from '../traffic';
 const HIGH_WATERMARK_GAP_PX = 2;
 
 export const why = (question: Question, label: string, { send }: RenderContext) =>
-  html`<button type="button" class="st-why" aria-label=${label} @click=${() => send({ kind: 'ask', question })}>${stageText.why}</button>`;
+  html`<button type="button" class="st-why" aria-label=${label}
+    @click=${() => send({ kind: 'ask', question })}>${stageText.why}</button>`;
 
 export function quorum({ quorum, quorumArrows, layout }: ExtendedScene, context: RenderContext): unknown {
   if (quorum === null) return nothing;
@@ -39,13 +40,18 @@ function voter(scene: VoterScene, context: RenderContext): TemplateResult {
   const { node } = controller;
   const { frame, send } = context;
   const entity: Entity = { kind: 'controller', node };
-  const batch = ({ rect, lines, epochColor, state, isDoomed, description }: BatchScene) =>
-    html`<span class="st-record st-batch epoch-${epochColor}" data-state=${state} ?data-doomed=${isDoomed} ${styled(rectStyle(rect, card))}
-      .interaction=${{ tooltip: description, onActivate: () => send({ kind: 'select', entity }) }}><span>${lines[0]}</span><b>${lines[1]}</b></span>`;
-  return html`<div class="st-row st-voter epoch-${scene.epochColor}" data-controller=${node} data-state=${controller.state} data-role=${scene.member.role ?? nothing}
+  const batch = ({ rect, lines, epochColor, state, isDoomed, description }: BatchScene) => {
+    const interaction = { tooltip: description, onActivate: () => send({ kind: 'select', entity }) };
+    return html`<span class="st-record st-batch epoch-${epochColor}" data-state=${state} ?data-doomed=${isDoomed}
+      ${styled(rectStyle(rect, card))}
+      .interaction=${interaction}><span>${lines[0]}</span><b>${lines[1]}</b></span>`;
+  };
+  return html`<div class="st-row st-voter epoch-${scene.epochColor}" data-controller=${node}
+    data-state=${controller.state} data-role=${scene.member.role ?? nothing}
     ?data-active=${scene.isWorking} ?data-lit=${scene.isHighlighted} ${styled(rectStyle(card))}>
     <div class="st-voter-head" ${styled(rectStyle(scene.head, card))}>
-      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.description}
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing}
+        aria-description=${scene.description}
         ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>
         <span class="st-name">${scene.name}</span>
         <span class="st-voter-role" ?data-warns=${scene.isWarning}>${scene.role}</span>
@@ -54,8 +60,21 @@ function voter(scene: VoterScene, context: RenderContext): TemplateResult {
     </div>
     <div aria-hidden="true">
       ${repeat(scene.batches, ({ index }) => index, batch)}
-      ${lastCommittedCell === null ? nothing : html`<span class="st-flag" ${styled(`--h:${lastCommittedCell.height}px;--top:${lastCommittedCell.y - card.y}px;translate:${right(lastCommittedCell) + HIGH_WATERMARK_GAP_PX - card.x}px`)}></span>`}
-      ${note === null ? nothing : html`<span class="st-voter-note" ?data-warns=${note.isWarning} ${styled(rectStyle(note.rect, card))}>${note.label}</span>`}
+      ${
+        lastCommittedCell === null
+          ? nothing
+          : html`<span class="st-flag"
+            ${styled(
+              `--h:${lastCommittedCell.height}px;--top:${lastCommittedCell.y - card.y}px;` +
+                `translate:${right(lastCommittedCell) + HIGH_WATERMARK_GAP_PX - card.x}px`,
+            )}></span>`
+      }
+      ${
+        note === null
+          ? nothing
+          : html`<span class="st-voter-note" ?data-warns=${note.isWarning}
+            ${styled(rectStyle(note.rect, card))}>${note.label}</span>`
+      }
     </div>
   </div>`;
 }
