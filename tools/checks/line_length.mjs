@@ -1,0 +1,48 @@
+// @ts-check
+// Checks what the formatter leaves alone in hand-written scripts and style sheets: that comments, templates and strings
+// fit into 120 columns, and that no statement declares several variables by taking an array literal apart.
+
+import { files, place, read, report } from './files.mjs';
+
+const MAX_COLUMNS = 120;
+/** A URL or an encoded fixture. It excuses a line only if it would not fit on a line of its own. */
+const UNBREAKABLE = /https?:\/\/[^\s'"`]+|[\w+/=-]{80,}/g;
+/** A list of names that is assigned an array literal, unless that is a spread or the receiver of a method. */
+const TUPLE = /\b(?:const|let) \[[^;]*?\] =\s+(?:\/\*\*.*?\*\/ \(\[|\[(?!\s*\.\.\.)[^;]*\](?: as [^;]+)?;)/g;
+/** Translations are keyed on the source text of this folder. */
+const EXCUSED = 'web/src/text/';
+
+const generatedPaths = read('.gitattributes').match(/^\S+(?= linguist-generated$)/gm) ?? [];
+const generated = new Set(files(...generatedPaths));
+
+report(
+  files('web/', 'tools/')
+    .filter((file) => /\.(ts|mjs|js|css)$/.test(file) && !generated.has(file) && !file.startsWith(EXCUSED))
+    .flatMap((file) => [...longLines(file), ...tuples(file)]),
+);
+
+/** @param {string} file */
+function longLines(file) {
+  const lines = read(file).split('\n');
+  return lines.flatMap((line, index) => {
+    const columns = [...line].length;
+    if (columns <= MAX_COLUMNS || isUnbreakable(line)) return [];
+    return [`${file}:${index + 1}: has ${columns} columns; wrap it at ${MAX_COLUMNS}`];
+  });
+}
+
+/** @param {string} line */
+function isUnbreakable(line) {
+  // The indentation, and a comment's mark or a string's quotes and comma.
+  const room = MAX_COLUMNS - line.search(/\S/) - 3;
+  const word = line.match(UNBREAKABLE)?.find(({ length }) => length > room);
+  return word !== undefined && line.length - word.length <= MAX_COLUMNS;
+}
+
+/** @param {string} file */
+function tuples(file) {
+  const text = read(file);
+  return [...text.matchAll(TUPLE)].map(
+    ({ index }) => `${place(file, text, index)}: declare each variable in a statement of its own`,
+  );
+}
