@@ -111,7 +111,6 @@ impl Inspection {
         }
     }
 
-    #[inline(never)]
     fn note(&mut self, note: Message) {
         self.notes.push(note);
     }
@@ -121,7 +120,6 @@ impl Inspection {
         self.sections.push(Section { title: Some(title.to_arg()), fields: Vec::new() });
     }
 
-    #[inline(never)]
     fn field(&mut self, name: &dyn ToArg, value: &dyn ToArg, meaning: Message) {
         let section = self.sections.last_mut().expect("there is always a first section");
         section.fields.push(Field { name: name.to_arg(), value: value.to_arg(), meaning });

@@ -60,13 +60,11 @@ impl Message {
         Message(Box::new(MessageFields { id, args, subjects: Vec::new() }))
     }
 
-    #[inline(never)]
     pub(crate) fn from_id(id: &'static str) -> Message {
         Message::new(id.into(), Vec::new())
     }
 
     /// Adds an argument.
-    #[inline(never)]
     #[must_use]
     pub(crate) fn with(mut self, name: &'static str, value: Arg) -> Message {
         self.args.push((name, value));
@@ -163,8 +161,7 @@ impl Serialize for Message {
 pub trait ToArg {
     fn to_arg(&self) -> Arg;
 
-    /// Adds this value to a message as the argument `name`. Not inlined, so that an argument costs a single call.
-    #[inline(never)]
+    /// Adds this value to a message as the argument `name`.
     fn add_to(&self, message: Message, name: &'static str) -> Message {
         message.with(name, self.to_arg())
     }

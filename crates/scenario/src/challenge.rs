@@ -6,7 +6,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::collect;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
@@ -178,7 +177,7 @@ impl Attempt {
     pub fn verdict(&self, cluster: &Cluster) -> Verdict {
         let position = cluster.steps;
         let known = &self.progress[..self.progress.partition_point(|(at, _)| *at <= position)];
-        let parts = collect(known.last().map_or(&[][..], |(_, parts)| parts).iter().map(|part| part.state));
+        let parts: Vec<_> = known.last().map_or(&[][..], |(_, parts)| parts).iter().map(|part| part.state).collect();
         let solved_at = self.solved_at.filter(|solved| solved.position <= position);
         let ending = self.ending.filter(|(from, _)| *from < position);
         let is_over = ending.and_then(|(_, to)| to).is_some_and(|to| to <= position);
@@ -188,7 +187,7 @@ impl Attempt {
         let counted_to = solved_at.map_or(position, |solved| solved.position);
         Verdict {
             moves: self.made.partition_point(|(from, _)| *from < counted_to),
-            available: collect(available),
+            available: available.collect(),
             failed: solved_at.is_none() && (is_over || parts.contains(&GoalState::Broken)),
             parts,
             solved_at,

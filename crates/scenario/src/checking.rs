@@ -3,7 +3,7 @@
 
 pub mod lesson;
 
-use replication::base::collect::join;
+use itertools::Itertools;
 use replication::base::raft::METADATA_PARTITION;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
@@ -39,9 +39,9 @@ pub fn violation_at_step(world: &World, position: Position, violation: &Violatio
 pub fn describe_violation(cluster: &Cluster, violation: &Violation) -> String {
     let brokers = match violation.partition == METADATA_PARTITION && violation.brokers.is_empty() {
         true => String::new(),
-        false => format!(" ({})", join(&violation.brokers, ", ")),
+        false => format!(" ({})", violation.brokers.iter().join(", ")),
     };
-    let facts = join(violation.facts.iter().map(|(name, value)| format!("{name}={value}")), " ");
+    let facts = violation.facts.iter().map(|(name, value)| format!("{name}={value}")).join(" ");
     format!(
         "{} does not hold for {}{brokers}: {facts}",
         violation.invariant,

@@ -12,7 +12,6 @@ mod txn;
 
 use std::sync::Arc;
 
-use replication::base::collect::texts;
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
@@ -414,7 +413,7 @@ fn consumer_fact(world: &World, id: ClientId, name: &str) -> Option<FactValue> {
     let consumer = world.cluster.consumer(id);
     match name {
         "received" => Some(FactValue::Number(world.truth.received.get(&id).map_or(0, |records| *records as i64))),
-        "assigned" => Some(FactValue::list(&texts(consumer?.assigned().keys()))),
+        "assigned" => Some(FactValue::list(consumer?.assigned().keys())),
         _ => group::of_member(consumer?.group()?, name),
     }
 }

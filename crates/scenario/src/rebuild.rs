@@ -3,7 +3,6 @@
 //! Kafka reads most settings once, when a process starts. To try another value, the line that starts the process is
 //! changed and the story is run again. All other text stays as written.
 
-use replication::base::collect::{concat, texts, try_collect};
 use replication::base::config::{Acks, ProducerConfig};
 
 use crate::language::command::{Command, Line};
@@ -69,7 +68,7 @@ pub fn without_expectations(text: &str) -> String {
 
 /// The lines of a story without its recorded output.
 fn script_lines(text: &str) -> Vec<String> {
-    texts(text_lines(split_recorded(text).0))
+    text_lines(split_recorded(text).0).into_iter().map(String::from).collect()
 }
 
 enum Edit {
@@ -82,7 +81,7 @@ enum Edit {
 /// Parses each line; `None` for a blank line or a comment.
 fn parse_lines(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
     let mut declared = Declarations::default();
-    try_collect((1..).zip(written).map(|(number, text)| line(number, text, &mut declared)))
+    (1..).zip(written).map(|(number, text)| line(number, text, &mut declared)).collect()
 }
 
 /// Finds the line on which the setting `name` of `owner` belongs, or where to insert such a line.
@@ -151,7 +150,7 @@ fn settings_of(config: &ProducerConfig) -> String {
         };
         is_written.then(|| format!(" {}={value}", setting.name))
     });
-    concat(settings)
+    settings.collect()
 }
 
 fn unknown_owner(owner: &str) -> StoryError {

@@ -6,7 +6,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::texts;
 use simulation::act::Act;
 use simulation::history::{History, Position};
 
@@ -193,7 +192,7 @@ impl Session {
         } else {
             scripted.last().map_or(0, |executed| executed.line.at.line as usize)
         };
-        let mut lines = texts(text_lines(&self.script));
+        let mut lines: Vec<_> = text_lines(&self.script).into_iter().map(String::from).collect();
         lines.truncate(kept);
         lines.extend(user_lines.iter().map(|executed| executed.line.text.clone()));
         let end = self.runner.history.end();

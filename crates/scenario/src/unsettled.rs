@@ -2,7 +2,6 @@
 //!
 //! A cluster has *settled* when nothing is in progress: no client waits, brokers know all metadata, live replicas are equal.
 
-use replication::base::collect::texts;
 use replication::base::id::NodeId;
 use simulation::settle::{NotSettled, settled};
 use simulation::world::World;
@@ -13,7 +12,7 @@ use crate::facts::{node_name, partition_name};
 pub fn unsettled(world: &World) -> Vec<String> {
     match settled(world) {
         Ok(()) => Vec::new(),
-        Err(reasons) => texts(reasons.iter().map(|what| phrase(world, what))),
+        Err(reasons) => reasons.iter().map(|what| phrase(world, what)).collect(),
     }
 }
 

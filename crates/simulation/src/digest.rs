@@ -27,8 +27,6 @@ impl Digest {
         digest.finish()
     }
 
-    /// Not inlined, because its code would be repeated for every field of the state.
-    #[inline(never)]
     fn mix_in(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(MULTIPLIER);
         self.0 = mixed ^ (mixed >> 29);

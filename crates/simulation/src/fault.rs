@@ -277,7 +277,6 @@ impl Cluster {
     }
 
     /// Ends a broker whose disk is full. On a combined node, the controller is in the same process.
-    #[inline(never)]
     pub(crate) fn halt<W: Observer>(&mut self, id: NodeId, context: &mut StepContext<'_, '_, W>) {
         self.kill(id, End::Halted, context);
         if let Some(controller) = self.colocated_node(id).filter(|other| self.node(*other).is_some()) {

@@ -1,8 +1,6 @@
 //! Finds the parts of a tool's output that the page explains: the fields of `kafka-topics --describe`, and whole lines.
 //! The crate `explain` turns them into messages.
 
-use replication::base::collect::{collect, texts};
-
 use crate::text::{is_digits, is_name_char};
 
 /// A piece of output. The spans of an output concatenate to exactly that output.
@@ -64,7 +62,7 @@ const LINES: [(&str, &str, &str); 25] = [
 
 /// Everything that `Span::meaning` can be.
 pub fn meanings() -> Vec<&'static str> {
-    let mut all = collect(FIELDS.into_iter().chain(["offset"]).chain(LINES.map(|(id, ..)| id)));
+    let mut all: Vec<_> = FIELDS.into_iter().chain(["offset"]).chain(LINES.map(|(id, ..)| id)).collect();
     all.dedup();
     all
 }
@@ -76,12 +74,12 @@ pub fn annotate(output: &str) -> Vec<Span> {
     let mut add = |text: &str, meaning: Option<&'static str>, values: &[&str]| match spans.last_mut() {
         Some(last) if last.meaning.is_none() && meaning.is_none() => last.text += text,
         _ if text.is_empty() => {}
-        _ => spans.push(Span { text: text.into(), meaning, values: texts(values) }),
+        _ => spans.push(Span { text: text.into(), meaning, values: values.iter().map(ToString::to_string).collect() }),
     };
     for terminated in output.split_inclusive('\n') {
         let line = terminated.trim_end_matches('\n');
         // A line is `topic:partition:offset`, or one of `LINES`, or else tab-separated `Name: value` cells.
-        let parts = collect(line.splitn(3, ':'));
+        let parts: Vec<_> = line.splitn(3, ':').collect();
         if matches!(parts[..], [topic, partition, offset] if topic.chars().all(is_name_char) && is_digits(partition) && is_digits(offset))
         {
             add(line, Some("offset"), &parts);

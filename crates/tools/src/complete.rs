@@ -1,7 +1,6 @@
 //! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
 //! A story is a scenario as text, and the console's prompt takes its commands too.
 
-use replication::base::collect::collect;
 use replication::base::config::{DynamicBrokerConfig, broker_setting_name, has_cluster_default};
 use replication::base::id::NodeId;
 use replication::base::set::Set;
@@ -77,7 +76,7 @@ pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> C
     let text = before_cursor.replace("\\\n", " ");
     let command = paste::strip_prompt(after_last(&text, &['|', ';', '&', '\n']));
     let (earlier, last) = command.rsplit_once(char::is_whitespace).unwrap_or(("", command));
-    let mut words = collect(earlier.split_whitespace());
+    let mut words: Vec<_> = earlier.split_whitespace().collect();
     // `--flag=value` counts as two words.
     let attached = last.split_once('=').filter(|_| last.starts_with("--"));
     if let Some((flag, _)) = attached {
@@ -106,7 +105,8 @@ fn add_commands(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, offered: 
     let split = |name: &'static str| split_while(name, |c| c != ' ');
     // The commands whose first word has been typed: the second word of each, and its first argument.
     let variants = commands.iter().filter(|command| words.first() == Some(&split(command.name).0));
-    let variants = collect(variants.map(|command| (split(command.name).1.trim_start(), command.first_argument)));
+    let variants: Vec<_> =
+        variants.map(|command| (split(command.name).1.trim_start(), command.first_argument)).collect();
     if variants.is_empty() && words.first().is_some_and(|program| builtins::find(program).is_some()) {
         return offered.add_files(shell);
     }
@@ -166,8 +166,8 @@ fn add_flag_values(
     let is_about_brokers =
         words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
     // For brokers, offer the topic settings that have a cluster-wide default, by their broker names, and the rates.
-    let mut settings =
-        collect(flag.settings.iter().filter(|setting| !is_about_brokers || has_cluster_default(setting.name)));
+    let mut settings: Vec<_> =
+        flag.settings.iter().filter(|setting| !is_about_brokers || has_cluster_default(setting.name)).collect();
     if is_about_brokers && !flag.settings.is_empty() {
         settings.extend(DynamicBrokerConfig::SETTINGS);
     }

@@ -2,7 +2,6 @@
 //!
 //! A command changes the cluster only by adding lines to the story, the text from which the run is replayed.
 
-use replication::base::collect::collect;
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
 
@@ -69,7 +68,7 @@ impl Output {
     }
 
     fn texts(&self, streams: &[Stream]) -> Vec<&str> {
-        collect(self.chunks.iter().filter(|chunk| streams.contains(&chunk.stream)).map(|chunk| &*chunk.text))
+        self.chunks.iter().filter(|chunk| streams.contains(&chunk.stream)).map(|chunk| &*chunk.text).collect()
     }
 
     pub(crate) fn push(&mut self, stream: Stream, text: &str) {

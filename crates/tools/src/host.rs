@@ -2,7 +2,6 @@
 //!
 //! A run is changed by story lines, the commands of a scenario. Its position is the number of steps taken so far.
 
-use replication::base::collect::texts;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
@@ -41,7 +40,7 @@ pub trait Host {
     }
 
     fn topic_names(&self) -> Vec<String> {
-        texts(metadata::topic_names(self.cluster()))
+        metadata::topic_names(self.cluster()).into_iter().map(String::from).collect()
     }
 
     fn partition_count(&self, topic: &str) -> usize {

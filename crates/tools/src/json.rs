@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use replication::base::collect::join;
+use itertools::Itertools;
 
 use crate::failure::{Failure, Outcome};
 use crate::text::split_while;
@@ -95,10 +95,10 @@ impl fmt::Display for Json {
         match self {
             Json::Literal(text) => f.write_str(text),
             Json::String(text) => f.write_str(&string(text)),
-            Json::Array(items) => write!(f, "[{}]", join(items, ",")),
+            Json::Array(items) => write!(f, "[{}]", items.iter().join(",")),
             Json::Object(fields) => {
-                let fields = fields.iter().map(|(name, value)| format!("{}:{value}", string(name)));
-                write!(f, "{{{}}}", join(fields, ","))
+                let mut fields = fields.iter().map(|(name, value)| format!("{}:{value}", string(name)));
+                write!(f, "{{{}}}", fields.join(","))
             }
         }
     }

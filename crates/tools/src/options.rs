@@ -5,7 +5,6 @@
 //!
 //! Source: CommandDefaultOptions, CommandLineUtils.
 
-use replication::base::collect::collect;
 use replication::base::config::Setting;
 
 use crate::context::{Context, ignored};
@@ -152,7 +151,7 @@ impl KafkaTool {
 
     fn unmodelled_flags(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
         let flags = self.flags.iter().filter(|flag| flag.is_unmodelled() && is_wanted(flag.name));
-        collect(flags.map(Flag::written))
+        flags.map(Flag::written).collect()
     }
 
     fn help(&self) -> String {
@@ -168,7 +167,7 @@ impl KafkaTool {
     fn unknown_flag(&self, written: &str) -> Failure {
         let removed = self.removed.iter().find(|(old, _)| *old == written).map(|(_, instead)| *instead);
         let removed = removed.or((written == "zookeeper").then_some("bootstrap-server"));
-        let names = collect(self.flags.iter().map(|flag| flag.name).filter(|name| name.len() > 1));
+        let names: Vec<_> = self.flags.iter().map(|flag| flag.name).filter(|name| name.len() > 1).collect();
         let note = match (removed, nearest(written, &names)) {
             (Some(instead), _) => format!("This tool no longer has --{written}. Use --{instead}."),
             (None, Some(near)) => format!("Did you mean --{near}?"),
@@ -260,12 +259,12 @@ impl<'a> Options<'a> {
     }
 
     pub fn all(&self, name: &str) -> Vec<&'a str> {
-        collect(self.given.iter().filter(|(given, _)| *given == name).map(|(_, value)| *value))
+        self.given.iter().filter(|(given, _)| *given == name).map(|(_, value)| *value).collect()
     }
 
     /// Those of these blank-separated flags that are given.
     pub fn among(&self, names: &'static str) -> Vec<&'static str> {
-        collect(names.split(' ').filter(|name| self.has(name)))
+        names.split(' ').filter(|name| self.has(name)).collect()
     }
 
     pub fn integer(&self, name: &str) -> Outcome<Option<i32>> {
@@ -343,7 +342,7 @@ impl<'a> Options<'a> {
         let message = match (word, chosen, self.operands.get(1), foreign) {
             (_, Some((name, _)), None, None) => return Ok(name),
             (Some(word), None, ..) => {
-                let names = collect(subcommands.iter().map(|(name, _)| *name));
+                let names: Vec<_> = subcommands.iter().map(|(name, _)| *name).collect();
                 format!("invalid choice: '{word}' (choose from '{}')", names.join("', '"))
             }
             (_, _, Some(extra), _) => format!("unrecognized arguments: '{extra}'"),

@@ -1,6 +1,5 @@
 //! Settings given as flags or in properties files, and which of them reach the engine.
 
-use replication::base::collect::concat;
 use replication::base::config::{Kind, MigrationPolicy, Setting};
 
 use crate::context::Context;
@@ -117,6 +116,6 @@ impl Properties {
 
     /// The settings as ` name=value` words, to append to a command of a story (a scenario as text).
     pub fn story_words(&self) -> String {
-        concat(self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))))
+        self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))).collect()
     }
 }

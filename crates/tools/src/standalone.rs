@@ -1,7 +1,6 @@
 //! Parses, checks and runs one Kafka command without the shell. This serves the lines of a story (a scenario as text),
 //! and the commands that the planner advises for a pasted cluster.
 
-use replication::base::collect::collect;
 use replication::base::map::Map;
 use simulation::cluster::Cluster;
 use simulation::history::History;
@@ -63,7 +62,7 @@ impl CommandLine {
     /// without prompt and comment.
     pub fn parse(line: &str) -> Option<Result<(CommandLine, &str), CommandError>> {
         let text = paste::strip_prompt(line.trim_start_matches(['\u{feff}', '\u{200b}'])).trim();
-        let words = collect(text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()));
+        let words: Vec<_> = text.split_whitespace().map(|word| word.trim_matches(['"', '\'']).to_string()).collect();
         // A rough split is enough to tell whether the line calls a tool at all.
         CommandLine::from_words(&words)?;
         Some(CommandLine::parse_strictly(text).map_err(CommandError::from))

@@ -1,11 +1,10 @@
 //! Small functions on lines, lists and names.
 
-use replication::base::collect::collect;
 use replication::base::sort::sort_by_key;
 
 /// Splits at line feeds only. A final line feed does not begin another line.
 pub fn lines(text: &str) -> Vec<&str> {
-    collect(text.split_terminator('\n'))
+    text.split_terminator('\n').collect()
 }
 
 pub fn join_lines(lines: &[&str]) -> String {
@@ -44,7 +43,7 @@ pub fn split_while(text: &str, passes: fn(char) -> bool) -> (&str, &str) {
 /// The items that occur more than once, each once and joined by `separator`; `None` if there are none.
 /// Source: ToolsUtils.duplicates.
 pub fn duplicates(items: &[String], separator: &str) -> Option<String> {
-    let mut indexes = collect(0..items.len());
+    let mut indexes: Vec<_> = (0..items.len()).collect();
     sort_by_key(&mut indexes, |index| &items[*index]);
     // Report each item in the order of its second occurrence. The sort is stable, so that is the second of its run.
     let mut is_second = vec![false; items.len()];
@@ -53,7 +52,7 @@ pub fn duplicates(items: &[String], separator: &str) -> Option<String> {
             is_second[*second] = true;
         }
     }
-    let repeated = collect((0..items.len()).filter(|index| is_second[*index]).map(|index| &*items[index]));
+    let repeated: Vec<_> = (0..items.len()).filter(|index| is_second[*index]).map(|index| &*items[index]).collect();
     (!repeated.is_empty()).then(|| repeated.join(separator))
 }
 

@@ -44,7 +44,6 @@ mod coordinator {
 
     use super::*;
 
-    #[inline(never)]
     pub(super) fn unused(cluster: &Cluster) -> Set<TopicPartition> {
         let Some(image) = cluster.metadata() else { return Set::new() };
         let topics = CoordinatorType::ALL.map(|kind| image.topic_ids.get(kind.topic()));

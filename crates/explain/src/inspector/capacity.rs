@@ -8,7 +8,6 @@ use crate::amount::{bytes, rate};
 use crate::bottleneck;
 
 /// Adds a broker's log recovery, disk space, bandwidth and throttles to `out`.
-#[inline(never)]
 pub(super) fn broker(broker: &BrokerView, now: i64, out: &mut Inspection) {
     if let Some(recovery) = &broker.recovery {
         let (left, total) = (bytes(recovery.bytes_left), bytes(recovery.bytes));
@@ -45,7 +44,6 @@ pub(super) fn broker(broker: &BrokerView, now: i64, out: &mut Inspection) {
 }
 
 /// Adds a replica's size and its backlog (the bytes that it has yet to copy from the leader) to `out`.
-#[inline(never)]
 pub(super) fn replica(replica: &ReplicaView, now: i64, out: &mut Inspection) {
     if let Some(size) = replica.log_bytes {
         out.field(&message!("label-size"), &bytes(size), message!("means-log-size"));
@@ -67,7 +65,6 @@ pub(super) fn replica(replica: &ReplicaView, now: i64, out: &mut Inspection) {
 }
 
 /// Adds a message's size and the progress of its transfer to `out`.
-#[inline(never)]
 pub(super) fn message(message: &MessageView, out: &mut Inspection) {
     let Some(total) = message.bytes else { return };
     out.field(&message!("label-size"), &bytes(total), message!("means-message-size"));

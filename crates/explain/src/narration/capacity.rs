@@ -13,7 +13,6 @@ use crate::{Message, amount, bottleneck};
 
 /// The caption for brokers that a full disk has halted since the act (the latest thing done to the cluster), or else
 /// for one that the act has started and that is still recovering its logs.
-#[inline(never)]
 pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     let since_act = |kind, id| situation.consequences.iter().any(|one| one.kind == kind && broker_of(one) == Some(id));
     let halted = situation.board.brokers.iter().filter(|it| it.halted.is_some() && since_act(Kind::Halted, it.id));
@@ -37,7 +36,6 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
 /// Adds sentences to the caption: what limits the follower with the largest backlog (bytes yet to copy), and what
 /// retention has done since the act. Adds nothing if the act cannot cause either, or if the caption is about a halt, a
 /// recovery or a loss. The sentences have no figures that change with every fetch.
-#[inline(never)]
 pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     use Command::*;
     let can_cause = match situation.command() {

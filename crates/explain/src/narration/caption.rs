@@ -60,7 +60,6 @@ pub struct Caption {
 
 impl Caption {
     /// The processes that the headline has as its arguments `broker`, `brokers` or `node` are highlighted.
-    #[inline(never)]
     pub fn new(rank: Rank, headline: Message, text: Message, signs: &[Sign]) -> Caption {
         let mut subjects = Subjects::default();
         for (name, value) in &headline.args {

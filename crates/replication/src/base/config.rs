@@ -304,8 +304,7 @@ fn index_of(settings: &[Setting], name: &str) -> Option<usize> {
     settings.iter().position(|setting| setting.name == name)
 }
 
-/// The default of the next setting. Inlined, it would be repeated for every field.
-#[inline(never)]
+/// The default of the next setting.
 fn next_default<T: Value>(settings: &mut slice::Iter<'_, Setting>) -> T {
     let value = settings.next().and_then(|setting| T::parse(setting.default, setting.kind));
     value.expect("a default lies within its bounds")

@@ -54,7 +54,7 @@ impl<K: Ord + Hash, V> Map<K, V> {
         match self.position(&key) {
             Ok(position) => Some(std::mem::replace(&mut self.entries[position].1, value)),
             Err(position) => {
-                insert_at(&mut self.entries, position, (key, value));
+                self.entries.insert(position, (key, value));
                 None
             }
         }
@@ -109,7 +109,6 @@ impl<K: Ord + Hash, V> Map<K, V> {
         }
     }
 
-    #[inline(never)]
     fn search_and_remember<Q: Ord + ?Sized>(&self, key: &Q, slot: usize) -> Result<usize, usize>
     where
         K: Borrow<Q>,
@@ -162,12 +161,6 @@ impl<K, V> Map<K, V> {
     }
 }
 
-/// `Vec::insert`, kept out of line so that all maps and sets with entries of one size share its code.
-#[inline(never)]
-pub(super) fn insert_at<T>(entries: &mut Vec<T>, position: usize, entry: T) {
-    entries.insert(position, entry);
-}
-
 /// An occupied or vacant entry.
 #[derive(Debug)]
 pub struct Entry<'a, K, V> {
@@ -182,7 +175,7 @@ impl<'a, K, V> Entry<'a, K, V> {
         let position = match self.position {
             Ok(position) => position,
             Err(position) => {
-                insert_at(&mut self.map.entries, position, (self.key, value()));
+                self.map.entries.insert(position, (self.key, value()));
                 position
             }
         };

@@ -4,7 +4,6 @@
 //! Nothing here handles a message or a timer.
 
 pub mod chunks;
-pub mod collect;
 pub mod config;
 pub mod config_conflicts;
 pub mod coordinator;

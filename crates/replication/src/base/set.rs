@@ -5,8 +5,6 @@ use std::fmt;
 use std::slice;
 use std::vec;
 
-use super::map::insert_at;
-
 /// A set that iterates in ascending order.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Set<T> {
@@ -30,7 +28,7 @@ impl<T: Ord> Set<T> {
     pub fn insert(&mut self, member: T) -> bool {
         let index = self.index(&member);
         if let Err(index) = index {
-            insert_at(&mut self.members, index, member);
+            self.members.insert(index, member);
         }
         index.is_err()
     }

@@ -20,7 +20,6 @@ fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     permute(order, &mut |a, b| items.swap(a, b));
 }
 
-#[inline(never)]
 fn sorted_indexes(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
     let mut order = Vec::from_iter(0..length);
     order.sort_by(|&a, &b| compare(a, b));
@@ -28,7 +27,6 @@ fn sorted_indexes(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> 
 }
 
 /// Moves the item at `order[n]` to index `n`, one cycle of the permutation after another.
-#[inline(never)]
 fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
     for start in 0..order.len() {
         // An index that has its item is marked by `order[index] == index`, so a finished cycle is not walked again.

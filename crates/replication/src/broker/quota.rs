@@ -90,7 +90,6 @@ impl Broker {
     }
 
     /// The partitions that the next Fetch to `source` must leave out, sorted.
-    #[inline(never)]
     pub(super) fn throttled_partitions(&mut self, source: BrokerId, at: SimTime) -> Vec<TopicPartition> {
         let mut partitions = Vec::from_iter(self.fetchers[&source].partitions.keys().copied());
         partitions.retain(|id| self.check_quota(Side::Follower, self.follower_throttle(*id, at), at));
@@ -106,7 +105,6 @@ impl Broker {
     }
 
     /// Counts a response to a follower. Source: KafkaApis.handleFetchRequest, sizeOfThrottledPartitions.
-    #[inline(never)]
     pub(super) fn record_sent(&mut self, response: &[FetchedPartition], at: SimTime) {
         let throttled = response.iter().filter(|fetched| self.counts_towards_quota(Side::Leader, fetched.partition));
         let bytes: u64 = throttled.map(|fetched| PARTITION_OVERHEAD + fetched.record_bytes()).sum();

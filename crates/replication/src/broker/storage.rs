@@ -55,7 +55,6 @@ pub(super) fn load(context: &mut Context<'_>) {
 impl Context<'_> {
     /// How many of the batches with these sizes fit on the disk. If one does not, the log directory fails, and since it is
     /// the only one the broker halts. Source: LogDirFailureChannel, LogManager.handleLogDirFailure.
-    #[inline(never)]
     pub(super) fn count_fitting(&mut self, partition: TopicPartition, sizes: &mut dyn Iterator<Item = u64>) -> usize {
         let (mut used, capacity) = (self.disk.used_bytes(), self.disk.capacity.unwrap_or(u64::MAX));
         let mut count = 0;

@@ -63,7 +63,6 @@ impl ProducerStateManager {
 
     /// Any transactional batch ends the verification, except the marker of the transaction before: under version 2
     /// that marker has the epoch of the transaction that is being verified.
-    #[inline(never)]
     pub(super) fn end_verification(&mut self, producer: ProducerIdAndEpoch, batch: &RecordBatch) {
         let verifies_next_transaction = |entry: &Verification| entry.bumps_epoch && entry.epoch == producer.epoch;
         if !(batch.control.is_some() && self.verifications.get(&producer.id).is_some_and(verifies_next_transaction)) {

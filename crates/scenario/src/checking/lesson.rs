@@ -4,8 +4,6 @@
 //! which must win, and traps: tempting attempts, which must lose. Its ending is the lines that `finish` plays after the
 //! last move. The right answer is not checked here, but by the `reveal` line whenever the story is played.
 
-use replication::base::collect::texts;
-
 use crate::challenge::{Challenge, GoalState, Verdict};
 use crate::facts::{facts_of, holds};
 use crate::language::command::{Command, Group, Line};
@@ -64,7 +62,7 @@ fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(),
     let lines = story.lines[..index + reveal].iter().filter(|line| {
         line.group.acts() || line.group == Group::Time || matches!(line.command, Command::Begin | Command::Label(_))
     });
-    let mut texts = texts(lines.map(|line| &line.text));
+    let mut texts: Vec<_> = lines.map(|line| line.text.to_string()).collect();
     let Some(changed) = texts.iter().position(|text| text.contains(old)) else {
         let found = format!("no line before the reveal contains {}", quoted(old));
         return Err(refuted(answer.at, found, "replace= names a part of a line that acts or waits"));

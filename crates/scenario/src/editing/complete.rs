@@ -1,7 +1,5 @@
 //! Completions at the end of a story's text, from the registry of commands and the names that the lines above declare.
 
-use replication::base::collect::texts;
-
 use super::argument_of;
 use crate::language::declared::{Client, Declarations};
 use crate::language::line;
@@ -43,7 +41,7 @@ pub fn complete(text: &str) -> Completion {
     if is_in_comment || open_word.is_some_and(|word| word.quoted) {
         return Completion { command, ..Completion::default() };
     }
-    let command_names = || texts(COMMANDS.iter().map(|spec| spec.name));
+    let command_names = || COMMANDS.iter().map(|spec| spec.name.to_string()).collect();
     let arguments = command.and_then(|spec| Some((spec, finished.get(spec.name.split(' ').count()..)?)));
     let (typed, mut proposals) = match arguments {
         Some((spec, before)) => {
@@ -66,7 +64,7 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
     let settings = spec.extra.settings();
     if let Some(key) = key {
         let setting = settings.iter().find(|setting| setting.name == key);
-        all.extend(texts(setting.map_or(&[][..], |setting| tools::choices(setting.kind))));
+        all.extend(setting.map_or(&[][..], |setting| tools::choices(setting.kind)).iter().map(ToString::to_string));
         return all;
     }
     for name in spec.keys.iter().map(|arg| arg.name).chain(settings.iter().map(|setting| setting.name)) {
@@ -80,7 +78,7 @@ fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> 
 /// The values that an argument of this kind can have: its fixed choices, and names that the lines `above` declare.
 fn values_of_kind(kind: Kind, above: &str) -> Vec<String> {
     use Kind::*;
-    let mut all = texts(kind.choices());
+    let mut all: Vec<_> = kind.choices().iter().map(ToString::to_string).collect();
     if !matches!(
         kind,
         Side | Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Entity | Focus

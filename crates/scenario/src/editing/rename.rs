@@ -3,7 +3,7 @@
 //!
 //! A topic may be called `topic` or `1`, so a bare name is replaced only where the command takes such a name.
 
-use replication::base::collect::join;
+use itertools::Itertools;
 use replication::base::map::Map;
 
 use super::argument_of;
@@ -36,7 +36,7 @@ pub fn with_replaced_names(story: &str, user_actions: &str) -> (String, String) 
     // Topics and groups that appear only in calls of Kafka's tools are not collected above.
     declared.topics.keys().for_each(|topic| names.topics.add(topic));
     declared.groups.iter().for_each(|group| names.groups.add(group));
-    let write = |lines: &[Vec<(Token, Role)>]| join(lines.iter().map(|line| names.write(line)), "\n");
+    let write = |lines: &[Vec<(Token, Role)>]| lines.iter().map(|line| names.write(line)).join("\n");
     (format!("{NAMES_REPLACED}\n{}\n", write(&story)), write(&user_actions))
 }
 
@@ -140,7 +140,7 @@ impl Names {
     }
 
     fn write(&self, line: &[(Token, Role)]) -> String {
-        let written = line.iter().map(|(word, role)| {
+        let mut written = line.iter().map(|(word, role)| {
             let text = match role {
                 Role::Command => word.text.clone(),
                 Role::RackTarget => self.in_rack_target(&word.text),
@@ -151,7 +151,7 @@ impl Names {
             let key = word.key.as_ref().map(|key| self.in_text(key, Role::Text));
             Token { key, text, ..word.clone() }.written()
         });
-        join(written, " ")
+        written.join(" ")
     }
 
     /// Replaces the rack after each `rack=`, `rack:` or comma. A rack's name may contain dashes, so the longest known

@@ -11,7 +11,6 @@ use simulation::names::Label;
 use crate::language::condition::FactValue;
 use crate::language::value::PartitionName;
 
-#[inline(never)]
 pub fn of_group(cluster: &Cluster, group: &str, fact: &str) -> Option<FactValue> {
     if fact == "coordinator" {
         return Some(FactValue::Broker(cluster.group_coordinator(group).map(|broker| broker.0)));
@@ -27,7 +26,6 @@ pub fn of_group(cluster: &Cluster, group: &str, fact: &str) -> Option<FactValue>
     })
 }
 
-#[inline(never)]
 pub fn of_offset(cluster: &Cluster, group: &str, partition: &PartitionName, fact: &str) -> Option<FactValue> {
     let (group, name) = (cluster.group(group), partition.named());
     let number =
@@ -45,7 +43,6 @@ pub fn of_offset(cluster: &Cluster, group: &str, partition: &PartitionName, fact
     })
 }
 
-#[inline(never)]
 pub fn of_member(member: &GroupClient, fact: &str) -> Option<FactValue> {
     Some(match fact {
         "epoch" => FactValue::Number(member.generation.into()),

@@ -1,7 +1,6 @@
 //! Reads the facts of a controller quorum and of its members. A *fact* is a named value that a story can test, as in
 //! `expect quorum leader=c1`.
 
-use replication::base::collect::texts;
 use replication::base::id::{ControllerId, NodeId};
 use replication::log::metadata_record::MetadataRecord;
 use simulation::cluster::Cluster;
@@ -9,10 +8,9 @@ use simulation::cluster::Cluster;
 use crate::language::condition::FactValue;
 
 fn controllers(ids: &[ControllerId]) -> FactValue {
-    FactValue::list(&texts(ids))
+    FactValue::list(ids)
 }
 
-#[inline(never)]
 pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
     let quorum = cluster.quorum.as_ref()?;
     Some(match name {
@@ -25,12 +23,11 @@ pub fn of_quorum(cluster: &Cluster, name: &str) -> Option<FactValue> {
         "hw" => FactValue::Number(quorum.committed.end_offset()),
         "voters" => controllers(&cluster.voters()),
         "voter-count" => FactValue::Number(cluster.voters().len() as i64),
-        "topics" => FactValue::list(&texts(cluster.metadata()?.topic_ids.keys())),
+        "topics" => FactValue::list(cluster.metadata()?.topic_ids.keys()),
         _ => return None,
     })
 }
 
-#[inline(never)]
 pub fn of_member(cluster: &Cluster, node: NodeId, name: &str) -> Option<FactValue> {
     // A combined node has a broker and a controller; its quorum facts are those of the controller, whose `NodeId`
     // sorts first.

@@ -8,7 +8,6 @@ use tools::printed::txn::partition_names;
 
 use crate::language::condition::FactValue;
 
-#[inline(never)]
 pub(super) fn producer_fact(cluster: &Cluster, client: ClientId, name: &str) -> Option<FactValue> {
     let id = txn::transactional_id(cluster, client)?;
     let at_coordinator = || Some(txn::describe(cluster, id)?.metadata);

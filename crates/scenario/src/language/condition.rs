@@ -4,7 +4,7 @@
 //! offsets. The two may disagree, which is often the point of a story. One table lists each subject's facts; the
 //! parser, its errors and the reference follow from it.
 
-use replication::base::collect::{collect, join, texts};
+use itertools::Itertools;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::ControllerId;
 use replication::base::set::Set;
@@ -483,10 +483,10 @@ impl Subject {
 }
 
 fn unknown_subject(text: &str, at: SourceLocation, declared: &Declarations) -> StoryError {
-    let mut names = texts(declared.topics.keys().map(|topic| format!("{topic}-0")));
+    let mut names: Vec<_> = declared.topics.keys().map(|topic| format!("{topic}-0")).collect();
     names.extend(declared.client_names(|_| true));
-    names.extend(texts(&declared.requests));
-    names.extend(texts(&declared.groups));
+    names.extend(declared.requests.iter().map(ToString::to_string));
+    names.extend(declared.groups.iter().map(ToString::to_string));
     names.push("time".into());
     let expected = format!("subjects are {}", choices(names));
     StoryError::quoting(Code::UnknownSubject, at, text, expected)
@@ -525,8 +525,9 @@ impl FactValue {
     }
 
     /// Items joined by commas; `none` if there are none.
-    pub fn list(items: &[String]) -> FactValue {
-        if items.is_empty() { FactValue::Nothing } else { FactValue::Text(items.join(",")) }
+    pub fn list(items: impl IntoIterator<Item = impl fmt::Display>) -> FactValue {
+        let text = items.into_iter().join(",");
+        if text.is_empty() { FactValue::Nothing } else { FactValue::Text(text) }
     }
 }
 
@@ -598,7 +599,7 @@ impl ExpectedValue {
                         _ => return Err(bad("expected controllers of this cluster by id, such as c1,c2, or none")),
                     };
                 }
-                Ok(ExpectedValue::Text(join(ids.iter().map(|id| ControllerId(*id)), ",")))
+                Ok(ExpectedValue::Text(ids.iter().map(|id| ControllerId(*id)).join(",")))
             }
             FactKind::Epochs if is_empty => Ok(ExpectedValue::Epochs(Vec::new())),
             FactKind::Epochs => {
@@ -651,7 +652,7 @@ fn write_broker(f: &mut fmt::Formatter<'_>, id: Option<i32>) -> fmt::Result {
 }
 
 fn write_epochs(f: &mut fmt::Formatter<'_>, entries: &[(i32, i64)]) -> fmt::Result {
-    f.write_str(&join(entries.iter().map(|(epoch, start)| format!("{epoch}@{start}")), ","))
+    f.write_str(&entries.iter().map(|(epoch, start)| format!("{epoch}@{start}")).join(","))
 }
 
 impl fmt::Display for ExpectedValue {
@@ -664,7 +665,7 @@ impl fmt::Display for ExpectedValue {
             ExpectedValue::Times(from, u64::MAX) => write!(f, "{}..", print_duration(*from)),
             ExpectedValue::Times(from, to) => write!(f, "{}..{}", print_duration(*from), print_duration(*to)),
             ExpectedValue::Text(text) | ExpectedValue::Label(text) => f.write_str(text),
-            ExpectedValue::Brokers(ids) => f.write_str(&join(ids, ",")),
+            ExpectedValue::Brokers(ids) => f.write_str(&ids.iter().join(",")),
             ExpectedValue::Broker(id) => write_broker(f, *id),
             ExpectedValue::Epochs(entries) => write_epochs(f, entries),
         }
@@ -677,7 +678,7 @@ impl fmt::Display for FactValue {
             FactValue::Number(n) => write!(f, "{n}"),
             FactValue::Time(t) => f.write_str(&print_duration(*t)),
             FactValue::Text(text) => f.write_str(text),
-            FactValue::Brokers(ids) => f.write_str(&join(ids, ",")),
+            FactValue::Brokers(ids) => f.write_str(&ids.iter().join(",")),
             FactValue::Broker(id) => write_broker(f, *id),
             FactValue::Epochs(entries) => write_epochs(f, entries),
             FactValue::Nothing => f.write_str("none"),
@@ -713,12 +714,12 @@ impl Condition {
         let mut read = Vec::new();
         for (key, text, key_at, text_at) in facts {
             let Some(spec) = known.iter().find(|spec| spec.name == key) else {
-                let names = collect(known.iter().map(|fact| fact.name));
+                let names: Vec<_> = known.iter().map(|fact| fact.name).collect();
                 // A fact of another subject is no typing error: `lag` does not mean `log`.
                 let is_a_fact = SUBJECTS.iter().any(|(_, _, facts)| facts.iter().any(|fact| fact.name == key));
                 let expected = did_you_mean(key, &names)
                     .filter(|_| !is_a_fact)
-                    .unwrap_or_else(|| format!("the facts of {subject_text} are {}", join(&names, ", ")));
+                    .unwrap_or_else(|| format!("the facts of {subject_text} are {}", names.iter().join(", ")));
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
             read.push((spec, ExpectedValue::read(spec, text, *text_at, declared)?));

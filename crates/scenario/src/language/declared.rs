@@ -1,6 +1,5 @@
 //! What a story has declared so far: names are checked against it, line by line, before anything runs.
 
-use replication::base::collect::{collect, texts};
 use replication::base::config::{BrokerConfig, ConsumerConfig, ProducerConfig};
 use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, ControllerId};
@@ -92,11 +91,11 @@ impl Declarations {
     }
 
     pub fn broker_names(&self) -> Vec<String> {
-        texts(self.brokers().iter().map(|id| BrokerId(*id)))
+        self.brokers().iter().map(|id| BrokerId(*id).to_string()).collect()
     }
 
     pub fn controller_names(&self) -> Vec<String> {
-        texts(self.controllers().iter().map(|id| ControllerId(*id)))
+        self.controllers().iter().map(|id| ControllerId(*id).to_string()).collect()
     }
 
     pub fn rack_names(&self) -> Set<&String> {
@@ -105,7 +104,7 @@ impl Declarations {
 
     /// The names of the clients that `is_wanted` accepts.
     pub fn client_names(&self, is_wanted: fn(&Client) -> bool) -> Vec<String> {
-        texts(self.clients.iter().filter(|(_, client)| is_wanted(client)).map(|(name, _)| name))
+        self.clients.iter().filter(|(_, client)| is_wanted(client)).map(|(name, _)| name.to_string()).collect()
     }
 
     /// The error for a name that is no broker of this cluster.
@@ -193,7 +192,7 @@ impl Declarations {
     /// Number of partitions of a topic.
     pub fn topic(&self, name: &str, at: SourceLocation) -> Result<i32, StoryError> {
         self.topics.get(name).copied().ok_or_else(|| {
-            let topics = collect(self.topics.keys().map(String::as_str));
+            let topics: Vec<_> = self.topics.keys().map(String::as_str).collect();
             let expected = did_you_mean(name, &topics).unwrap_or_else(|| format!("topics are {}", choices(&topics)));
             StoryError::quoting(Code::UnknownTopic, at, name, expected)
         })

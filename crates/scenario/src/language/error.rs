@@ -6,8 +6,6 @@
 use std::fmt;
 use std::ops::Deref;
 
-use replication::base::collect::texts;
-
 use super::value::quoted;
 
 /// A place in a story's text. Lines and columns count from 1.
@@ -190,7 +188,7 @@ impl std::error::Error for StoryError {}
 
 /// Lists the valid choices for an error message: `b1, b2, b3`. A long list ends in `…`.
 pub fn choices(all: impl IntoIterator<Item = impl fmt::Display>) -> String {
-    shortened_list(texts(all))
+    shortened_list(all.into_iter().map(|item| item.to_string()).collect())
 }
 
 /// The part of `choices` that is not generic, so that it is compiled once.

@@ -7,7 +7,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::{collect, texts};
 use simulation::cluster::Cluster;
 use tools::{CommandError, CommandLine, Effect, Names};
 
@@ -95,7 +94,7 @@ impl Names for Declarations {
     }
 
     fn topic_names(&self) -> Vec<String> {
-        texts(self.topics.keys())
+        self.topics.keys().map(ToString::to_string).collect()
     }
 
     fn partition_count(&self, topic: &str) -> usize {
@@ -106,11 +105,11 @@ impl Names for Declarations {
 impl Declarations {
     /// The brokers, controllers and topics that exist now. That is all that the lines of a running tool refer to.
     pub(crate) fn of_cluster(cluster: &Cluster) -> Declarations {
-        let brokers = collect(cluster.brokers().map(|(id, _)| id.0));
+        let brokers: Vec<_> = cluster.brokers().map(|(id, _)| id.0).collect();
         let mut declared = Declarations {
             cluster: Some(DeclaredCluster { brokers, broker: Default::default(), num_partitions: 1 }),
             quorum: cluster.quorum.as_ref().map(|quorum| {
-                let controllers = collect(cluster.controllers().map(|id| id.0));
+                let controllers: Vec<_> = cluster.controllers().map(|id| id.0).collect();
                 Box::new(DeclaredQuorum { controllers, ..DeclaredQuorum::of(&quorum.setup, &Default::default()) })
             }),
             ..Declarations::default()

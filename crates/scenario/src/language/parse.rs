@@ -4,7 +4,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::collect;
 use replication::base::config::topic_setting_name;
 
 use super::command::{Command, Group, Lab, Line};
@@ -114,7 +113,7 @@ pub fn split(words: &[Token], declared: &Declarations) -> Option<(&'static Spec,
 /// Commands of two words that begin with the word `first`.
 fn commands_starting_with(first: &Token) -> Vec<&'static str> {
     let start = keyword(&first.text) + " ";
-    collect(COMMANDS.iter().map(|spec| spec.name).filter(|name| name.starts_with(&start)))
+    COMMANDS.iter().map(|spec| spec.name).filter(|name| name.starts_with(&start)).collect()
 }
 
 /// A "did you mean" hint if the first two words are close to a command of two words.
@@ -228,7 +227,7 @@ fn read_extra(
         extra => extra.has_setting(key),
     };
     if !known {
-        let mut all = collect(spec.keys.iter().map(|arg| arg.name));
+        let mut all: Vec<_> = spec.keys.iter().map(|arg| arg.name).collect();
         spec.extra.registries().iter().for_each(|settings| all.extend(settings.iter().map(|setting| setting.name)));
         let expected = match all.is_empty() {
             true => format!("{} takes no key=value", spec.name),

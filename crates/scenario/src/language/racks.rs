@@ -2,7 +2,6 @@
 //!
 //! The parser replaces each rack with its brokers before it reads the arguments, so no command has to know about racks.
 
-use replication::base::collect::texts;
 use replication::base::id::BrokerId;
 
 use super::command::Group;
@@ -117,7 +116,11 @@ impl Resolver<'_> {
         if !self.racks.contains(rack) {
             self.racks.push(rack.clone());
         }
-        let brokers = texts(racks.iter().filter(|(_, broker_rack)| *broker_rack == rack).map(|(id, _)| BrokerId(*id)));
+        let brokers: Vec<_> = racks
+            .iter()
+            .filter(|(_, broker_rack)| *broker_rack == rack)
+            .map(|(id, _)| BrokerId(*id).to_string())
+            .collect();
         self.count_towards_limit(brokers)
     }
 

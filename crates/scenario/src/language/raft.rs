@@ -1,6 +1,5 @@
 //! The commands and facts of a controller quorum, and what the parser remembers about it.
 
-use replication::base::collect::collect;
 use replication::base::config::ControllerConfig;
 use replication::base::id::ControllerId;
 use replication::base::set::Set;
@@ -55,7 +54,7 @@ impl DeclaredQuorum {
 
     /// The words that name a controller besides its id: the aliases, and roles such as `active`.
     pub(super) fn names(&self) -> Vec<&str> {
-        let mut names = collect(self.aliases.iter().map(String::as_str));
+        let mut names: Vec<_> = self.aliases.iter().map(String::as_str).collect();
         names.extend_from_slice(&ROLES);
         names
     }

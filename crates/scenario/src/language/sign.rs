@@ -1,8 +1,6 @@
 //! What a story's `focus` line can highlight for a caption: *entities* (processes, topics, partitions, groups and
 //! records) and *signs* (the other parts of the picture).
 
-use replication::base::collect::texts;
-
 /// An element of the stage, such as the ISR or the fetch arrows. Those up to `Consumer` are always drawn, and a caption
 /// can highlight them. The others are drawn only when a caption names them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -47,7 +45,7 @@ impl Sign {
     ];
 
     pub fn names() -> Vec<String> {
-        texts(Sign::ALL.iter().map(|(_, name)| name))
+        Sign::ALL.iter().map(|(_, name)| name.to_string()).collect()
     }
 
     pub fn named(name: &str) -> Option<Sign> {

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::collect;
 use replication::base::config::{Acks, Isolation, Setting};
 use replication::base::id::BrokerId;
 use replication::base::sort::sort_by_key;
@@ -188,7 +187,7 @@ impl Args<'_> {
 
     /// The keys and values of `extra`.
     pub fn extra_pairs(&self) -> Vec<(String, String)> {
-        collect(self.extra.iter().map(|(key, text, ..)| (key.clone(), text.clone())))
+        self.extra.iter().map(|(key, text, ..)| (key.clone(), text.clone())).collect()
     }
 
     /// Takes the argument `subject`, and makes a condition of it and the facts in `extra`.
@@ -228,7 +227,7 @@ impl Args<'_> {
 
     /// Takes all texts of a repeated argument, in the order of the line.
     pub fn texts(&mut self, name: &str) -> Vec<String> {
-        collect(std::iter::from_fn(|| self.text(name)))
+        std::iter::from_fn(|| self.text(name)).collect()
     }
 
     /// Takes a Boolean that is false unless it is given.

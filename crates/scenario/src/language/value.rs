@@ -5,7 +5,6 @@
 
 use std::fmt;
 
-use replication::base::collect::{texts, try_collect};
 use replication::base::config::{Acks, Isolation};
 use replication::base::offset::Offset;
 use replication::message::Purpose;
@@ -286,7 +285,9 @@ impl Kind {
             Kind::Amount(amount) => amount.read(text, at),
             Kind::Side => read_side(text, at, declared),
             Kind::Rack if text.contains(',') => Err(bad().with_expected("expected one rack".into())),
-            Kind::Rack | Kind::Racks if text.split(',').all(is_rack_name) => Ok(Value::Racks(texts(text.split(',')))),
+            Kind::Rack | Kind::Racks if text.split(',').all(is_rack_name) => {
+                Ok(Value::Racks(text.split(',').map(ToString::to_string).collect()))
+            }
             Kind::Rack | Kind::Racks => Err(bad()),
             Kind::StartPosition => match text {
                 "earliest" => Ok(Value::StartPosition(StartPosition::Earliest)),
@@ -430,7 +431,7 @@ pub fn partition(text: &str, at: SourceLocation, declared: &Declarations) -> Res
 
 /// `orders-0`, `orders-1` and so on.
 pub(crate) fn partition_names(topic: &str, partitions: i32) -> Vec<String> {
-    texts((0..partitions).map(|index| format!("{topic}-{index}")))
+    (0..partitions).map(|index| format!("{topic}-{index}")).collect()
 }
 
 fn is_entity(text: &str, declared: &Declarations) -> bool {
@@ -451,7 +452,10 @@ fn read_record(text: &str, at: SourceLocation, declared: &Declarations) -> Resul
 
 fn read_side(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
     let unknown = |name| StoryError::quoting(Code::UnknownNode, at, name, known_processes(declared));
-    try_collect(text.split(',').map(|name| node(name, declared).ok_or_else(|| unknown(name)))).map(Value::Side)
+    text.split(',')
+        .map(|name| node(name, declared).ok_or_else(|| unknown(name)))
+        .collect::<Result<Vec<_>, _>>()
+        .map(Value::Side)
 }
 
 fn known_processes(declared: &Declarations) -> String {
@@ -550,7 +554,10 @@ fn read_replicas(list: &str, kind: Kind, at: SourceLocation, declared: &Declarat
 }
 
 fn read_assignment(text: &str, at: SourceLocation, declared: &Declarations) -> Result<Value, StoryError> {
-    let partitions = try_collect(text.split('/').map(|list| read_replicas(list, Kind::Assignment, at, declared)))?;
+    let partitions = text
+        .split('/')
+        .map(|list| read_replicas(list, Kind::Assignment, at, declared))
+        .collect::<Result<Vec<_>, _>>()?;
     let same_length = partitions.iter().all(|replicas| replicas.len() == partitions[0].len());
     if !same_length {
         return Err(StoryError::quoting(

@@ -1,6 +1,6 @@
 //! Evaluates `expect` lines.
 
-use replication::base::collect::{join, texts};
+use itertools::Itertools;
 use replication::base::set::Set;
 
 use super::{Outcome, Runner};
@@ -35,13 +35,14 @@ impl Runner {
         let known = self.history.track().violations().iter();
         let known = known.filter(|(found_at, _)| *found_at <= position);
         let found: Set<&str> = known.map(|(_, violation)| violation.invariant).collect();
-        let missing = texts(invariants.iter().filter(|invariant| !found.contains(*invariant)));
+        let missing: Vec<_> =
+            invariants.iter().filter(|invariant| !found.contains(*invariant)).map(ToString::to_string).collect();
         if missing.is_empty() {
             return Ok(());
         }
         let found = match found.is_empty() {
             true => "no violation".to_string(),
-            false => format!("violations of {}", join(&found, ", ")),
+            false => format!("violations of {}", found.iter().join(", ")),
         };
         let expected = format!("expected violations of {}", missing.join(", "));
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
@@ -54,7 +55,7 @@ impl Runner {
             let expected = "no earlier line, such as describe, has printed anything";
             return Err(self.cannot_run(at, expected));
         };
-        let printed = texts(printed.lines());
+        let printed: Vec<_> = printed.lines().map(ToString::to_string).collect();
         let is_met = match among_others {
             true => lines.iter().all(|wanted| printed.contains(wanted)),
             false => printed == lines || (printed.is_empty() && lines == [""]),
@@ -62,8 +63,7 @@ impl Runner {
         if is_met {
             return Ok(());
         }
-        let quoted =
-            |lines: &[String]| join(lines.iter().map(|line| format!("\"{}\"", line.replace('\t', "\\t"))), " ");
+        let quoted = |lines: &[String]| lines.iter().map(|line| format!("\"{}\"", line.replace('\t', "\\t"))).join(" ");
         let (found, expected) = (format!("printed {}", quoted(&printed)), format!("expected {}", quoted(lines)));
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
     }

@@ -1,7 +1,6 @@
 //! Runs a story's consumer group commands: those for one consumer (subscribe, unsubscribe, polling, commit), and those
 //! that act like kafka-consumer-groups (set or reset offsets, delete a group).
 
-use replication::base::collect::collect;
 use replication::base::coordinator::CoordinatorType;
 use replication::base::error_code::ErrorCode;
 use replication::base::group::{CommittedOffset, NO_GENERATION};
@@ -26,7 +25,6 @@ const RETRY_BACKOFF: u64 = 100_000;
 
 impl Runner {
     /// Carries out a group command. Returns the output of kafka-consumer-groups, if the command is a run of that tool.
-    #[inline(never)]
     pub(super) fn group_command(
         &mut self,
         command: &GroupCommand,
@@ -48,7 +46,7 @@ impl Runner {
                 },
             ),
             GroupCommand::GivenOffsets { group, offsets } => {
-                let offsets = collect(offsets.iter().map(|(name, offset)| (name.named(), *offset)));
+                let offsets: Vec<_> = offsets.iter().map(|(name, offset)| (name.named(), *offset)).collect();
                 let reason = match self.commit_as_tool(group, offsets, at)? {
                     ErrorCode::None => return Ok(None),
                     ErrorCode::UnknownMemberId => "the group has members",
@@ -105,7 +103,7 @@ impl Runner {
             Request::FindCoordinator(FindCoordinatorRequest { key_type: CoordinatorType::Group, key: group.into() });
         let brokers = self.history.world().cluster.brokers().filter(|(_, slot)| slot.node().is_some() && !slot.paused);
         // Each attempt asks the next running broker for the coordinator.
-        for &broker in collect(brokers.map(|(id, _)| NodeId::Broker(id))).iter().cycle() {
+        for &broker in brokers.map(|(id, _)| NodeId::Broker(id)).collect::<Vec<_>>().iter().cycle() {
             if let Some(Response::FindCoordinator(found)) = self.ask_and_wait(broker, &find, at)?
                 && let Some(coordinator) = found.coordinator
                 && let Some(response) = self.ask_and_wait(NodeId::Broker(coordinator), request, at)?

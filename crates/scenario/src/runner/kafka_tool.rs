@@ -1,7 +1,6 @@
 //! Runs one of Kafka's tools against the simulated cluster. A tool changes the cluster by issuing story lines, which
 //! count as part of the tool's own line.
 
-use replication::base::collect::concat;
 use simulation::cluster::Cluster;
 use simulation::history::History;
 use tools::printed::{ConsoleCache, Printout, Tool};
@@ -62,10 +61,14 @@ impl Runner {
 
 /// A tool's output as a story prints it. The model's own remarks become comments.
 pub(super) fn printed_text(output: &Output) -> String {
-    let mut text = concat(output.chunks.iter().map(|chunk| match chunk.stream {
-        Stream::Note => format!("# {}\n", chunk.text),
-        _ => chunk.text.clone(),
-    }));
+    let mut text: String = output
+        .chunks
+        .iter()
+        .map(|chunk| match chunk.stream {
+            Stream::Note => format!("# {}\n", chunk.text),
+            _ => chunk.text.clone(),
+        })
+        .collect();
     text.extend((!text.is_empty() && !text.ends_with('\n')).then_some('\n'));
     text
 }

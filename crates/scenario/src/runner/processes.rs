@@ -1,6 +1,5 @@
 //! Starts the cluster and acts on its processes.
 
-use replication::base::collect::{collect, try_collect};
 use replication::base::config::BrokerConfig;
 use replication::base::id::{BrokerId, ControllerId, NodeId};
 use simulation::act::Operation;
@@ -53,7 +52,7 @@ impl Runner {
         operation: &dyn Fn(NodeId) -> Operation,
     ) -> Outcome {
         // Roles are resolved first, because the operations may change them.
-        let nodes = try_collect(names.iter().map(|name| self.node(name, at)))?;
+        let nodes = names.iter().map(|name| self.node(name, at)).collect::<Result<Vec<_>, _>>()?;
         nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
     }
 
@@ -73,7 +72,7 @@ impl Runner {
     pub(super) fn targets(&self, names: &[NodeName], command: &Command, line: &Line) -> Vec<NodeName> {
         let applies = |name: &&NodeName| can_apply(command, name, &self.history.world().cluster);
         match !line.racks.is_empty() && names.iter().any(|name| applies(&name)) {
-            true => collect(names.iter().filter(applies).cloned()),
+            true => names.iter().filter(applies).cloned().collect(),
             false => names.to_vec(),
         }
     }

@@ -12,7 +12,6 @@ use crate::language::error::SourceLocation;
 use crate::language::raft::QuorumCommand;
 
 impl Runner {
-    #[inline(never)]
     pub(super) fn quorum_command(&mut self, command: &QuorumCommand, at: SourceLocation) -> Outcome {
         let resolve = |name| self.node(name, at).map(|node| node.controller().expect("it was read as a controller"));
         match command {

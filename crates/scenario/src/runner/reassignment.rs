@@ -2,7 +2,7 @@
 //!
 //! Both are sequences of requests that kafka-reassign-partitions makes, so these lines run the model of that tool.
 
-use replication::base::collect::{collect, join, texts};
+use itertools::Itertools;
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
 use replication::message::reassignment::AlterPartitionReassignmentsRequest;
@@ -29,7 +29,7 @@ impl Runner {
         let mut plan = Vec::new();
         for entry in &request.partitions {
             let name = PartitionName { topic: entry.partition.topic.to_string(), partition: entry.partition.partition };
-            plan.push((name, collect(entry.replicas.as_deref().unwrap_or_default().iter().map(|id| id.0))));
+            plan.push((name, entry.replicas.as_deref().unwrap_or_default().iter().map(|id| id.0).collect()));
         }
         // A request with a name (`as=`) may fail: its output is kept under that name. Any other fails the story.
         if admin.name.is_none()
@@ -87,12 +87,12 @@ impl Runner {
         plan: &[(PartitionName, Vec<i32>)],
         at: SourceLocation,
     ) -> Result<(Output, Option<Action>), StoryError> {
-        let mut words = texts(flags.split(' '));
-        words.extend(texts(["--bootstrap-server", "localhost:9092", "--reassignment-json-file"]));
-        let entries = plan.iter().map(|(PartitionName { topic, partition }, replicas)| {
-            format!(r#"{{"topic":{topic:?},"partition":{partition},"replicas":[{}]}}"#, join(replicas, ", "))
+        let mut words: Vec<_> = flags.split(' ').map(ToString::to_string).collect();
+        words.extend(["--bootstrap-server", "localhost:9092", "--reassignment-json-file"].map(String::from));
+        let mut entries = plan.iter().map(|(PartitionName { topic, partition }, replicas)| {
+            format!(r#"{{"topic":{topic:?},"partition":{partition},"replicas":[{}]}}"#, replicas.iter().join(", "))
         });
-        words.push(format!(r#"{{"partitions":[{}]}}"#, join(entries, ",")));
+        words.push(format!(r#"{{"partitions":[{}]}}"#, entries.join(",")));
         let tool = CommandLine::new("kafka-reassign-partitions", words);
         self.host_tool(&tool, &[], at)
     }

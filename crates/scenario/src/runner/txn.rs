@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::collect;
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::client::producer::txn::SessionState;
@@ -26,7 +25,6 @@ use crate::printed::Printout;
 use crate::printed::txn::{abort_request, terminate_request};
 
 impl Runner {
-    #[inline(never)]
     pub(super) fn txn(&mut self, command: &TxnCommand, at: SourceLocation) -> Outcome {
         let world = self.history.world();
         // The producer's calls return early. The others are kafka-transactions commands, which yield either a request
@@ -143,5 +141,5 @@ fn delivered_records(
     };
     // A position can be set far beyond anything that was read.
     let end = reads.iter().map(|read| read.next).max().unwrap_or(Offset::ZERO).min(offsets.end);
-    collect((offsets.start.0..end.0).map(Offset).filter_map(record))
+    (offsets.start.0..end.0).map(Offset).filter_map(record).collect()
 }

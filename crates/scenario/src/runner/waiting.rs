@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use replication::base::collect::texts;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::time::SimTime;
 use simulation::act::{Act, Operation};
@@ -146,11 +145,10 @@ impl Runner {
             WaitTarget::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
             WaitTarget::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
             WaitTarget::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
-            WaitTarget::InSync(id) => {
-                texts(self.out_of_sync(*id).map(|partition| {
-                    format!("the replica of {} is not in the isr", partition_name(cluster, partition))
-                }))
-            }
+            WaitTarget::InSync(id) => self
+                .out_of_sync(*id)
+                .map(|partition| format!("the replica of {} is not in the isr", partition_name(cluster, partition)))
+                .collect(),
             WaitTarget::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
             WaitTarget::Answer { api, .. } => vec![format!("no answer to {api}")],
         }

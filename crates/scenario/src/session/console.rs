@@ -5,7 +5,6 @@
 //!
 //! *Consoles* are the cached outputs of the console producers and consumers.
 
-use replication::base::collect::collect;
 use replication::base::time::SimTime;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
@@ -149,6 +148,6 @@ impl ConsoleHost for SessionHost<'_> {
                 _ => FirstArgument::Other,
             },
         });
-        collect(commands)
+        commands.collect()
     }
 }

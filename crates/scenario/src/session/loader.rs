@@ -7,8 +7,6 @@ use std::iter::Enumerate;
 use std::sync::Arc;
 use std::vec::IntoIter;
 
-use replication::base::collect::texts;
-
 use super::Session;
 use super::user_actions::OpenOptions;
 use crate::language::command::{Command, Line};
@@ -51,7 +49,7 @@ impl SessionLoader {
         let mut session = Session::unplayed(text, &story);
         let OpenOptions { is_shipped, .. } = options;
         session.runner.budget = WorkBudget::new(options.work_limit.filter(|_| !is_shipped));
-        let user_actions = texts(options.user_actions.lines());
+        let user_actions: Vec<_> = options.user_actions.lines().map(ToString::to_string).collect();
         let loader = SessionLoader::of_lines(session, story.lines, false);
         Ok(SessionLoader {
             lines: loader.lines + user_actions.len() as u64,

@@ -180,7 +180,6 @@ fn is_catch_up(body: &Body) -> bool {
 
 impl Cluster {
     /// Sets the rate of one of a broker's devices, or of both. Transfers and a log recovery continue at the new rate.
-    #[inline(never)]
     pub(crate) fn limit(
         &mut self,
         broker: BrokerId,
@@ -223,7 +222,6 @@ impl Cluster {
     }
 
     /// Makes the transfer of a lane match the lane's first packet and faults.
-    #[inline(never)]
     pub(crate) fn update_transfer(&mut self, id: LinkId, direction: Direction) {
         let Some(bandwidth) = &self.bandwidth else { return };
         let link = self.network.link(id);
@@ -276,7 +274,6 @@ impl Cluster {
     }
 
     /// The last byte of a transfer has been sent, so its packet is scheduled for delivery.
-    #[inline(never)]
     pub(crate) fn finish_transfer(&mut self, id: LinkId, direction: Direction) -> StepKind {
         self.network.link_mut(id).lane_mut(direction).transfer = TransferState::Finished;
         self.reschedule(id, direction);

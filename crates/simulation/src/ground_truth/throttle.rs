@@ -29,7 +29,6 @@ pub(crate) struct ThrottledResponse {
 impl GroundTruth {
     /// Records the throttled Fetch responses that a broker sends in `effects`. `rate` is its leader throttle, in bytes
     /// per second.
-    #[inline(never)]
     pub(crate) fn count_throttled(&mut self, at: SimTime, broker: &Broker, rate: u64, effects: &[Effect]) {
         for effect in effects {
             let Effect::Send(Envelope { connection, body: Body::Response(Response::Fetch(fetch)), .. }) = effect else {

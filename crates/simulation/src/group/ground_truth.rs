@@ -27,7 +27,6 @@ pub struct AcknowledgedCommit {
 }
 
 impl GroundTruth {
-    #[inline(never)]
     pub(crate) fn note_group_event(&mut self, node: NodeId, group: &Arc<str>, event: &GroupEvent) {
         let truth = Arc::make_mut(self.groups.get_or_insert_default());
         match event {

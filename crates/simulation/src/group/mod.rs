@@ -113,7 +113,6 @@ fn add_committed(stored: &Map<NamedPartition, StoredOffset>, offsets: &mut Map<N
 
 impl Cluster {
     /// All groups that a consumer is configured with or a coordinator knows, sorted by name.
-    #[inline(never)]
     pub fn groups(&self) -> Vec<GroupSummary> {
         let mut names: Set<&str> = self.group_consumers().map(|(_, name, _)| name).collect();
         for (broker, _) in self.brokers() {
@@ -128,7 +127,6 @@ impl Cluster {
     }
 
     /// Describes a group from its coordinator, or from a replica's log while there is none or it is still loading.
-    #[inline(never)]
     pub fn group(&self, name: &str) -> Option<GroupSummary> {
         let partition = self.group_partition(name);
         let coordinator = self.group_coordinator(name);

@@ -16,7 +16,6 @@ use crate::settle::NotSettled;
 use crate::txn;
 
 /// Adds to `pending` every reason why a group has not settled.
-#[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for (client, name, config) in cluster.group_consumers() {
         let is_paused = cluster.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused);

@@ -33,8 +33,7 @@ mod group {
     use crate::world::World;
 
     /// Checks the commits that were written to the partition `id`. `truth` is the simulation's own list of the
-    /// acknowledged ones. Not inlined, which keeps it out of the code that runs without groups.
-    #[inline(never)]
+    /// acknowledged ones.
     pub(super) fn check(world: &World, truth: &GroupTruth, id: TopicPartition, report: &mut Report) {
         // Other topics are skipped at once: going through all commits for every partition would take quadratic time.
         if world.cluster.metadata().and_then(|image| image.topic_ids.get(CoordinatorType::Group.topic()))

@@ -21,7 +21,6 @@ pub const INVARIANT: Invariant = Invariant {
     is_exercised: |world, partition| world.truth.groups.is_some() && group::is_exercised(world, partition),
 };
 
-/// Its functions are not inlined, which keeps them out of the code that runs without groups.
 mod group {
     use replication::base::group::MemberId;
     use replication::base::id::{NamedPartition, TopicPartition};
@@ -59,7 +58,6 @@ mod group {
         held
     }
 
-    #[inline(never)]
     pub(super) fn check(world: &World, id: TopicPartition, report: &mut Report) {
         for group in groups(world, id) {
             let mut held = holdings(group);
@@ -70,7 +68,6 @@ mod group {
         }
     }
 
-    #[inline(never)]
     pub(super) fn is_exercised(world: &World, id: TopicPartition) -> bool {
         groups(world, id).any(|group| holdings(group).array_windows().any(|[(_, one), (_, next)]| one != next))
     }

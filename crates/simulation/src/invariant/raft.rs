@@ -51,7 +51,6 @@ pub const APPLIED_IS_COMMITTED: Invariant = Invariant {
     },
 };
 
-#[inline(never)]
 pub(super) fn check(cluster: &Cluster, report: &mut Report) {
     let Some(quorum) = cluster.quorum.as_ref().filter(|quorum| !quorum.static_voter_lost_disk) else { return };
     report.partition = Some(METADATA_PARTITION);

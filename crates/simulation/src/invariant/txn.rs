@@ -4,8 +4,6 @@
 //!
 //! A partition is *exempt* while Kafka's guarantees do not hold for it (`exemption.rs`); a *recovery* is the end of
 //! that period.
-//!
-//! The entry points are not inlined, which keeps them out of the code that runs without transactions.
 
 use std::sync::Arc;
 
@@ -69,13 +67,11 @@ fn transactional_batches(world: &World, partition: TopicPartition) -> Vec<TxnBat
 }
 
 /// Whether the leader's log has a batch of a transaction with this outcome.
-#[inline(never)]
 pub(super) fn has_outcome(world: &World, partition: TopicPartition, outcome: Outcome) -> bool {
     transactional_batches(world, partition).iter().any(|written| written.outcome == outcome)
 }
 
 /// I-50: a read_committed consumer has received no batch of an aborted or open transaction.
-#[inline(never)]
 pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(truth) = &world.truth.txn else { return };
     let readers = world.truth.reads.iter().filter(|((client, of), _)| {
@@ -97,7 +93,6 @@ pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, r
 /// I-51: all batches of a transaction have the same outcome. Checked once for each partition of `__transaction_state`.
 /// Before `transaction.version` 2 a late marker or record can land in the producer's next transaction, so nothing is
 /// promised there.
-#[inline(never)]
 pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, report: &mut Report) {
     let (cluster, Some(truth)) = (&world.cluster, &world.truth.txn) else { return };
     let is_coordinated_here = |client| {
@@ -124,7 +119,6 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
 }
 
 /// I-52: for every open transaction in the log, its coordinator knows that it owes this partition a marker.
-#[inline(never)]
 pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &mut Report) {
     let cluster = &world.cluster;
     let verifies =
@@ -190,7 +184,6 @@ pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition)
 /// a duplicate. There are two ways: a coordinator that has lost records hands out an epoch again, or with
 /// `transaction.version=1` a batch fails during a commit, which frees its sequence without raising the epoch.
 /// Source: TransactionManager.maybeTransitionToErrorState.
-#[inline(never)]
 pub(super) fn may_pass_for_a_duplicate(world: &World, unappended: &BatchTruth) -> bool {
     let Some(id) = txn::transactional_id(&world.cluster, unappended.first.producer) else { return false };
     let written_one_failed = world.truth.senders[&unappended.first.producer].batches.iter().any(|batch| {

@@ -12,7 +12,6 @@ use crate::observe::Change;
 
 /// Returns the records that this controller has just committed from offset `from` on, and adds their event to
 /// `changes`. It does neither if another controller committed them, or if all are NoOp records.
-#[inline(never)]
 pub(crate) fn committed(
     quorum: &Quorum,
     controller: NodeId,
@@ -28,7 +27,6 @@ pub(crate) fn committed(
 }
 
 /// The change that stands for an event that a process reported.
-#[inline(never)]
 pub(crate) fn reported(event: RaftEvent) -> Change {
     let node = NodeId::Controller;
     match event {

@@ -29,7 +29,6 @@ pub enum DiskFault {
 
 impl Cluster {
     /// Makes the controllers that are added later a quorum. Rejected once the cluster has any process.
-    #[inline(never)]
     pub(crate) fn format_quorum(&mut self, setup: &Setup) -> Result<(), Rejected> {
         if let Some(node) = self.slots.keys().next() {
             return Err(Rejected::AlreadyThere(*node));
@@ -49,7 +48,6 @@ impl Cluster {
 
     /// Formats every new disk, like `kafka-storage format`. Also updates each node's bootstrap servers, as an operator
     /// would.
-    #[inline(never)]
     pub(crate) fn format_disks(&mut self) {
         let setup = self.quorum_mut().setup.clone();
         let mut bootstrap = setup.voters.clone();
@@ -64,7 +62,6 @@ impl Cluster {
         }
     }
 
-    #[inline(never)]
     pub(crate) fn operate_with_quorum<W: Observer>(
         &mut self,
         operation: &Operation,
@@ -175,7 +172,6 @@ impl Cluster {
     /// Ends the other role of a combined node after one has exited. After the broker, the controller is stopped
     /// cleanly. A controller exits first only if it has halted, and then its broker dies with it.
     /// Source: KafkaRaftServer.shutdown.
-    #[inline(never)]
     pub(crate) fn end_colocated_node<W: Observer>(&mut self, ended: NodeId, context: &mut StepContext<'_, '_, W>) {
         match self.colocated_node(ended).filter(|other| self.node(*other).is_some()) {
             Some(broker @ NodeId::Broker(_)) => self.kill(broker, End::Crashed, context),

@@ -59,7 +59,6 @@ impl Cluster {
     }
 
     /// Records any election that the process has just won, and any records that it has just committed.
-    #[inline(never)]
     pub(crate) fn note_quorum<W: Observer>(&mut self, node: NodeId, context: &mut StepContext<'_, '_, W>) {
         let Some((id, client)) = node.controller().zip(self.raft(node)) else { return };
         let high_watermark = client.high_watermark;

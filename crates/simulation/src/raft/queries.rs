@@ -58,7 +58,6 @@ impl Cluster {
     }
 
     /// The latest leader, while it acts as the controller. It may be paused or cut off.
-    #[inline(never)]
     pub fn active_controller(&self) -> Option<ControllerId> {
         self.latest_leader().filter(|id| self.member(*id).is_some_and(|member| member.is_active))
     }
@@ -107,7 +106,6 @@ impl Cluster {
     }
 
     /// Whether some voter can talk to a majority of the voters.
-    #[inline(never)]
     pub fn has_majority(&self) -> bool {
         self.voter_keys().iter().any(|voter| self.has_its_disk(voter) && self.reaches_majority(voter.id))
     }
@@ -126,7 +124,6 @@ impl Cluster {
     }
 
     /// The controller that has this role now, or was given this alias.
-    #[inline(never)]
     pub fn controller_named(&self, name: &str) -> Option<ControllerId> {
         let voters = self.voters().into_iter();
         let log_end = |id| self.raft_disk(NodeId::Controller(id)).map(|stored| stored.log.end_offset());
@@ -144,7 +141,6 @@ impl Cluster {
 
     /// The other role of a combined node (a broker and a controller in one process): its controller for a broker, and
     /// its broker for a controller.
-    #[inline(never)]
     pub fn colocated_node(&self, node: NodeId) -> Option<NodeId> {
         let other = match node {
             NodeId::Broker(id) => NodeId::Controller(ControllerId(id.0)),
@@ -155,7 +151,6 @@ impl Cluster {
     }
 
     /// Whether a controller is stopping, or only one role of a combined node is still up.
-    #[inline(never)]
     pub fn is_leaving_quorum(&self, node: NodeId) -> bool {
         let is_half_down =
             self.colocated_node(node).is_some_and(|other| self.node(other).is_some() != self.node(node).is_some());

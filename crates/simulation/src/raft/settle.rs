@@ -11,7 +11,6 @@ use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
 /// Adds to `pending` every reason why the quorum has not settled.
-#[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     if cluster.quorum_state() == "electing" {
         pending.push(NotSettled::NoActiveController);
@@ -24,7 +23,6 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
 
 impl Cluster {
     /// Whether a controller leads, or follows the active one and has caught up. A rolling restart waits for this.
-    #[inline(never)]
     pub fn has_rejoined_quorum(&self, node: NodeId) -> bool {
         // Of a combined broker and controller, take the controller: it sorts first. A plain broker has nothing to
         // rejoin.

@@ -50,7 +50,6 @@ impl TxnTruth {
     }
 
     /// Records the open transactions in the leader's log at the end of an exemption.
-    #[inline(never)]
     pub(crate) fn on_recovery(&mut self, partition: TopicPartition, log: &Log) {
         self.open_at_recovery.retain(|(other, _), _| *other != partition);
         for (id, _) in log.producers.producers().iter().filter(|(_, entry)| entry.current_txn_first_offset.is_some()) {
@@ -64,14 +63,12 @@ impl TxnTruth {
         Some((*first, outcome.map(|committed| if committed { Outcome::Committed } else { Outcome::Aborted })))
     }
 
-    #[inline(never)]
     pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
         self.skipped.contains(&(consumer, partition, base_offset))
     }
 }
 
 /// Records the marker's offset, if it ends a transaction that was open at the partition's latest recovery.
-#[inline(never)]
 pub(crate) fn note_committed_marker(truth: &mut Arc<TxnTruth>, partition: TopicPartition, marker: &RecordBatch) {
     let key = (partition, marker.producer.map_or(-1, |producer| producer.id));
     // It was open then, and this is its first marker since.
@@ -81,7 +78,6 @@ pub(crate) fn note_committed_marker(truth: &mut Arc<TxnTruth>, partition: TopicP
 }
 
 /// Records the log end of a broker that leads before it accepts requests.
-#[inline(never)]
 pub(crate) fn note_starting_leader(
     truth: &mut Arc<TxnTruth>,
     partition: TopicPartition,
@@ -92,7 +88,6 @@ pub(crate) fn note_starting_leader(
 }
 
 /// Records an effect of a client that concerns transactions.
-#[inline(never)]
 pub(crate) fn note(truth: &mut GroundTruth, client: ClientId, effect: &Effect) {
     let truth = truth.txn.get_or_insert_default();
     match effect {

@@ -141,7 +141,6 @@ pub fn owing_marker(cluster: &Cluster, producer_id: i64, partition: TopicPartiti
 }
 
 /// The outcome of a batch's transaction; `None` for markers and for batches outside transactions.
-#[inline(never)]
 pub fn outcome(log: &Log, batch: &RecordBatch) -> Option<Outcome> {
     let producer = batch.producer.filter(|_| batch.is_transactional && batch.control.is_none())?;
     let open_from = log.producers.producers().get(&producer.id).and_then(|entry| entry.current_txn_first_offset);
@@ -158,7 +157,6 @@ pub fn is_delivered(log: &Log, batch: &RecordBatch) -> bool {
 }
 
 /// The transaction that holds back this replica's last stable offset, if any, and why it has not ended.
-#[inline(never)]
 pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<Holder> {
     let (log, high_watermark) = (cluster.log(broker, partition)?, cluster.replica(broker, partition)?.high_watermark);
     let first_offset = log.producers.first_unstable_offset(high_watermark)?;

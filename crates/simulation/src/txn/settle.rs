@@ -11,7 +11,6 @@ use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
 /// Adds to `pending` every reason why transactions have not settled.
-#[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for (node, slot) in &cluster.slots {
         if let Some(client) = node.client().filter(|_| !slot.paused)
@@ -42,7 +41,6 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
 
 /// Whether a read_committed consumer, whose next offset is `next`, has reached a transaction that holds back the last
 /// stable offset.
-#[inline(never)]
 pub(crate) fn is_at_last_stable_offset(
     cluster: &Cluster,
     consumer: ClientId,

@@ -1,6 +1,5 @@
 //! kafka-cluster. Source: ClusterTool.
 
-use replication::base::collect::collect;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::BrokerId;
 use simulation::cluster::Cluster;
@@ -56,7 +55,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn endpoints(cluster: &Cluster, includes_fenced: bool) -> String {
     let Some(image) = cluster.metadata() else { return String::new() };
     let listed = image.brokers.iter().filter(|(_, broker)| includes_fenced || !broker.fenced).map(|(id, _)| *id);
-    let listed = hash_order::broker_set(collect(listed));
+    let listed = hash_order::broker_set(listed.collect());
     let rack = |id: &BrokerId| image.brokers.get(id)?.rack.as_deref();
     // A broker's host is its name, such as `b1`. The widths 100 and 10 apply only if the column has no values.
     let (mut host_width, mut rack_width) = (None, None);

@@ -1,6 +1,5 @@
 //! kafka-configs, for topics and brokers. Source: ConfigCommand.
 
-use replication::base::collect::{collect, texts};
 use replication::base::config::{
     BrokerConfig, ControllerConfig, DynamicBrokerConfig, TopicConfig, broker_setting_name, has_cluster_default,
     topic_setting_name,
@@ -84,7 +83,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 /// The topics or brokers that the flags name. Kafka's other entity types are refused as not modelled.
 fn parse_entities(options: &Options<'_>) -> Outcome<Entities> {
     let shorthands = options.among(SHORTHANDS);
-    let mut types = texts(options.all("entity-type"));
+    let mut types: Vec<_> = options.all("entity-type").into_iter().map(String::from).collect();
     // Turn each shorthand into its type: `topic` into `topics`, `broker-defaults` into `brokers`.
     for flag in &shorthands {
         types.push(format!("{}s", flag.strip_suffix("-defaults").unwrap_or(flag).trim_end_matches('s')));
@@ -215,7 +214,7 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
         is_inside = c == '[' || (is_inside && c != ']');
         c == separator && !is_inside
     };
-    collect(text.split(is_separator))
+    text.split(is_separator).collect()
 }
 
 /// The modelled ones among the given broker settings. A default for topics, such as `log.retention.ms`, gets the name
@@ -223,7 +222,7 @@ fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
 fn dynamic_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
     let is_static = |name: &str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
     let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
-    let read_only = collect(read_only.map(|(name, _)| &**name));
+    let read_only: Vec<_> = read_only.map(|(name, _)| &**name).collect();
     if !read_only.is_empty() {
         context.announce(Effect::Query(None))?;
         let message = format!("Cannot update these configs dynamically: [{}]", read_only.join(", "));

@@ -3,7 +3,6 @@
 //!
 //! Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
 
-use replication::base::collect::{collect, concat};
 use replication::base::config::ConsumerConfig;
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -171,8 +170,8 @@ fn partitions_to_read(
     };
     let is_wanted =
         |name: &PartitionName| topics.contains(&&*name.topic) && number.is_none_or(|number| number == name.partition);
-    let partitions =
-        collect(metadata::partitions(context.cluster()).into_iter().map(|(name, _)| name).filter(is_wanted));
+    let partitions: Vec<_> =
+        metadata::partitions(context.cluster()).into_iter().map(|(name, _)| name).filter(is_wanted).collect();
     match (partitions.is_empty(), topic) {
         (false, _) => Ok(partitions),
         (true, Some(topic)) => {
@@ -221,13 +220,13 @@ impl Consumer {
         let from = options.get("offset").unwrap_or(if from_start { "earliest" } else { "latest" }).to_ascii_lowercase();
         let lines =
             partitions.iter().map(|partition| format!("consume {partition} from={from} by={}\n", consumer.name));
-        context.act(&concat(lines))?;
+        context.act(&lines.collect::<String>())?;
         Ok(consumer)
     }
 
     /// Subscribes and waits for an assignment. A member that gets no partition waits for the whole `JOIN_TIMEOUT`.
     fn join(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
-        let mut topics = collect(partitions.iter().map(|name| &*name.topic));
+        let mut topics: Vec<_> = partitions.iter().map(|name| &*name.topic).collect();
         topics.dedup();
         context.act(&format!("subscribe {} by={}", topics.join(" "), self.name))?;
         let mut has_partitions = |host: &mut dyn Host| {

@@ -2,7 +2,7 @@
 //!
 //! Source: ConsumerGroupCommand, ConsumerGroupCommandOptions.
 
-use replication::base::collect::{collect, concat, join, texts, try_collect};
+use itertools::Itertools;
 use replication::base::set::Set;
 
 use crate::context::{Context, Effect};
@@ -84,7 +84,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
 fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
     let message = format!("Option [{action}] takes one of these options: [all-groups], [group]");
     options.check(options.among("all-groups group").is_empty(), &message)?;
-    Ok(texts(Set::from_iter(options.all("group"))))
+    Ok(Set::from_iter(options.all("group")).into_iter().map(String::from).collect())
 }
 
 /// Announces the command's effect (see `Context::announce`), and returns the groups to work on: those named, or else
@@ -100,7 +100,7 @@ fn announce(
         context.stdout(&timeout);
         return Ok(Vec::new());
     }
-    let all = || texts(groups::existing(context.cluster()).iter().map(|group| &group.name));
+    let all = || groups::existing(context.cluster()).iter().map(|group| group.name.to_string()).collect();
     Ok(if groups.is_empty() { all() } else { groups })
 }
 
@@ -112,10 +112,13 @@ fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
         return context.query(Tool::Groups(GroupsTool::List { state, protocol }));
     }
     context.announce(Effect::Query(None))?;
-    let listed = collect(groups::existing(context.cluster()).into_iter().filter(|group| {
-        (types.is_empty() || types.contains(&groups::type_name(group)))
-            && (states.is_empty() || states.contains(&group.state.unwrap_or_default().name()))
-    }));
+    let listed: Vec<_> = groups::existing(context.cluster())
+        .into_iter()
+        .filter(|group| {
+            (types.is_empty() || types.contains(&groups::type_name(group)))
+                && (states.is_empty() || states.contains(&group.state.unwrap_or_default().name()))
+        })
+        .collect();
     let output = groups::without_brokers(context.cluster()).unwrap_or_else(|| groups::list(&listed, state, protocol));
     context.finish(Ok(output))
 }
@@ -128,7 +131,7 @@ fn parse_filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static s
     let invalid = || {
         options.usage_error(&format!("Invalid {what} list '{given}'. Valid {flag}s are: {}", valid.replace(' ', ", ")))
     };
-    try_collect(known.map(|name| name.ok_or_else(invalid)))
+    known.map(|name| name.ok_or_else(invalid)).collect()
 }
 
 fn describe(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
@@ -211,7 +214,7 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
             let group = if options.all("group").len() == 1 { String::new() } else { group + "," };
             let rows =
                 offsets.iter().map(|(name, offset)| format!("{group}{},{},{offset}\n", name.topic, name.partition));
-            printed = concat(rows) + "\n";
+            printed = rows.collect::<String>() + "\n";
         }
         context.stdout(&printed);
     }
@@ -224,8 +227,8 @@ fn scope_name(topic: &str, partition: Option<i32>) -> String {
 }
 
 fn story_line(reset: &Reset) -> String {
-    let names = reset.scope.iter().map(|(topic, number)| scope_name(topic, *number));
-    let scope = if reset.scope.is_empty() { String::new() } else { quoted(&join(names, ",")) + " " };
+    let mut names = reset.scope.iter().map(|(topic, number)| scope_name(topic, *number));
+    let scope = if reset.scope.is_empty() { String::new() } else { quoted(&names.join(",")) + " " };
     let to = match reset.to {
         ResetTo::Earliest => "to=earliest".into(),
         ResetTo::Latest => "to=latest".into(),

@@ -1,7 +1,5 @@
 //! kafka-delete-records: one request to the leader of each partition. Source: DeleteRecordsCommand.
 
-use replication::base::collect::texts;
-
 use super::json_file::{self, Format};
 use super::metadata;
 use crate::context::{Context, Effect};
@@ -43,7 +41,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     for item in items {
         wanted.push((json_file::partition(item)?, item.field("offset")?.long()?));
     }
-    if let Some(repeated) = duplicates(&texts(wanted.iter().map(|(name, _)| name)), ",") {
+    if let Some(repeated) = duplicates(&wanted.iter().map(|(name, _)| name.to_string()).collect::<Vec<_>>(), ",") {
         return Err(Failure::command_failed(&format!(
             "Offset json file contains duplicate topic partitions: {repeated}"
         )));

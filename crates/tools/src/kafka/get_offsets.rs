@@ -2,8 +2,6 @@
 
 use std::ops::Range;
 
-use replication::base::collect::try_collect;
-
 use super::metadata::{self, TopicFilter};
 use crate::context::{Context, Effect};
 use crate::failure::{Failure, Outcome};
@@ -92,14 +90,17 @@ fn parse_rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
                 "--topic-partitions cannot be used with --topic or --partitions",
             ));
         }
-        return try_collect(written.split(',').map(parse_rule));
+        return written.split(',').map(parse_rule).collect();
     }
     let filter = TopicFilter::new(options.get("topic"))?;
     let Some(numbers) = options.get("partitions") else { return Ok(vec![(filter, vec![ALL_PARTITIONS])]) };
     let ranges = numbers.split(',').map(|number| number.parse().map(range_of_one));
     let message =
         format!("--partitions expects a comma separated list of numeric partition ids, but received: {numbers}");
-    Ok(vec![(filter, try_collect(ranges).map_err(|_| Failure::exception(TERSE_EXCEPTION, &message))?)])
+    Ok(vec![(
+        filter,
+        ranges.collect::<Result<Vec<_>, _>>().map_err(|_| Failure::exception(TERSE_EXCEPTION, &message))?,
+    )])
 }
 
 fn range_of_one(partition: i32) -> Range<i32> {

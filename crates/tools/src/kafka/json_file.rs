@@ -1,6 +1,5 @@
 //! The JSON files that tools read.
 
-use replication::base::collect::collect;
 use replication::log::metadata_record::PartitionRegistration;
 
 use super::metadata;
@@ -54,7 +53,7 @@ fn offer_draft(path: &str, format: &Format, context: &mut Context<'_>) -> Failur
             (format.more_fields)(registration)
         ),
     });
-    let mut rows = collect(rows);
+    let mut rows: Vec<_> = rows.collect();
     // In a list of topics, the partitions of one topic give equal rows.
     rows.dedup();
     let text = format!("{{\"version\":1,\"{}\":[\n{}\n]}}", format.list, rows.join(",\n"));

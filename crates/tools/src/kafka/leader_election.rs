@@ -1,7 +1,5 @@
 //! kafka-leader-election. Source: LeaderElectionCommand.
 
-use replication::base::collect::concat;
-
 use super::json_file::{self, Format};
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
@@ -63,7 +61,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let names = parse_partitions(options, context)?;
     // The request is made by a line of the story, the run's script. There, a list of partitions needs `elect each`.
     let command = if names.len() > 1 { "elect each" } else { "elect" };
-    let names = concat(names.iter().map(|name| format!(" {}", quoted(name))));
+    let names: String = names.iter().map(|name| format!(" {}", quoted(name))).collect();
     context.finish_with_request(&format!("{command} {election}{names}"))
 }
 

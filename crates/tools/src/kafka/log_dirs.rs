@@ -1,6 +1,5 @@
 //! kafka-log-dirs. Source: LogDirsCommand.
 
-use replication::base::collect::{collect, try_collect};
 use replication::base::id::BrokerId;
 
 use crate::context::Context;
@@ -27,11 +26,13 @@ pub static TOOL: KafkaTool = KafkaTool {
 
 fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     options.required("describe")?;
-    let items_of = |flag| collect(options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()));
-    let wanted_brokers = try_collect(items_of("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)))?;
+    let items_of =
+        |flag| options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()).collect::<Vec<_>>();
+    let wanted_brokers =
+        items_of("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Result<Vec<_>, _>>()?;
     context.announce_broker_query(None)?;
     let mut brokers = log_dirs::brokers(context.cluster());
-    let missing = collect(wanted_brokers.iter().copied().filter(|id| !brokers.contains(id)));
+    let missing: Vec<_> = wanted_brokers.iter().copied().filter(|id| !brokers.contains(id)).collect();
     if !missing.is_empty() {
         return Err(Failure::line(&format!(
             "ERROR: The given brokers do not exist from --broker-list: {}. Current existent brokers: {}",

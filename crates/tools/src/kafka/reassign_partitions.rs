@@ -1,6 +1,6 @@
 //! kafka-reassign-partitions. Source: ReassignPartitionsCommand.
 
-use replication::base::collect::{collect, concat, join, texts, try_collect};
+use itertools::Itertools;
 use replication::base::config::ConfigResource;
 use replication::base::error_code::ErrorCode;
 use replication::message::admin::AlterConfigsRequest;
@@ -118,8 +118,12 @@ fn check_distinct(items: &[String], separator: &str, message: &str) -> Outcome {
 
 fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let path = options.required(TOPICS_FILE)?;
-    let brokers = try_collect(options.required("broker-list")?.split(',').map(parse_int))?;
-    check_distinct(&texts(&brokers), ", ", "Broker list contains duplicate entries: [{}]")?;
+    let brokers = options.required("broker-list")?.split(',').map(parse_int).collect::<Result<Vec<_>, _>>()?;
+    check_distinct(
+        &brokers.iter().map(ToString::to_string).collect::<Vec<_>>(),
+        ", ",
+        "Broker list contains duplicate entries: [{}]",
+    )?;
     let file = json_file::read(path, &Format { list: "topics", ..PLAN_FORMAT }, context)?;
     json_file::check_version(&file)?;
     let mut topics = Vec::new();
@@ -152,13 +156,13 @@ fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(P
     let (mut plan, mut has_log_dirs) = (Vec::new(), false);
     for item in file.list("partitions")?.unwrap_or_default() {
         let name = json_file::partition(item)?;
-        let brokers = try_collect(item.field("replicas")?.items()?.iter().map(Json::int))?;
+        let brokers = item.field("replicas")?.items()?.iter().map(Json::int).collect::<Result<Vec<_>, _>>()?;
         if let Some(directories) = item.list("log_dirs")? {
-            let directories = try_collect(directories.iter().map(Json::string))?;
+            let directories = directories.iter().map(Json::string).collect::<Result<Vec<_>, _>>()?;
             if directories.len() != brokers.len() {
                 return Err(Failure::command_failed(&format!(
                     "Size of replicas list [{}] is different from size of log dirs list [{}] for partition {name}",
-                    join(&brokers, ", "),
+                    brokers.iter().join(", "),
                     directories.join(", ")
                 )));
             }
@@ -183,12 +187,15 @@ fn check_plan(plan: &Plan) -> Outcome {
     if plan.iter().any(|(_, brokers)| brokers.is_empty()) {
         return Err(Failure::command_failed("Partition replica list cannot be empty"));
     }
-    let names = texts(plan.iter().map(|(name, _)| name));
+    let names: Vec<_> = plan.iter().map(|(name, _)| name.to_string()).collect();
     check_distinct(&names, ",", "Partition reassignment contains duplicate topic partitions: {}")?;
-    let complaints = plan.iter().filter_map(|(name, brokers)| {
-        Some(format!("{name} contains multiple entries for {}", duplicates(&texts(brokers), ",")?))
+    let mut complaints = plan.iter().filter_map(|(name, brokers)| {
+        Some(format!(
+            "{name} contains multiple entries for {}",
+            duplicates(&brokers.iter().map(ToString::to_string).collect::<Vec<_>>(), ",")?
+        ))
     });
-    match &*join(complaints, ". ") {
+    match &*complaints.join(". ") {
         "" => Ok(()),
         all => {
             Err(Failure::command_failed(&format!("Partition replica lists may not contain duplicate entries: {all}")))
@@ -210,7 +217,7 @@ fn throttle_rate(options: &Options<'_>) -> Outcome<Option<u64>> {
 fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     let rate = throttle_rate(options)?;
     check_plan(plan)?;
-    let moves = concat(plan.iter().map(|(name, brokers)| format!(" {name}={}", join(brokers, ","))));
+    let moves: String = plan.iter().map(|(name, brokers)| format!(" {name}={}", brokers.iter().join(","))).collect();
     let additional = options.has("additional");
     let mut line = format!("reassign plan{moves} additional={additional}");
     if options.has("disallow-replication-factor-change") {
@@ -221,7 +228,7 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     let cluster = context.cluster();
     plan.iter().try_for_each(|(name, _)| check_topic(cluster, &name.topic))?;
     let missing = plan.iter().filter(|(name, _)| metadata::registration(cluster, name).is_none());
-    let missing = join(missing.map(|(name, _)| name), ", ");
+    let missing = missing.map(|(name, _)| name).join(", ");
     if !missing.is_empty() {
         return Err(Failure::execution(
             ErrorCode::UnknownTopicOrPartition,
@@ -237,7 +244,7 @@ fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Out
     let Some(rate) = rate.filter(|_| forwarding::reaches_controller(cluster, None)) else {
         return context.finish_with_request(&line);
     };
-    let heading = admin::current_assignment(collect(plan.iter().map(|(name, _)| name.named())), cluster);
+    let heading = admin::current_assignment(plan.iter().map(|(name, _)| name.named()).collect(), cluster);
     context.stdout(&(heading + throttle::VERIFY_WARNING));
     set_throttle(plan, rate, context)?;
     // The request's output begins with the current assignment, which is printed already.
@@ -307,7 +314,7 @@ fn verify(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Out
 
 /// Cancels the plan's moves. Unlike `--verify`, it clears the throttles even while other moves are in progress.
 fn cancel(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
-    let names = concat(plan.iter().map(|(name, _)| format!(" {name}")));
+    let names: String = plan.iter().map(|(name, _)| format!(" {name}")).collect();
     context.finish_with_request(&format!("reassign cancel{names}"))?;
     if clears_throttles { clear_throttles(plan, context) } else { Ok(()) }
 }

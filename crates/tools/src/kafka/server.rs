@@ -1,7 +1,7 @@
 //! kafka-server-stop and kafka-server-start. Kafka's scripts act on the machine they run on. Here the user
 //! names the broker, unless only one can be meant.
 
-use replication::base::collect::{collect, join, texts};
+use itertools::Itertools;
 use replication::base::id::{BrokerId, NodeId};
 use replication::broker::lifecycle::BrokerState;
 use replication::node::Node;
@@ -52,7 +52,7 @@ fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let id = overridden.or_else(|| options.operands.iter().find_map(|path| id_in_file_name(path)));
     let broker = choose_broker("start", id, context)?;
     let others = overrides.iter().filter(|pair| !pair.starts_with("node.id="));
-    context.note_ignored(&texts(others));
+    context.note_ignored(&others.map(ToString::to_string).collect::<Vec<_>>());
     let line = format!("start {broker}");
     context.announce(Effect::Change(Some(line.clone())))?;
     context.wait_until(SHUTDOWN_TIMEOUT, &mut |host| !is_stopping(host.cluster(), broker))?;
@@ -78,13 +78,13 @@ fn choose_broker(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcom
     let candidates = cluster
         .brokers()
         .filter(|(id, slot)| (slot.node().is_none() || is_stopping(cluster, *id)) == (action == "start"));
-    let choices = match (id, &collect(candidates.map(|(id, _)| id))[..]) {
+    let choices = match (id, &candidates.map(|(id, _)| id).collect::<Vec<_>>()[..]) {
         (Some(id), _) => return Ok(BrokerId(id)),
         (None, [only]) => return Ok(*only),
         // A command line that is only being checked has no real cluster, so the hint can only give an example.
         (None, _) if context.mode == Mode::Check => format!("{action} b1"),
         (None, []) => return Err(Failure::refusal(format!("There is no broker to {action}."))),
-        (None, several) => join(several.iter().map(|broker| format!("{action} {broker}")), ", "),
+        (None, several) => several.iter().map(|broker| format!("{action} {broker}")).join(", "),
     };
     Err(Failure::refusal(format!("This script acts on the machine it runs on. Say which broker: {choices}.")))
 }

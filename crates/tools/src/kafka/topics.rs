@@ -1,6 +1,6 @@
 //! kafka-topics. Source: TopicCommand.
 
-use replication::base::collect::{collect, join, texts, try_collect};
+use itertools::Itertools;
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 
@@ -113,7 +113,7 @@ fn matching_topics(filter: &TopicFilter, options: &Options<'_>, context: &Contex
     context.require_broker()?;
     let names = filter.select(metadata::topic_names(context.cluster()))?;
     let is_wanted = |name: &&str| !(options.has("exclude-internal") && topics::is_internal(name));
-    Ok(texts(names.into_iter().filter(is_wanted)))
+    Ok(names.into_iter().filter(is_wanted).map(ToString::to_string).collect())
 }
 
 /// Like `matching_topics`, but fails if `--topic` matches nothing, unless `--if-exists` is given.
@@ -131,11 +131,12 @@ fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) 
     let exclude_internal = options.has("exclude-internal");
     context.announce(Effect::Query((!options.has("topic")).then_some(Tool::ListTopics { exclude_internal })))?;
     let names = matching_topics(filter, options, context)?;
-    context.finish(Ok(join_lines(&collect(names.iter().map(String::as_str)))))
+    context.finish(Ok(join_lines(&names.iter().map(String::as_str).collect::<Vec<_>>())))
 }
 
 fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
-    let filters = collect(DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
+    let filters: Vec<_> =
+        DescribeFilter::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only).collect();
     let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
     // The command that does this in a story (a scenario as text) takes one filter at most, and no pattern or topic id.
     let has_story_equivalent =
@@ -156,11 +157,11 @@ fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'
             if found.is_none() && !options.has("if-exists") {
                 return Err(Failure::illegal_argument(&format!("TopicId '{id}' does not exist as expected")));
             }
-            texts(found.map(|(name, _)| name))
+            found.into_iter().map(|(name, _)| name.to_string()).collect()
         }
     };
     let from = address.and_then(|address| metadata::named_broker(cluster, address)).map(|broker| broker.0);
-    let text = topics::describe_named(cluster, from, collect(names.iter().map(String::as_str)), &filters);
+    let text = topics::describe_named(cluster, from, names.iter().map(String::as_str).collect(), &filters);
     let advice = metadata::running_broker(cluster).map_or(String::new(), |broker| {
         format!("Here, --bootstrap-server {broker} prints what that broker believes, without the controller.")
     });
@@ -222,7 +223,7 @@ fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Out
     };
     let mut lists = Vec::new();
     for list in written.split(',') {
-        lists.push(try_collect(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)))?);
+        lists.push(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)).collect::<Result<Vec<_>, _>>()?);
     }
     if let Some(mistake) = admin::assignment_error(&lists) {
         return Err(Failure::illegal_argument(&mistake));
@@ -230,8 +231,8 @@ fn assignment_argument(options: &Options<'_>, existing_partitions: usize) -> Out
     if lists.len() <= existing_partitions {
         return Err(Failure::not_modelled("a --replica-assignment that lists no new partition"));
     }
-    let added = lists[existing_partitions..].iter().map(|replicas| topics::ids(replicas));
-    Ok(format!(" assignment={}", join(added, "/")))
+    let mut added = lists[existing_partitions..].iter().map(|replicas| topics::ids(replicas));
+    Ok(format!(" assignment={}", added.join("/")))
 }
 
 /// Sends a request for each matching topic, and reports the first that fails. It goes on after a failure, because
@@ -245,7 +246,7 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
         Ok(format!("create-partitions {} {count}{assignment}", quoted(topic)))
     };
     let (written, known) = (options.required("topic")?, context.host.topic_names());
-    match filter.select(collect(known.iter().map(String::as_str)))?[..] {
+    match filter.select(known.iter().map(String::as_str).collect())?[..] {
         [] => context.announce_request(&line(written, context)?)?,
         [only] => context.announce_request(&line(only, context)?)?,
         _ => context.announce(Effect::Change(None))?,

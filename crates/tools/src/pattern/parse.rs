@@ -5,8 +5,6 @@
 //!
 //! Source: java.util.regex.Pattern; POSIX.1-2017, chapter 9; the manual of GNU grep.
 
-use replication::base::collect::collect;
-
 use super::{Assertion, Class, Inner, Op, Pattern, PatternError, Slot, Syntax};
 use crate::text::{is_word_char, split_while};
 
@@ -222,7 +220,7 @@ impl<'a> Parser<'a> {
             '\\' if self.syntax == Syntax::Java && self.eat("Q") => {
                 let (text, rest) = self.rest.split_once("\\E").unwrap_or((self.rest, ""));
                 self.rest = rest;
-                return Ok(collect(text.chars().map(|c| self.literal(c))));
+                return Ok(text.chars().map(|c| self.literal(c)).collect());
             }
             '\\' => self.escape()?,
             '*' | '+' | '?' | '{' if self.syntax == Syntax::Java => return Err(PatternError::Invalid),
@@ -350,7 +348,7 @@ impl<'a> Parser<'a> {
             }
             _ => return self.escaped_char(c).map(|c| vec![c, c]),
         };
-        Ok(if c.is_ascii_uppercase() { complement(ranges) } else { collect(ranges.chars()) })
+        Ok(if c.is_ascii_uppercase() { complement(ranges) } else { ranges.chars().collect() })
     }
 
     fn escaped_char(&mut self, c: char) -> Compiled<char> {
@@ -409,7 +407,7 @@ impl<'a> Parser<'a> {
         if self.syntax == Syntax::Java && self.eat("\\") {
             self.escaped_ranges()
         } else if let Some(named) = self.named_class("[:", ":]") {
-            Ok(collect(named.chars()))
+            Ok(named.chars().collect())
         } else {
             self.next().map(|c| vec![c, c])
         }

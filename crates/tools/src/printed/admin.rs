@@ -8,7 +8,7 @@
 
 use std::fmt::Write;
 
-use replication::base::collect::{collect, join};
+use itertools::Itertools;
 use replication::base::config::{ConfigResource, broker_setting_name};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
@@ -31,7 +31,7 @@ use super::{Printout, Text};
 /// All admin commands up to a position with their output, oldest first. A reassignment is preceded by its JSON file.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
     let requests = history.choices().iter().filter(|(_, choice)| asks_controller(&choice.act));
-    let tags = collect(requests.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to));
+    let tags: Vec<_> = requests.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to).collect();
     let mut printed = Vec::new();
     for tag in tags {
         if let Some(Request::AlterPartitionReassignments(moved)) = request_at(history, tag) {
@@ -157,7 +157,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         },
         Request::AlterPartitionReassignments(request) => {
             let is_execute = is_execute(request);
-            let partitions = collect(request.partitions.iter().map(|entry| entry.partition.clone()));
+            let partitions: Vec<_> = request.partitions.iter().map(|entry| entry.partition.clone()).collect();
             let mut output = if is_execute { current_assignment(partitions, before) } else { String::new() };
             match (answer, response) {
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
@@ -333,7 +333,7 @@ fn create_command(topic: &CreatableTopic) -> String {
 /// `1:2:3,2:3:1`
 fn assignment_text(assignment: &[Vec<BrokerId>]) -> String {
     let one = |replicas: &Vec<BrokerId>| ids(replicas).replace(',', ":");
-    join(assignment.iter().map(one), ",")
+    assignment.iter().map(one).join(",")
 }
 
 /// The `--alter` command. Its `--replica-assignment` must begin with the existing partitions, which are `assigned`.
@@ -348,13 +348,13 @@ fn partitions_command(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerI
 
 /// The replicas of the existing partitions and then of the new ones, if the request gives them.
 fn whole_assignment(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> Option<Vec<Vec<BrokerId>>> {
-    Some(collect(assigned.iter().chain(request.assignments.as_ref()?).cloned()))
+    Some(assigned.iter().chain(request.assignments.as_ref()?).cloned().collect())
 }
 
 /// Replicas of each partition of a topic.
 fn assignment(cluster: &Cluster, topic: &str) -> Vec<Vec<BrokerId>> {
     let Some(image) = cluster.metadata() else { return Vec::new() };
-    collect(partitions_of(image, topic).iter().map(|(_, partition)| partition.replicas.clone()))
+    partitions_of(image, topic).iter().map(|(_, partition)| partition.replicas.clone()).collect()
 }
 
 fn configs_command(request: &AlterConfigsRequest) -> String {
@@ -412,7 +412,7 @@ fn election_output(request: &ElectLeadersRequest, response: &ElectLeadersRespons
     let (_, election) = election_name(request.election);
     let named = |wanted: ErrorCode| {
         let partitions = response.partitions.iter().filter(move |(_, error, _)| *error == wanted);
-        join(partitions.map(|(name, ..)| name), ", ")
+        partitions.map(|(name, ..)| name).join(", ")
     };
     let (succeeded, not_needed) = (named(ErrorCode::None), named(ErrorCode::ElectionNotNeeded));
     let mut out = String::new();
@@ -469,7 +469,7 @@ pub fn current_assignment(mut partitions: Vec<NamedPartition>, before: &Cluster)
     });
     format!(
         "Current partition replica assignment\n\n{}\n\nSave this to use as the --reassignment-json-file option during rollback\n",
-        json_of_entries(&collect(entries))
+        json_of_entries(&entries.collect::<Vec<_>>())
     )
 }
 
@@ -499,7 +499,7 @@ fn reassignment_output(is_execute: bool, partitions: &[(NamedPartition, ErrorCod
         });
     }
     sort(&mut done);
-    let names = join(&done, ",");
+    let names = done.iter().join(",");
     Ok(match (is_execute, done.len()) {
         (true, count) => format!("Successfully started partition reassignment{} for {names}\n", plural(count)),
         (false, 0) => format!("None of the specified partition reassignments are active.\n{NO_MOVES}"),

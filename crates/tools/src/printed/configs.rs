@@ -5,7 +5,7 @@
 //!
 //! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
 
-use replication::base::collect::{concat, join};
+use itertools::Itertools;
 use replication::base::config::{
     BrokerConfig, ConfigResource, DynamicBrokerConfig, ProcessConfig, Setting, TopicConfig, broker_setting_name,
     has_cluster_default,
@@ -73,14 +73,14 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &s
         Entities::Topics(Some(name)) => missing("topic", name),
         Entities::Topics(None) => {
             let names = hash_order::string_set(topics::names(image));
-            concat(names.iter().map(|name| describe_topic(image, name, all)))
+            names.iter().map(|name| describe_topic(image, name, all)).collect()
         }
         Entities::Brokers(Some(name)) => match brokers.find(|id| id.0.to_string() == *name) {
             Some(id) => describe_broker(cluster, image, id, all),
             None => missing("broker", name),
         },
         Entities::Brokers(None) => {
-            concat(brokers.map(|id| describe_broker(cluster, image, id, all))) + &describe_defaults(image)
+            brokers.map(|id| describe_broker(cluster, image, id, all)).collect::<String>() + &describe_defaults(image)
         }
         Entities::BrokerDefaults => describe_defaults(image),
     })
@@ -179,12 +179,12 @@ impl Section {
     fn add_or(&mut self, levels: &[Synonym<'_>], fallback: &str) {
         let (_, name, _) = levels[0];
         let value = levels.iter().find_map(|(.., value)| *value).unwrap_or(fallback);
-        let set = levels.iter().filter_map(|(level, name, value)| Some(format!("{level}:{name}={}", (*value)?)));
-        let synonyms = join(set, ", ");
+        let mut set = levels.iter().filter_map(|(level, name, value)| Some(format!("{level}:{name}={}", (*value)?)));
+        let synonyms = set.join(", ");
         self.0.insert(name.into(), format!("  {name}={value} sensitive=false synonyms={{{synonyms}}}\n"));
     }
 
     fn with_heading(self, heading: String) -> String {
-        heading + &concat(self.0.values())
+        heading + &self.0.values().map(String::as_str).collect::<String>()
     }
 }

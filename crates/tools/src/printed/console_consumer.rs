@@ -6,7 +6,7 @@
 
 use std::fmt::Write;
 
-use replication::base::collect::join;
+use itertools::Itertools;
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::log::record::Record;
@@ -157,10 +157,10 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
         fields.push("Epoch:NOT_PRESENT".into());
     }
     if formatter.headers {
-        let headers = record.headers().iter().map(|header| format!("{}:{}", header.key, header.value));
+        let mut headers = record.headers().iter().map(|header| format!("{}:{}", header.key, header.value));
         fields.push(match record.headers().is_empty() {
             true => "NO_HEADERS".into(),
-            false => join(headers, ","),
+            false => headers.join(","),
         });
     }
     let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().unwrap_or("null").to_string();

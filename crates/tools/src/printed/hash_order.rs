@@ -2,7 +2,6 @@
 //!
 //! Kafka's tools print topics and brokers in this order. Source: java.util.HashMap of Java 17.
 
-use replication::base::collect::collect;
 use replication::base::id::{BrokerId, java_hash};
 use replication::base::sort::sort_by_key;
 
@@ -38,7 +37,7 @@ pub fn broker_set(ids: Vec<BrokerId>) -> Vec<BrokerId> {
 
 fn in_set_order<T: Copy + Ord>(items: Vec<T>, hash: fn(T) -> u32) -> Vec<T> {
     let mut seen = replication::base::set::Set::new();
-    let mut items = collect(items.into_iter().filter(|item| seen.insert(*item)));
+    let mut items: Vec<_> = items.into_iter().filter(|item| seen.insert(*item)).collect();
     let buckets = buckets(items.len()).max(DEFAULT_BUCKETS);
     sort_by_bucket(&mut items, hash, buckets);
     items

@@ -5,7 +5,7 @@
 //!
 //! Source: LogDirsCommand, ReplicaManager.getLogEndOffsetLag; observed on 4.3.1.
 
-use replication::base::collect::{collect, join};
+use itertools::Itertools;
 use replication::base::id::{BrokerId, TopicPartition};
 use simulation::cluster::Cluster;
 
@@ -17,17 +17,17 @@ use simulation::names::{Label, partition_name};
 /// The brokers that the tool can ask.
 pub fn brokers(cluster: &Cluster) -> Vec<BrokerId> {
     let running = cluster.brokers().filter(|(_, slot)| slot.process.is_some()).map(|(id, _)| id);
-    hash_order::broker_set(collect(running.filter(|id| is_alive(cluster, *id))))
+    hash_order::broker_set(running.filter(|id| is_alive(cluster, *id)).collect())
 }
 
 /// The tool's output for these brokers. An empty list of topics stands for all.
 pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> String {
-    let described = brokers.iter().map(|id| broker(cluster, *id, topics));
+    let mut described = brokers.iter().map(|id| broker(cluster, *id, topics));
     format!(
         "Querying brokers for log directories information\nReceived log directory information from brokers {}\n\
          {{\"brokers\":[{}],\"version\":1}}\n",
         ids(brokers),
-        join(described, ",")
+        described.join(",")
     )
 }
 
@@ -35,12 +35,12 @@ pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> Str
 fn broker(cluster: &Cluster, id: BrokerId, topics: &[&str]) -> String {
     let is_listed =
         |partition: &TopicPartition| topics.is_empty() || topics.contains(&&*partition.topic.label(cluster));
-    let replicas = cluster.partitions().into_iter().filter(is_listed).filter_map(|partition| {
+    let mut replicas = cluster.partitions().into_iter().filter(is_listed).filter_map(|partition| {
         let size = cluster.log(id, partition)?.size_in_bytes();
         let name = partition_name(cluster, partition);
         Some(format!(r#"{{"partition":"{name}","size":{size},"offsetLag":0,"isFuture":false}}"#))
     });
-    let replicas = join(replicas, ",");
+    let replicas = replicas.join(",");
     format!(
         r#"{{"broker":{},"logDirs":[{{"partitions":[{replicas}],"error":null,"logDir":"/tmp/kafka-logs"}}]}}"#,
         id.0

@@ -11,7 +11,7 @@
 
 use std::fmt;
 
-use replication::base::collect::{concat, join};
+use itertools::Itertools;
 use replication::base::id::NamedPartition;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
@@ -138,7 +138,7 @@ impl Tool {
             Tool::ReassignmentGenerate { brokers, .. } => {
                 let command =
                     "kafka-reassign-partitions.sh --generate --topics-to-move-json-file topics.json --broker-list ";
-                command.to_string() + &join(brokers, ",")
+                command.to_string() + &brokers.iter().join(",")
             }
             Tool::RequestOutput(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
         })
@@ -254,7 +254,7 @@ impl Console {
                 None => console_producer::command(history.world(), &self.name),
                 Some(formatter) => console_consumer::command(&history.world().cluster, &self.name, formatter),
             },
-            output: concat(so_far.map(|(_, lines)| lines)),
+            output: so_far.map(|(_, lines)| lines.as_str()).collect(),
             done: self.count.has_exited && has_printed_all,
             failed: false,
         }

@@ -7,7 +7,7 @@
 
 use std::fmt::Display;
 
-use replication::base::collect::{collect, concat, join};
+use itertools::Itertools;
 use replication::base::id::{BrokerId, ControllerId, DirectoryId, NodeId};
 use replication::base::raft::Voter;
 use replication::base::sort::sort_by_key;
@@ -41,7 +41,6 @@ pub enum Report {
 }
 
 impl Report {
-    #[inline(never)]
     pub(super) fn command(self) -> String {
         let options = match self {
             Report::Status => "--status",
@@ -89,7 +88,6 @@ impl Replica {
 
 /// Like `describe`, but it first waits for an election that is under way, as the tool does. The election is simulated
 /// on a copy of the world, so the user's run does not move.
-#[inline(never)]
 pub(super) fn describe_after_election(world: &World, report: Report) -> Printout {
     let (mut ahead, deadline) = (world.clone(), world.cluster.now + API_TIMEOUT);
     while ahead.cluster.quorum_state() == "electing" && ahead.cluster.next_due_at().is_some_and(|due| due < deadline) {
@@ -98,7 +96,6 @@ pub(super) fn describe_after_election(world: &World, report: Report) -> Printout
     Printout::of(report.command(), describe(&ahead.cluster, report))
 }
 
-#[inline(never)]
 pub(super) fn describe(cluster: &Cluster, report: Report) -> Text {
     match (description(cluster).filter(|_| forwarding::reaches_controller(cluster, None)), report) {
         (Some(description), Report::Status) => Ok(status(cluster, &description)),
@@ -113,7 +110,6 @@ pub(super) fn describe(cluster: &Cluster, report: Report) -> Text {
 /// it to the quorum. Three controllers may answer: the active one; the one that the broker still forwards to, since a
 /// read needs no leadership; and one that can be elected, since the tool's time-out is longer than an election.
 /// Source: QuorumController.ControllerReadEvent; observed on 4.3.1.
-#[inline(never)]
 pub(super) fn answers_reads(cluster: &Cluster, through: Option<i32>) -> bool {
     let Some(asked) = through.map(|id| NodeId::Broker(BrokerId(id))).or_else(|| cluster.forwarding_broker()) else {
         return false;
@@ -136,12 +132,16 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
     let (state, stored) = (cluster.raft(node)?.as_leader()?, cluster.raft_disk(node)?);
     let directory = cluster.quorum.as_ref()?.setup.dynamic.then_some(cluster.slot(node)?.disk.directory);
     let leader = Replica::current(node, directory, stored.log.end_offset(), cluster.now);
-    let mut voters = collect(stored.voters().iter().map(|voter| match NodeId::Controller(voter.id) {
-        other if other != node => Replica::of(other, voter.directory, state.progress_of(voter)),
-        _ => leader,
-    }));
+    let mut voters: Vec<_> = stored
+        .voters()
+        .iter()
+        .map(|voter| match NodeId::Controller(voter.id) {
+            other if other != node => Replica::of(other, voter.directory, state.progress_of(voter)),
+            _ => leader,
+        })
+        .collect();
     let node_number = |replica: &Replica| BrokerId(node_id(cluster, replica.node));
-    let order = hash_order::broker_set(collect(voters.iter().map(node_number)));
+    let order = hash_order::broker_set(voters.iter().map(node_number).collect());
     sort_by_key(&mut voters, |voter| order.iter().position(|id| *id == node_number(voter)));
     let is_observer = |known: &&Progress| {
         cluster.now < known.last_fetch + OBSERVER_SESSION
@@ -152,7 +152,7 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
         .iter()
         .filter(is_observer)
         .map(|known| Replica::of(known.node, Some(known.directory), Some(known)));
-    let mut observers = collect(observers);
+    let mut observers: Vec<_> = observers.collect();
     sort_by_key(&mut observers, node_number);
     Some(Description {
         leader,
@@ -178,14 +178,14 @@ fn of_single_controller(cluster: &Cluster) -> Option<Description> {
         ))
     });
     let epoch = cluster.slot(node)?.incarnation as i32;
-    Some(Description { leader, epoch, high_watermark, voters: vec![leader], observers: collect(observers) })
+    Some(Description { leader, epoch, high_watermark, voters: vec![leader], observers: observers.collect() })
 }
 
 fn status(cluster: &Cluster, description: &Description) -> String {
     let Description { leader, epoch, high_watermark, voters, observers } = description;
     let slowest = voters.iter().min_by_key(|voter| voter.end_offset).unwrap_or(leader);
     let list = |replicas: &[Replica]| {
-        let entries = replicas.iter().map(|&Replica { node, directory, .. }| {
+        let mut entries = replicas.iter().map(|&Replica { node, directory, .. }| {
             let directory = directory.map(|_| format!(", \"directoryId\": \"{}\"", directory_id(node, directory)));
             // The tool finds endpoints by node id, so a voter that observes from a new disk has them too.
             let endpoints = node
@@ -199,7 +199,7 @@ fn status(cluster: &Cluster, description: &Description) -> String {
                 endpoints.unwrap_or_default()
             )
         });
-        format!("[{}]", join(entries, ", "))
+        format!("[{}]", entries.join(", "))
     };
     let lag_time = slowest.last_caught_up.map_or(-1, |at| cluster.now.as_millis() - at.as_millis());
     let rows: [(&str, &dyn Display); 8] = [
@@ -212,7 +212,7 @@ fn status(cluster: &Cluster, description: &Description) -> String {
         ("CurrentVoters:", &list(voters)),
         ("CurrentObservers:", &list(observers)),
     ];
-    concat(rows.iter().map(|(label, value)| format!("{label:<24}{value}\n")))
+    rows.iter().map(|(label, value)| format!("{label:<24}{value}\n")).collect()
 }
 
 fn replication(cluster: &Cluster, description: &Description, human_readable: bool) -> String {
@@ -240,7 +240,6 @@ fn replication(cluster: &Cluster, description: &Description, human_readable: boo
 }
 
 /// The output of add-controller or remove-controller, given the response if there is one yet.
-#[inline(never)]
 pub(super) fn voter_change(request: &Request, voter: &Voter, cluster: &Cluster, answer: Option<&Answer>) -> Printout {
     let node = NodeId::Controller(voter.id);
     let (id, directory) = (node_id(cluster, node), directory_id(node, voter.directory));

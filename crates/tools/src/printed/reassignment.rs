@@ -6,7 +6,6 @@
 
 use std::fmt::Write;
 
-use replication::base::collect::collect;
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use replication::base::sort::sort;
@@ -35,9 +34,12 @@ pub const UNREACHABLE: &str = "Error: org.apache.kafka.common.errors.TimeoutExce
 /// A plan as JSON, from each partition's topic, number and replicas:
 /// `{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1,2,3],"log_dirs":["any","any","any"]}]}`
 pub fn json<'a>(partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>) -> String {
-    json_of_entries(&collect(
-        partitions.into_iter().map(|(topic, partition, replicas)| json_entry(topic, partition, replicas, None)),
-    ))
+    json_of_entries(
+        &partitions
+            .into_iter()
+            .map(|(topic, partition, replicas)| json_entry(topic, partition, replicas, None))
+            .collect::<Vec<_>>(),
+    )
 }
 
 pub(super) fn json_of_entries(entries: &[String]) -> String {
@@ -50,7 +52,7 @@ pub(super) fn json_of_entries(entries: &[String]) -> String {
 pub(super) fn json_entry(topic: &str, partition: i32, replicas: &[BrokerId], cluster: Option<&Cluster>) -> String {
     let is_known = |id| cluster.is_some_and(|cluster| is_alive(cluster, id));
     let directories = replicas.iter().map(|id| if is_known(*id) { r#""/tmp/kafka-logs""# } else { r#""any""# });
-    let (replicas, directories) = (ids(replicas), collect(directories).join(","));
+    let (replicas, directories) = (ids(replicas), directories.collect::<Vec<_>>().join(","));
     format!(r#"{{"topic":"{topic}","partition":{partition},"replicas":[{replicas}],"log_dirs":[{directories}]}}"#)
 }
 
@@ -70,7 +72,8 @@ pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, a
     if !additional && any_in_progress(cluster) {
         return Some(format!("{EXISTING_ASSIGNMENT_ERROR}\n"));
     }
-    let unknown = hash_order::broker_set(collect(targets)).into_iter().find(|id| !is_alive(cluster, *id))?;
+    let unknown =
+        hash_order::broker_set(targets.into_iter().collect()).into_iter().find(|id| !is_alive(cluster, *id))?;
     let text = format!("Unknown broker id {}", unknown.0);
     Some(format!("Error: {text}\norg.apache.kafka.tools.AdminCommandFailedException: {text}\n\n"))
 }
@@ -107,7 +110,7 @@ pub fn list(cluster: &Cluster) -> String {
 pub type Plan = [(PartitionName, Vec<i32>)];
 
 pub(super) fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
-    collect(ids.iter().copied().map(BrokerId))
+    ids.iter().copied().map(BrokerId).collect()
 }
 
 /// The target replicas of all partitions of a plan.
@@ -121,7 +124,7 @@ pub(crate) fn targets(plan: &Plan) -> Vec<BrokerId> {
 
 /// The topics of a plan, sorted.
 pub(super) fn topics_of(plan: &Plan) -> Vec<&str> {
-    collect(Set::from_iter(plan.iter().map(|(name, _)| name.topic.as_str())))
+    Set::from_iter(plan.iter().map(|(name, _)| name.topic.as_str())).into_iter().collect()
 }
 
 /// The output of `--verify`. Throttles are cleared only when no reassignment is in progress, of this plan or any other.
@@ -138,7 +141,7 @@ pub fn verify(cluster: &Cluster, plan: &Plan) -> Text {
 
 /// The first part of `--verify`.
 pub fn status(cluster: &Cluster, plan: &Plan) -> String {
-    let mut plan = collect(plan);
+    let mut plan: Vec<_> = plan.iter().collect();
     sort(&mut plan);
     let mut out = String::from("Status of partition reassignment:\n");
     for (name, target) in &plan {
@@ -167,7 +170,7 @@ pub fn status(cluster: &Cluster, plan: &Plan) -> String {
 pub(super) fn brokers_to_clear(cluster: &Cluster, plan: &Plan) -> Vec<BrokerId> {
     let mut brokers = Set::from_iter(targets(plan));
     brokers.extend(cluster.metadata().map(topics::live_brokers).unwrap_or_default());
-    hash_order::broker_set(collect(brokers))
+    hash_order::broker_set(brokers.into_iter().collect())
 }
 
 /// What `--verify` and `--cancel` print while they clear throttles.

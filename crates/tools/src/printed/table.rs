@@ -2,12 +2,10 @@
 
 use std::fmt::{Display, Write};
 
-use replication::base::collect::{collect, texts};
-
 pub type Row = Vec<String>;
 
 pub fn row(cells: &[&dyn Display]) -> Row {
-    texts(cells)
+    cells.iter().map(ToString::to_string).collect()
 }
 
 /// The number of characters in the longest cell of a column.
@@ -18,8 +16,8 @@ pub fn width(rows: &[Row], column: usize) -> usize {
 /// A table with these blank-separated headers. Every cell is padded to its column and followed by a tab.
 /// Source: ToolsUtils.prettyPrintTable.
 pub fn pretty_table(headers: &str, mut rows: Vec<Row>) -> String {
-    rows.insert(0, texts(headers.split(' ')));
-    let widths = collect((0..rows[0].len()).map(|column| width(&rows, column)));
+    rows.insert(0, headers.split(' ').map(ToString::to_string).collect());
+    let widths: Vec<_> = (0..rows[0].len()).map(|column| width(&rows, column)).collect();
     let mut text = String::new();
     for row in &rows {
         for (cell, width) in row.iter().zip(&widths) {

@@ -7,7 +7,6 @@
 //!
 //! Source: ReassignPartitionsCommand.modifyReassignmentThrottle, calculateProposedMoveMap, clearAllThrottles.
 
-use replication::base::collect::collect;
 use replication::base::config::{
     ConfigResource, FOLLOWER_THROTTLED_RATE, FOLLOWER_THROTTLED_REPLICAS, LEADER_THROTTLED_RATE,
     LEADER_THROTTLED_REPLICAS,
@@ -67,7 +66,8 @@ pub fn set_requests(cluster: &Cluster, plan: &Plan, rate: u64) -> Vec<AlterConfi
             None if is_reassigning(partition) => partition.adding_replicas.clone(),
             None => continue,
         };
-        let sources = collect(partition.replicas.iter().copied().filter(|id| !partition.adding_replicas.contains(id)));
+        let sources: Vec<_> =
+            partition.replicas.iter().copied().filter(|id| !partition.adding_replicas.contains(id)).collect();
         scope.add_move(name.topic, name.partition, &sources, &target);
     }
     let (mut requests, rate) = (Vec::new(), rate.to_string());
@@ -123,5 +123,5 @@ fn topic_resource(name: &str) -> ConfigResource {
 /// A request that gives each of two settings its value, or deletes it for `None`.
 fn request(resource: ConfigResource, names: [&str; 2], values: [Option<&str>; 2]) -> AlterConfigsRequest {
     let configs = names.iter().zip(&values).map(|(&name, value)| (name.into(), value.map(Into::into)));
-    AlterConfigsRequest { resource, configs: collect(configs) }
+    AlterConfigsRequest { resource, configs: configs.collect() }
 }

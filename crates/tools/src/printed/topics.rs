@@ -8,7 +8,7 @@
 
 use std::fmt::Write;
 
-use replication::base::collect::{collect, join};
+use itertools::Itertools;
 use replication::base::config::{ConfigResource, DynamicBrokerConfig};
 use replication::base::id::{BrokerId, NodeId, TopicId};
 use replication::base::sort::sort_by_key;
@@ -113,25 +113,25 @@ pub(crate) fn metadata(cluster: &Cluster, from: Option<i32>) -> Result<&Metadata
 
 /// The names of all topics, sorted.
 pub(crate) fn names(image: &MetadataImage) -> Vec<&str> {
-    collect(image.topic_ids.keys().map(|name| &**name))
+    image.topic_ids.keys().map(|name| &**name).collect()
 }
 
 /// The partitions of a topic, each with its number.
 pub(crate) fn partitions_of<'a>(image: &'a MetadataImage, topic: &str) -> Vec<(i32, &'a PartitionRegistration)> {
     let id = image.topic_ids.get(topic);
     let of_topic = image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id);
-    collect(of_topic.map(|(partition, registration)| (partition.partition, &**registration)))
+    of_topic.map(|(partition, registration)| (partition.partition, &**registration)).collect()
 }
 
 /// The brokers that a Metadata response lists: those that are not fenced.
 pub(crate) fn live_brokers(image: &MetadataImage) -> Vec<BrokerId> {
-    collect(image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id))
+    image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id).collect()
 }
 
 /// `--list`: sorted names, and an empty line if there are none. Source: TopicCommand.listTopics.
 pub fn list(cluster: &Cluster, exclude_internal: bool) -> Text {
     let names = names(metadata(cluster, None)?).into_iter();
-    Ok(collect(names.filter(|name| !(exclude_internal && is_internal(name)))).join("\n") + "\n")
+    Ok(names.filter(|name| !(exclude_internal && is_internal(name))).collect::<Vec<_>>().join("\n") + "\n")
 }
 
 /// The output of `--describe`, or its error message.
@@ -148,7 +148,7 @@ pub(super) fn try_describe(cluster: &Cluster, options: &DescribeOptions) -> Text
     let is_wanted = |name: &&str| {
         options.topic.as_deref().is_none_or(|topic| topic == *name) && !(options.exclude_internal && is_internal(name))
     };
-    let names = collect(names(image).into_iter().filter(is_wanted));
+    let names: Vec<_> = names(image).into_iter().filter(is_wanted).collect();
     describe_named(cluster, options.from, names, options.only.as_slice())
 }
 
@@ -239,18 +239,18 @@ fn describe_partition(
 
 /// The `Configs:` field: the topic's own settings, and the cluster-wide defaults that it inherits.
 fn configs(image: &MetadataImage, name: &str) -> String {
-    let mut configs = collect(image.settings_of(ConfigResource::Topic(name.into())));
+    let mut configs: Vec<_> = image.settings_of(ConfigResource::Topic(name.into())).collect();
     for (name, value) in image.settings_of(ConfigResource::Cluster) {
         if !is_among(DynamicBrokerConfig::SETTINGS, name) && configs.iter().all(|(own, _)| *own != name) {
             configs.push((name, value));
         }
     }
     sort_by_key(&mut configs, |(name, _)| (hash_order::topic_setting_rank(name), *name));
-    join(configs.iter().map(|(name, value)| format!("{name}={value}")), ",")
+    configs.iter().map(|(name, value)| format!("{name}={value}")).join(",")
 }
 
 pub(crate) fn ids(brokers: &[BrokerId]) -> String {
-    join(brokers.iter().map(|id| id.0), ",")
+    brokers.iter().map(|id| id.0).join(",")
 }
 
 /// A topic's id as Kafka would print it, made up from hashes of the model's number for the topic.

@@ -1,7 +1,5 @@
 //! The few shell commands that Kafka's tools are usually combined with.
 
-use replication::base::collect::{collect, concat};
-
 use super::expand::{check_size, unescape};
 use super::filters;
 use crate::context::{Context, Draft};
@@ -16,7 +14,7 @@ const MAX_SEQ_NUMBERS: u64 = 100_000;
 const MAX_SLEEP_SECONDS: u64 = 600;
 
 pub static BUILTINS: [(&str, Builtin); 19] = [
-    ("cat", |paths, context| filters::input(&collect(paths.iter().map(String::as_str)), context)),
+    ("cat", |paths, context| filters::input(&paths.iter().map(String::as_str).collect::<Vec<_>>(), context)),
     ("echo", echo),
     ("printf", printf),
     ("seq", seq),
@@ -33,7 +31,7 @@ pub static BUILTINS: [(&str, Builtin); 19] = [
     ("vi", edit),
     ("vim", edit),
     ("nano", edit),
-    ("ls", |_, context| Ok(join_lines(&collect(context.files.keys().map(String::as_str))))),
+    ("ls", |_, context| Ok(join_lines(&context.files.keys().map(String::as_str).collect::<Vec<_>>()))),
     // The console has no folders, so `cd` does nothing.
     ("cd", |_, _| Ok(String::new())),
 ];
@@ -73,7 +71,7 @@ fn printf(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
 }
 
 fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
-    let (first, last) = match collect(args.iter().map(|arg| arg.parse::<u64>().ok()))[..] {
+    let (first, last) = match args.iter().map(|arg| arg.parse::<u64>().ok()).collect::<Vec<_>>()[..] {
         [Some(last)] => (1, last),
         [Some(first), Some(last)] => (first, last),
         _ => return Err(Failure::usage("seq [FIRST] LAST")),
@@ -81,7 +79,7 @@ fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
     if last.saturating_sub(first) >= MAX_SEQ_NUMBERS {
         return Err(Failure::too_large("numbers", MAX_SEQ_NUMBERS as usize));
     }
-    Ok(concat((first..=last).map(|number| format!("{number}\n"))))
+    Ok((first..=last).map(|number| format!("{number}\n")).collect())
 }
 
 /// Parses the argument of `sleep`, such as `1.5`, `10s` or `2m`, into µs.

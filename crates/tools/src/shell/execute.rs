@@ -1,8 +1,6 @@
 //! Runs one parsed command line: variables, pipes and redirections, and the choice between one of Kafka's tools, a
 //! builtin and a story line (a command of the scenario language, such as `crash b1`).
 
-use replication::base::collect::{collect, concat};
-
 use super::builtins::{self, sleep_duration};
 use super::expand::{self, Variables, check_size};
 use super::parse::{self, SimpleCommand};
@@ -244,19 +242,19 @@ impl Execution<'_> {
     /// Runs what is neither a builtin nor a tool: `help` or a story line. Refuses anything else. Returns the output.
     fn run_other(&mut self, program: &str, name: &str, args: &[String], is_last: bool) -> Outcome<String> {
         if name == "help" {
-            let tools = concat(TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)));
+            let tools: String = TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)).collect();
             return Ok(format!("Kafka's tools (each has --help):\n{tools}{HELP}"));
         }
         let commands = self.host.story_commands();
-        let mut names = collect(commands.iter().map(|command| split_while(command.name, |c| c != ' ').0));
+        let mut names: Vec<_> = commands.iter().map(|command| split_while(command.name, |c| c != ' ').0).collect();
         if names.contains(&name) {
             return self.run_story_line(
-                name.to_string() + &concat(args.iter().map(|arg| format!(" {}", story_word(arg)))),
+                name.to_string() + &args.iter().map(|arg| format!(" {}", story_word(arg))).collect::<String>(),
                 is_last,
             );
         }
         if name.starts_with("docker") || is_listed("podman kubectl sudo systemctl kill pkill", name) {
-            let start = concat(args.iter().take(2).map(|arg| format!(" {arg}")));
+            let start: String = args.iter().take(2).map(|arg| format!(" {arg}")).collect();
             let note =
                 format!("{name}{start} is not modelled. Brokers go down and up by stop b1, crash b1 and start b1.");
             return Err(Failure::refusal(note));

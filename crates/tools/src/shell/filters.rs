@@ -4,7 +4,6 @@
 
 use std::ops::RangeInclusive;
 
-use replication::base::collect::{collect, concat, try_collect};
 use replication::base::sort::sort_by_key;
 
 use super::expand::check_size;
@@ -117,8 +116,8 @@ pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "nru", "", "sort [-nru] [FILE]")?;
     let text = input(&args.operands, context)?;
     // Each line with its number, which is the first sort key. Without `-n` all numbers are 0.
-    let mut keyed =
-        collect(lines(&text).into_iter().map(|line| (if args.has('n') { leading_number(line) } else { 0 }, line)));
+    let mut keyed: Vec<_> =
+        lines(&text).into_iter().map(|line| (if args.has('n') { leading_number(line) } else { 0 }, line)).collect();
     sort_by_key(&mut keyed, |keyed| *keyed);
     if args.has('u') {
         keyed.dedup_by(|a, b| if args.has('n') { a.0 == b.0 } else { a == b });
@@ -126,7 +125,7 @@ pub fn sort(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     if args.has('r') {
         keyed.reverse();
     }
-    Ok(join_lines(&collect(keyed.iter().map(|(_, line)| *line))))
+    Ok(join_lines(&keyed.iter().map(|(_, line)| *line).collect::<Vec<_>>()))
 }
 
 /// The decimal number that a line begins with, in thousandths; 0 if there is none.
@@ -157,13 +156,14 @@ pub fn cut(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let args = Arguments::parse(args, "s", "cdf", USAGE)?;
     let delimiter = args.value('d').unwrap_or("\t");
     let list = args.value('f').xor(args.value('c')).filter(|_| delimiter.chars().count() == 1);
-    let ranges = list.and_then(|list| try_collect(list.split(',').map(|item| parse_range(item).ok_or(()))).ok());
+    let ranges = list
+        .and_then(|list| list.split(',').map(|item| parse_range(item).ok_or(())).collect::<Result<Vec<_>, _>>().ok());
     let ranges = ranges.filter(|ranges| ranges.len() <= MAX_CUT_RANGES).ok_or_else(|| Failure::usage(USAGE))?;
     let (text, mut output) = (input(&args.operands, context)?, String::new());
     for line in lines(&text) {
         let (mut parts, separator) = match args.has('f') {
-            true => (collect(line.split(delimiter)), delimiter),
-            false => (collect(line.split_inclusive(|_| true)), ""),
+            true => (line.split(delimiter).collect::<Vec<_>>(), delimiter),
+            false => (line.split_inclusive(|_| true).collect(), ""),
         };
         // A line without the delimiter is printed whole, or with -s not at all.
         if args.has('c') || parts.len() > 1 {
@@ -196,13 +196,13 @@ pub fn wc(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
 
 pub fn head(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let (count, _, text) = counted_input(args, "head [-n LINES] [FILE]", context)?;
-    Ok(concat(text.split_inclusive('\n').take(count)))
+    Ok(text.split_inclusive('\n').take(count).collect())
 }
 
 pub fn tail(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
     let (count, is_from_start, text) = counted_input(args, "tail [-n LINES] [FILE]", context)?;
     let skipped = if is_from_start { count.saturating_sub(1) } else { lines(&text).len().saturating_sub(count) };
-    Ok(concat(text.split_inclusive('\n').skip(skipped)))
+    Ok(text.split_inclusive('\n').skip(skipped).collect())
 }
 
 /// For head and tail: the count in `-n 3` or `-3` (10 by default), whether it is written as in `-n +3`, and the input.

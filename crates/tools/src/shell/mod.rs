@@ -12,7 +12,6 @@ mod filters;
 pub(crate) mod parse;
 pub(crate) mod paste;
 
-use replication::base::collect::{collect, concat};
 use simulation::history::Position;
 
 use self::execute::{Environment, Execution, Sink, route};
@@ -141,7 +140,7 @@ impl Shell {
             };
             JobState { id: *id, entry: *entry, command: command.clone(), takes_input, output }
         });
-        collect(states)
+        states.collect()
     }
 
     /// Runs what was typed or pasted. While playback is paused, the command runs at exactly that moment. Otherwise the
@@ -187,7 +186,7 @@ impl Shell {
 
     /// The indexes of the jobs that exist at the run's current position, which the user may have moved back.
     fn jobs_in_effect(&self, host: &dyn ConsoleHost) -> Vec<usize> {
-        collect((0..self.jobs.len()).filter(|index| host.is_in_effect(&self.jobs[*index].start)))
+        (0..self.jobs.len()).filter(|index| host.is_in_effect(&self.jobs[*index].start)).collect()
     }
 
     /// The index of the producer that takes typed input: the newest one.
@@ -319,7 +318,7 @@ impl Shell {
     /// Gives lines to the producer at index `job` of `jobs`. Returns whether it still runs: a malformed line ends it.
     fn send_input(&mut self, host: &mut dyn ConsoleHost, job: usize, input: &[&str], reply: &mut Reply) -> bool {
         let entry = self.call_job(host, job, EntryKind::Input, &|job, context| {
-            context.output.push(Stream::Input, &concat(input.iter().map(|line| format!(">{line}\n"))));
+            context.output.push(Stream::Input, &input.iter().map(|line| format!(">{line}\n")).collect::<String>());
             if let Job::Producer(producer) = job { producer.send(input, context) } else { Ok(()) }
         });
         let is_running = entry.output.status == 0;

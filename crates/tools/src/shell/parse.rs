@@ -1,7 +1,6 @@
 //! The part of the shell's grammar that Kafka's commands come in: pipes, `;`, `&&`, `||`, redirections, here-documents and
 //! continued lines. This module finds where words begin and end; `expand` resolves their quotes and variables.
 
-use replication::base::collect::concat;
 use replication::base::map::Map;
 
 use super::expand;
@@ -135,7 +134,7 @@ fn read_documents(mut line: Line<'_>) -> Outcome<Parsed<'_>> {
                 "<<-" => text.trim_start_matches('\t'),
                 _ => text,
             });
-            command.document = concat(without_margin);
+            command.document = without_margin.collect();
         }
     }
     Ok(Parsed::Complete(line))

@@ -2,8 +2,6 @@
 
 use std::sync::LazyLock;
 
-use replication::base::collect::concat;
-
 use crate::kafka::is_kafka_program;
 use crate::pattern::{Fuel, Pattern, Syntax};
 use crate::properties::is_listed;
@@ -40,7 +38,7 @@ pub fn clean(pasted: &str) -> String {
     let text = pasted.replace(['\u{feff}', '\u{200b}'], "").replace("\r\n", "\n").replace('\r', "\n");
     let is_fence =
         |line: &&str| line.trim().strip_prefix("```").is_some_and(|language| language.chars().all(is_name_char));
-    let text = concat(text.split_inclusive('\n').filter(|line| !is_fence(line)));
+    let text: String = text.split_inclusive('\n').filter(|line| !is_fence(line)).collect();
     let text = text.trim();
     let in_backticks = text.strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
     let text = in_backticks.filter(|inner| !inner.contains('`')).unwrap_or(text);

@@ -16,7 +16,6 @@ const SEARCHED_BATCHES: usize = 256;
 
 /// Fills in those optional fields that apply to this cluster, and how each broker that is down has ended. Followers get
 /// a backlog only with a `forecast`, which is a trial run ahead that measures how fast they copy.
-#[inline(never)]
 pub fn add_capacity(board: &mut Board, world: &World, forecast: Option<&Forecast>, clock: Clock) {
     let cluster = &world.cluster;
     let transfers = cluster.transfers();

@@ -12,7 +12,6 @@ use crate::board::{Board, GroupOffsetView, GroupView, MemberView};
 use crate::name;
 
 /// Adds the groups, and sets the `saved` offsets of each member to its group's committed offsets.
-#[inline(never)]
 pub(super) fn add_groups(cluster: &Cluster, board: &mut Board) {
     let groups: Vec<_> = cluster.groups().iter().map(|summary| group(cluster, summary)).collect();
     for consumer in &mut board.consumers {
@@ -84,7 +83,6 @@ fn offset(cluster: &Cluster, summary: &GroupSummary, partition: &NamedPartition)
 }
 
 /// A short label for a record of `__consumer_offsets`.
-#[inline(never)]
 pub(super) fn gist(record: &GroupRecord) -> String {
     match &record.entry {
         GroupEntry::Offset(_, Some(committed)) => format!("at {}", committed.offset),

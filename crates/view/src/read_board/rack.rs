@@ -11,7 +11,6 @@ use scenario::session::Session;
 use crate::act;
 use crate::board::{Board, LinkState, ProcessState, RackControl, RackState, RackView, SplitView};
 
-#[inline(never)]
 pub fn add_racks(board: &mut Board) {
     let mut racks: Vec<RackView> = Vec::new();
     for name in board.brokers.iter().filter_map(|broker| broker.rack.as_ref()) {
@@ -83,7 +82,6 @@ fn offer(rack: &mut RackView, command: &'static str, is_possible: bool) {
 
 /// Adds the splits (two sets of processes that cannot reach each other) that still exist. The network knows
 /// only single cuts, so the splits come from the acts up to the board's position.
-#[inline(never)]
 pub fn add_splits(board: &mut Board, session: &Session) {
     if board.links.is_empty() {
         return;

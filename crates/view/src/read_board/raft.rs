@@ -14,7 +14,6 @@ use crate::name;
 /// The page's picture has room for this many batches per controller.
 const NEWEST_BATCHES: usize = 6;
 
-#[inline(never)]
 pub(super) fn quorum(cluster: &Cluster, quorum: &Quorum) -> QuorumView {
     let voters = cluster.voter_keys().len();
     QuorumView {

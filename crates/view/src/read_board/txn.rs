@@ -10,7 +10,6 @@ use simulation::txn::{self, Hold, Outcome};
 use crate::board::{CoordinatorTxnView, HolderView, RecordNature, TransactionView};
 use crate::name;
 
-#[inline(never)]
 pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> TransactionView {
     let session = txn::session(cluster, client);
     let partition_name = |id: &TopicPartition| name::partition(cluster.metadata(), *id);
@@ -30,7 +29,6 @@ pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> Tran
 }
 
 /// The open transaction that holds back a replica's last stable offset.
-#[inline(never)]
 pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<HolderView> {
     let holder = txn::holder(cluster, broker, partition)?;
     // Finds the producer by its transactional id, because offsets that were committed in a transaction record no
@@ -53,7 +51,6 @@ pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartit
 }
 
 /// A batch's part in a transaction: a marker, or records that are open, committed or aborted.
-#[inline(never)]
 pub(super) fn nature(log: &Log, batch: &RecordBatch) -> Option<RecordNature> {
     Some(match batch.control.map(|marker| marker.result) {
         Some(TransactionResult::Commit) => RecordNature::CommitMarker,
@@ -67,7 +64,6 @@ pub(super) fn nature(log: &Log, batch: &RecordBatch) -> Option<RecordNature> {
 }
 
 /// A short label for a record of `__transaction_state`.
-#[inline(never)]
 pub(super) fn gist(state: TxnState) -> String {
     String::from(match state {
         TxnState::Empty => "empty",

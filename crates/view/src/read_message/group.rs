@@ -11,7 +11,6 @@ use replication::message::{Request, Response};
 use super::{Fields, leader};
 
 impl Fields<'_> {
-    #[inline(never)]
     pub(super) fn of_group_request(&mut self, request: &Request) {
         match request {
             Request::FindCoordinator(find) => {
@@ -51,7 +50,6 @@ impl Fields<'_> {
         }
     }
 
-    #[inline(never)]
     pub(super) fn of_group_response(&mut self, response: &Response) {
         self.error(response.first_error());
         match response {

@@ -6,7 +6,6 @@ use simulation::cluster::Cluster;
 
 /// A heartbeat is routine unless it joins or leaves the group. A response is routine unless it is an error or changes
 /// the member's assignment.
-#[inline(never)]
 pub(super) fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
     match (&envelope.body, cluster.node(envelope.receiver())) {
         (Body::Response(response), _) if response.first_error().is_error() => false,

@@ -8,7 +8,6 @@ use super::Fields;
 
 /// Whether a Raft fetch or its response is routine, so that the page may hide it. A fetch is unless it confirms a
 /// change that is not committed yet. A response is unless it carries a change or truncates the log.
-#[inline(never)]
 pub(super) fn is_idle_fetch(cluster: &Cluster, envelope: &Envelope) -> bool {
     match &envelope.body {
         Body::Request(Request::RaftFetch(fetch)) => {
@@ -25,7 +24,6 @@ pub(super) fn is_idle_fetch(cluster: &Cluster, envelope: &Envelope) -> bool {
 }
 
 impl Fields<'_> {
-    #[inline(never)]
     pub(super) fn of_raft_request(&mut self, request: &Request) {
         match request {
             Request::Vote(vote) => {
@@ -51,7 +49,6 @@ impl Fields<'_> {
         }
     }
 
-    #[inline(never)]
     pub(super) fn of_raft_response(&mut self, response: &Response) {
         match response {
             Response::Vote(vote) => {

@@ -14,7 +14,6 @@ impl Fields<'_> {
         self.add("producerEpoch", producer.map_or(-1, |producer| producer.epoch));
     }
 
-    #[inline(never)]
     pub(super) fn of_txn_request(&mut self, request: &Request) {
         let mut add_identity = |transactional_id: &str, producer| {
             self.add("transactionalId", transactional_id);
@@ -42,7 +41,6 @@ impl Fields<'_> {
         }
     }
 
-    #[inline(never)]
     pub(super) fn of_txn_response(&mut self, response: &Response) {
         self.error(response.first_error());
         if let Response::EndTxn(ended) = response {

@@ -31,7 +31,6 @@ fn fact(fact: CapacityFact) -> Chain {
 
 /// The last time that `retention.bytes` or `retention.ms` deleted segments of a partition. Followers also delete
 /// segments when they learn their leader's log start offset; those deletions do not count.
-#[inline(never)]
 pub(super) fn last_deletion(history: &mut History, id: TopicPartition) -> Option<CapacityFact> {
     let moments = history.track().moments_up_to(history.position()).rev();
     let deletions = moments.filter(|moment| moment.kind == MomentKind::Retention && moment.partition == Some(id));
@@ -60,7 +59,6 @@ pub(super) fn last_deletion(history: &mut History, id: TopicPartition) -> Option
 
 impl WhyContext<'_> {
     /// A follower's backlog, followed by what limits or prevents its fetching.
-    #[inline(never)]
     pub(super) fn backlog(&self, id: TopicPartition, broker: BrokerId) -> Chain {
         let (Some(leader), Some(follower)) = (self.leader(id), Follower::of(self.cluster, id, broker)) else {
             return self.membership(id, broker);
@@ -96,7 +94,6 @@ impl WhyContext<'_> {
     }
 
     /// The throttle, network or disk that limits a follower. `None` if there is none, or if a fault comes first.
-    #[inline(never)]
     pub(super) fn limited_follower(&self, id: TopicPartition, leader: BrokerId, broker: BrokerId) -> Option<Chain> {
         let connection = fetch_connection(broker, leader);
         let fault = self.connection_fault(connection).or_else(|| self.process_obstacle(connection.to));
@@ -120,7 +117,6 @@ impl WhyContext<'_> {
     }
 
     /// The transfer of the first message in one direction of a connection, and its bottleneck.
-    #[inline(never)]
     pub(super) fn transfer(&self, connection: Connection, direction: Direction, api: &str) -> Option<Chain> {
         let status = self.cluster.transfer(connection, direction)?;
         let (Some(time_left), Some(bottleneck)) =
@@ -203,7 +199,6 @@ impl WhyContext<'_> {
 
     /// The replicas that a reassignment waits for, or the throttles left over if none is under way.
     /// Source: PartitionReassignmentReplicas.maybeCompleteReassignment.
-    #[inline(never)]
     pub(super) fn reassignment(&self, id: TopicPartition) -> Option<Chain> {
         let (registration, partition) = (self.image.partitions.get(&id)?, self.partition_name(id));
         if registration.adding_replicas.is_empty() && registration.removing_replicas.is_empty() {
@@ -234,7 +229,6 @@ impl WhyContext<'_> {
     }
 
     /// A broker's disk use, followed by its halt or its recovery, if any.
-    #[inline(never)]
     pub(super) fn disk(&self, broker: BrokerId) -> Chain {
         let usage = read_board::disk(self.cluster, broker).map(|disk| CapacityFact::DiskUse { broker: broker.0, disk });
         let state = self.halt(broker).or_else(|| self.recovery(broker));
@@ -254,7 +248,6 @@ impl WhyContext<'_> {
     }
 
     /// The topic's retention limits, and the leader's log.
-    #[inline(never)]
     pub(super) fn retention(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let ((process, slot), config) = (self.broker(leader)?, self.image.topic_config(id.topic));

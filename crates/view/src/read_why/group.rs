@@ -28,7 +28,6 @@ fn fact_then(first: GroupFact, rest: Option<Chain>) -> Chain {
 
 impl WhyContext<'_> {
     /// A group's lag in one partition, and why it remains.
-    #[inline(never)]
     pub(super) fn group_lag(&self, group: &str, id: TopicPartition) -> Option<Chain> {
         let summary = self.cluster.group(group)?;
         let name = NamedPartition { topic: self.image.topic_name(id.topic)?.clone(), partition: id.partition };
@@ -112,7 +111,6 @@ impl WhyContext<'_> {
     }
 
     /// The result of a consumer's last commit, and what follows from it.
-    #[inline(never)]
     pub(super) fn last_commit(&self, client: ClientId) -> Option<Chain> {
         if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
             return Some(obstacle);
@@ -143,7 +141,6 @@ impl WhyContext<'_> {
     }
 
     /// A group's state and the cause of its last rebalance, with a branch for each member that it waits for.
-    #[inline(never)]
     pub(super) fn rebalance(&self, name: &str) -> Option<Chain> {
         self.cluster.group(name)?;
         let Some(group) = self.cluster.coordinated_group(name) else {
@@ -242,7 +239,6 @@ impl WhyContext<'_> {
     }
 
     /// Why a consumer with a group has no partition, or does not fetch one that it has.
-    #[inline(never)]
     pub(super) fn member_waits(&self, client: ClientId) -> Option<Chain> {
         self.application_obstacle(client).or_else(|| {
             let process = self.cluster.consumer(client)?;

@@ -37,13 +37,11 @@ impl WhyContext<'_> {
     }
 
     /// Why nothing can be decided now, if that is so.
-    #[inline(never)]
     pub(super) fn quorum_obstacle(&self) -> Option<Fact> {
         self.cluster.working_controller().is_none().then(|| Fact::Quorum { fact: self.quorum_fact() })
     }
 
     /// The quorum's state, with a branch for each voter.
-    #[inline(never)]
     pub(super) fn quorum(&self) -> Chain {
         branch(
             fact(self.quorum_fact()),
@@ -53,7 +51,6 @@ impl WhyContext<'_> {
 
     /// A controller's Raft role. Unless it is in touch with a working active controller, also what blocks it and when
     /// it times out.
-    #[inline(never)]
     pub(super) fn quorum_member(&self, id: ControllerId) -> Option<Chain> {
         let (cluster, member) = (self.cluster, NodeId::Controller(id));
         if let Some(obstacle) = self.down_or_paused(member) {
@@ -106,7 +103,6 @@ impl WhyContext<'_> {
     }
 
     /// Why a broker's requests do not go to a controller that can answer them, if they do not.
-    #[inline(never)]
     pub(super) fn missing_controller(&self, broker: BrokerId) -> Option<Chain> {
         let Some(active) = self.cluster.working_controller() else { return self.quorum_obstacle().map(one) };
         let (from, node) = (NodeId::Broker(broker), broker.to_string());
@@ -125,7 +121,6 @@ impl WhyContext<'_> {
 
     /// Explains a request that the active controller has carried out, and whose answer waits for the quorum's commit.
     /// `None` for any other request.
-    #[inline(never)]
     pub(super) fn deferred_answer(&self, connection: Connection, correlation: CorrelationId) -> Option<Chain> {
         let member = self.cluster.member(connection.to.controller()?)?;
         let answer = member

@@ -32,7 +32,6 @@ fn fact_then(first: TxnFact, rest: Chain) -> Chain {
 
 /// The fact that the leader refused a Produce to partition `id` because the coordinator did not confirm its
 /// transaction, if `event` says so.
-#[inline(never)]
 pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain> {
     match event {
         TxnEvent::NotVerified { partition, error, .. } if *partition == id => {
@@ -43,7 +42,6 @@ pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain
 }
 
 impl WhyContext<'_> {
-    #[inline(never)]
     pub(super) fn last_stable_offset(&self, id: TopicPartition) -> Option<Chain> {
         let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
         let replica = self.broker(leader)?.0.partitions.get(&id)?;
@@ -55,7 +53,6 @@ impl WhyContext<'_> {
     }
 
     /// The coordinator's state of a transaction, followed by what the coordinator or the producer does next.
-    #[inline(never)]
     pub(super) fn transaction(&self, client: ClientId) -> Option<Chain> {
         let id = txn::transactional_id(self.cluster, client)?;
         let Some(known) = txn::describe(self.cluster, id) else {
@@ -76,7 +73,6 @@ impl WhyContext<'_> {
     }
 
     /// The transaction that holds back a replica's last stable offset, and what will end it.
-    #[inline(never)]
     pub(super) fn stable_offset_held(&self, id: TopicPartition, broker: BrokerId) -> Chain {
         let Some(holder) = txn::holder(self.cluster, broker, id) else { return Chain::new() };
         let (first_offset, producer_id) = (holder.first_offset.0, holder.producer_id);
@@ -144,7 +140,6 @@ impl WhyContext<'_> {
     }
 
     /// What a transactional producer waits for. `records` explains its pending records, if it has any.
-    #[inline(never)]
     pub(super) fn transaction_waits(
         &self,
         client: ClientId,
@@ -188,7 +183,6 @@ impl WhyContext<'_> {
 
     /// Explains a request that the broker holds until a coordinator has verified its transaction, or until a write to
     /// `__transaction_state` is committed. `None` for any other request.
-    #[inline(never)]
     pub(super) fn held_for_transaction(
         &self,
         broker: &Broker,
@@ -213,7 +207,6 @@ impl WhyContext<'_> {
     }
 
     /// The µs until a broker's request for markers or for a verification times out.
-    #[inline(never)]
     pub(super) fn txn_request_ends_in(&self, connection: Connection, correlation: CorrelationId) -> Option<i64> {
         let (to, (broker, _)) = (connection.to.broker()?, self.broker(connection.from.broker()?)?);
         let verification =
@@ -224,7 +217,6 @@ impl WhyContext<'_> {
 
     /// The fact that a consumer did not give its application this offset, if it has a marker or an aborted record that
     /// the consumer skipped.
-    #[inline(never)]
     pub(super) fn left_out(&self, client: ClientId, id: TopicPartition, offset: i64) -> Option<Chain> {
         let batch = self.cluster.log(self.leader(id)?, id)?.batch_at(Offset(offset))?;
         let (consumer, is_marker) = (self.node_name(NodeId::Client(client)), batch.control.is_some());

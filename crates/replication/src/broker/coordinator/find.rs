@@ -12,7 +12,6 @@ use crate::message::coordinator::{FindCoordinatorRequest, FindCoordinatorRespons
 use crate::message::{Purpose, Request};
 
 impl Broker {
-    #[inline(never)]
     pub(in crate::broker) fn find_coordinator(
         &mut self,
         context: &mut Context<'_>,

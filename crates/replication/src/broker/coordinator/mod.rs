@@ -94,7 +94,6 @@ impl Broker {
     }
 
     /// Loads or unloads coordinators to match the partitions that this broker now leads.
-    #[inline(never)]
     pub(super) fn update_coordinators(&mut self, context: &mut Context<'_>) {
         let mut now_led = Map::new();
         for kind in CoordinatorType::ALL {
@@ -136,7 +135,6 @@ impl Broker {
     }
 
     /// Runs the coordinators, after the rest of the broker has handled an input.
-    #[inline(never)]
     pub(super) fn run_coordinators(&mut self, context: &mut Context<'_>, input: Input<'_>) {
         match input {
             Input::Timer(Timer::GroupDeadline(partition)) => self.expire_group_deadline(context, partition),

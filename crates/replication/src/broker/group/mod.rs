@@ -82,7 +82,6 @@ impl GroupShard {
 }
 
 impl Broker {
-    #[inline(never)]
     pub(super) fn handle_group_request(&mut self, context: &mut Context<'_>, from: Requester, request: &Request) {
         let (name, producer) = match request {
             Request::JoinGroup(request) => (&request.group, None),
@@ -346,7 +345,6 @@ impl Broker {
     }
 
     /// Source: OffsetMetadataManager.onTopicsDeleted.
-    #[inline(never)]
     pub(super) fn delete_group_offsets(&mut self, context: &mut Context<'_>, topic: &str) {
         for id in Vec::from_iter(self.coordinators_mut().groups.keys().copied()) {
             self.operate_on_groups(context, id, &|group, context| group.delete_offsets(context, &|name| name == topic));

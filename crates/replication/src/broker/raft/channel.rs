@@ -69,7 +69,6 @@ impl ControllerChannel {
         self.poll(context);
     }
 
-    #[inline(never)]
     pub(in crate::broker) fn enqueue(
         &mut self,
         purpose: Purpose,

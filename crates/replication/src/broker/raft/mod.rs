@@ -34,7 +34,6 @@ pub struct Observer {
 
 impl Broker {
     /// Starts following the quorum's metadata log.
-    #[inline(never)]
     pub(super) fn observe_quorum(&mut self, context: &mut Context<'_>) {
         let raft =
             &mut RaftContext::new(NodeId::Broker(self.id), context.disk, context.at, context.config, context.out);
@@ -48,7 +47,6 @@ impl Broker {
     }
 
     /// Offers an input to the raft client and the controller channel. Returns whether they handled it fully.
-    #[inline(never)]
     pub(super) fn handle_as_observer(&mut self, context: &mut Context<'_>, input: Input<'_>) -> bool {
         let Some(observer) = &mut self.quorum else { return false };
         let raft =
@@ -122,7 +120,6 @@ impl Broker {
 
     /// The records that this response may make the broker apply: those in its copy of the log that it has not applied
     /// yet, and those in the response.
-    #[inline(never)]
     pub(super) fn unapplied_records(&self, disk: &Disk, fetched: &RaftFetchResponse) -> Vec<Arc<MetadataRecord>> {
         let mut records = Vec::new();
         let mut add = |batch: &Arc<RaftBatch>| {

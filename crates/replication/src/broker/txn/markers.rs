@@ -124,7 +124,6 @@ impl Broker {
         by_leader
     }
 
-    #[inline(never)]
     pub(in crate::broker) fn handle_markers_response(
         &mut self,
         context: &mut Context<'_>,

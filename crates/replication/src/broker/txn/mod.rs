@@ -53,7 +53,6 @@ pub struct Transactions {
 
 impl Transactions {
     /// The API of the request on this connection that waits for replication or verification, if there is one.
-    #[inline(never)]
     pub fn held_api(&self, connection: Connection) -> Option<Api> {
         let is_on_connection = |requester: &Requester| requester.connection == connection && !requester.lost;
         let mut writing = self.writes.values().filter_map(|write| write.asked.as_ref());
@@ -74,7 +73,6 @@ impl Broker {
         self.metadata.image.transaction_version() >= 2
     }
 
-    #[inline(never)]
     pub(super) fn handle_txn_timer(&mut self, context: &mut Context<'_>, timer: TxnTimer) {
         match timer {
             TxnTimer::AbortTimedOut => self.abort_timed_out_transactions(context),
@@ -89,7 +87,6 @@ impl Broker {
         }
     }
 
-    #[inline(never)]
     pub(super) fn handle_txn_disconnect(&mut self, context: &mut Context<'_>, connection: Connection) {
         // The first two arms are for connections that this broker opened to another. If it leads to itself, the broker
         // closed it and has already dealt with what it sent; only the receiving end is left to do.

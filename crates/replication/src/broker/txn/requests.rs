@@ -67,7 +67,6 @@ impl RequestKind {
 }
 
 impl Broker {
-    #[inline(never)]
     pub(in crate::broker) fn handle_txn_request(
         &mut self,
         context: &mut Context<'_>,

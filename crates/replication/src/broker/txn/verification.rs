@@ -182,8 +182,7 @@ impl Broker {
         Some((key, unverified.remove(&key)?))
     }
 
-    /// Writes or refuses the held request, or schedules another try. `inline(never)` affects only size and speed.
-    #[inline(never)]
+    /// Writes or refuses the held request, or schedules another try.
     pub(in crate::broker) fn handle_verification_response(
         &mut self,
         context: &mut Context<'_>,

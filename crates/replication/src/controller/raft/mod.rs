@@ -68,7 +68,6 @@ impl Controller {
         self.quorum.as_mut().expect("it has joined a quorum")
     }
 
-    #[inline(never)]
     pub(super) fn join_quorum(&mut self, context: &mut ControllerContext<'_>) {
         self.quorum = Some(Box::new(Member {
             client: RaftClient::start(&mut context.raft(self.id)),
@@ -81,7 +80,6 @@ impl Controller {
         self.follow_quorum(context);
     }
 
-    #[inline(never)]
     pub(super) fn handle_as_member(&mut self, input: Input<'_>, context: &mut ControllerContext<'_>) {
         let id = self.id;
         if !self.member().client.handle(input, &mut context.raft(id)) {
@@ -123,7 +121,6 @@ impl Controller {
     }
 
     /// Even an answer that wrote nothing waits, because it may rest on records that are not committed.
-    #[inline(never)]
     pub(super) fn answer_when_committed(
         &mut self,
         request: &Envelope,
@@ -139,7 +136,6 @@ impl Controller {
     }
 
     /// Applies the records at once, and hands them to the raft client to be replicated.
-    #[inline(never)]
     pub(super) fn propose(&mut self, batch: Batch, context: &mut ControllerContext<'_>) {
         for record in &batch.records {
             self.count_election(record);

@@ -1,6 +1,5 @@
 //! The story commands for elections, reassignments and unregistering a broker.
 
-use replication::base::collect::collect;
 use replication::message::Request;
 use replication::message::admin::{ElectLeadersRequest, ElectionType, UnregisterBrokerRequest};
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
@@ -64,7 +63,7 @@ fn elect(args: &mut Args<'_>) -> BuildResult {
         "unclean" => ElectionType::Unclean,
         _ => ElectionType::Preferred,
     };
-    let partitions = collect(std::iter::from_fn(|| Some(args.partition("partition")?.named())));
+    let partitions: Vec<_> = std::iter::from_fn(|| Some(args.partition("partition")?.named())).collect();
     // `None` asks for an election in every partition.
     let partitions = (!partitions.is_empty()).then_some(partitions);
     ask_controller(args, Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
@@ -104,7 +103,7 @@ const REASSIGN_PLAN: Spec = Spec {
 };
 
 fn reassign_plan(args: &mut Args<'_>) -> BuildResult {
-    let partitions = collect(plan(args)?.iter().map(|(name, replicas)| reassignable(name, Some(replicas))));
+    let partitions: Vec<_> = plan(args)?.iter().map(|(name, replicas)| reassignable(name, Some(replicas))).collect();
     alter_reassignments(args, partitions)
 }
 
@@ -123,7 +122,7 @@ const REASSIGN_CANCEL: Spec = Spec {
 };
 
 fn reassign_cancel(args: &mut Args<'_>) -> BuildResult {
-    let partitions = collect(std::iter::from_fn(|| Some(reassignable(&args.partition("partition")?, None))));
+    let partitions: Vec<_> = std::iter::from_fn(|| Some(reassignable(&args.partition("partition")?, None))).collect();
     alter_reassignments(args, partitions)
 }
 

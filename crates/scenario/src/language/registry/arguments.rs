@@ -1,6 +1,5 @@
 //! Arguments that several commands share, and the functions that read them.
 
-use replication::base::collect::collect;
 use replication::base::config::{ConfigError, Kind as SettingKind, ProducerConfig};
 use replication::base::config_conflicts::Conflict;
 use replication::base::id::BrokerId;
@@ -145,7 +144,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
 
 /// Takes all processes of the repeated argument `name`, in the order of the line.
 pub fn nodes(args: &mut Args<'_>, name: &str) -> Vec<NodeName> {
-    collect(std::iter::from_fn(|| args.node(name)))
+    std::iter::from_fn(|| args.node(name)).collect()
 }
 
 /// A line's `partition=replicas` pairs; at least one is required.

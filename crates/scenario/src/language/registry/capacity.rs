@@ -1,6 +1,5 @@
 //! The story commands that limit the bandwidth and the disk space of brokers.
 
-use replication::base::collect::collect;
 use replication::base::id::BrokerId;
 
 use crate::language::amount::Amount;
@@ -54,5 +53,5 @@ const CAPACITY: Spec = Spec {
 };
 
 fn brokers(args: &mut Args<'_>) -> Vec<BrokerId> {
-    collect(std::iter::from_fn(|| args.broker("broker")))
+    std::iter::from_fn(|| args.broker("broker")).collect()
 }

@@ -1,6 +1,6 @@
 //! The `expect` commands, which check a run, and `trace all`. A *finding* is a violation of an invariant.
 
-use replication::base::collect::join;
+use itertools::Itertools;
 use simulation::invariant::CHECKS;
 
 use crate::language::command::{Command, Group, Lab};
@@ -40,7 +40,7 @@ fn expect_finding(args: &mut Args<'_>) -> BuildResult {
     let mut expected = Vec::new();
     while let Some((code, at)) = args.text_at("invariant") {
         let Some(invariant) = CHECKS.iter().find(|invariant| invariant.code == code) else {
-            let codes = join(CHECKS.iter().map(|invariant| invariant.code), ", ");
+            let codes = CHECKS.iter().map(|invariant| invariant.code).join(", ");
             let hint = format!("invariants that are watched are {codes}");
             return Err(StoryError::quoting(Code::UnknownInvariant, at, &code, hint));
         };

@@ -3,7 +3,6 @@
 //!
 //! The parser collects the `given` lines in `declared.given`, and `restore` turns them into one command.
 
-use replication::base::collect::collect;
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 use simulation::restore::{GivenPartition, GivenTopic, WRITER};
@@ -73,7 +72,7 @@ fn given_partition(args: &mut Args<'_>) -> BuildResult {
     };
     let replicas = broker_ids(&unwrap_required(args.replicas("replicas")));
     let isr = take_ids_among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
-    let outside_isr = collect(replicas.iter().copied().filter(|id| !isr.contains(id)));
+    let outside_isr: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
     let partition = GivenPartition {
         number,
         leader: take_leader(args, &isr)?,

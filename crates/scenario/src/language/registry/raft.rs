@@ -22,7 +22,6 @@ pub const KEYS: [&str; 6] =
     ["controllers", "controller-ids", "process.roles", "kraft.version", "active", "quorum-epoch"];
 
 /// Reads the quorum's voters, first leader and options from the `cluster` line. `brokers` are the ids on that line.
-#[inline(never)]
 pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> {
     // With combined roles, each controller runs in the same process as the broker with its id.
     let combined = args.text("process.roles").is_some_and(|roles| roles.contains("broker"));

@@ -1,7 +1,7 @@
 //! The story commands that change settings while the cluster runs, and `rule`, which switches one of Kafka's safety
 //! rules off to show what it prevents.
 
-use replication::base::collect::{collect, join};
+use itertools::Itertools;
 use replication::base::config::{
     BrokerConfig, ConfigError, ConfigResource, ConsumerConfig, ControllerConfig, DynamicBrokerConfig, ProducerConfig,
     TopicConfig, has_cluster_default,
@@ -200,7 +200,7 @@ fn rule(args: &mut Args<'_>) -> BuildResult {
         Some(rule) => Ok(Command::Rule { rule, on }),
         None => {
             let expected =
-                format!("rules that can be switched off are {}", join(Rule::ALL.iter().map(|rule| rule.name()), ", "));
+                format!("rules that can be switched off are {}", Rule::ALL.iter().map(|rule| rule.name()).join(", "));
             Err(StoryError::quoting(Code::UnknownRule, at, &name, expected))
         }
     }
@@ -225,8 +225,9 @@ fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> BuildResult {
         Err(ConfigError::UnknownName { .. }) => TopicConfig::default().set(name, text),
         result => result,
     })?;
-    let configs = collect(
-        given_settings(args)?.into_iter().map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))),
-    );
+    let configs: Vec<_> = given_settings(args)?
+        .into_iter()
+        .map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into())))
+        .collect();
     ask_controller(args, Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
 }

@@ -1,7 +1,5 @@
 //! The story commands that print what Kafka's command-line tools print.
 
-use replication::base::collect::texts;
-
 use super::arguments::plan;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
@@ -286,7 +284,7 @@ fn print(args: &mut Args<'_>) -> BuildResult {
         _ if args.declared.requests.contains(&name) => Ok(Command::Print(Tool::RequestOutput(name))),
         _ => {
             let mut names = args.declared.client_names(|client| !matches!(client, Client::Admin));
-            names.extend(texts(&args.declared.requests));
+            names.extend(args.declared.requests.iter().map(ToString::to_string));
             let expected = format!("it can print {}", choices(names));
             Err(StoryError::quoting(Code::UnknownSubject, at, &name, expected))
         }

@@ -4,7 +4,6 @@
 //! are accepted. `ANSWER_NAME` is the key `as=`, which names the controller's answer for later lines. `Lab::Runs` means
 //! that the lab, which plays stories on a real Kafka cluster, supports the command.
 
-use replication::base::collect::collect;
 use replication::base::config::TopicConfig;
 use replication::base::id::BrokerId;
 use replication::message::Request;
@@ -81,7 +80,8 @@ fn topic(args: &mut Args<'_>) -> BuildResult {
     };
     let mut validation_config = TopicConfig::default();
     apply_settings(args, &mut |name, text| validation_config.set(name, text))?;
-    let configs = collect(args.extra.iter().map(|(name, text, ..)| (name.as_str().into(), text.as_str().into())));
+    let configs: Vec<_> =
+        args.extra.iter().map(|(name, text, ..)| (name.as_str().into(), text.as_str().into())).collect();
     let count = match &placement {
         Placement::Assignment(assignment) => assignment.len() as i32,
         Placement::Automatic { partitions: -1, .. } => {
@@ -170,5 +170,5 @@ fn check_partition_limit(args: &Args<'_>, more: i32) -> Result<(), StoryError> {
 }
 
 fn assigned_brokers(assignment: &[Vec<i32>]) -> Vec<Vec<BrokerId>> {
-    collect(assignment.iter().map(|ids| broker_ids(ids)))
+    assignment.iter().map(|ids| broker_ids(ids)).collect()
 }

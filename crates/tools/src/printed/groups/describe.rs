@@ -5,7 +5,7 @@
 use std::cmp::Reverse;
 use std::fmt::Display;
 
-use replication::base::collect::{collect, join};
+use itertools::Itertools;
 use replication::base::config::GroupProtocol;
 use replication::base::group::{GroupState, MemberId};
 use replication::base::id::NamedPartition;
@@ -62,7 +62,7 @@ fn unless_classic<'a>(group: &GroupSummary, value: &'a dyn Display) -> &'a dyn D
 }
 
 fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
-    let mut members = collect(&group.members);
+    let mut members: Vec<_> = group.members.iter().collect();
     sort_by_key(&mut members, |member| Reverse(member.assigned.len()));
     let mut rows = Vec::new();
     let mut add = |name: &NamedPartition, owner: Option<MemberId>| {
@@ -133,16 +133,16 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("TARGET-ASSIGNMENT", 20, verbose),
         ("UPGRADED", 0, verbose && has_both_protocols),
     ];
-    table(&columns, &collect(rows))
+    table(&columns, &rows.collect::<Vec<_>>())
 }
 
 /// `orders:0,1;payments:0`
 fn assignment(partitions: &[NamedPartition]) -> String {
-    let topics = partitions.chunk_by(|a, b| a.topic == b.topic).map(|of_topic| {
-        let numbers = of_topic.iter().map(|name| name.partition);
-        format!("{}:{}", of_topic[0].topic, join(numbers, ","))
+    let mut topics = partitions.chunk_by(|a, b| a.topic == b.topic).map(|of_topic| {
+        let mut numbers = of_topic.iter().map(|name| name.partition);
+        format!("{}:{}", of_topic[0].topic, numbers.join(","))
     });
-    if partitions.is_empty() { "-".into() } else { join(topics, ";") }
+    if partitions.is_empty() { "-".into() } else { topics.join(";") }
 }
 
 fn state(group: &GroupSummary, verbose: bool) -> String {

@@ -8,7 +8,6 @@
 mod describe;
 mod reset;
 
-use replication::base::collect::{collect, concat};
 use replication::base::config::GroupProtocol;
 use replication::base::coordinator::OFFSETS_TOPIC;
 use replication::base::error_code::ErrorCode;
@@ -46,7 +45,6 @@ pub enum Show {
 }
 
 impl GroupsTool {
-    #[inline(never)]
     pub fn command(&self) -> String {
         let flag = |is_set: bool, flag| if is_set { flag } else { "" };
         match self {
@@ -66,7 +64,6 @@ impl GroupsTool {
         }
     }
 
-    #[inline(never)]
     pub(super) fn output(&self, cluster: &Cluster) -> String {
         if let Some(timeout) = without_brokers(cluster) {
             return timeout;
@@ -75,7 +72,7 @@ impl GroupsTool {
             GroupsTool::List { state, protocol } => list(&existing(cluster), *state, *protocol),
             GroupsTool::Describe { group: None, show, verbose } => {
                 let describe = |group| notice(group) + &details(cluster, group, *show, *verbose);
-                concat(existing(cluster).iter().map(describe))
+                existing(cluster).iter().map(describe).collect()
             }
             GroupsTool::Describe { group: Some(name), show, verbose } => match find(cluster, name) {
                 Ok(group) => notice(&group) + &details(cluster, &group, *show, *verbose),
@@ -94,7 +91,7 @@ pub(crate) fn without_brokers(cluster: &Cluster) -> Option<String> {
 
 /// The groups that a coordinator knows, sorted by name.
 pub(crate) fn existing(cluster: &Cluster) -> Vec<GroupSummary> {
-    collect(cluster.groups().into_iter().filter(|group| group.state.is_some()))
+    cluster.groups().into_iter().filter(|group| group.state.is_some()).collect()
 }
 
 /// A group to describe, or the error that the tool prints.
@@ -127,13 +124,13 @@ pub(crate) fn type_name(group: &GroupSummary) -> &'static str {
 /// What `--list` prints; `state` and `protocol` add those columns. The order is that of the Admin client's hash map.
 /// Source: KafkaAdminClient.ListGroupsResults; observed on 4.3.1.
 pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> String {
-    let names = hash_order::string_set(collect(groups.iter().map(|group| &*group.name)));
+    let names = hash_order::string_set(groups.iter().map(|group| &*group.name).collect());
     if !state && !protocol {
         return join_lines(&names);
     }
     let groups = names.iter().filter_map(|name| groups.iter().find(|group| *group.name == **name));
-    let rows =
-        collect(groups.map(|group| row(&[&group.name, &type_name(group), &group.state.unwrap_or_default().name()])));
+    let rows: Vec<_> =
+        groups.map(|group| row(&[&group.name, &type_name(group), &group.state.unwrap_or_default().name()])).collect();
     // The first column is 10 wider than the longest name, which counts as at least 15 characters.
     let columns = [("GROUP", width(&rows, 0).max(15) + 10, true), ("TYPE", 20, protocol), ("STATE", 20, state)];
     // `[1..]` drops the empty line with which a table begins.

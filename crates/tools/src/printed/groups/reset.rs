@@ -2,7 +2,6 @@
 //!
 //! Source: ConsumerGroupCommand.resetOffsets, OffsetsUtils.
 
-use replication::base::collect::{collect, concat, try_collect};
 use replication::base::error_code::ErrorCode;
 use replication::base::group::{Assignment, GroupState};
 use replication::base::id::NamedPartition;
@@ -56,7 +55,7 @@ impl Reset {
             Some(partition) => format!(" --topic {topic}:{partition}"),
             None => format!(" --topic {topic}"),
         });
-        let scope = if self.scope.is_empty() { " --all-topics".into() } else { concat(topics) };
+        let scope: String = if self.scope.is_empty() { " --all-topics".into() } else { topics.collect() };
         let to = match self.to {
             ResetTo::Earliest => "--to-earliest".into(),
             ResetTo::Latest => "--to-latest".into(),
@@ -84,7 +83,7 @@ impl Reset {
                     ("PARTITION", 10, true),
                     ("NEW-OFFSET", 0, true),
                 ];
-                let printed = notices + &table(&columns, &collect(rows));
+                let printed = notices + &table(&columns, &rows.collect::<Vec<_>>());
                 (offsets, printed)
             }
         }
@@ -119,10 +118,13 @@ impl Reset {
             let text = format!("The partitions \"{}\" have no leader", offline.join(","));
             return Err(thrown(ErrorCode::LeaderNotAvailable, &text));
         }
-        try_collect(partitions.iter().map(|name| {
-            let current = committed.get(name).map(|committed| committed.offset.0);
-            Ok((name.clone(), self.new_offset(cluster, name, current, notices)?))
-        }))
+        partitions
+            .iter()
+            .map(|name| {
+                let current = committed.get(name).map(|committed| committed.offset.0);
+                Ok((name.clone(), self.new_offset(cluster, name, current, notices)?))
+            })
+            .collect()
     }
 
     /// Source: OffsetsUtils.parseTopicPartitionsToReset.

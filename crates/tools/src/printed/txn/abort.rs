@@ -76,7 +76,6 @@ fn not_terminated(id: &str, cause: &str) -> String {
 
 /// The tool's command line and output, given the cluster before the request and the answer, if any yet.
 /// `None` for a request that the tool cannot have made.
-#[inline(never)]
 pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) -> Option<Printout> {
     let error = match answer {
         Some(Answer::Response(response)) => response.first_error(),

@@ -6,7 +6,6 @@
 
 mod abort;
 
-use replication::base::collect::collect;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
@@ -43,7 +42,6 @@ pub struct HangingSearch {
 }
 
 impl Query {
-    #[inline(never)]
     pub fn command(&self) -> String {
         fn option(name: &str, value: Option<impl std::fmt::Display>) -> String {
             value.map_or_else(String::new, |value| format!(" --{name} {value}"))
@@ -65,7 +63,6 @@ impl Query {
         }
     }
 
-    #[inline(never)]
     pub fn output(&self, cluster: &Cluster) -> Text {
         match self {
             Query::List { longer_than_ms } => list(cluster, *longer_than_ms),
@@ -104,13 +101,13 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
     // Rows are sorted by coordinator and by partition of its log; within a partition, in the order of a hash map.
     // Source: TransactionStateManager.listTransactionStates; observed on 4.3.1.
     let all = txn::list(cluster);
-    let mut ids = hash_order::string_set(collect(all.iter().map(|known| &**known.transactional_id)));
+    let mut ids = hash_order::string_set(all.iter().map(|known| &**known.transactional_id).collect());
     let find = |id: &str| all.iter().find(|known| &**known.transactional_id == id);
     sort_by_key(&mut ids, |id| find(id).map(|known| (known.coordinator, known.state_partition.partition)));
     let rows = ids.into_iter().filter_map(find).filter(|known| is_listed(known)).map(|known| {
         row(&[&known.transactional_id, &known.coordinator.0, &known.metadata.producer.id, &known.metadata.state.name()])
     });
-    Ok(pretty_table("TransactionalId Coordinator ProducerId TransactionState", collect(rows)))
+    Ok(pretty_table("TransactionalId Coordinator ProducerId TransactionState", rows.collect()))
 }
 
 fn describe(cluster: &Cluster, id: &str) -> Text {
@@ -144,7 +141,7 @@ fn describe(cluster: &Cluster, id: &str) -> Text {
 
 /// The partitions of a transaction, sorted by name.
 pub fn partition_names(cluster: &Cluster, metadata: &TxnMetadata) -> Vec<String> {
-    let mut names = collect(metadata.partitions.iter().map(|partition| partition.label(cluster)));
+    let mut names: Vec<_> = metadata.partitions.iter().map(|partition| partition.label(cluster)).collect();
     sort(&mut names);
     names
 }
@@ -190,7 +187,7 @@ fn describe_producers(cluster: &Cluster, name: &PartitionName, broker: Option<Br
     });
     let headers =
         "ProducerId ProducerEpoch LatestCoordinatorEpoch LastSequence LastTimestamp CurrentTransactionStartOffset";
-    Ok(pretty_table(headers, collect(rows)))
+    Ok(pretty_table(headers, rows.collect()))
 }
 
 fn searched_partitions(cluster: &Cluster, search: &HangingSearch) -> Result<Vec<TopicPartition>, String> {
@@ -210,9 +207,13 @@ fn searched_partitions(cluster: &Cluster, search: &HangingSearch) -> Result<Vec<
         },
     };
     let hosts = |broker, id| cluster.registration(id).is_some_and(|record| record.replicas.contains(&broker));
-    Ok(collect(cluster.partitions().into_iter().filter(|id| {
-        topic.is_none_or(|topic| topic == id.topic) && search.broker.is_none_or(|broker| hosts(broker, *id))
-    })))
+    Ok(cluster
+        .partitions()
+        .into_iter()
+        .filter(|id| {
+            topic.is_none_or(|topic| topic == id.topic) && search.broker.is_none_or(|broker| hosts(broker, *id))
+        })
+        .collect())
 }
 
 /// Lists the open transactions that have been idle for too long, and for which no coordinator will write a marker.

@@ -129,7 +129,6 @@ impl Member<'_> {
     }
 
     /// Handles a lost connection, and fails the group requests that were in flight on it.
-    #[inline(never)]
     pub(in crate::client::consumer) fn handle_lost(&mut self, lost: &LostRequests<SentRequest>) {
         let is_noticed = !lost.requests.is_empty() || self.needs_connection();
         if self.group.coordinator.map(coordinator_node) == Some(lost.broker) && is_noticed {
@@ -145,7 +144,6 @@ impl Member<'_> {
         }
     }
 
-    #[inline(never)]
     pub(in crate::client::consumer) fn handle_response(&mut self, sent: SentGroupRequest, response: &Response) {
         let error = response.first_error();
         match response {

@@ -109,7 +109,6 @@ pub struct SentGroupRequest {
 }
 
 impl GroupClient {
-    #[inline(never)]
     pub(super) fn new(name: &str, at: SimTime, config: &ConsumerConfig) -> Box<Self> {
         Box::new(GroupClient {
             name: name.into(),
@@ -185,7 +184,6 @@ pub(super) struct Member<'a> {
 
 impl Consumer {
     /// The context for group operations. The consumer must have a group.
-    #[inline(never)]
     pub(super) fn member<'a>(&'a mut self, at: SimTime, config: &'a ConsumerConfig, out: &'a mut Outbox) -> Member<'a> {
         let group = self.group.as_mut().expect("the caller has checked for a group");
         Member {
@@ -216,7 +214,6 @@ impl Member<'_> {
         }
     }
 
-    #[inline(never)]
     pub(super) fn call(&mut self, call: &GroupCall) {
         match call {
             _ if self.group.close_by.is_some() => {}
@@ -232,7 +229,6 @@ impl Member<'_> {
         }
     }
 
-    #[inline(never)]
     pub(super) fn close(&mut self) {
         if self.group.close_by.is_none() {
             self.group.close_by = Some(self.at + CLOSE_TIMEOUT.min(self.config.request_timeout));
@@ -241,7 +237,6 @@ impl Member<'_> {
     }
 
     /// Does the work that is due. Returns whether the process keeps running.
-    #[inline(never)]
     pub(super) fn run(&mut self) -> bool {
         self.expire_commits();
         if let Some(close_by) = self.group.close_by {

@@ -93,7 +93,6 @@ impl TxnSession {
 
     /// Takes a record into the transaction. Under `transaction.version` 2 the leader adds the partition at the
     /// coordinator; under earlier versions the producer does, before it sends.
-    #[inline(never)]
     pub(in crate::client::producer) fn add_record(
         &mut self,
         record: RecordId,

@@ -118,7 +118,6 @@ pub struct TxnSession {
 }
 
 impl TxnSession {
-    #[inline(never)]
     pub(super) fn new(client: ClientId, transactional_id: &str) -> Box<Self> {
         let calls = [(0, TxnCall::Init)].into();
         Box::new(TxnSession {
@@ -165,7 +164,6 @@ impl TxnSession {
 
     /// A record has failed, so the transaction can only be aborted.
     /// Source: TransactionManager.maybeTransitionToErrorState.
-    #[inline(never)]
     pub(super) fn record_failed(&mut self, code: ErrorCode) {
         let is_reported_as_abortable = code.is_retriable() || code == ErrorCode::InvalidTxnState;
         self.needs_new_epoch |= !self.bumps_epoch && self.state == SessionState::InTransaction;
@@ -178,7 +176,6 @@ impl TxnSession {
 
     /// A retried batch has expired, and nothing tells whether it was stored. That error replaces the batch's own, and
     /// asks for a new epoch even while the transaction ends. Source: TransactionManager.maybeResolveSequences.
-    #[inline(never)]
     fn sequence_stays_unknown(&mut self) {
         self.needs_new_epoch |= !self.bumps_epoch;
         self.transition_to_abortable_error(TxnError::Wrapped(ErrorCode::RequestTimedOut));
@@ -201,7 +198,6 @@ fn explain(event: TxnEvent, out: &mut Outbox) {
 
 impl Producer {
     /// Sees every input before the rest of the producer does.
-    #[inline(never)]
     pub(super) fn note_txn_input(&mut self, input: Input<'_>, out: &mut Outbox) {
         let Some(txn) = &mut self.txn else { return };
         match input {
@@ -217,7 +213,6 @@ impl Producer {
     }
 
     /// The application's thread and the sender in turn, until neither makes progress.
-    #[inline(never)]
     pub(super) fn run_txn(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         while self.make_next_call(at, config, out) {}
         self.run_sender(at, config, out);
@@ -272,7 +267,6 @@ impl Producer {
 
     /// The first part of the sender's pass. Returns whether it may go on to its batches, which it does not while a
     /// request to a coordinator is due. Source: Sender.maybeSendAndPollTransactionalRequest.
-    #[inline(never)]
     pub(super) fn serve_transaction(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
         self.take_record_failure();
         let Some(txn) = &self.txn else { return true };

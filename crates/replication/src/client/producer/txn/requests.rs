@@ -215,7 +215,6 @@ impl Producer {
     }
 
     /// `answer` is `None` if the connection was lost.
-    #[inline(never)]
     pub(in crate::client::producer) fn handle_txn_answer(
         &mut self,
         answer: Option<&Body>,
