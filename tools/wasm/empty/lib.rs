@@ -1,1 +1,0 @@
-//! Stands in for dependencies that are never called. See `[patch]` in ../Cargo.toml.
