@@ -1,13 +1,12 @@
 // One script that defines the element, with the engine's WebAssembly and the page beside it.
 
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { gunzipSync } from 'node:zlib';
 import { defineConfig, Visitor } from 'vite';
+import { devServer } from '../tools/dev_server.mjs';
 import { packedEngine } from '../tools/packed_engine.mjs';
 import { reels } from '../tools/reels/reels.mjs';
+import { siteFiles } from '../tools/site_files.mjs';
 import { compactFluent, translations } from '../tools/translations/build.mjs';
-import { galleryFiles } from './gallery/files.ts';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
 
@@ -38,6 +37,7 @@ const english = defineConfig({
   plugins: [
     filesBesideTheScript(),
     packedEngine(),
+    devServer(),
     noAddressInGlue(),
     runtimeWithin(),
     compiledOnArrival(),
@@ -76,27 +76,14 @@ function filesBesideTheScript() {
     name: 'files-beside-the-script',
     apply: 'build',
     async generateBundle() {
-      const copied = {
-        'index.html': 'index.html',
-        'conformance.html': 'web/conformance.html',
-        'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
-        'highwater-playground.loss.wasm': 'web/engine/loss_bg.wasm',
-        'highwater-playground.planner.wasm': 'web/engine/planner_bg.wasm',
-      };
-      for (const [fileName, from] of Object.entries(copied)) {
-        this.emitFile({ type: 'asset', fileName, source: readFileSync(`${top}${from}`) });
-      }
-      const stories = new Map(await reels(`${top}web/engine/`));
-      const gallery = galleryFiles(JSON.parse(gunzipSync(stories.get('all.stories'))));
-      for (const [fileName, source] of Object.entries(gallery)) this.emitFile({ type: 'asset', fileName, source });
-      for (const [file, source] of stories) {
-        this.emitFile({ type: 'asset', fileName: `stories/${file}`, source });
+      for (const [fileName, source] of siteFiles(new Map(await reels(`${top}web/engine/`)))) {
+        this.emitFile({ type: 'asset', fileName, source });
       }
     },
   };
 }
 
-/** The bundler puts a few helpers of its own into a file that the first picture would wait for; they go where they are used. */
+/** Moves the bundler's few helpers to where they are used, so that the first picture waits for one file less. */
 function runtimeWithin() {
   return {
     name: 'runtime-within',
@@ -130,7 +117,7 @@ function compiledOnArrival() {
   };
 }
 
-/** The minifier leaves the text of Lit's templates alone. This removes its indentation, which the browser would collapse anyway. */
+/** Removes the indentation of Lit's templates, which the minifier leaves alone and the browser would collapse. */
 function unindentedTemplates() {
   return {
     name: 'unindented-templates',

@@ -44,6 +44,12 @@ export async function reels(engineFolder) {
     writeFileSync(join(folder, MESSAGES), JSON.stringify(messages));
     writeFileSync(stamp, hash);
   }
+  return recordedReels(engineFolder);
+}
+
+/** The same, without checking that they are up to date. @returns {[string, Buffer][]} */
+export function recordedReels(engineFolder) {
+  const folder = join(engineFolder, 'reels');
   const files = readdirSync(folder).filter((file) => !file.startsWith('.'));
   return files.map((file) => [file, readFileSync(join(folder, file))]);
 }
