@@ -12,7 +12,7 @@ await script(async () => {
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '-p', 'explain', '-p', 'planner', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
-  build();
+  build({ quick: true });
   await blessPictures();
   console.log('Recorded. `git diff` shows what changed: read it before you commit it.');
 });

@@ -1,40 +1,48 @@
 // Builds the engine as WebAssembly into web/engine and the page into dist, a static site that works from any path.
+// `--quick` builds the engine incrementally and with little optimisation. `--engine-only` leaves dist as it is.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { parseArgs } from 'node:util';
 import { must, root, script } from './command.mjs';
 import { course } from './course.mjs';
-import { cargoEnv, profile } from './engine_profile.mjs';
+import { engineProfile } from './engine_profile.mjs';
 import { keepsEngine, setup } from './setup.mjs';
 import { shippedStories } from './shipped_stories.mjs';
 import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const node = process.execPath;
 
-export function buildEngine() {
-  startWasmBindgenBuild();
-  const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
-  must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], cargoEnv);
-  buildWasmTools();
-  must(node, ['tools/finish_modules.mjs', profile]);
-}
-
-export function buildPage() {
+/** Brings web/engine up to date: the three modules with their glue, and the stories that the page imports. */
+export function buildEngine({ quick = false } = {}) {
+  if (!keepsEngine) compileModules(engineProfile(quick));
   writeFileSync(join(root, 'web/engine/stories.json'), JSON.stringify(shippedStories()));
   writeFileSync(join(root, 'web/engine/course.json'), JSON.stringify(course()));
-  must(node, ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.mjs', '--logLevel', 'warn']);
 }
 
-export function build() {
-  if (!keepsEngine) buildEngine();
-  buildPage();
+/** @param {ReturnType<typeof engineProfile>} profile */
+function compileModules({ name, env }) {
+  startWasmBindgenBuild();
+  const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
+  must('cargo', ['build', '--profile', name, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], env);
+  buildWasmTools();
+  must(node, ['tools/finish_modules.mjs', name]);
+}
+
+export function build({ quick = false } = {}) {
+  buildEngine({ quick });
+  must(node, ['node_modules/vite/bin/vite.js', 'build', '--config', 'web/vite.config.mjs', '--logLevel', 'warn']);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
+    const options = /** @type {const} */ ({ quick: { type: 'boolean' }, 'engine-only': { type: 'boolean' } });
+    const { values } = parseArgs({ options, strict: false });
+    const quick = values.quick === true;
     setup();
-    build();
+    if (values['engine-only']) return buildEngine({ quick });
+    build({ quick });
     console.log('Built dist: copy it to any path of any web server.');
   });
 }

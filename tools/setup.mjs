@@ -59,7 +59,8 @@ function installWasmTarget() {
   say(`adding Rust's target ${target}`);
   if (run('rustup', ['target', 'add', target])) return;
   throw new Stop(
-    `Rust's target ${target} is missing and rustup could not add it. Without rustup, install the package of your system that holds Rust's standard library for WebAssembly.`,
+    `Rust's target ${target} is missing and rustup could not add it. ` +
+      "Without rustup, install the package of your system that holds Rust's standard library for WebAssembly.",
   );
 }
 
@@ -77,7 +78,8 @@ function checkWasmBindgenVersions() {
   const tool = locked('tools/wasm/Cargo.lock', 'wasm-bindgen-cli');
   if (crate === tool) return;
   throw new Stop(
-    `Cargo.lock has wasm-bindgen ${crate}, tools/wasm/Cargo.lock has wasm-bindgen-cli ${tool}: give both the same version, in Cargo.toml and in tools/wasm/Cargo.toml.`,
+    `Cargo.lock has wasm-bindgen ${crate}, tools/wasm/Cargo.lock has wasm-bindgen-cli ${tool}: ` +
+      'give both the same version, in Cargo.toml and in tools/wasm/Cargo.toml.',
   );
 }
 
@@ -104,6 +106,8 @@ function installBrowser() {
     if (chromium() && chromedriver()) return;
   }
   throw new Stop(
-    `The tests need Chromium and the chromedriver of the same version. On Debian: sudo apt-get install ${packages.join(' ')}. Elsewhere: put both on PATH, or set CHROMIUM and CHROMEDRIVER to their paths.`,
+    'The tests need Chromium and the chromedriver of the same version. ' +
+      `On Debian: sudo apt-get install ${packages.join(' ')}. ` +
+      'Elsewhere: put both on PATH, or set CHROMIUM and CHROMEDRIVER to their paths.',
   );
 }

@@ -13,36 +13,28 @@ import { outcomeLine, runSteps } from './steps.mjs';
 
 /** @type {Check} */
 const build = { part: '', name: 'Build', lane: 'build', command: 'node tools/build.mjs' };
-/** @type {Check} */
-const compile = {
-  part: 'rust',
-  name: 'Rust compiles without a Clippy warning',
-  lane: 'cargo',
-  command: 'node tools/rust.mjs compile',
-  quick: true,
-};
 
-/** @type {Check} */
-const bindings = {
-  part: 'wasm',
-  name: 'Bindings in Chromium',
-  lane: 'cargo',
-  command: 'node tools/wasm_pack.mjs --chrome',
-  needs: [build],
-};
+/** The types of the engine's glue are the same in every profile, so `npm run check` takes them from the quick one. */
+const quickEngine = { ...build, name: 'Quick engine', command: 'node tools/build.mjs --quick --engine-only' };
+
+const cargoOptions = '--locked --features cli/lab';
+const compile = rust('Rust tests compile', `cargo test ${cargoOptions} --no-run`);
+const bindings = { ...rust('Bindings in Chromium', 'node tools/wasm_pack.mjs --chrome'), part: 'wasm' };
 
 /** @type {Check[]} */
 const checks = [
   { part: 'rust', name: 'Rust is formatted', lane: 'node', command: 'cargo fmt --all --check', quick: true },
   { part: 'web', name: 'Web format and lint', lane: 'node', command: 'biome check --error-on-warnings', quick: true },
   repository('Imports follow the layers and form no cycle', 'imports'),
+  repository('No line is longer than 120 columns', 'line_length'),
   repository('Paths and scripts in the docs exist', 'docs'),
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),
+  { ...rust('Clippy', `cargo clippy ${cargoOptions} --workspace --all-targets -- -D warnings`), quick: true },
   compile,
-  // This uses one core, and would leave the other idle if it came last.
+  // This mostly uses one core, and would leave the other idle if it came last.
   bindings,
-  { part: 'rust', name: 'Rust tests', lane: 'cargo', command: 'node tools/rust.mjs test' },
+  rust('Rust tests', `cargo test ${cargoOptions} --no-fail-fast`),
   types('Web types', 'web'),
   types('Browser test types', 'web/test/browser'),
   types('Package types', 'web/cli'),
@@ -53,6 +45,11 @@ const checks = [
   { ...afterBuild('wasm', 'The shipped engine in Node', nodeTests('web/test/engine')), needs: [build, compile] },
   { ...afterBuild('browser', 'The built page in Chromium', 'node web/test/browser/all.mjs'), lane: 'build' },
 ];
+
+/** @param {string} name @param {string} command @returns {Check} */
+function rust(name, command) {
+  return { part: 'rust', name, lane: 'cargo', command };
+}
 
 /** @param {string} name @param {string} file @returns {Check} */
 function repository(name, file) {
@@ -83,6 +80,9 @@ function chosen(parts) {
   const wanted = checks.filter(
     ({ part, quick }) => parts.length === 0 || parts.includes(part) || (quick && parts.includes('check')),
   );
+  if (parts.length > 0 && parts.every((name) => name === 'check')) {
+    return [quickEngine, ...wanted.map((step) => (step.needs ? { ...step, needs: [quickEngine] } : step))];
+  }
   return [build, ...checks].filter(
     (step) => wanted.includes(step) || wanted.some(({ needs }) => needs?.includes(step)),
   );

@@ -1,8 +1,8 @@
 // @ts-check
-// Writes an xz file that stores its content without compressing it. The format is described in https://tukaani.org/xz/xz-file-format.txt.
+// Writes an xz file that stores its content without compressing it.
+// The format is described in https://tukaani.org/xz/xz-file-format.txt.
 
 import { gzipSync } from 'node:zlib';
-import { leb128 } from '../../../tools/rewrite/bytes.mjs';
 
 /** The most that an uncompressed LZMA2 chunk holds. */
 const CHUNK_BYTES = 1 << 16;
@@ -15,6 +15,8 @@ const BLOCK_HEADER = Buffer.of(2, 0, 0x21, 1, 8, 0, 0, 0);
 const crc32 = (bytes) => gzipSync(bytes).subarray(-8, -4);
 /** Pads to a multiple of four bytes. @param {Buffer} bytes */
 const padded = (bytes) => Buffer.concat([bytes, Buffer.alloc(-bytes.length & 3)]);
+/** An integer in groups of seven bits, the lowest first. @param {number} value @returns {number[]} */
+const varint = (value) => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);
 
 /** @param {Buffer} content */
 export function storedXz(content) {
@@ -28,7 +30,7 @@ export function storedXz(content) {
   }
   const block = Buffer.concat([BLOCK_HEADER, crc32(BLOCK_HEADER), ...chunks, Buffer.of(0)]);
   // The index of one block.
-  const index = padded(Buffer.of(0, 1, ...leb128(block.length), ...leb128(content.length)));
+  const index = padded(Buffer.of(0, 1, ...varint(block.length), ...varint(content.length)));
   const footer = Buffer.of(index.length / 4, 0, 0, 0, ...STREAM_FLAGS);
   return Buffer.concat([
     ...[Buffer.from('\xfd7zXZ\0', 'latin1'), STREAM_FLAGS, crc32(STREAM_FLAGS)],

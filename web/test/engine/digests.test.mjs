@@ -1,5 +1,5 @@
 // Same inputs, same run: every story ends in the same state natively and in the shipped module.
-// The native program is the one that `node tools/rust.mjs compile` builds.
+// The native program is the one that `cargo test` or `cargo build` leaves in target/debug.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -10,7 +10,7 @@ const native = new Map();
 let engine;
 
 before(() => {
-  const printed = execFileSync('target/tests/debug/highwater', ['digests'], { encoding: 'utf8' });
+  const printed = execFileSync('target/debug/highwater', ['digests'], { encoding: 'utf8' });
   for (const line of printed.trim().split('\n')) {
     const [name, state] = line.split(' ');
     native.set(name, state);
