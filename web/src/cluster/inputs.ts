@@ -3,7 +3,7 @@
 
 import type { Choices } from '../engine/plan';
 import type { PlannerInput } from '../engine/planner_service';
-import { tryStorage } from '../model/tab_storage';
+import { tryStorage } from '../model/saved/tab_storage';
 
 const STORAGE_KEY = 'highwater.cluster';
 /** Browsers store about five million characters for an origin. */

@@ -5,10 +5,10 @@
 import { nothing, render } from 'lit/html.js';
 import type { WhatIf } from '../engine/explain';
 import { emptyViewport } from '../engine/viewport';
-import { Comparison } from '../model/comparison';
-import type { Send, WhatIfRequest } from '../model/intent';
-import type { ShownRun, State } from '../model/state';
-import type { Store } from '../model/store';
+import { Comparison } from '../model/playback/comparison';
+import type { Send, WhatIfRequest } from '../model/store/intent';
+import type { ShownRun, State } from '../model/store/state';
+import type { Store } from '../model/store/store';
 import { adoptStyle, createElement } from '../render/nodes';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';

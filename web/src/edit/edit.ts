@@ -3,9 +3,9 @@
 
 import { html } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
-import type { Editing } from '../model/intent';
-import type { State } from '../model/state';
-import type { Store } from '../model/store';
+import type { Editing } from '../model/store/intent';
+import type { State } from '../model/store/state';
+import type { Store } from '../model/store/store';
 import { TabbedDialog } from '../panel/modal';
 import { progressBar } from '../panel/notices';
 import { editWords as words } from '../text/edit';

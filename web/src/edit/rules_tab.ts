@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { RuleListing, StoryError } from '../engine/view';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { errorNote } from '../panel/menu_form';
 import { ruleSwitchWords as words } from '../text/edit';
 import { matchesQuery, searchField } from './search';

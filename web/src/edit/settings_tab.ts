@@ -5,10 +5,10 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../engine/engine';
 import type { ConfigListing, ConfigScope, ConfigView, StoryError } from '../engine/view';
-import { metadataOfChangedStory } from '../model/branch';
-import type { ConfigOwner } from '../model/intent';
-import type { RunSource } from '../model/run';
-import type { Store } from '../model/store';
+import { metadataOfChangedStory } from '../model/run/branch';
+import type { RunSource } from '../model/run/run';
+import type { ConfigOwner } from '../model/store/intent';
+import type { Store } from '../model/store/store';
 import { button, choiceButtons, collapsible, dropDown } from '../panel/controls';
 import { errorNote } from '../panel/menu_form';
 import { valueField } from '../panel/value_field';

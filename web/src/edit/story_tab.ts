@@ -6,7 +6,7 @@ import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { button, inputValue } from '../panel/controls';
 import { storyWords as words } from '../text/edit';
 import { readTextFiles } from '../text/file_text';

@@ -3,10 +3,10 @@
 // address.
 
 import type { Engine } from '../engine/engine';
-import { lastUserAct } from '../model/branch';
-import { hasWork } from '../model/saved_work';
-import type { State } from '../model/state';
-import type { Store } from '../model/store';
+import { lastUserAct } from '../model/run/branch';
+import { hasWork } from '../model/saved/saved_work';
+import type { State } from '../model/store/state';
+import type { Store } from '../model/store/store';
 import { pageAddress } from '../share/address';
 import { pageWords } from '../text/page';
 import type { PageHistory } from './page_history';

@@ -1,9 +1,9 @@
 // The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is
 // open. `host` is the custom element, and an `Intent` is a message that asks the store to change the state.
 
-import type { Editing, Intent, PastedContent } from '../model/intent';
-import type { State } from '../model/state';
-import type { Store } from '../model/store';
+import type { Editing, Intent, PastedContent } from '../model/store/intent';
+import type { State } from '../model/store/state';
+import type { Store } from '../model/store/store';
 import type { LazyPart } from '../text/problem';
 
 interface Dialog<Request> {

@@ -1,7 +1,7 @@
 // Dispatches `highwater-position` and `highwater-trouble` on `host`, the custom element. `shownRun` is the run as it is
 // on screen.
 
-import type { State } from '../model/state';
+import type { State } from '../model/store/state';
 import { type Problem, problemText } from '../text/problem';
 
 export function dispatchStateChanges(host: HTMLElement, before: State, { shownRun, problem }: State): void {

@@ -4,7 +4,7 @@
 
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
-import type { Intent } from '../model/intent';
+import type { Intent } from '../model/store/intent';
 import type { MountedPlayground } from './mounted';
 import { translatedScripts } from './translated_scripts';
 

@@ -11,7 +11,7 @@ import type { ReelFiles } from '../engine/reel_files';
 import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
 import { compileEngine } from '../engine/wasm_modules';
-import { FREE_PLAY_REEL } from '../model/free_play';
+import { FREE_PLAY_REEL } from '../model/playback/free_play';
 import { language } from '../text/language';
 import { loadMessages } from '../text/messages';
 import type { Problem } from '../text/problem';

@@ -5,7 +5,7 @@
 
 import { withTimeout } from '../engine/download';
 import { isServedFromPackage } from '../engine/package_url';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { atValueOf, pageAddress } from '../share/address';
 
 /** Browsers open a window or go full screen only for a few seconds after a click. */

@@ -2,7 +2,7 @@
 // `fragment`, it fills the page and takes them from the whole document. Otherwise it is embedded, and takes only those
 // aimed at itself.
 
-import type { Send } from '../model/intent';
+import type { Send } from '../model/store/intent';
 
 export function listenForPastes(host: HTMLElement, send: Send, signal: AbortSignal): void {
   const isForPlayground = (event: Event, hasFiles: boolean) => {

@@ -3,8 +3,8 @@
 // demand.
 
 import type { Viewport } from '../engine/viewport';
-import { hasOverview } from '../model/picture';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
+import { hasOverview } from '../model/subjects/picture';
 import { slowConnectionsByDragging } from '../render/drag';
 import type { PictureIntents } from '../render/input';
 import type { OverviewView, OverviewViewport } from '../render/overview_view';

@@ -1,9 +1,9 @@
 // Keeps the user's work (all versions of the run that they can return to, and what is on screen) in the tab's storage,
 // so that it survives a reload. The work belongs to one entry of the browser's history.
 
-import { isSavedWork, type SavedWork } from '../model/saved_work';
-import type { Store } from '../model/store';
-import type { TabStorage } from '../model/tab_storage';
+import { isSavedWork, type SavedWork } from '../model/saved/saved_work';
+import type { TabStorage } from '../model/saved/tab_storage';
+import type { Store } from '../model/store/store';
 import type { PageHistory } from './page_history';
 
 export const WORK_KEY = 'work';

@@ -1,7 +1,7 @@
 // Finds the story that the attributes or the content of a `<highwater-playground>` element ask for.
 
 import { withTimeout } from '../engine/download';
-import type { StoryRequest } from '../model/story_opener';
+import type { StoryRequest } from '../model/store/story_opener';
 import { storyFileWords as words } from '../text/embedded';
 import { decodeText } from '../text/file_text';
 import { partMissing, problemText } from '../text/problem';

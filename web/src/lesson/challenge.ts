@@ -4,9 +4,9 @@
 // run; `store.withPlayer` moves playback.
 
 import type { Challenge, Verdict } from '../engine/view';
-import { letItRun, playFor, playToNextMoment } from '../model/challenge_time';
-import type { Intent } from '../model/intent';
-import type { ShownRun } from '../model/state';
+import { letItRun, playFor, playToNextMoment } from '../model/playback/challenge_time';
+import type { Intent } from '../model/store/intent';
+import type { ShownRun } from '../model/store/state';
 import { challengeWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 

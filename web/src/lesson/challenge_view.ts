@@ -6,7 +6,7 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Challenge, Verdict } from '../engine/view';
-import type { ShownRun } from '../model/state';
+import type { ShownRun } from '../model/store/state';
 import { withTerms } from '../panel/terms';
 import { challengeWords as words } from '../text/learn';
 import { pageWords } from '../text/page';

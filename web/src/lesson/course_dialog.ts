@@ -3,9 +3,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Chapter, Level } from '../engine/course';
-import { progressOf, readProgress, SavedProgress, writeProgress } from '../model/progress';
-import type { Store } from '../model/store';
-import { storageKey } from '../model/tab_storage';
+import { progressOf, readProgress, SavedProgress, writeProgress } from '../model/saved/progress';
+import { storageKey } from '../model/saved/tab_storage';
+import type { Store } from '../model/store/store';
 import { button, closeButton, copyText } from '../panel/controls';
 import { Modal } from '../panel/modal';
 import { pageAddress } from '../share/address';

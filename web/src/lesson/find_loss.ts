@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { FaultKind, LossSource } from '../engine/plan';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { asOptions, choiceField, inputValue, optionsFromLabels } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { readTextFiles } from '../text/file_text';

@@ -5,9 +5,9 @@
 
 import { html, nothing, render } from 'lit/html.js';
 import type { Level } from '../engine/course';
-import type { Intent } from '../model/intent';
-import { progressOf } from '../model/progress';
-import type { Store } from '../model/store';
+import { progressOf } from '../model/saved/progress';
+import type { Intent } from '../model/store/intent';
+import type { Store } from '../model/store/store';
 import { iconButton } from '../panel/controls';
 import { isTyping } from '../panel/keys';
 import { fnv1aHash } from '../share/hash';

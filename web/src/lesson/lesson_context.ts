@@ -1,8 +1,8 @@
 // What a lesson gets from the Learn feature. A lesson is a story with a challenge or with questions. It is either a
 // level of the course or a story that a user wrote.
 
-import type { LevelProgress } from '../model/progress';
-import type { Store } from '../model/store';
+import type { LevelProgress } from '../model/saved/progress';
+import type { Store } from '../model/store/store';
 
 /** What the learner has done in one lesson, apart from acts. It survives a reload of the page. */
 export interface Notes {

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit/html.js';
 import type { LossRequest } from '../engine/plan';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { asOptions, choiceField } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { levelWords as words } from '../text/find_loss';

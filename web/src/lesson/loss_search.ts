@@ -6,7 +6,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { LossClient, loadLossSearch } from '../engine/loss';
 import type { LossReport, LossRequest } from '../engine/plan';
 import { InvalidInputError } from '../engine/worker_client';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { button, collapsible } from '../panel/controls';
 import { lossWords as words } from '../text/find_loss';
 import { partLoading } from '../text/problem';

@@ -1,9 +1,9 @@
 // The dialog that draws Kafka's metrics over the whole run, so that one sees what a dashboard would have shown.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from '../model/metric_history';
-import type { ShownRun } from '../model/state';
-import type { Store } from '../model/store';
+import { MAX_MOMENTS, MetricHistory, readingTimes, type Series } from '../model/run/metric_history';
+import type { ShownRun } from '../model/store/state';
+import type { Store } from '../model/store/store';
 import { button } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { say } from '../text/messages';

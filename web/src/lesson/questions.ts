@@ -6,8 +6,8 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Timeline } from '../engine/timeline';
 import type { Ask } from '../engine/view';
-import { previousStop } from '../model/playback_plan';
-import type { ShownRun } from '../model/state';
+import { previousStop } from '../model/playback/playback_plan';
+import type { ShownRun } from '../model/store/state';
 import { questionWords as words } from '../text/learn';
 import type { LessonContext } from './lesson_context';
 

@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { unsafeHTML } from 'lit/directives/unsafe-html.js';
 import { html, type TemplateResult } from 'lit/html.js';
 import type { ListedStory } from '../engine/story_card';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { closeButton, inputValue, preventingDefault } from '../panel/controls';
 import { Modal } from '../panel/modal';
 import { finderWords as words } from '../text/story_finder';

@@ -3,8 +3,8 @@
 
 import type { ActView, Board } from '../engine/view';
 import { unusedClientName, unusedName } from './new_clients';
-import { partitionNumbersOf, topicsOf } from './partition_name';
-import { nodesOf } from './target';
+import { partitionNumbersOf, topicsOf } from './subjects/partition_name';
+import { nodesOf } from './subjects/target';
 
 /** What menus are built from. The board has only the visible partitions; `partitions` names all of them. */
 export interface MenuContext {

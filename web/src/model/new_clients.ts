@@ -4,8 +4,8 @@
 import type { Timeline } from '../engine/timeline';
 import type { ActView, Board, GroupView } from '../engine/view';
 import { quoted } from '../text/story_line';
-import { topicsOf, userTopicsOf } from './partition_name';
-import { nodesOf } from './target';
+import { topicsOf, userTopicsOf } from './subjects/partition_name';
+import { nodesOf } from './subjects/target';
 
 interface RunOnScreen {
   board: Board;

@@ -1,9 +1,9 @@
 // The story lines behind the buttons on the stage in free play. Each does what an operator would have to do with Kafka.
 
 import type { Board, PartitionView } from '../engine/view';
-import { CONNECTION_DELAY_MICROS, FREE_PLAY, FREE_PLAY_TOPIC } from './free_play';
-import type { Intent } from './intent';
-import { MAX_STAGE_BROKERS } from './picture';
+import { CONNECTION_DELAY_MICROS, FREE_PLAY, FREE_PLAY_TOPIC } from './playback/free_play';
+import type { Intent } from './store/intent';
+import { MAX_STAGE_BROKERS } from './subjects/picture';
 
 /**
  * A number with − and + buttons, and what each sends to the store. `copies` is the label for the replication factor.

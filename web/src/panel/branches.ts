@@ -3,9 +3,9 @@
 // calls branches runs.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { type Branch, isSameStory } from '../model/branch';
-import type { Intent, Send } from '../model/intent';
-import type { State } from '../model/state';
+import { type Branch, isSameStory } from '../model/run/branch';
+import type { Intent, Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
 import { branchWords as words } from '../text/branch';
 import { storyTitle } from '../text/page';
 import { laneWords, runName } from '../text/time_line';

@@ -3,9 +3,9 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Send } from '../model/intent';
-import { actsAfterNextStop, actsUntilNextStop } from '../model/playback_plan';
-import type { ShownRun, State } from '../model/state';
+import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
+import type { Send } from '../model/store/intent';
+import type { ShownRun, State } from '../model/store/state';
 import { say } from '../text/messages';
 import { pageWords as words } from '../text/page';
 import { describeProcessAct, idleStopWords } from '../text/playback';

@@ -4,10 +4,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { OutputSpan, Printed } from '../engine/explain';
-import { clientsOf, hasReassigned, type OpenConsole } from '../model/console';
-import type { Send } from '../model/intent';
-import { topicsOf } from '../model/partition_name';
-import type { ShownRun, State } from '../model/state';
+import { clientsOf, hasReassigned, type OpenConsole } from '../model/run/console';
+import type { Send } from '../model/store/intent';
+import type { ShownRun, State } from '../model/store/state';
+import { topicsOf } from '../model/subjects/partition_name';
 import { type Tool, toolNames, toolOptions, consoleWords as words } from '../text/console';
 import { say } from '../text/messages';
 import { pageWords } from '../text/page';

@@ -3,8 +3,8 @@
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, type nothing, type TemplateResult } from 'lit/html.js';
-import type { ScreenRect, Send, Tab } from '../model/intent';
-import type { ShownRun, State } from '../model/state';
+import type { ScreenRect, Send, Tab } from '../model/store/intent';
+import type { ShownRun, State } from '../model/store/state';
 import { pageWords } from '../text/page';
 import { type Icon, icon } from './icon';
 

@@ -4,9 +4,9 @@
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { LogLine } from '../engine/explain';
-import type { Send } from '../model/intent';
-import { partitionInView } from '../model/question';
-import type { ShownRun } from '../model/state';
+import type { Send } from '../model/store/intent';
+import type { ShownRun } from '../model/store/state';
+import { partitionInView } from '../model/subjects/question';
 import type { Term } from '../text/glossary';
 import { say } from '../text/messages';
 import { pageWords, eventLogWords as words } from '../text/page';

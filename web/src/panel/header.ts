@@ -2,10 +2,10 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { initialConsole } from '../model/console';
-import type { Intent, Send } from '../model/intent';
-import { hasOverview, offersOverview } from '../model/picture';
-import type { State } from '../model/state';
+import { initialConsole } from '../model/run/console';
+import type { Intent, Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
+import { hasOverview, offersOverview } from '../model/subjects/picture';
 import { pageWords as words } from '../text/page';
 import { button, layerCheckbox, toolsButtonOf } from './controls';
 import { lazyPanels } from './on_demand';

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isServedFromPackage, packageUrl } from '../engine/package_url';
-import type { Send } from '../model/intent';
-import type { State } from '../model/state';
+import type { Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
 import { allTerms, definitions, headingOf } from '../text/glossary';
 import { type KeyHelp, keyHelp, helpWords as words } from '../text/help';
 import { leftOut } from '../text/left_out';

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ExplainedMetric, Field, Inspection } from '../engine/explain';
-import type { Send } from '../model/intent';
+import type { Send } from '../model/store/intent';
 import { findTerm } from '../text/glossary';
 import { menuWords } from '../text/menu';
 import { say } from '../text/messages';

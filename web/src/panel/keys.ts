@@ -1,8 +1,8 @@
 // Keyboard shortcuts that work anywhere in the playground, except in text fields. A key sends an intent (a request) to
 // the store.
 
-import type { Intent, Send } from '../model/intent';
-import type { State } from '../model/state';
+import type { Intent, Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
 import { toolsButtonOf } from './controls';
 
 /** The keys that a presentation remote (a clicker) sends. */

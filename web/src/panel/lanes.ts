@@ -6,11 +6,11 @@
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Band, Lane, Place } from '../engine/view';
-import { isSameStory } from '../model/branch';
-import type { Send } from '../model/intent';
-import { drawnLanes, VISIBLE_LANES } from '../model/lanes';
-import { type PlaybackSchedule, pointAt, wallMsAt } from '../model/schedule';
-import type { ShownRun, State } from '../model/state';
+import { type PlaybackSchedule, pointAt, wallMsAt } from '../model/playback/schedule';
+import { isSameStory } from '../model/run/branch';
+import { drawnLanes, VISIBLE_LANES } from '../model/run/lanes';
+import type { Send } from '../model/store/intent';
+import type { ShownRun, State } from '../model/store/state';
 import { remOf } from '../render/sheet';
 import { formatSeconds, idList } from '../text/quantity';
 import { describe, leaderLabel, runName, laneWords as words } from '../text/time_line';

@@ -2,7 +2,7 @@
 // stored choice.
 
 import { html, nothing, render } from 'lit/html.js';
-import { tryStorage } from '../model/tab_storage';
+import { tryStorage } from '../model/saved/tab_storage';
 import { language } from '../text/language';
 import { languageWords as words } from '../text/language_choice';
 import { translations } from '../text/languages';

@@ -3,7 +3,7 @@
 
 import { nothing, type SVGTemplateResult, svg } from 'lit/html.js';
 import type { Place } from '../engine/view';
-import type { Send } from '../model/intent';
+import type { Send } from '../model/store/intent';
 import { remOf } from '../render/sheet';
 import { moveFocus } from './controls';
 

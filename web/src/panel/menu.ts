@@ -4,14 +4,21 @@
 // intent is a UI action.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { initialConsole, type OpenConsole } from '../model/console';
-import type { ConfigOwner, Intent, Send } from '../model/intent';
-import { CONNECTION_FIELDS, type Menu, type MenuEntry, menuOf, runsWithoutForm, storyLineOf } from '../model/menu';
 import { isRare } from '../model/menu_rules';
 import { addMemberLines, addTransactionalProducerLines } from '../model/new_clients';
-import { isServer } from '../model/presenter';
-import type { OpenMenu, ShownRun, State } from '../model/state';
-import { type MenuTarget, nodeOf } from '../model/target';
+import { initialConsole, type OpenConsole } from '../model/run/console';
+import type { ConfigOwner, Intent, Send } from '../model/store/intent';
+import { isServer } from '../model/store/presenter';
+import type { OpenMenu, ShownRun, State } from '../model/store/state';
+import {
+  CONNECTION_FIELDS,
+  type Menu,
+  type MenuEntry,
+  menuOf,
+  runsWithoutForm,
+  storyLineOf,
+} from '../model/subjects/menu';
+import { type MenuTarget, nodeOf } from '../model/subjects/target';
 import { entryLabel, nodeTitle, sectionTitle, menuWords as words } from '../text/menu';
 import { pageWords } from '../text/page';
 import {

@@ -3,9 +3,16 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
-import type { Send } from '../model/intent';
-import { type Field, fieldValue, formValueKey, type MenuEntry, runsWithoutForm, storyLineOf } from '../model/menu';
-import type { State } from '../model/state';
+import type { Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
+import {
+  type Field,
+  fieldValue,
+  formValueKey,
+  type MenuEntry,
+  runsWithoutForm,
+  storyLineOf,
+} from '../model/subjects/menu';
 import { asSentence, fieldLabel, menuWords as words } from '../text/menu';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './controls';
 import { withCode } from './terms';

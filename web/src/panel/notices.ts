@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLocalAddress } from '../engine/package_url';
-import type { Send } from '../model/intent';
+import type { Send } from '../model/store/intent';
 import { pageWords } from '../text/page';
 import { copyLinkWords, type Problem, problemText, recoveryLabels } from '../text/problem';
 import { button, copyText, iconButton, type OptionalTemplate } from './controls';

@@ -3,10 +3,10 @@
 // `onDemand(isOpen, draw)` draws a panel whose script is downloaded when it is first opened.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { lastUserAct } from '../model/branch';
-import type { Send } from '../model/intent';
-import { hasOverview, MAX_STAGE_BROKERS } from '../model/picture';
-import type { State } from '../model/state';
+import { lastUserAct } from '../model/run/branch';
+import type { Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
+import { hasOverview, MAX_STAGE_BROKERS } from '../model/subjects/picture';
 import { language } from '../text/language';
 import { pageWords, storyTitle } from '../text/page';
 import { partLoading } from '../text/problem';

@@ -2,7 +2,7 @@
 // has recorded for that replica (`leaderKnows`), and the high watermark.
 
 import { html, nothing } from 'lit/html.js';
-import { partitionInView } from '../model/question';
+import { partitionInView } from '../model/subjects/question';
 import { boardText } from '../text/board';
 import { positionWords as words } from '../text/page';
 import { type OptionalTemplate, type StateWithRun, tabVisibilityClass } from './controls';

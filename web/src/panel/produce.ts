@@ -2,9 +2,9 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Draft } from '../model/draft';
-import type { Send } from '../model/intent';
-import { MAX_CHOICES, partitionNumbersOf, topicsOf } from '../model/partition_name';
+import type { Send } from '../model/store/intent';
+import type { Draft } from '../model/subjects/draft';
+import { MAX_CHOICES, partitionNumbersOf, topicsOf } from '../model/subjects/partition_name';
 import { produceWords as words } from '../text/page';
 import {
   asOptions,

@@ -3,8 +3,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
-import type { ScreenRect, Send } from '../model/intent';
-import type { State } from '../model/state';
+import type { ScreenRect, Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
 import { ruleWords as words } from '../text/rule';
 import { closeButton, placeNear, whenChanged } from './controls';
 

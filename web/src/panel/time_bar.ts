@@ -5,11 +5,11 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { lastUserAct } from '../model/branch';
-import type { Intent, Send } from '../model/intent';
-import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/pacing';
-import type { Direction } from '../model/playback';
-import type { State } from '../model/state';
+import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing';
+import type { Direction } from '../model/playback/playback';
+import { lastUserAct } from '../model/run/branch';
+import type { Intent, Send } from '../model/store/intent';
+import type { State } from '../model/store/state';
 import { pageWords, timeWords } from '../text/page';
 import { eventBurstNote, shortenedWaitNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';

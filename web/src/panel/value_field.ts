@@ -2,7 +2,7 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Field } from '../model/menu';
+import type { Field } from '../model/subjects/menu';
 import { menuWords } from '../text/menu';
 import { asOptions, choiceButtons, dropDown, inputValue } from './controls';
 

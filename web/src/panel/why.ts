@@ -4,8 +4,8 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Step as Cause, SuggestedQuestion } from '../engine/explain';
 import type { Question } from '../engine/question';
-import type { Send } from '../model/intent';
-import { sameQuestion } from '../model/question';
+import type { Send } from '../model/store/intent';
+import { sameQuestion } from '../model/subjects/question';
 import type { Term } from '../text/glossary';
 import { say } from '../text/messages';
 import { pageWords, whyWords as words } from '../text/page';

@@ -1,8 +1,8 @@
 // Dragging a connection (a link) on the stage adds latency to it, which grows with the distance. Keyboard users use its
 // menu instead.
 
-import type { Store } from '../model/store';
-import { menuTargetOf } from '../model/target';
+import type { Store } from '../model/store/store';
+import { menuTargetOf } from '../model/subjects/target';
 import { boardText } from '../text/board';
 import { nodeName } from '../text/quantity';
 import { ignoreNextClick, isInteractive } from './interaction';

@@ -2,9 +2,9 @@
 // selection, menus, tooltips and arrow-key navigation. An entity is something selectable, such as a broker or a record.
 
 import type { Viewport } from '../engine/viewport';
-import type { Download } from '../model/downloads';
-import type { Entity } from '../model/entity';
-import type { Send } from '../model/intent';
+import type { Download } from '../model/store/downloads';
+import type { Send } from '../model/store/intent';
+import type { Entity } from '../model/subjects/entity';
 import { isInteractive } from './interaction';
 import { navigateByKeys } from './keyboard';
 import { onMenuRequest } from './menu_request';

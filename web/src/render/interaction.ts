@@ -2,7 +2,7 @@
 // listener serves a whole picture: the stage, or the overview, which shows all partitions of a large cluster as a grid.
 // A node that also has a `tabindex` can be reached with the arrow keys.
 
-import type { Entity } from '../model/entity';
+import type { Entity } from '../model/subjects/entity';
 
 /** What a node does on click, Enter or hover. */
 export interface Interaction {

@@ -1,7 +1,7 @@
 // Keyboard navigation. The stage or the overview grid is one tab stop. Arrow keys move between its items, Enter
 // selects, and Enter on a selected replica moves into its records.
 
-import { type Entity, sameEntity } from '../model/entity';
+import { type Entity, sameEntity } from '../model/subjects/entity';
 import { type Direction, nearestInDirection } from '../scene/navigate';
 import { type Interactive, isInteractive } from './interaction';
 

@@ -7,7 +7,7 @@ import { guard } from 'lit/directives/guard.js';
 import { html, nothing, render, svg, type TemplateResult } from 'lit/html.js';
 import type { Board, TopicView } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
-import { MAX_STAGE_BROKERS } from '../model/picture';
+import { MAX_STAGE_BROKERS } from '../model/subjects/picture';
 import { type Frame, isSelected } from '../scene/frame';
 import {
   type Health,

@@ -3,9 +3,9 @@
 
 import type { Board } from '../engine/view';
 import { emptyViewport, type Viewport } from '../engine/viewport';
-import type { Acks } from '../model/draft';
-import { type Entity, sameEntity } from '../model/entity';
-import type { ShownRun, State } from '../model/state';
+import type { ShownRun, State } from '../model/store/state';
+import type { Acks } from '../model/subjects/draft';
+import { type Entity, sameEntity } from '../model/subjects/entity';
 
 /** The user's choices that affect the picture. */
 const OPTIONS = [

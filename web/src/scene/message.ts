@@ -2,7 +2,7 @@
 // pure function of the time, so seeking is exact. A message's part is its content for one partition.
 
 import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
-import { USUAL_DELAY_MICROS } from '../model/free_play';
+import { USUAL_DELAY_MICROS } from '../model/playback/free_play';
 import { boardText as text } from '../text/board';
 import { nodeName } from '../text/quantity';
 import type { Frame } from './frame';

@@ -1,7 +1,7 @@
 // The parts of a shared address: the page that a link opens, and the `at` value that names a moment.
 
 import { packageUrl } from '../engine/package_url';
-import type { ShownRun } from '../model/state';
+import type { ShownRun } from '../model/store/state';
 import { language } from '../text/language';
 
 /**

@@ -2,7 +2,7 @@
 // cluster that the user has pasted, the dialog first offers to replace them.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Store } from '../model/store';
+import type { Store } from '../model/store/store';
 import { button, copyText } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { pastedNamesWords, shareWords as words } from '../text/share';

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit/html.js';
 import { isLocalAddress, isServedFromPackage, packageUrl } from '../engine/package_url';
-import { tryStorage } from '../model/tab_storage';
+import { tryStorage } from '../model/saved/tab_storage';
 import { inputValue } from '../panel/controls';
 import { shareWords, embedFormWords as words } from '../text/share';
 import { type EmbedFormat, embedCode, embedFormats } from './embed';

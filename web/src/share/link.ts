@@ -1,7 +1,7 @@
 // Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; old versions stay
 // readable.
 
-import type { LinkContent } from '../model/link_content';
+import type { LinkContent } from '../model/saved/link_content';
 import type { ProblemText } from '../text/problem';
 import { linkProblems } from '../text/share';
 import * as v1 from './link_v1';

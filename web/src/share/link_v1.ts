@@ -1,9 +1,9 @@
 // Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything
 // runs. A wrong type, an oversized value or an unknown key is refused, and the error names the key.
 
-import type { Entity } from '../model/entity';
-import type { LinkContent } from '../model/link_content';
-import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/pacing';
+import { EVENT_SPEEDS, type Pace, STEADY_RATES } from '../model/playback/pacing';
+import type { LinkContent } from '../model/saved/link_content';
+import type { Entity } from '../model/subjects/entity';
 
 /** The size limit for a story, and for the user's acts in it. It equals `TEXT_BYTES` of the story language. */
 const MAX_STORY_BYTES = 1024 * 1024;

@@ -2,9 +2,9 @@
 // time to show.
 
 import { captionAtPosition } from '../engine/timeline';
-import type { LinkContent } from '../model/link_content';
-import type { Run } from '../model/run';
-import type { Store } from '../model/store';
+import type { Run } from '../model/run/run';
+import type { LinkContent } from '../model/saved/link_content';
+import type { Store } from '../model/store/store';
 import { writeLink } from './link';
 import { MAX_TIME_MICROS } from './link_v1';
 import { MAX_PACKED_LENGTH } from './packed';

@@ -2,7 +2,7 @@
 // changed.
 
 import type { Engine } from '../engine/engine';
-import type { OpenedLink } from '../model/link_content';
+import type { OpenedLink } from '../model/saved/link_content';
 import { pageWords } from '../text/page';
 import type { ProblemText } from '../text/problem';
 import { linkDifferenceNotice, linkProblems } from '../text/share';

@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit/html.js';
 import { withTimeout } from '../engine/download';
-import { inNextTask } from '../model/slices';
+import { inNextTask } from '../model/run/slices';
 import { button } from '../panel/controls';
 import { saveFile } from '../panel/download';
 import { pictureTabWords as words } from '../text/picture';

@@ -2,10 +2,10 @@
 // open. While *What if …?* shows two runs side by side (a comparison), pictures and embeds show both.
 
 import type { Place } from '../engine/view';
-import { placeAtTime } from '../model/comparison';
-import type { Run } from '../model/run';
-import type { ShownRun } from '../model/state';
-import type { Store } from '../model/store';
+import { placeAtTime } from '../model/playback/comparison';
+import type { Run } from '../model/run/run';
+import type { ShownRun } from '../model/store/state';
+import type { Store } from '../model/store/store';
 import { say } from '../text/messages';
 import { pageWords, storyTitle } from '../text/page';
 import { pictureTabWords } from '../text/picture';

@@ -15,9 +15,9 @@ import type {
   ConsoleReply,
   StoryError,
 } from '../engine/view';
-import { timeToAdvanceTo } from '../model/actions';
-import { lastUserAct } from '../model/branch';
-import type { Store } from '../model/store';
+import { lastUserAct } from '../model/run/branch';
+import { timeToAdvanceTo } from '../model/store/actions';
+import type { Store } from '../model/store/store';
 import { terminalWords as words } from '../text/terminal';
 
 const MAX_ENTRIES = 200;

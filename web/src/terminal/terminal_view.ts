@@ -5,8 +5,8 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ConsoleEditor } from '../engine/view';
-import { initialConsole } from '../model/console';
-import type { Store } from '../model/store';
+import { initialConsole } from '../model/run/console';
+import type { Store } from '../model/store/store';
 import { button, inputValue } from '../panel/controls';
 import { terminalWords as words } from '../text/terminal';
 import { createPrompt } from './prompt';

@@ -7,7 +7,7 @@ import { createServer } from 'vite';
  * The exports of the modules; `close` ends what loads them.
  * @returns {Promise<
  *   typeof import('../../src/share/open') & typeof import('../../src/share/make') &
- *   typeof import('../../src/model/store') &
+ *   typeof import('../../src/model/store/store') &
  *   { close: () => Promise<void> }
  * >}
  */
@@ -25,8 +25,8 @@ export async function loadShare() {
       'share/open.ts',
       'share/packed.ts',
       'share/make.ts',
-      'model/link_opener.ts',
-      'model/store.ts',
+      'model/store/link_opener.ts',
+      'model/store/store.ts',
     ].map(load),
   );
   // As in the page, where they are fetched along with the engine.

@@ -3,8 +3,8 @@
 // at `firstPosition`, and it refuses any story line that names the broker b9.
 
 import { describe, expect, it } from 'vitest';
-import type { Branch } from '../../src/model/branch';
-import { Store } from '../../src/model/store';
+import type { Branch } from '../../src/model/run/branch';
+import { Store } from '../../src/model/store/store';
 import '../fixtures/animation_frames';
 import { type Faults, fakeHost, firstPosition } from '../fixtures/fake_engine';
 

@@ -7,10 +7,10 @@ import { type Engine, type EngineHost, hostWithoutRestart } from '../../src/engi
 import { parsePrecomputedActs, parseReel } from '../../src/engine/reel';
 import { hostForReel } from '../../src/engine/reel_engine';
 import type { Place } from '../../src/engine/view';
-import { FREE_PLAY } from '../../src/model/free_play';
-import type { Intent } from '../../src/model/intent';
-import type { ShownRun } from '../../src/model/state';
-import { Store } from '../../src/model/store';
+import { FREE_PLAY } from '../../src/model/playback/free_play';
+import type { Intent } from '../../src/model/store/intent';
+import type { ShownRun } from '../../src/model/store/state';
+import { Store } from '../../src/model/store/store';
 import { loadMessages } from '../../src/text/messages';
 import { playFor } from '../fixtures/animation_frames';
 // @ts-expect-error: a script without types.

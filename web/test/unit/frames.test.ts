@@ -1,7 +1,7 @@
 // Tests the scheduler of animation frames. It can wait before it requests a frame, which saves work while little moves.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { FrameScheduler } from '../../src/model/playback';
+import { FrameScheduler } from '../../src/model/playback/playback';
 
 /** The fake display runs a frame this long after it is requested. */
 const DISPLAY_LATENCY_MS = 10;

@@ -5,11 +5,11 @@
 
 import { beforeAll, expect, it } from 'vitest';
 import { type Engine, hostWithoutRestart } from '../../src/engine/engine';
-import { FREE_PLAY, frameDelayMs } from '../../src/model/free_play';
-import type { Intent } from '../../src/model/intent';
+import { FREE_PLAY, frameDelayMs } from '../../src/model/playback/free_play';
 import { connectionLines, topicSteppers } from '../../src/model/stage_controls';
-import type { ShownRun } from '../../src/model/state';
-import { Store } from '../../src/model/store';
+import type { Intent } from '../../src/model/store/intent';
+import type { ShownRun } from '../../src/model/store/state';
+import { Store } from '../../src/model/store/store';
 import { loadMessages } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
 import { seeded } from '../engine/random.mjs';

@@ -7,7 +7,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
-import { focusAt, groupMoments } from '../../src/model/grouping';
+import { focusAt, groupMoments } from '../../src/model/playback/grouping';
 import { caption, moment, p0, p1, timeline, userAct } from '../fixtures/moments';
 
 /**

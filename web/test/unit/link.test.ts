@@ -3,9 +3,9 @@
 // faulty part named. `readLink` returns `{ linked }` with the content, or `{ trouble }` with the message for the user.
 
 import { describe, expect, it } from 'vitest';
-import type { Entity } from '../../src/model/entity';
-import type { LinkContent } from '../../src/model/link_content';
-import { EVENT_SPEEDS, STEADY_RATES } from '../../src/model/pacing';
+import { EVENT_SPEEDS, STEADY_RATES } from '../../src/model/playback/pacing';
+import type { LinkContent } from '../../src/model/saved/link_content';
+import type { Entity } from '../../src/model/subjects/entity';
 import { fnv1aHash } from '../../src/share/hash';
 import { readLink, writeLink } from '../../src/share/link';
 import { MAX_PACKED_LENGTH, MAX_UNPACKED_BYTES, pack, unpack } from '../../src/share/packed';

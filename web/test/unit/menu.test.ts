@@ -11,9 +11,9 @@ import {
   menuOf,
   runsWithoutForm,
   storyLineOf,
-} from '../../src/model/menu';
-import { partitionNumbersOf, topicsOf } from '../../src/model/partition_name';
-import { type MenuTarget, menuTargetOf } from '../../src/model/target';
+} from '../../src/model/subjects/menu';
+import { partitionNumbersOf, topicsOf } from '../../src/model/subjects/partition_name';
+import { type MenuTarget, menuTargetOf } from '../../src/model/subjects/target';
 import { asSentence } from '../../src/text/menu';
 import { produced, start } from '../fixtures/boards';
 

@@ -6,9 +6,9 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
-import { groupMoments } from '../../src/model/grouping';
-import { eventSchedule, STEADY_RATES, steadySchedule } from '../../src/model/pacing';
-import { pointAt, wallMsAt } from '../../src/model/schedule';
+import { groupMoments } from '../../src/model/playback/grouping';
+import { eventSchedule, STEADY_RATES, steadySchedule } from '../../src/model/playback/pacing';
+import { pointAt, wallMsAt } from '../../src/model/playback/schedule';
 import { caption, moment, timeline } from '../fixtures/moments';
 
 const scheduleOf = (run: Timeline) => eventSchedule(run, run.end, groupMoments(run, run.end));

@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';
-import { eventsNeeded, LOG_LINES } from '../../src/model/recent_events';
+import { eventsNeeded, LOG_LINES } from '../../src/model/run/recent_events';
 
 const moments = [
   { position: 10, time: 1_000_000, kind: 'truncated' },

@@ -2,7 +2,7 @@
 // Lanes refer to partitions by their index in the time line's list of names.
 
 import { expect, test } from 'vitest';
-import { joinRecreatedTopic, laneRowsOf } from '../../src/model/lanes';
+import { joinRecreatedTopic, laneRowsOf } from '../../src/model/run/lanes';
 
 test('a topic created again continues the lane of the deleted one', () => {
   const lane = (partition: number, leaders: (number | null)[]) => ({

@@ -9,9 +9,9 @@ import { reelFiles } from '../../src/engine/reel_files';
 import type { StoryCard } from '../../src/engine/story_card';
 import { mergeTimeline } from '../../src/engine/timeline';
 import type { Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
-import { groupMoments } from '../../src/model/grouping';
-import { eventSchedule } from '../../src/model/pacing';
-import { LOG_LINES } from '../../src/model/recent_events';
+import { groupMoments } from '../../src/model/playback/grouping';
+import { eventSchedule } from '../../src/model/playback/pacing';
+import { LOG_LINES } from '../../src/model/run/recent_events';
 import { format } from '../../src/text/catalog';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Place } from '../../src/engine/view';
-import { pointAt, ScheduleBuilder, wallMsAt } from '../../src/model/schedule';
+import { pointAt, ScheduleBuilder, wallMsAt } from '../../src/model/playback/schedule';
 
 const placeAt = (position: number, time: number): Place => ({ position, time });
 

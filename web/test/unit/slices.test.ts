@@ -4,7 +4,7 @@
 // run that the user can return to.
 
 import { expect, test, vi } from 'vitest';
-import type { Store } from '../../src/model/store';
+import type { Store } from '../../src/model/store/store';
 import { openTerminal } from '../fixtures/terminal';
 
 const STORY = 'cluster brokers=3\ntopic t partitions=3 replication-factor=3\nbegin';

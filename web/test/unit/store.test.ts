@@ -4,10 +4,10 @@
 // `pulled`) and 5 have captions.
 
 import { describe, expect, it } from 'vitest';
-import type { Branch } from '../../src/model/branch';
-import { initialConsole } from '../../src/model/console';
-import type { State } from '../../src/model/state';
-import { Store } from '../../src/model/store';
+import type { Branch } from '../../src/model/run/branch';
+import { initialConsole } from '../../src/model/run/console';
+import type { State } from '../../src/model/store/state';
+import { Store } from '../../src/model/store/store';
 import { elapsedMs, runFrames } from '../fixtures/animation_frames';
 import { type Faults, fakeHost, firstPosition } from '../fixtures/fake_engine';
 

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
-import { Run } from '../../src/model/run';
+import { Run } from '../../src/model/run/run';
 import { embedCode } from '../../src/share/embed';
 import { replaceUnsafeCharacters } from '../../src/share/picture/markup';
 import { formatEventLog, formatMermaid } from '../../src/share/text_exports';

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { captionStop, mergeTimeline } from '../../src/engine/timeline';
 import type { TimelinePart } from '../../src/engine/view';
-import { drawnLanes, laneRowsOf, VISIBLE_LANES } from '../../src/model/lanes';
+import { drawnLanes, laneRowsOf, VISIBLE_LANES } from '../../src/model/run/lanes';
 import { caption, userAct } from '../fixtures/moments';
 
 /**

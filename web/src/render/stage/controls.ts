@@ -4,9 +4,9 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Intent, Send } from '../../model/intent';
-import { isInternal } from '../../model/partition_name';
 import { connectionLines, type Stepper, topicSteppers } from '../../model/stage_controls';
+import type { Intent, Send } from '../../model/store/intent';
+import { isInternal } from '../../model/subjects/partition_name';
 import type { ArrowScene } from '../../scene/stage/arrows';
 import type { StageScene } from '../../scene/stage/scene';
 import { linkVerbs, stageText as text } from '../../text/stage';

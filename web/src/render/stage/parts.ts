@@ -1,7 +1,7 @@
 // Helpers shared by the stage's templates. A frame is the board with the time and the user's options; a scene is its
 // layout.
 
-import type { Send } from '../../model/intent';
+import type { Send } from '../../model/store/intent';
 import type { Frame } from '../../scene/frame';
 import type { Point, Rect } from '../../scene/geometry';
 import { roundPx } from '../../scene/route';

@@ -5,7 +5,7 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Entity } from '../../model/entity';
+import type { Entity } from '../../model/subjects/entity';
 import { isSelected } from '../../scene/frame';
 import type { Rect } from '../../scene/geometry';
 import { roundPx } from '../../scene/route';

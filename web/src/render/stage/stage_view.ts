@@ -3,7 +3,7 @@
 // rings are redrawn.
 
 import { render } from 'lit/html.js';
-import { needsExtension } from '../../model/picture';
+import { needsExtension } from '../../model/subjects/picture';
 import { type Frame, isSamePicture, viewportOf } from '../../scene/frame';
 import { heightsFor, type StageContents, type StageSize, smallFontSize, stageLayout } from '../../scene/stage/layout';
 import { contentsOf, type StageScene, stageScene } from '../../scene/stage/scene';

@@ -3,7 +3,7 @@
 // is the font size in px.
 
 import type { LinkState } from '../../engine/view';
-import type { Entity } from '../../model/entity';
+import type { Entity } from '../../model/subjects/entity';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { bottom, clamp, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';

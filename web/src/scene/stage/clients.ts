@@ -3,7 +3,7 @@
 // px. `layout.body` is the area of the brokers' rows. The caption is the text that explains the picture.
 
 import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
-import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
+import { FREE_PLAY_PRODUCERS } from '../../model/playback/free_play';
 import { boardText } from '../../text/board';
 import { language } from '../../text/language';
 import { stageText as text } from '../../text/stage';

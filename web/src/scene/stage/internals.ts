@@ -4,7 +4,7 @@
 // in px.
 
 import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
-import { type Entity, sameEntity } from '../../model/entity';
+import { type Entity, sameEntity } from '../../model/subjects/entity';
 import { boardText } from '../../text/board';
 import { groupText, transactionText } from '../../text/group_stage';
 import { internalsText as text } from '../../text/internals';

@@ -3,7 +3,7 @@
 // partition. Constants and reserved space are in em, multiples of the stage's font size; results are in px. Free play
 // is the mode without a story to follow.
 
-import { MAX_STAGE_PARTITIONS } from '../../model/picture';
+import { MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import { clamp, type Rect, sum } from '../geometry';
 import { textWidth } from '../text_width';
 

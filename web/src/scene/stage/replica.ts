@@ -5,7 +5,7 @@
 // `wordings` are alternative texts.
 
 import type { PartitionView, RecordView } from '../../engine/view';
-import { TRUNCATED_VISIBLE_MICROS } from '../../model/recent_events';
+import { TRUNCATED_VISIBLE_MICROS } from '../../model/run/recent_events';
 import { offsetRange } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import { right } from '../geometry';

@@ -5,7 +5,7 @@
 
 import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
-import { MAX_STAGE_BROKERS } from '../../model/picture';
+import { MAX_STAGE_BROKERS } from '../../model/subjects/picture';
 import { boardText } from '../../text/board';
 import { formatDuration, nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';

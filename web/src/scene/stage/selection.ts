@@ -2,8 +2,8 @@
 // own topics, such as `__consumer_offsets`. The caption is the text that explains the picture.
 
 import type { Board, BrokerView, PartitionView } from '../../engine/view';
-import { isInternal } from '../../model/partition_name';
-import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/picture';
+import { isInternal } from '../../model/subjects/partition_name';
+import { MAX_STAGE_BROKERS, MAX_STAGE_PARTITIONS } from '../../model/subjects/picture';
 import type { Frame } from '../frame';
 import { clamp } from '../geometry';
 import { isHighlighted } from './subjects';

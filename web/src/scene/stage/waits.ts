@@ -2,7 +2,7 @@
 // in Kafka's purgatory for a later answer) or a timer: a silent broker's session, or a lagging follower's time left in
 // the ISR. A panel is the box of one replica's log, and a cell the box of one record. `em` is the font size in px.
 
-import type { Entity } from '../../model/entity';
+import type { Entity } from '../../model/subjects/entity';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';

@@ -3,8 +3,8 @@
 // panes at one time.
 
 import { emptyViewport } from '../../engine/viewport';
-import { type Comparison, placeAtTime } from '../../model/comparison';
-import type { ShownRun, State } from '../../model/state';
+import { type Comparison, placeAtTime } from '../../model/playback/comparison';
+import type { ShownRun, State } from '../../model/store/state';
 import { frameOf } from '../../scene/frame';
 import { say } from '../../text/messages';
 import { pictureWords } from '../../text/picture';

@@ -2,7 +2,7 @@
 // animation at the page's pace. Both throw a `RangeError` if the interval exceeds their limit. Wall time (`wallMs`) is
 // real playing time.
 
-import { pointAt, wallMsAt } from '../../model/schedule';
+import { pointAt, wallMsAt } from '../../model/playback/schedule';
 import { pictureLimits } from '../../text/picture';
 import { shortenedWaitNote } from '../../text/playback';
 import type { Camera, Interval } from './camera';

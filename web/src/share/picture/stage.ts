@@ -1,8 +1,8 @@
 // Draws the stage for an exported picture. The page's scene says where everything is; the files beside this one apply
 // the styles that the page gets from CSS. A `Frame` is the input of a scene: a board, a time and the user's options.
 
-import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
-import { needsExtension } from '../../model/picture';
+import { FREE_PLAY_PRODUCERS } from '../../model/playback/free_play';
+import { needsExtension } from '../../model/subjects/picture';
 import type { Frame } from '../../scene/frame';
 import { sentSinceBegin } from '../../scene/stage/clients';
 import { extendedContents, extendedScene } from '../../scene/stage/extended/scene';

@@ -4,7 +4,7 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing } from 'lit/html.js';
-import type { Entity } from '../../../model/entity';
+import type { Entity } from '../../../model/subjects/entity';
 import { isSelected } from '../../../scene/frame';
 import type { GroupScene } from '../../../scene/stage/extended/groups';
 import type { MarkScene } from '../../../scene/stage/extended/marks';

@@ -2,7 +2,7 @@
 // only brokers and clients. A panel is the box of one replica's log, and a mark is a label that points at an offset,
 // such as a consumer's position.
 
-import { isInternal } from '../../../model/partition_name';
+import { isInternal } from '../../../model/subjects/partition_name';
 import { coordinatorRecordLabel, transactionText } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { right } from '../../geometry';

@@ -1,0 +1,128 @@
+// Free play is the story in which the user does all the acting. It is shared, edited and undone like any other, but is
+// played differently: time goes on for ever in slow motion, and only long waits are shortened. This file builds its
+// playback schedule, which maps wall time (ms on screen) to model time (µs) in segments that `play` in slow motion or
+// `skip` through a wait.
+
+import type { Timeline } from '../../engine/timeline';
+import type { Board, Place, ReplicaView } from '../../engine/view';
+import text from '../free_play.story?raw';
+import type { MomentGroup } from './grouping';
+import { ARRIVAL_KINDS } from './pacing';
+import { type PlaybackSchedule, ScheduleBuilder } from './schedule';
+
+export const FREE_PLAY: string = text;
+export const FREE_PLAY_TOPIC = 'orders';
+/** The name of its reel, the recording that plays before the engine has loaded. */
+export const FREE_PLAY_REEL = 'free_play';
+/** One producer per value of acks. The stage draws them as one producer with a choice of acks. */
+export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
+
+/** Free play slows each connection between brokers by about this much. */
+export const CONNECTION_DELAY_MICROS = 180_000;
+/** A follower with a longer delay than this counts as slow. */
+export const USUAL_DELAY_MICROS = 200_000;
+
+/** Free play is recognised by its first caption id, which survives links and changed settings. */
+export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';
+
+/** Ten times slower than real time. */
+const WALL_MS_PER_MICRO = 0.01;
+/** A wait above `aboveMicros` is skipped, except for its start and for the flight of the message that ends it. */
+const LONG_WAIT = { aboveMicros: 700_000, keptBeforeMicros: 120_000, flightMicros: 100_000 };
+/** Skipping takes 0.6 s, and another second for each 3 s of the wait, but at most 3.6 s. */
+const skipWallMs = (waitMicros: number) => Math.min(3600, 600 + waitMicros / 3000);
+/**
+ * The least wall time from an acknowledgement (acks=1) to a follower's copy (`pulled`), so that the user can crash the
+ * leader.
+ */
+const CRASH_WINDOW_MS = 2400;
+const SPEED_UP_WHILE_RECORDS_QUEUE = 6;
+/** The controllers' connections are not slowed, so the short flight before each of their moments is stretched. */
+const QUORUM_MOMENT = /^(vote|quorum|metadata|controller)-/;
+const QUORUM_FLIGHT = { micros: 500, wallMs: 1000 };
+
+/**
+ * Plays in slow motion from each notable moment to the next. A `MomentGroup` is one such moment, or several similar
+ * ones.
+ */
+export function freePlaySchedule(begin: Place, end: Place, groups: readonly MomentGroup[]): PlaybackSchedule {
+  const schedule = new ScheduleBuilder(begin);
+  const playTo = (to: Place, minWallMs = 0, maxPosition?: number) =>
+    schedule.add('play', to, Math.max(minWallMs, (to.time - schedule.end.time) * WALL_MS_PER_MICRO), maxPosition);
+  groups.forEach(({ place, kind }, index) => {
+    // On the way to the group only the time is known. Playback looks up the position, between `position` and
+    // `maxPosition`.
+    const { position, time } = schedule.end;
+    const waitMicros = place.time - time;
+    const maxPosition = place.position - 1;
+    if (waitMicros > LONG_WAIT.aboveMicros) {
+      playTo({ position, time: time + LONG_WAIT.keptBeforeMicros }, 0, maxPosition);
+      // Skipping ends before the arriving message's flight, or else 1 µs before the moment.
+      const skipEnd = place.time - (ARRIVAL_KINDS.has(kind) ? LONG_WAIT.flightMicros : 1);
+      schedule.add('skip', { position, time: skipEnd }, skipWallMs(waitMicros), maxPosition);
+    }
+    if (QUORUM_MOMENT.test(kind)) {
+      playTo({ position, time: Math.max(schedule.end.time, place.time - QUORUM_FLIGHT.micros) }, 0, maxPosition);
+      playTo(place, QUORUM_FLIGHT.wallMs);
+    } else {
+      const isCopyAfterAcknowledgement = kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged';
+      playTo(place, isCopyAfterAcknowledgement ? CRASH_WINDOW_MS : 0);
+    }
+  });
+  return playTo(end);
+}
+
+/**
+ * How many times faster than its schedule free play runs. A broker takes a producer's next request only after it has
+ * answered the one before, so records that are sent in quick succession would otherwise queue for a whole round of
+ * replication.
+ */
+export function speedUpFactor({ producers, partitions }: Board): number {
+  const hasQueuedRecords = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
+  return hasQueuedRecords && !partitions.some(({ underMinIsr }) => underMinIsr) ? SPEED_UP_WHILE_RECORDS_QUEUE : 1;
+}
+
+/** While only idle fetches travel: about 20 frames a second. */
+const DELAY_WITH_FETCHES_MS = 35;
+/** While only the progress rings of parked requests move: about 12 frames a second. */
+const DELAY_WITH_RINGS_MS = 68;
+
+/**
+ * How long (ms) the page may wait before the next frame. Free play never ends, and mostly shows only idle traffic:
+ * small dots and slow rings, which need few frames.
+ */
+export function frameDelayMs({ messages, producers, partitions }: Board): number {
+  // The engine marks no fetch request as idle. A follower's has news only if its leader does not know where its log
+  // ends.
+  const isEndKnown = ({ leaderKnows, logEndOffset }: ReplicaView) => (leaderKnows ?? logEndOffset) === logEndOffset;
+  const areAllEndsKnown = partitions.every(({ replicas }) => replicas.every(isEndKnown));
+  const idleRequests = areAllEndsKnown ? ['consumer-fetch', 'fetch'] : ['consumer-fetch'];
+  const hasNews = messages.some(({ idle, kind }) => !idle && !idleRequests.includes(kind));
+  if (hasNews || producers.some(({ waiting }) => waiting > 0)) return 0;
+  return messages.some(({ kind }) => kind.startsWith('fetch')) ? DELAY_WITH_FETCHES_MS : DELAY_WITH_RINGS_MS;
+}
+
+/** After these commands a follower may fall behind, although no connection is broken. */
+const DELAYING_COMMANDS = ['slow', 'slow-disk', 'hold-replica'];
+
+/**
+ * How far free play is computed ahead: past a broker's 9 s session, and if a follower may lag, past the 45 s until it
+ * leaves the ISR.
+ */
+export function lookAheadMicros({ links }: Board, { acts }: Timeline): number {
+  const mayLag =
+    links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYING_COMMANDS.includes(command));
+  return mayLag ? 50_000_000 : 12_000_000;
+}
+
+/**
+ * A consumer without a group reads only what it is assigned. These lines assign new partitions to free play's consumer.
+ */
+export function linesToReadNewPartitions(timeline: Timeline, board: Board, topic: string): string {
+  if (topic !== FREE_PLAY_TOPIC || !isFreePlay(timeline)) return '';
+  // A consumer has a `state` only while it is down or paused.
+  const consumer = board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
+  const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
+  const unread = board.partitions.filter((partition) => partition.topic === topic && isUnread(partition.name));
+  return unread.map(({ name }) => `consume ${name}\n`).join('');
+}

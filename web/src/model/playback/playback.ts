@@ -1,0 +1,95 @@
+// Advances along a playback schedule, one animation frame at a time. A schedule maps wall time (ms on screen) to places
+// in the run.
+
+import type { Place } from '../../engine/view';
+import { type PlaybackSchedule, pointAt, type SchedulePoint, wallMsAt } from './schedule';
+
+export type Direction = 'forwards' | 'backwards';
+
+/** Caps the time of a frame, so that playback does not jump after a hidden tab or a long task. */
+const MAX_FRAME_MS = 100;
+
+export class Playback {
+  #current: { schedule: PlaybackSchedule; direction: Direction; wallMs: number; targetWallMs: number } | null = null;
+  #lastFrameMs: number | null = null;
+
+  get direction(): Direction | null {
+    return this.#current?.direction ?? null;
+  }
+
+  /**
+   * Plays from `from` (a position with its time) to `until`, or else to the schedule's end. A pause scheduled at `from`
+   * is left out.
+   */
+  start(schedule: PlaybackSchedule, from: Place, direction: Direction, until?: Place): void {
+    const isForwards = direction === 'forwards';
+    const wallMs = wallMsAt(schedule, from, isForwards ? 'leaving' : 'arriving');
+    const endMs = isForwards ? schedule.durationMs : 0;
+    this.#current = { schedule, direction, wallMs, targetWallMs: until ? wallMsAt(schedule, until) : endMs };
+    this.#lastFrameMs = null;
+  }
+
+  /**
+   * Switches to a rebuilt schedule, and plays on from `at` in the same direction, without losing the current frame's
+   * time.
+   */
+  switchSchedule(schedule: PlaybackSchedule, at: Place): void {
+    const lastFrameMs = this.#lastFrameMs;
+    if (this.#current !== null) this.start(schedule, at, this.#current.direction);
+    this.#lastFrameMs = lastFrameMs;
+  }
+
+  stop(): void {
+    this.#current = null;
+  }
+
+  /** The point to show in the frame at the time `now`. Null while stopped. */
+  advance(now: number, speed = 1): { point: SchedulePoint; isLast: boolean } | null {
+    const current = this.#current;
+    if (current === null) return null;
+    const passedMs = Math.min(MAX_FRAME_MS, now - (this.#lastFrameMs ?? now)) * speed;
+    this.#lastFrameMs = now;
+    if (current.direction === 'forwards') current.wallMs = Math.min(current.targetWallMs, current.wallMs + passedMs);
+    else current.wallMs = Math.max(current.targetWallMs, current.wallMs - passedMs);
+    const point = pointAt(current.schedule, current.wallMs);
+    const isLast = current.wallMs === current.targetWallMs;
+    if (isLast || point === undefined) this.stop();
+    return point === undefined ? null : { point, isLast };
+  }
+}
+
+/** Merges any number of requests into one callback per animation frame. */
+export class FrameScheduler {
+  #requestId: number | null = null;
+  #delayTimer: ReturnType<typeof setTimeout> | undefined;
+  /** The time of the last frame, and how long after the one before it came. */
+  #lastFrameMs = 0;
+  #frameIntervalMs = 0;
+
+  constructor(private readonly onFrame: (now: number) => void) {}
+
+  /**
+   * Requests a frame after `delayMs`, in place of any delayed request. The delay is skipped if frames are slow or time
+   * stands still.
+   */
+  request(delayMs = 0): void {
+    clearTimeout(this.#delayTimer);
+    const areFramesFast = this.#frameIntervalMs > 0 && this.#frameIntervalMs < MAX_FRAME_MS;
+    if (delayMs > 0 && areFramesFast) {
+      this.#delayTimer = setTimeout(() => this.request(), delayMs);
+      return;
+    }
+    this.#requestId ??= requestAnimationFrame((now) => {
+      this.#requestId = null;
+      this.#frameIntervalMs = now - this.#lastFrameMs;
+      this.#lastFrameMs = now;
+      this.onFrame(now);
+    });
+  }
+
+  cancel(): void {
+    clearTimeout(this.#delayTimer);
+    if (this.#requestId !== null) cancelAnimationFrame(this.#requestId);
+    this.#requestId = null;
+  }
+}

@@ -1,0 +1,279 @@
+// Moves through the run: playing in either direction, steps, jumps, and playing on past the end of what has been
+// computed. Playback follows a schedule, which maps wall time (ms on screen) to a `Place`: a position in the run with
+// its model time. The schedule depends on the pace: event pace gives each event time to be seen, and steady pace keeps
+// one ratio of the two times. `presenter` holds the page's state. Its `shownRun` has the position and time on screen,
+// and so can be passed as a `Place`.
+
+import type { Place } from '../../engine/view';
+import type { Run, SearchResult } from '../run/run';
+import type { Presenter } from '../store/presenter';
+import type { ShownRun, State } from '../store/state';
+import { frameDelayMs, lookAheadMicros, speedUpFactor } from './free_play';
+import { EVENT_SPEEDS, IDLE_ROUND_MICROS, idleRoundSchedule, type Pace, STEADY_RATES, stepSchedule } from './pacing';
+import { extendAtSteadyPace, idleNoticeAt, searchNextMoment } from './play_past_end';
+import { type Direction, FrameScheduler, Playback } from './playback';
+import { nextStop } from './playback_plan';
+import { pointAt, type SchedulePoint, type Segment, wallMsAt } from './schedule';
+
+/** Minimum time between redraws under `prefers-reduced-motion`. */
+const REDUCED_MOTION_INTERVAL_MS = 250;
+/** One press of *Next* plays for at most this long, however much lies between two captions. */
+const MAX_NEXT_MS = 7000;
+
+/** The change of state after the user has moved: playback ends, and its notices are cleared. */
+export const PAUSED: Partial<State> = { playing: null, skipNotice: null, idleNotice: null, hasInteracted: true };
+
+export class Player {
+  readonly #playback = new Playback();
+  readonly #frames = new FrameScheduler((now) => this.withPanicRecovery(() => this.#onFrame(now)));
+  /** Playback has no target, so it continues past the end of the run. */
+  #playsPastEnd = false;
+  /** The run is being extended in search of the next moment. */
+  #isSearchingPastEnd = false;
+  /** The time of the last redraw under reduced motion. */
+  #lastRedrawMs = 0;
+  /** Speeds up one press of *Next* so that it fits into `MAX_NEXT_MS`. */
+  #speedFactor = 1;
+  /**
+   * Whether to play idle fetches when no moment lies ahead. Pressing Play after the last moment allows it; 'showing'
+   * once begun.
+   */
+  #idleTraffic: 'hidden' | 'allowed' | 'showing' = 'hidden';
+  /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
+  #nextFrameOnlyPaints = false;
+  /**
+   * Whether to pause when free play next suggests an act that is possible only briefly. That pause clears it; the store
+   * may set it.
+   */
+  pausesAtSuggestion = true;
+
+  /**
+   * `withPanicRecovery` wraps each frame and restarts the engine after a panic. `onEndReached` has the store call
+   * `playPastEnd`.
+   */
+  constructor(
+    private readonly presenter: Presenter,
+    private readonly withPanicRecovery: (work: () => void) => void,
+    private readonly onEndReached: () => void,
+  ) {}
+
+  play(direction: Direction, until?: Place): void {
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const { schedule } = shownRun;
+    const startMs = wallMsAt(schedule, shownRun, 'leaving');
+    this.#isSearchingPastEnd = false;
+    this.#playsPastEnd = direction === 'forwards' && until === undefined;
+    this.#idleTraffic = this.#playsPastEnd && nextStop(shownRun, shownRun.position) === null ? 'allowed' : 'hidden';
+    this.#speedFactor = until === undefined ? 1 : Math.max(1, (wallMsAt(schedule, until) - startMs) / MAX_NEXT_MS);
+    this.presenter.set({ playing: direction, idleNotice: null, hasInteracted: true });
+    if (this.#playsPastEnd && startMs >= schedule.durationMs) {
+      this.#playback.stop();
+      this.#nextFrameOnlyPaints = true;
+      this.onEndReached();
+    } else {
+      this.#playback.start(schedule, shownRun, direction, until);
+      this.#frames.request();
+    }
+  }
+
+  pause(): void {
+    this.halt();
+    this.presenter.set({ playing: null, skipNotice: null });
+    this.presenter.announce();
+  }
+
+  /** Stops playback without changing the state. */
+  halt(): void {
+    this.#playback.stop();
+    this.#isSearchingPastEnd = false;
+    this.#speedFactor = 1;
+    this.presenter.run?.cancelSearch();
+  }
+
+  /** Like `halt`, and cancels the pending frame too. */
+  cancel(): void {
+    this.halt();
+    this.#frames.cancel();
+  }
+
+  goTo(place: Place): void {
+    this.halt();
+    this.presenter.set(PAUSED);
+    this.presenter.showAt(place);
+    this.presenter.announce();
+  }
+
+  /** Extends the run to a time past its end, and jumps there. */
+  goPastEnd(time: number): void {
+    const place = this.presenter.run?.extendToTime(time);
+    if (place === undefined) return;
+    this.presenter.replan(place);
+    this.goTo(place);
+  }
+
+  scrub({ schedule }: ShownRun, wallMs: number): void {
+    const point = pointAt(schedule, wallMs);
+    if (point === undefined) return;
+    this.halt();
+    this.presenter.set(PAUSED);
+    this.#showPoint(point);
+  }
+
+  /** Moves by one position. While paused, a step forwards is animated. */
+  step(by: 1 | -1): void {
+    const { run, shownRun, state } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const position = shownRun.position + by;
+    if (position < run.timeline.begin.position) return;
+    run.extendToPosition(position);
+    if (position > run.timeline.end.position) {
+      this.presenter.set({ idleNotice: idleNoticeAt(run, shownRun) });
+      return;
+    }
+    const target = this.presenter.placeOf(position);
+    if (position > shownRun.end.position) this.presenter.replan(target);
+    // From between two positions, a step back goes to the earlier one, which is that of the board.
+    const isBetweenPositions = shownRun.time > shownRun.board.time;
+    if (by < 0 && isBetweenPositions) this.goTo(shownRun.board);
+    else if (by < 0 || state.reducedMotion || state.playing !== null) this.goTo(target);
+    else {
+      this.#playback.start(stepSchedule(shownRun, target), shownRun, 'forwards');
+      this.presenter.set(PAUSED);
+      this.#frames.request();
+    }
+  }
+
+  /** Plays to the next caption, or where there is none to the next moment; pressed again on the way, it jumps there. */
+  next(): void {
+    const { shownRun, playing } = this.presenter.state;
+    const target = shownRun && nextStop(shownRun, shownRun.position);
+    if (target === null) this.play('forwards');
+    else if (playing === null) this.play('forwards', target);
+    else this.goTo(target);
+  }
+
+  /** Goes to the next faster (1) or slower (-1) pace of the same kind. */
+  changePace(by: 1 | -1): void {
+    const { pace } = this.presenter.state;
+    const [choices, current] = pace.kind === 'event' ? [EVENT_SPEEDS, pace.speed] : [STEADY_RATES, pace.rate];
+    const next = choices[choices.indexOf(current) + by];
+    if (next !== undefined) this.setPace(pace.kind === 'event' ? { ...pace, speed: next } : { ...pace, rate: next });
+  }
+
+  setPace(pace: Pace): void {
+    this.presenter.set({ pace });
+    this.presenter.replanAndShow();
+    const { shownRun } = this.presenter;
+    if (shownRun !== null) this.#playback.switchSchedule(shownRun.schedule, shownRun);
+  }
+
+  #onFrame(now: number): void {
+    const onlyPaints = this.#nextFrameOnlyPaints;
+    this.#nextFrameOnlyPaints = false;
+    if (!this.#isSearchingPastEnd) this.#advance(now);
+    else if (onlyPaints) this.#frames.request();
+    else this.#computeNextSlice();
+  }
+
+  /** One frame of playback. At the end of the schedule it stops, or extends the run if it has no target. */
+  #advance(now: number): void {
+    const { pace, shownRun: lastFrame, playing } = this.presenter.state;
+    const speedFactor = lastFrame?.isFreePlay ? speedUpFactor(lastFrame.board) : this.#speedFactor;
+    const frame = this.#playback.advance(now, pace.kind === 'event' ? pace.speed * speedFactor : 1);
+    if (frame === null || this.presenter.run === null) {
+      if (playing !== null) this.presenter.set({ playing: null });
+      return;
+    }
+    const { point, isLast } = frame;
+    this.#updateSkipNotice(point.segment);
+    if (!this.presenter.state.reducedMotion || isLast || point.segment.mode === 'hold') this.#showPoint(point);
+    else this.#showWithReducedMotion(this.presenter.run, point, now);
+    const { shownRun } = this.presenter;
+    // Pause once, when a short-lived suggestion appears. If the user presses Play, playback runs past it.
+    const isUrgentSuggestionNew = shownRun?.suggestion?.pauses && !lastFrame?.suggestion?.pauses;
+    if (playing === 'forwards' && this.pausesAtSuggestion && isUrgentSuggestionNew) {
+      this.pausesAtSuggestion = false;
+      this.pause();
+    } else if (!isLast)
+      this.#frames.request(shownRun?.isFreePlay && pace.kind === 'event' ? frameDelayMs(shownRun.board) : 0);
+    else if (playing === 'forwards' && shownRun !== null && this.#playsPastEnd) this.onEndReached();
+    else this.pause();
+  }
+
+  #showPoint({ time, minPosition, maxPosition }: SchedulePoint): void {
+    const position = this.presenter.run?.positionAtTimeWithin(time, minPosition, maxPosition);
+    if (position !== undefined) this.presenter.showAt({ position, time });
+  }
+
+  /** Event pace jumps from segment to segment; free play and steady pace redraw a few times a second. */
+  #showWithReducedMotion(run: Run, point: SchedulePoint, now: number): void {
+    const { pace, shownRun } = this.presenter.state;
+    if (pace.kind === 'event' && !shownRun?.isFreePlay) this.#showPoint({ ...point, time: point.segment.from.time });
+    else if (now - this.#lastRedrawMs >= REDUCED_MOTION_INTERVAL_MS) {
+      this.#lastRedrawMs = now;
+      const position = run.positionAtTimeWithin(point.time, point.minPosition, point.maxPosition);
+      this.presenter.showAt(shownRun?.isFreePlay ? { position, time: point.time } : this.presenter.placeOf(position));
+    }
+  }
+
+  /** Tells the user what playback is skipping: a long wait, or repeated moments that are shown as one. */
+  #updateSkipNotice({ mode, from, to, group = null }: Segment): void {
+    const { skipNotice } = this.presenter.state;
+    const waitMicros = mode === 'skip' ? to.time - from.time : null;
+    if (waitMicros === (skipNotice?.waitMicros ?? null) && group === (skipNotice?.group ?? null)) return;
+    this.presenter.set({ skipNotice: waitMicros === null && group === null ? null : { waitMicros, group } });
+  }
+
+  /** Starts to extend the run past its end. */
+  playPastEnd(): void {
+    if (this.presenter.state.playing !== 'forwards') return;
+    this.#isSearchingPastEnd = true;
+    this.#frames.request();
+  }
+
+  /** Computes one slice per frame, so that the page stays responsive, until there is a moment to play to. */
+  #computeNextSlice(): void {
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return;
+    const result = this.#idleTraffic === 'showing' ? 'nothing' : this.#extendRun(run, shownRun);
+    if (result === 'found') {
+      this.presenter.replanAndShow();
+      this.play('forwards');
+    }
+    if (result === 'nothing') this.#playIdleRoundOrStop(run, shownRun);
+    else this.#frames.request();
+  }
+
+  /** Extends the run by one slice, in the way that suits the pace, and says whether there is more to play. */
+  #extendRun(run: Run, { isFreePlay, board, position, time }: ShownRun): SearchResult {
+    const { pace } = this.presenter.state;
+    if (pace.kind === 'steady') return extendAtSteadyPace(run, pace.rate) ? 'found' : 'nothing';
+    if (!isFreePlay) return searchNextMoment(run, this.presenter.partitionInView());
+    const missingMicros = Math.ceil(time + lookAheadMicros(board, run.timeline) - run.timeline.end.time);
+    if (missingMicros > 0) run.extendBy(missingMicros);
+    this.presenter.visitedPlace = { position, time };
+    return run.timeline.end.time > time ? 'found' : 'nothing';
+  }
+
+  /**
+   * No moment lies ahead. If idle traffic is allowed, plays the next idle fetch, or else the next timer. Otherwise
+   * stops.
+   */
+  #playIdleRoundOrStop(run: Run, shownRun: ShownRun): void {
+    const idleNotice = idleNoticeAt(run, shownRun);
+    const timer = idleNotice.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? idleNotice.scheduled[0];
+    this.#isSearchingPastEnd = false;
+    this.presenter.set({ idleNotice });
+    if (this.#idleTraffic === 'hidden' || timer === undefined || idleNotice.searchedMicros === null) {
+      this.presenter.refresh();
+      this.pause();
+      return;
+    }
+    const end = run.extendToTime(timer.time + IDLE_ROUND_MICROS);
+    this.presenter.replan(end);
+    this.#idleTraffic = 'showing';
+    this.#playback.start(idleRoundSchedule(shownRun, timer.time, end), shownRun, 'forwards');
+    this.#frames.request();
+  }
+}

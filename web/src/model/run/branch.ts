@@ -1,0 +1,77 @@
+// A branch is a run that the user can return to. A run is left behind as a branch when the user acts in its past, or
+// opens another story or a link. A branch is named after the user's first action in it.
+
+import type { Timeline } from '../../engine/timeline';
+import type { ActView, Place } from '../../engine/view';
+import { pageWords } from '../../text/page';
+
+/** Describes a story, without its text. */
+export interface StoryMetadata {
+  /** The name of a shipped story; null for any other. */
+  name: string | null;
+  title: string;
+  summary: string;
+  /** Set if the story is a level of the course. */
+  level?: string;
+  /** The run plays a challenge's solution, so reaching the goal in it does not count. */
+  showsSolution?: boolean;
+}
+
+export interface Branch {
+  id: number;
+  /** The story it started from. */
+  story: StoryMetadata | null;
+  /** The name that the user gave it. */
+  title: string | null;
+  /** The act that created it; null for the unchanged story. */
+  firstAct: Pick<ActView, 'label' | 'time'> | null;
+  /** How many of the user's acts followed the first. */
+  laterActCount: number;
+  /** Where it forked, and from which branch; null for the first run of a story. */
+  forkPoint: ForkPoint | null;
+}
+
+export interface ForkPoint extends Place {
+  /** The id of the parent branch. */
+  from: number;
+}
+
+/** A shipped story is identified by its name. Any other story has no name, and is identified by its metadata object. */
+export function isSameStory(a: StoryMetadata | null, b: StoryMetadata | null): boolean {
+  return a === b || (a?.name != null && a.name === b?.name);
+}
+
+/**
+ * The user's acts after a position, by default all of them. `byHand` is true for an act of the user, false for one of
+ * the story.
+ */
+export function userActsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActView[] {
+  return acts.filter((act) => act.byHand && act.position > position);
+}
+
+export function lastUserAct({ acts }: Timeline): ActView | undefined {
+  return acts.findLast(({ byHand }) => byHand);
+}
+
+/**
+ * Whether the run after a position is worth keeping as a branch: it has acts or captions, or moments that the user has
+ * watched.
+ */
+export function isWorthKeeping(
+  { acts, captions, moments }: Timeline,
+  position: number,
+  furthestShownPosition: number,
+): boolean {
+  const isAhead = (mark: Place) => mark.position > position;
+  const hasWatchedMoments = furthestShownPosition > position && (moments.at(-1)?.position ?? 0) > position;
+  return acts.some(isAhead) || captions.some(isAhead) || hasWatchedMoments;
+}
+
+/**
+ * The metadata of a story after its text was changed. It is a new object, so that `isSameStory` takes it for another
+ * story.
+ */
+export function metadataOfChangedStory(story: StoryMetadata | null): StoryMetadata {
+  if (story !== null && story.name === null) return { ...story };
+  return { name: null, title: pageWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };
+}

@@ -1,0 +1,61 @@
+// Long computations of the engine, written as generators that yield often. `slices.ts` decides at which yields the page
+// may draw. The engine simulates a run in steps, each of which delivers a message, fires a timer or carries out a
+// command.
+
+import { type Engine, isStoryError, type PendingRun, type Session } from '../../engine/engine';
+
+/**
+ * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. If `next()` passes it a deadline
+ * on the clock of `performance.now()`, it may work until then without yielding. If it is cancelled, it frees what it
+ * holds.
+ */
+export type Computation<T = void> = Generator<number, T, number | undefined>;
+
+/** Units of work between two yields. A step costs one unit, plus one for each replica that it changes. */
+export const UNITS_PER_YIELD = 200;
+
+export function runToEnd<T>(computation: Computation<T>): T {
+  for (;;) {
+    const { done, value } = computation.next();
+    if (done) return value;
+  }
+}
+
+/**
+ * Runs a computation on an object in the engine's memory, and frees the object if the computation fails or is
+ * cancelled.
+ */
+export function* freeOnFailure<T extends { free(): void }>(resource: T, computation: Iterable<number>): Computation<T> {
+  let mustFree = true;
+  try {
+    yield* computation;
+    mustFree = false;
+    return resource;
+  } catch (error) {
+    // A `StoryError` reports a mistake in the story. Any other error is taken for a panic, after which nothing can be
+    // freed.
+    mustFree = isStoryError(error);
+    throw error;
+  } finally {
+    if (mustFree) resource.free();
+  }
+}
+
+/** Opens a session on a story. A recording that stands in for the engine has no `startOpening`, and opens at once. */
+export function* openSession(engine: Engine, request: Parameters<Engine['open']>): Computation<Session> {
+  const pending = engine.startOpening?.(...request);
+  return pending === undefined ? engine.open(...request) : (yield* computePending(pending)).finish();
+}
+
+/** Runs a story line (one command) on a copy of the session. `Session.finishAct` then makes the copy the real run. */
+export const playOnCopy = (session: Session, position: number, line: string): Computation<PendingRun> =>
+  computePending(session.startAct(position, line));
+
+const computePending = (pending: PendingRun) => freeOnFailure(pending, advanceToEnd(pending));
+
+function* advanceToEnd(pending: PendingRun): Computation {
+  let deadline: number | undefined;
+  // Both calls return true once nothing is left to compute.
+  const advance = () => (deadline === undefined ? pending.advance(UNITS_PER_YIELD) : pending.advanceUntil(deadline));
+  while (!advance()) deadline = yield pending.progress();
+}

@@ -1,0 +1,66 @@
+// All that the user has done on the page, as plain data that outlives a reload. The page's URL cannot serve for that:
+// it has only the run on screen, and is written with a delay. The saved work has every branch, that is, every version
+// of the run that the user can return to. The names of the fields are a stored format, and must not change.
+
+import type { ActView, Place } from '../../engine/view';
+import { type Branch, lastUserAct, type StoryMetadata } from '../run/branch';
+import type { SavedRun } from '../run/run';
+import type { Intent } from '../store/intent';
+import type { State } from '../store/state';
+
+/** What a branch has besides its story, its fork point and its run. */
+export interface BranchFields extends Pick<Branch, 'id' | 'title'> {
+  /** The user's acts on this branch since it forked from its parent, kept up to date until they leave it. */
+  acts: readonly ActView[];
+  /**
+   * `at` is the position and time at which the user left the branch, and `seen` the furthest position that was shown.
+   */
+  at: Place;
+  seen: number;
+  /** Made by undo. It is a prefix of another branch, so the list of branches omits it. */
+  isPrefix: boolean;
+}
+
+export interface SavedBranch extends BranchFields, SavedRun {
+  /** Where the branch forked from its parent. */
+  parted: Branch['forkPoint'];
+  /**
+   * Indexes into `heads` (a story's name and title) and `texts` (its text) of `SavedBranches`. Most branches share
+   * both.
+   */
+  head: number;
+  text: number;
+}
+
+export interface SavedBranches {
+  heads: (StoryMetadata | null)[];
+  texts: string[];
+  /** In the order in which they were last shown. */
+  all: SavedBranch[];
+  /** Ids: the branch on screen, and the redo stack. */
+  current: number;
+  undone: number[];
+}
+
+export interface SavedWork {
+  format: 1;
+  branches: SavedBranches;
+  /** How the page was set. `draft` is the record in the produce form, not yet sent. */
+  view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft' | 'whatIf'>;
+  /** The user's requests (intents) that were still waiting for the engine, with their `kind` under the name `want`. */
+  waiting: { want: Intent['kind'] }[];
+}
+
+/** Whether the page holds more than a shipped story or untouched free play. */
+export function hasWork({ shownRun, story, branches, queuedActCount }: State): boolean {
+  if (shownRun === null) return false;
+  // Only shipped stories have a name.
+  const isOwnStory = story?.name === null && !shownRun.isFreePlay;
+  return isOwnStory || branches.length > 1 || queuedActCount > 0 || lastUserAct(shownRun.timeline) !== undefined;
+}
+
+/** Only the page itself writes this, so a shallow check is enough. */
+export function isSavedWork(value: unknown): value is SavedWork {
+  const { format, branches } = (value ?? {}) as Partial<SavedWork>;
+  return format === 1 && Array.isArray(branches?.all) && branches.all.some(({ id }) => id === branches.current);
+}

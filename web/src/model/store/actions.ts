@@ -1,0 +1,218 @@
+// Carries out the user's actions: running story lines at the position on screen, undo and redo, and switching to
+// another branch (a version of the run that the user can return to). An action is first computed on a copy of the run,
+// so that an error changes nothing. A long one is computed in slices, between which the page can draw. `presenter`
+// holds the run and the page's state.
+
+import { isStoryError } from '../../engine/engine';
+import type { Place, StoryError } from '../../engine/view';
+import { linesToReadNewPartitions } from '../playback/free_play';
+import { PAUSED } from '../playback/player';
+import { isSameStory, metadataOfChangedStory, type StoryMetadata } from '../run/branch';
+import type { Destination } from '../run/branches';
+import { type Computation, freeOnFailure, runToEnd } from '../run/computation';
+import { openingPlace } from '../run/opening_place';
+import type { PlayedAct, RunSource } from '../run/run';
+import { type OpenResult, prepareRun } from '../run/slices';
+import type { SavedBranch, SavedWork } from '../saved/saved_work';
+import { type Draft, lineOfDraft, nextKey, producerFor, singleRecordDraft } from '../subjects/draft';
+import type { ShownRun } from './state';
+import { engineLists, StorePart } from './store_part';
+
+/**
+ * A line that was run on a copy, with the position and time at which the user acted; or its error (null if there is no
+ * run).
+ */
+type ActResult = { played: PlayedAct; actedAt: Place } | { error: StoryError | null };
+type OnDone = (error: StoryError | null) => void;
+
+export class Actions extends StorePart {
+  /**
+   * Sends one record to a partition, with the produce form's key, value and acks. `losesAnswer` drops the leader's
+   * response.
+   */
+  sendRecord({ board }: ShownRun, partitionName: string, losesAnswer = false): void {
+    const partition = board.partitions.find((partition) => partition.name === partitionName);
+    if (partition === undefined) return;
+    const draft = singleRecordDraft(this.presenter.state.draft, partition);
+    const producer = producerFor(board, draft.acks);
+    const canLoseAnswer = partition.leader !== null && producer !== null;
+    this.produce(draft, losesAnswer && canLoseAnswer ? `lose b${partition.leader}>${producer}\n` : '');
+  }
+
+  /**
+   * Sends the content of the produce form (`draft`) and plays what follows. `linesBefore` run first. An error opens the
+   * form.
+   */
+  produce(draft: Draft, linesBefore = ''): void {
+    const { shownRun, draft: typedDraft } = this.presenter.state;
+    if (shownRun === null || draft.topic === '') return;
+    const consumeLines = linesToReadNewPartitions(shownRun.timeline, shownRun.board, draft.topic);
+    const error = this.act(consumeLines + linesBefore + lineOfDraft(shownRun.board, draft));
+    if (error !== null) this.presenter.updatePanels({ draftError: error, sideOpen: true, tab: 'produce' });
+    else {
+      this.presenter.set({ draft: { ...typedDraft, key: nextKey(draft) }, draftError: null });
+      this.player.play('forwards');
+    }
+  }
+
+  /** Runs a line at the current position. On an error, returns it and changes nothing. */
+  act(line: string): StoryError | null {
+    this.sliceRunner.cancelAction();
+    return this.#applyToRun(runToEnd(this.#runOnCopy(line)));
+  }
+
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being computed. */
+  actInSlices(line: string, onDone: OnDone, onStopped?: () => void): boolean {
+    return this.#computeInSlices(this.#runOnCopy(line), (result) => onDone(this.#applyToRun(result)), onStopped);
+  }
+
+  #computeInSlices<T>(computation: Computation<T>, onDone: (result: T) => void, onStopped?: () => void): boolean {
+    this.sliceRunner.cancelAction();
+    const isStillRunning = this.sliceRunner.start({ kind: 'action', computation, onDone, onStopped });
+    if (isStillRunning) this.player.pause();
+    return isStillRunning;
+  }
+
+  *#runOnCopy(line: string): Computation<ActResult> {
+    const { run, shownRun } = this.presenter;
+    if (run === null || shownRun === null) return { error: null };
+    const waitUntil = timeToAdvanceTo(shownRun);
+    try {
+      const lines = waitUntil === undefined ? line : `run to ${waitUntil}us\n${line}`;
+      const played = yield* run.tryAct(shownRun.position, lines);
+      // Yielding 100 % ends the slice, so that `#applyToRun` gets its own. If the user cancels in between, the copy is
+      // freed.
+      const finalProgressPercent = 100;
+      yield* freeOnFailure(played.copy, [finalProgressPercent]);
+      return { played, actedAt: shownRun };
+    } catch (error) {
+      if (!isStoryError(error)) throw error;
+      return { error };
+    }
+  }
+
+  /** Makes a line that was run on a copy part of the run on screen, and shows its end. */
+  #applyToRun(result: ActResult): StoryError | null {
+    if ('error' in result) return result.error;
+    const { played, actedAt } = result;
+    // The user may have moved to another position while the line was computed.
+    if (this.presenter.shownRun !== actedAt) this.player.goTo(actedAt);
+    const end = this.branches.adoptAct(played);
+    // Show a newly created topic on the stage.
+    const creation = this.presenter.run?.timeline.acts.find((act) => act.position > actedAt.position && act.newTopic);
+    if (creation !== undefined) this.presenter.set({ openPartition: `${creation.newTopic}-0` });
+    this.presenter.furthestPosition = end.position;
+    this.presenter.replanAndShow(end);
+    return null;
+  }
+
+  /** Runs a line from a menu or the stage, and plays what follows. An error reopens the menu. */
+  actAndPlay(line: string): void {
+    const { menu } = this.presenter.state;
+    this.presenter.set({ menu: null });
+    this.actInSlices(line, (error) => {
+      if (error !== null) return this.presenter.set({ menu: menu && { ...menu, error } });
+      this.presenter.set({ menu: null, tab: 'happened', isAddingToSelection: false });
+      this.player.play('forwards');
+    });
+  }
+
+  /** Reruns the story with other controllers. Its expectations were written for the old ones, so they are removed. */
+  setControllers(count: number, combined: boolean): void {
+    const { run, host, state } = this.presenter;
+    if (run === null) return;
+    const text = host.engine.withControllers(host.engine.withoutExpectations(run.story), count, combined);
+    const source = { text, userActsText: run.session.userActsText() };
+    this.rerun(source, metadataOfChangedStory(state.story), 'here', (error) => {
+      const { menu, shownRun } = this.presenter.state;
+      if (menu !== null) this.presenter.set({ menu: { ...menu, error } });
+      else if (shownRun?.isFreePlay) this.player.play('forwards');
+    });
+  }
+
+  /** Goes to another branch; the one on screen is kept. */
+  switchTo(id: number): void {
+    this.#switchBranch(id, () => this.branches.goTo(id), this.branches.timeNeededIn(id));
+  }
+
+  /**
+   * Cancels the action under way, or else goes to just before the last one. The run with that action is kept as a
+   * branch.
+   */
+  undo(): void {
+    if (!this.sliceRunner.cancelAction()) this.#switchBranch(this.branches.undoTarget, () => this.branches.undo());
+  }
+
+  redo(): void {
+    this.#switchBranch(this.presenter.state.branchToRedo, () => this.branches.redo());
+  }
+
+  /**
+   * Computes branch `id` up to `time` if needed, then calls `makeSwitch`, which returns the place and story to show.
+   */
+  #switchBranch(id: number | null, makeSwitch: () => Destination | null, time = 0): void {
+    const switchAndShow = () => {
+      this.player.halt();
+      const destination = makeSwitch();
+      if (destination !== null) this.#showDestination(destination);
+    };
+    const run = this.branches.runOffScreen(id);
+    if (run === undefined) switchAndShow();
+    else this.#computeInSlices(prepareRun(run, time), switchAndShow);
+  }
+
+  /** Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. */
+  rerun({ text, userActsText }: RunSource, story: StoryMetadata, at: 'here' | 'begin', onDone: OnDone): void {
+    const timeOnScreen = () => this.presenter.shownRun?.time ?? 0;
+    const show = (opened: OpenResult) => {
+      if ('error' in opened) return onDone(opened.error);
+      const { run } = opened;
+      this.player.halt();
+      this.presenter.set({ ...this.branches.begin(run, story, { keepsPrevious: true }), problem: null });
+      this.#showDestination({ place: at === 'begin' ? openingPlace(run) : run.extendToTime(timeOnScreen()), story });
+      onDone(null);
+    };
+    this.sliceRunner.open(this.presenter.host, [text, userActsText], show, at === 'here' ? timeOnScreen() : 0);
+  }
+
+  /** Shows what was saved before a reload. `onDone` is told whether the engine could play it. */
+  restore({ branches, view }: SavedWork, onDone: (isRestored: boolean) => void): void {
+    const currentBranch = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
+    const { text: textIndex, byHand: userActsText, at: savedPlace } = currentBranch;
+    const { host } = this.presenter;
+    const show = (opened: OpenResult) => {
+      if ('error' in opened) return onDone(false);
+      opened.run.extendToPosition(savedPlace.position);
+      if (opened.run.timeline.end.position < savedPlace.position) return onDone(false);
+      const destination = this.branches.restore(branches, opened.run);
+      const hasSelection = view.selected !== null;
+      this.presenter.set({ ...engineLists(host.engine), ...view, story: destination.story, sideOpen: hasSelection });
+      if (hasSelection) this.presenter.set({ tab: 'inspector' });
+      this.#showDestination(destination);
+      onDone(true);
+    };
+    this.sliceRunner.open(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
+  }
+
+  /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
+  #showDestination({ place, story }: Destination): void {
+    if (!isSameStory(story, this.presenter.state.story)) {
+      this.presenter.set({ selected: null, alsoSelected: [], openPartition: null, draftError: null, overview: null });
+      if (this.presenter.state.tab === 'inspector') this.presenter.set({ tab: 'happened' });
+    }
+    this.presenter.set({ story, ...PAUSED, menu: null });
+    this.presenter.replanAndShow(place);
+    this.presenter.announce();
+  }
+}
+
+/**
+ * The time to which the run must advance before an act, in µs since the story's `begin` line; undefined if it need not
+ * advance. The user expects an act at the time on screen. In free play and in a challenge, that can be well after the
+ * latest step.
+ */
+export function timeToAdvanceTo({ isFreePlay, lesson, time, board, timeline }: ShownRun): number | undefined {
+  const actsBetweenSteps = isFreePlay || lesson === 'challenge';
+  const isClockPastLastStep = Math.floor(time) > board.time;
+  return actsBetweenSteps && isClockPastLastStep ? Math.floor(time) - timeline.begin.time : undefined;
+}

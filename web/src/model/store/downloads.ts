@@ -1,0 +1,26 @@
+// Tells the user about downloads: a slow one gets a notice, and a failed one a message with *Try again*.
+
+import { withTimeout } from '../../engine/download';
+import { type LazyPart, partMissing } from '../../text/problem';
+import type { Presenter } from './presenter';
+
+/** A download that is quicker than this is not mentioned. */
+const NOTICE_DELAY_MS = 300;
+
+/** Awaits `pending`, the download of a part of the page; null if it fails. `retry` is then what *Try again* does. */
+export type Download = <T>(part: LazyPart, pending: Promise<T>, retry: () => void) => Promise<T | null>;
+
+export function downloadWithNotices(presenter: Presenter): Download {
+  return async (part, pending, retry) => {
+    const noticeTimer = setTimeout(() => !presenter.isClosed && presenter.set({ loadingPart: part }), NOTICE_DELAY_MS);
+    const loaded = await withTimeout(part, pending).catch(() => null);
+    clearTimeout(noticeTimer);
+    if (presenter.isClosed) return null;
+    const { loadingPart, problem } = presenter.state;
+    const isEarlierFailureShown = JSON.stringify(problem) === JSON.stringify(partMissing(part));
+    if (loadingPart === part) presenter.set({ loadingPart: null });
+    if (loaded === null) presenter.showProblem(partMissing(part), retry);
+    else if (isEarlierFailureShown) presenter.set({ problem: null });
+    return loaded;
+  };
+}

@@ -1,0 +1,138 @@
+// An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them
+// all. Times are model time in µs, unless their name says otherwise.
+
+import type { Question } from '../../engine/question';
+import type { ConfigView, LedgerRow, StoryListing } from '../../engine/view';
+import type { Pace } from '../playback/pacing';
+import type { Direction } from '../playback/playback';
+import type { OpenConsole } from '../run/console';
+import type { Draft } from '../subjects/draft';
+import type { Entity } from '../subjects/entity';
+import type { MenuTarget } from '../subjects/target';
+
+/** The tabs of the side panel; `happened` is the event log. */
+export type Tab = 'happened' | 'inspector' | 'why' | 'produce';
+
+/** A rectangle on the screen (px). */
+export type ScreenRect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
+
+/** What was pasted or dropped. An object, so that the same text pasted twice counts twice. */
+export interface PastedContent {
+  content: string | readonly Blob[];
+}
+
+/** The tab of the edit dialog, and whose settings it shows. */
+export interface Editing {
+  tab: 'settings' | 'rules' | 'story';
+  owner: ConfigOwner | null;
+}
+
+/**
+ * The owner of settings. `of` is its name: `b1`, `orders.placed`, `order-service`. An empty topic name means the
+ * cluster's default.
+ */
+export type ConfigOwner = Pick<ConfigView, 'scope' | 'of'>;
+
+/** The ledger panel, which lists what became of every record sent. `part` is its tab. */
+export interface OpenLedger {
+  part: 'records' | 'costs';
+  /** The expanded row. A record is identified, throughout a run, as the `n`-th of its producer. */
+  row: Pick<LedgerRow, 'producer' | 'n'> | null;
+}
+
+export type Intent =
+  | { kind: 'play'; direction: Direction }
+  /** Keeps playing past the end of what has been computed. */
+  | { kind: 'play-past-end' }
+  | { kind: 'pause' }
+  | { kind: 'step' | 'moment'; by: 1 | -1 }
+  /** Goes to the next or previous caption; if there is none, to the next or previous moment. */
+  | { kind: 'next' | 'back' }
+  /** Jumps to a position that has been computed. */
+  | { kind: 'go'; position: number; time?: number }
+  /** Computes the run up to a time past its end, and jumps there. */
+  | { kind: 'go-past-end'; time: number }
+  /** Jumps to a time or a caption, written as in the element's attribute `at`. */
+  | { kind: 'at'; at: string }
+  /** Jumps to this many ms of playback from the start. */
+  | { kind: 'scrub'; wallMs: number }
+  | { kind: 'start' | 'end' }
+  | { kind: 'faster' | 'slower' }
+  | { kind: 'pace'; pace: Pace }
+  /** With `add`, toggles the entity within the current selection. */
+  | { kind: 'select'; entity: Entity | null; add?: boolean }
+  /** The next click adds to the selection, as with Shift. For touch screens. */
+  | { kind: 'select-more' }
+  | { kind: 'ask'; question: Question }
+  /** Opens the menu of `target` beside the rectangle `at`; a null target closes it. */
+  | { kind: 'menu'; target: MenuTarget | null; at?: ScreenRect | null }
+  /** Opens the form of a menu entry; null returns to the list. */
+  | { kind: 'menu-form'; key: string | null }
+  | { kind: 'menu-input'; key: string; value: string }
+  /** Runs a story line at the current position. */
+  | { kind: 'act'; line: string }
+  /** Runs the story again with another number of controllers. */
+  | { kind: 'controllers'; count: number; combined: boolean }
+  | { kind: 'console'; view: OpenConsole | null }
+  | { kind: 'console-status'; words: string }
+  | { kind: 'ledger'; open: boolean }
+  | { kind: 'ledger-part'; part: OpenLedger['part'] }
+  /** Expands the ledger's row for a producer's `n`-th record and selects `record`, if any; a null row collapses it. */
+  | { kind: 'ledger-row'; row: OpenLedger['row']; record: Entity | null }
+  /** A branch is a version of the run that the user can return to. It is given by its id. */
+  | { kind: 'switch-branch'; branch: number }
+  | { kind: 'rename-branch'; branch: number; title: string }
+  | { kind: 'undo' | 'redo' }
+  /** Shows this partition's logs. Null closes the logs that are open below the grid of all partitions. */
+  | { kind: 'open-partition'; partition: string | null }
+  /** Scrolls the time line's list of partitions, so that row `first` is at the top. */
+  | { kind: 'lane-rows'; first: number }
+  /** Opens or closes both the side panel and the time line's list of partitions. */
+  | { kind: 'details'; open: boolean }
+  /**
+   * `overview` is the grid of all partitions; `internals` is the stage's layer of offsets, metadata and single
+   * messages.
+   */
+  | { kind: 'overview' | 'internals'; isOn: boolean }
+  /** Starts free play from its beginning, or a variant of it. */
+  | { kind: 'free-play'; text?: string }
+  /** With `losesAnswer`, the network drops the leader's response. */
+  | { kind: 'send-record'; partition: string; losesAnswer?: boolean }
+  /** These three change the produce form, send its record, and open it for a partition. */
+  | { kind: 'draft'; change: Partial<Draft> }
+  | { kind: 'produce' }
+  | { kind: 'produce-to'; partition: string }
+  | { kind: 'story'; listing: StoryListing }
+  | { kind: 'tab'; tab: Tab }
+  | { kind: 'help' | 'metrics' | 'find-story' | 'share'; open: boolean }
+  /** Opens "Can my settings lose a record?"; null closes it. */
+  | { kind: 'find-loss'; request: { paste?: string } | null }
+  | { kind: 'your-cluster'; open: boolean; pasted?: PastedContent }
+  /** Opens a page of the course: '' for its list of levels. Null closes it. */
+  | { kind: 'learn'; page: string | null }
+  /** Opens a story from its text. `level` is its name in the course, if it has one. */
+  | { kind: 'own-story'; text: string; title: string; level?: string }
+  /** Explains the Kafka rule of this name in a pop-up beside `at`; null closes it. */
+  | { kind: 'rule'; rule: { name: string; at: ScreenRect } | null }
+  /** Compares the run with one that has a changed setting; null closes the comparison. */
+  | { kind: 'what-if'; whatIf: WhatIfRequest | null }
+  /** Opens the dialog for settings, rules and story text; null closes it. */
+  | { kind: 'edit'; editing: Editing | null }
+  /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
+  | { kind: 'idle-messages' | 'disk-layer'; isOn: boolean }
+  /** Closes the message or notice on screen. */
+  | { kind: 'dismiss' }
+  | { kind: 'stop-computing' }
+  /** The button of an error message: try again, play anyway, or open another story. */
+  | { kind: 'recover' };
+
+export interface WhatIfRequest {
+  /** Such as `acks=all`; null while the user chooses. */
+  change: string | null;
+  /**
+   * The time (µs) at which both runs are shown. 'shown' is the time of the run on screen, and null the end of the runs.
+   */
+  time: number | 'shown' | null;
+}
+
+export type Send = (intent: Intent) => void;

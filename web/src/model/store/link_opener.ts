@@ -1,0 +1,91 @@
+// Opens shared links. If the user has acted in the run on screen, it is kept as a branch to return to. A bad link
+// leaves it on screen. A link points to the time `at.time` (µs after the story begins). Several steps may share that
+// time, so `at.back` counts back from the last of them. The methods call `beforeShow` once the link is known to be
+// good, before anything changes on screen.
+
+import type { Engine, EngineHost } from '../../engine/engine';
+import type { Place } from '../../engine/view';
+import type { ProblemText } from '../../text/problem';
+import { Run } from '../run/run';
+import type { OpenedLink } from '../saved/link_content';
+import { engineLists, StorePart } from './store_part';
+
+/**
+ * A link that needs more work (about one unit per step; this is ten minutes of a small cluster) opens only if the user
+ * confirms.
+ */
+export const MAX_LINK_WORK_UNITS = 150_000;
+
+export class LinkOpener extends StorePart {
+  open(host: EngineHost, link: OpenedLink, beforeShow: () => void, maxWorkUnits = MAX_LINK_WORK_UNITS): void {
+    const { byHand: userActsText, at, story } = link.content;
+    const isShipped = 'name' in story;
+    const playAnyway = () => this.open(host, link, beforeShow, Number.POSITIVE_INFINITY);
+    this.presenter.afterHandover = null;
+    this.sliceRunner.open(host, [link.text, userActsText, at.time, maxWorkUnits, isShipped], (opened) => {
+      if ('error' in opened) return this.refuse(link.noticeForError(opened.error), playAnyway);
+      beforeShow();
+      this.#checkOutcome(opened.run, link, this.#show(opened.run, link));
+    });
+  }
+
+  /**
+   * Shows a link on a reel (a recording), or returns false if that lacks it. The outcome is checked when the engine has
+   * loaded.
+   */
+  openOnReel(engine: Engine, link: OpenedLink, beforeShow: () => void): boolean {
+    const { byHand: userActsText, at, whatIf } = link.content;
+    if (!link.isUnchanged || userActsText !== '' || whatIf) return false;
+    const run = new Run(engine, link.text);
+    const time = run.timeline.begin.time + at.time;
+    // A reel ends with its story. Only the engine knows what happens after that.
+    if (time >= run.timeline.end.time) return false;
+    const lastPosition = run.positionAtTime(time);
+    // A reel has boards only for some positions, so it may not cover this time.
+    const isInReelGap = run.clampTime(lastPosition, time) < time;
+    if (isInReelGap || !run.session.hasPosition?.(lastPosition - at.back)) return false;
+    beforeShow();
+    const place = this.#show(run, link);
+    this.presenter.afterHandover = { position: place.position, work: (run) => this.#checkOutcome(run, link, place) };
+    return true;
+  }
+
+  /** Puts the link's run and view settings on screen, and returns the place shown. */
+  #show(run: Run, { content, metadata }: OpenedLink): Place {
+    const { engine } = this.presenter.host;
+    const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null, at } = content;
+    const view = { selected, openPartition, idleMessages, diskLayer, whatIf, ...(pace !== null && { pace }) };
+    this.player.halt();
+    this.resetState({ ...engineLists(engine), ...this.branches.begin(run, metadata), ...view, story: metadata });
+    this.presenter.set({ isFromLink: true, ...(selected !== null && { sideOpen: true, tab: 'inspector' }) });
+    this.presenter.replan();
+    const { begin, captions } = run.timeline;
+    // Another version of the engine may have other timing, so the link's caption then locates the moment.
+    const caption = content.engine === engine.engineVersion() ? null : captions.find(({ id }) => id === at.caption);
+    const time = begin.time + at.time;
+    const place = caption ?? { position: Math.max(begin.position, run.positionAtTime(time) - at.back), time };
+    this.presenter.showAt(place);
+    this.prefillDraft();
+    return place;
+  }
+
+  #checkOutcome(run: Run, link: OpenedLink, place: Place): void {
+    const words = link.noticeForOutcome(run.outcomeAt(place).outcome);
+    if (words !== null) this.presenter.showProblem({ kind: 'link', words });
+  }
+
+  /**
+   * Reports a bad link, above the current run if there is one. `playAnyway` opens a link that exceeded the work limit.
+   */
+  refuse(words: ProblemText, playAnyway?: () => void): void {
+    const retry = words.recovery === 'play-anyway' ? playAnyway : undefined;
+    if (this.presenter.run === null) {
+      this.presenter.set(engineLists(this.presenter.host.engine));
+      this.replaceRunWith({ kind: 'link', words }, retry);
+      return;
+    }
+    // Do not offer the first story while a run is on screen.
+    const recovery = words.recovery === 'first-story' ? null : words.recovery;
+    this.presenter.showProblem({ kind: 'link', words: { ...words, recovery } }, retry);
+  }
+}

@@ -1,0 +1,237 @@
+// Holds the page's state and the run on screen. For each position shown, it reads from the run what the panels need:
+// the board, the caption, the time line's lanes (one partition's history each) and the side panel. All changes of the
+// state go through here. A `Place` is a position with its model time. `host` provides the engine or, until that has
+// loaded, a reel.
+
+import type { EngineHost } from '../../engine/engine';
+import { captionAtPosition } from '../../engine/timeline';
+import type { Board, Place, StoryListing } from '../../engine/view';
+import { emptyViewport, type Viewport } from '../../engine/viewport';
+import { spokenMoment } from '../../text/playback';
+import type { Problem } from '../../text/problem';
+import { captionAt, focusAt, hasManyPartitions, userActSinceCaption } from '../playback/grouping';
+import { nextStop, type PlaybackPlan, planPlayback } from '../playback/playback_plan';
+import { wallMsAt } from '../playback/schedule';
+import { consoleOutputOf } from '../run/console';
+import { laneRowsOf, lanesOf } from '../run/lanes';
+import { captionOf, suggestionAt } from '../run/narration';
+import { eventsNeeded, LOG_LINES } from '../run/recent_events';
+import type { Run } from '../run/run';
+import { acksInUse, fitDraft } from '../subjects/draft';
+import { partitionInView } from '../subjects/question';
+import { nodeOf } from '../subjects/target';
+import { initialState, type ShownRun, type SidePanel, type State } from './state';
+
+/** How many of the newest records the ledger lists. */
+const MAX_LEDGER_ROWS = 200;
+
+type DrawnLanes = Pick<ShownRun, 'laneRows' | 'lanes'>;
+
+export class Presenter {
+  #batchDepth = 0;
+  #needsRedraw = false;
+  state: State;
+  run: Run | null = null;
+  /** Where the run's playback slows down, pauses and ends. */
+  plan: PlaybackPlan | null = null;
+  /** The last position of this run that was ever shown. */
+  furthestPosition = 0;
+  #furthestPlace: Place = { position: 0, time: 0 };
+  /** The last place that the user went to. It stays on the time line even if nothing happens there. */
+  visitedPlace: Place | null = null;
+  /**
+   * Work that a reel could not do at a position. The engine does it when it replaces the reel, unless the user has
+   * moved on.
+   */
+  afterHandover: { position: number; work(run: Run): void } | null = null;
+  /** For each problem, the retry that the button in its message runs. */
+  readonly retries = new WeakMap<Problem, (() => void) | undefined>();
+  #cachedLanes: { plan: PlaybackPlan; key: string; drawn: DrawnLanes } | null = null;
+  #cachedSidePanel: SidePanel | null = null;
+  /**
+   * Limits how much of the board is read. The stage soon replaces these rough limits with its own. Compared by
+   * identity.
+   */
+  viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, fields: 8 };
+  isClosed = false;
+
+  constructor(
+    public host: EngineHost,
+    private readonly redraw: (state: State) => void,
+    reducedMotion: boolean,
+  ) {
+    this.state = { ...initialState, reducedMotion };
+  }
+
+  get shownRun(): ShownRun | null {
+    return this.state.shownRun;
+  }
+
+  set(change: Partial<State>): void {
+    this.state = { ...this.state, ...change };
+    this.#needsRedraw = this.#batchDepth > 0;
+    if (this.#batchDepth === 0) this.redraw(this.state);
+  }
+
+  /** Batches all state changes within `work` into one redraw. */
+  batch<T>(work: () => T): T {
+    this.#batchDepth += 1;
+    try {
+      return work();
+    } finally {
+      this.#batchDepth -= 1;
+      if (this.#batchDepth === 0 && this.#needsRedraw) this.set({});
+    }
+  }
+
+  showProblem(problem: Problem, retry?: () => void): void {
+    this.retries.set(problem, retry);
+    this.set({ problem });
+  }
+
+  /**
+   * Rebuilds the playback plan, after the run or the pace has changed, or so that it includes a newly visited place.
+   */
+  replan(visited = this.visitedPlace): void {
+    this.visitedPlace = visited;
+    if (this.run === null) return;
+    this.plan = planPlayback(this.run, this.state.pace, this.partitionInView(), visited);
+    this.state = { ...this.state, draft: fitDraft(this.state.draft, this.run.timeline.partitions) };
+  }
+
+  replanAndShow(place: Place | null = this.shownRun): void {
+    this.replan();
+    if (place !== null) this.showAt(place);
+  }
+
+  /** The name of the partition that the user is looking at. */
+  partitionInView(shownRun: Pick<ShownRun, 'board' | 'focus'> | null = this.shownRun): string | null {
+    const { selected, openPartition } = this.state;
+    return shownRun && (partitionInView(shownRun.board, selected, openPartition, shownRun.focus)?.name ?? null);
+  }
+
+  /** Shows the run at a place. What depends only on the board is reused while the board is the same. */
+  showAt({ position, time }: Place): void {
+    const { run, plan, shownRun: previous } = this;
+    if (run === null || plan === null) return;
+    const { timeline, schedule } = plan;
+    const board = run.board(position, this.viewport);
+    const reusable = previous?.board === board ? previous : null;
+    if (reusable === null) this.#cachedSidePanel = null;
+    if (reusable === null && previous !== null && !plan.isFreePlay) this.#followStoryAcks(previous.board, board);
+    if (position >= this.furthestPosition)
+      [this.furthestPosition, this.#furthestPlace] = [position, { position, time }];
+
+    const readNarration = () => userActSinceCaption(timeline, position) && run.session.narration(position);
+    const narration = reusable ? reusable.narration : readNarration();
+    const narratedCaption = narration && (reusable?.caption ?? captionOf(narration));
+    const focus = narration?.partition ? [narration.partition] : focusAt(timeline, position);
+    const partition = this.partitionInView({ board, focus });
+    const lanes = this.#lanes(run, plan, partition);
+    const recentEvents = reusable?.recentEvents ?? run.session.latestEvents(position, eventsNeeded(timeline, board));
+    this.#cachedSidePanel ??= this.#sidePanel(run, board, partition);
+    const { draft, console, ledger } = this.state;
+    const readLedger = () => run.session.explainLedger(MAX_LEDGER_ROWS, ledger?.row?.producer, ledger?.row?.n);
+    const shownRun: Omit<ShownRun, 'suggestion'> = {
+      ...this.#cachedSidePanel,
+      ...plan,
+      ...lanes,
+      end: plan.end.position < position ? { position, time } : plan.end,
+      board,
+      position,
+      time: Math.max(run.clampTime(position, time), board.time),
+      wallMs: wallMsAt(schedule, { position, time }),
+      furthestWallMs: wallMsAt(schedule, this.#furthestPlace),
+      narration,
+      caption: narratedCaption ?? captionAt(timeline, position),
+      focus,
+      recentEvents,
+      consoleOutput: console && consoleOutputOf(console, run.session, board, timeline.acts),
+      keyPartition: draft.key === '' ? null : (run.session.partitionFor(draft.topic, draft.key) ?? null),
+      ledger: ledger && (reusable?.ledger ?? readLedger()),
+      nextAction: this.#nextAction(plan, position),
+    };
+    this.set({ shownRun: { ...shownRun, suggestion: suggestionAt(run, shownRun) } });
+    // During playback, screen readers also get the narration of the user's act.
+    const { playing, announcement } = this.state;
+    if (narratedCaption !== null && playing === 'forwards' && !announcement.startsWith(narratedCaption.headline))
+      this.set({ announcement: `${narratedCaption.headline} ${narratedCaption.text}` });
+  }
+
+  /** When the story's producer changes its acks, the produce form (`draft`) does so too. */
+  #followStoryAcks(previousBoard: Board, board: Board): void {
+    const acks = acksInUse(board);
+    if (acks !== undefined && acks !== acksInUse(previousBoard)) this.set({ draft: { ...this.state.draft, acks } });
+  }
+
+  #lanes(run: Run, plan: PlaybackPlan, openPartition: string | null): DrawnLanes {
+    const key = `${openPartition} ${this.state.firstLane}`;
+    if (this.#cachedLanes?.plan !== plan || this.#cachedLanes.key !== key) {
+      const laneRows = laneRowsOf(plan.timeline.partitions, openPartition, this.state.firstLane);
+      this.#cachedLanes = { plan, key, drawn: { laneRows, lanes: lanesOf(run, plan.schedule, laneRows) } };
+    }
+    return this.#cachedLanes.drawn;
+  }
+
+  /** Applies a change, if any, and derives the state again at the same place. */
+  refresh(change?: Partial<State>): void {
+    if (change !== undefined) this.set(change);
+    if (this.shownRun !== null) this.showAt(this.shownRun);
+  }
+
+  /** Like `refresh`, for a change of the selection, the question or the open panels. The side panel is read again. */
+  updatePanels(change: Partial<State>): void {
+    this.#cachedSidePanel = null;
+    this.refresh(change);
+    // With many partitions, playback slows down only for the moments of the one in view, so the plan depends on it.
+    const { shownRun } = this;
+    if (shownRun && hasManyPartitions(shownRun.timeline) && shownRun.plannedPartition !== this.partitionInView())
+      this.replanAndShow();
+  }
+
+  /** Describes the moment on screen for screen readers. */
+  announce(): void {
+    if (this.shownRun === null || this.run === null) return;
+    const { position, time, timeline } = this.shownRun;
+    const lines = this.run.session.log(position, 1).filter(({ lastPosition }) => lastPosition === position);
+    this.set({ announcement: spokenMoment(time, captionAtPosition(timeline, position) ?? null, lines) });
+  }
+
+  placeOf(position: number): Place {
+    return { position, time: this.run?.board(position, this.viewport).time ?? 0 };
+  }
+
+  get nextStory(): StoryListing | undefined {
+    const { stories, story } = this.state;
+    const index = stories.findIndex(({ name }) => name === story?.name);
+    return index < 0 ? undefined : stories[index + 1];
+  }
+
+  #nextAction(plan: PlaybackPlan, position: number): ShownRun['nextAction'] {
+    if (nextStop(plan, position) !== null) return 'step';
+    const hasUserActed = plan.timeline.acts.some(({ byHand }) => byHand);
+    return !hasUserActed && (this.state.story?.level || this.nextStory) ? 'story' : 'play-past-end';
+  }
+
+  #sidePanel({ session, timeline }: Run, board: Board, partition: string | null): SidePanel {
+    const { selected, userQuestion, sideOpen, shownRun } = this.state;
+    if (!sideOpen) return { log: [], question: null, answer: null, inspectorContent: null, metrics: [] };
+    // Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again.
+    const lastEventPosition = session.latestEvents(board.position, 1).at(-1)?.position;
+    const isLogUnchanged = shownRun?.timeline === timeline && shownRun.log.at(-1)?.lastPosition === lastEventPosition;
+    const log = isLogUnchanged ? shownRun.log : session.log(board.position, LOG_LINES);
+    const inspectorContent = selected && session.inspect(board.position, this.viewport, selected);
+    // *Why* answers the user's question, else the first one about the selection. Without an answer it explains the high
+    // watermark.
+    let question = userQuestion ?? inspectorContent?.questions[0]?.question ?? null;
+    let answer = question && session.answer(question);
+    if (!answer?.chain.length && partition !== null) {
+      question = { kind: 'high-watermark', partition };
+      answer = session.answer(question);
+    }
+    const server = selected && isServer(selected) ? nodeOf(board, selected) : null;
+    return { log, question, answer, inspectorContent, metrics: server === null ? [] : session.explainMetrics(server) };
+  }
+}
+
+export const isServer = ({ kind }: { kind: string }): boolean => kind === 'broker' || kind === 'controller';

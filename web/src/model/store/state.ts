@@ -1,0 +1,188 @@
+// The page's state. Only the store writes it, in answer to intents (the user's requests). Every panel reads it.
+
+import type {
+  Answer,
+  ExplainedLedger,
+  ExplainedMetric,
+  InspectorContent,
+  LogLine,
+  Narration,
+  Printed,
+  Suggestion,
+} from '../../engine/explain';
+import type { Question } from '../../engine/question';
+import type {
+  ActView,
+  Board,
+  Caption,
+  CommandListing,
+  EventRule,
+  Lanes,
+  RuleListing,
+  StoryError,
+  StoryListing,
+  TimedEvent,
+} from '../../engine/view';
+import type { LazyPart, Problem } from '../../text/problem';
+import type { MomentGroup } from '../playback/grouping';
+import type { Pace } from '../playback/pacing';
+import type { IdleNotice } from '../playback/play_past_end';
+import type { Direction } from '../playback/playback';
+import type { PlaybackPlan } from '../playback/playback_plan';
+import type { Branch, StoryMetadata } from '../run/branch';
+import type { OpenConsole } from '../run/console';
+import type { LaneRows } from '../run/lanes';
+import type { Draft } from '../subjects/draft';
+import type { Entity } from '../subjects/entity';
+import type { FormValues } from '../subjects/menu';
+import type { MenuTarget } from '../subjects/target';
+import type { Editing, OpenLedger, PastedContent, ScreenRect, Tab, WhatIfRequest } from './intent';
+
+/** The content of the panel beside the picture. It is empty while that panel is closed. */
+export interface SidePanel {
+  log: LogLine[];
+  question: Question | null;
+  answer: Answer | null;
+  /** The inspector's content for the selection; null until the engine has loaded. */
+  inspectorContent: InspectorContent | null;
+  /** The metrics of the selected broker or controller. */
+  metrics: ExplainedMetric[];
+}
+
+/** The run at the position on screen. Absent while loading and when the story is broken. */
+export interface ShownRun extends PlaybackPlan, SidePanel {
+  board: Board;
+  position: number;
+  /** Model time (µs), between the time of this position and that of the next. */
+  time: number;
+  /** The playback time (ms on screen since the start) of this position, and of the furthest one that has been shown. */
+  wallMs: number;
+  furthestWallMs: number;
+  /** The partitions that the time line shows, and their lanes (a lane is one partition's history). */
+  laneRows: LaneRows;
+  lanes: Lanes;
+  caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
+  /** The engine's account of what the user's act has led to, if any. `caption` is then made from it. */
+  narration: Narration | null;
+  /** The act that free play offers to try next. */
+  suggestion: Suggestion | null;
+  /** The partitions that the caption or the user's last act is about. */
+  focus: string[];
+  recentEvents: TimedEvent[];
+  /** What the console prints; null while it is closed. */
+  consoleOutput: Printed[] | null;
+  /** Null while the ledger is closed. */
+  ledger: ExplainedLedger | null;
+  /** The partition that the produce form's key hashes to; null without a key. */
+  keyPartition: number | null;
+  /** What *Next* does: play to the next stop, open the next story, or play past the end. */
+  nextAction: 'step' | 'story' | 'play-past-end';
+}
+
+/** A menu that is open: `target` is what was clicked, and `at` the rectangle that the menu appears beside. */
+export interface OpenMenu {
+  target: MenuTarget;
+  at: ScreenRect | null;
+  /** The key of the entry whose form is shown. */
+  formKey: string | null;
+  error: StoryError | null;
+}
+
+/**
+ * The initial values are those before any story is open. A state is never changed: the presenter replaces it by a copy.
+ */
+export class State {
+  stories: StoryListing[] = [];
+  commands: CommandListing[] = [];
+  /** The kinds of traffic that a network fault can be limited to. */
+  trafficKinds: string[] = [];
+  /**
+   * Kafka's rules. `statement` has the text of each rule that an event can cite; `switches` lists the rules that can be
+   * switched off.
+   */
+  rules: { statement: EventRule[]; switches: RuleListing[] } = { statement: [], switches: [] };
+  story: StoryMetadata | null = null;
+  shownRun: ShownRun | null = null;
+  problem: Problem | null = null;
+  /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
+  linkToReproducePanic: string | null = null;
+  playing: Direction | null = null;
+  pace: Pace = { kind: 'event', speed: 1 };
+  /** Tells the user what playback is skipping: a long wait, or a group of moments that are shown as one. */
+  skipNotice: { waitMicros: number | null; group: MomentGroup | null } | null = null;
+  /** Tells the user that playback has reached the end of the run, and that nothing happens for a while. */
+  idleNotice: IdleNotice | null = null;
+  /** The user has played or moved in this story. */
+  hasInteracted = false;
+  /** A story that is not shipped was opened at the end of its setup. */
+  isOpenedAtSetup = false;
+  isFromLink = false;
+  selected: Entity | null = null;
+  /** Brokers and controllers selected in addition to `selected`, so that one act applies to all. */
+  alsoSelected: readonly Entity[] = [];
+  /** The next process that is chosen on the stage is selected as well, instead of opening its menu. */
+  isAddingToSelection = false;
+  /** The user's question, which replaces the default one. */
+  userQuestion: Question | null = null;
+  /** The partition that the user chose to look at. */
+  openPartition: string | null = null;
+  /** How far the time line's list of partitions is scrolled, in rows. */
+  firstLane = 0;
+  /** Whether the time bar is expanded to show its lanes, and whether the panel beside the picture is open. */
+  lanesOpen = false;
+  sideOpen = false;
+  /** Whether the overview of all partitions is shown; null until the user chooses. */
+  overview: boolean | null = null;
+  /** Whether the stage shows its layer of offsets, metadata and single messages. */
+  internals = false;
+  menu: OpenMenu | null = null;
+  /** What was put into menus' forms; it stays when a menu closes. */
+  formValues: FormValues = {};
+  console: OpenConsole | null = null;
+  /** The rule whose popover is open, and its anchor. */
+  rule: { name: string; at: ScreenRect } | null = null;
+  ledger: OpenLedger | null = null;
+  /** The versions of the run that the user can return to, including the one on screen. */
+  branches: Branch[] = [];
+  /** The ids of the branch on screen, and of the one of the same story that was shown before it. */
+  currentBranch: number | null = null;
+  comparedBranch: number | null = null;
+  /** The first act that undo removes. One click may have run several acts, which are undone together. */
+  actToUndo: ActView | null = null;
+  branchToRedo: number | null = null;
+  /** The record in the produce form. */
+  draft: Draft = { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' };
+  draftError: StoryError | null = null;
+  tab: Tab = 'happened';
+  helpOpen = false;
+  metricsOpen = false;
+  /** Set while the dialog that searches for a lost record is open. `paste` has pasted settings to search with. */
+  lossSearch: { paste?: string } | null = null;
+  finderOpen = false;
+  /** The requested page of the course: '' for its list of levels, or the name of a level to open. Null if closed. */
+  coursePage: string | null = null;
+  /** "Your cluster" is shown in the place of the stage. */
+  clusterOpen = false;
+  pasted: PastedContent | null = null;
+  /** Set while the run is compared with a changed one, in the place of the stage. */
+  whatIf: WhatIfRequest | null = null;
+  shareOpen = false;
+  /** The open dialog for editing the settings or the story's text. Null if it is closed. */
+  editing: Editing | null = null;
+  /** Whether the stage draws heartbeats and empty fetches, and whether it marks how far each log is flushed. */
+  idleMessages = false;
+  diskLayer = false;
+  reducedMotion = false;
+  /** An intent is waiting for a download. */
+  isWaitingForDownload = false;
+  /** How many of the intents that wait for the engine are acts. */
+  queuedActCount = 0;
+  /** The part of the page that is being downloaded while the user waits. */
+  loadingPart: LazyPart | null = null;
+  /** The progress of a long computation; null if there is none. */
+  progressPercent: number | null = null;
+  /** The text for screen readers. It changes on a step, a pause and a stop, and with the narration. */
+  announcement = '';
+}
+
+export const initialState = new State();

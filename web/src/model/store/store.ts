@@ -1,0 +1,465 @@
+// The only writer of the page's state. It passes each intent (a request of the user) to the part that handles it:
+// - The presenter holds the state and the run. A run is a story with the user's acts; its session is its instance in
+//   the engine.
+// - The player moves through the run.
+// - Branches are the versions of the run that the user can return to, such as the one before an undo.
+// - The slice runner splits a long computation into slices, between which the page can draw.
+// - The handover queues the intents that a reel cannot serve, until the engine has loaded and takes over.
+// While a reel stands in for the engine, `host.reel` is defined. After a panic the run is rebuilt.
+
+import type { Engine, EngineHost } from '../../engine/engine';
+import type { Suggestion } from '../../engine/explain';
+import type { Place, StoryError } from '../../engine/view';
+import type { Viewport } from '../../engine/viewport';
+import type { Problem, ProblemText } from '../../text/problem';
+import type { Comparison } from '../playback/comparison';
+import { FREE_PLAY } from '../playback/free_play';
+import { adjacentMoment, previousStop } from '../playback/playback_plan';
+import { Player } from '../playback/player';
+import type { StoryMetadata } from '../run/branch';
+import { Branches } from '../run/branches';
+import type { EngineCall, Run, RunSource } from '../run/run';
+import { SliceRunner } from '../run/slices';
+import type { OpenedLink } from '../saved/link_content';
+import { hasWork, type SavedWork } from '../saved/saved_work';
+import { noStorage } from '../saved/tab_storage';
+import { sameEntity } from '../subjects/entity';
+import { Actions } from './actions';
+import { type Download, downloadWithNotices } from './downloads';
+import { Handover } from './handover';
+import type { Intent } from './intent';
+import { LinkOpener } from './link_opener';
+import { Presenter } from './presenter';
+import { openMenu, select, toggleSelected } from './selection';
+import type { ShownRun, State } from './state';
+import { StoryOpener, type StoryRequest } from './story_opener';
+
+export class Store {
+  readonly download: Download;
+  /**
+   * Set while two runs are shown side by side. Play, pause, step and similar intents then go to it instead of the
+   * player.
+   */
+  comparison: Comparison | null = null;
+  /** Sees each intent first, and returns true if it has dealt with it. A lesson changes what some intents mean. */
+  intercept: ((intent: Intent) => boolean) | undefined;
+  /** False in an embed, which must not use the storage of the site around it. */
+  readonly isFullPage: boolean;
+  /** The call during which the engine panicked. */
+  failedCall: EngineCall | null = null;
+  readonly #presenter: Presenter;
+  readonly #player: Player;
+  readonly #branches: Branches;
+  readonly #sliceRunner: SliceRunner;
+  readonly #stories: StoryOpener;
+  readonly #links: LinkOpener;
+  readonly #actions: Actions;
+  readonly #handover: Handover;
+  /** A branch belongs to the host that it was started on, so every host used so far is watched for restarts. */
+  readonly #stopWatchingByHost = new Map<EngineHost, () => void>();
+
+  /** `storage` is for what has to outlive a reload. Only the full page has one. */
+  constructor(
+    host: EngineHost,
+    redraw: (state: State) => void,
+    reducedMotion = false,
+    readonly storage = noStorage,
+  ) {
+    const withPanicRecovery = this.#withPanicRecovery.bind(this);
+    this.#presenter = new Presenter(host, redraw, reducedMotion);
+    this.download = downloadWithNotices(this.#presenter);
+    this.#handover = new Handover(this.#presenter);
+    this.#player = new Player(this.#presenter, withPanicRecovery, () => this.send({ kind: 'play-past-end' }));
+    this.#branches = new Branches(this.#presenter);
+    this.#sliceRunner = new SliceRunner(this.#presenter, withPanicRecovery);
+    const parts = [this.#presenter, this.#player, this.#branches, this.#sliceRunner] as const;
+    this.#stories = new StoryOpener(...parts);
+    this.#stories.isFullPage = this.isFullPage = storage !== noStorage;
+    this.#links = new LinkOpener(...parts);
+    this.#actions = new Actions(...parts);
+    this.#useHost(host);
+  }
+
+  get state(): State {
+    return this.#presenter.state;
+  }
+
+  get engine(): Engine {
+    return this.#presenter.host.engine;
+  }
+
+  /** A hash of the cluster's whole state at the position on screen. */
+  get digest(): string | null {
+    return this.read((run, { shownRun }) => shownRun && run.sessionAt(shownRun.position).digest());
+  }
+
+  get storyText(): string | null {
+    return this.#withPanicRecovery(() => this.#presenter.run?.session.text()) ?? null;
+  }
+
+  /** Whether the story has names from a pasted cluster. They may be put into a link only with the user's consent. */
+  get showsPastedNames(): boolean {
+    return this.read(({ story }) => this.engine.hasPastedNames(story)) ?? false;
+  }
+
+  /**
+   * Calls `query` with the current run. Changes of the state within it cause one redraw. Null while there is no run or
+   * no engine.
+   */
+  read<T>(query: (run: Run, state: State) => T): T | null {
+    const { run, host, state } = this.#presenter;
+    if (run === null || host.reel !== undefined) return null;
+    return this.#withPanicRecovery(() => query(run, state)) ?? null;
+  }
+
+  /** Sets which part of the board the picture needs, and reads that part. */
+  setViewport(viewport: Viewport): void {
+    if (this.#presenter.viewport === viewport) return;
+    this.#presenter.viewport = viewport;
+    this.refresh();
+  }
+
+  refresh(): void {
+    this.#withPanicRecovery(() => this.#presenter.refresh());
+  }
+
+  /** Sets the few fields of the state that come neither from the run nor from an intent. */
+  set(change: Partial<Pick<State, 'stories' | 'linkToReproducePanic' | 'reducedMotion'>>): void {
+    this.#presenter.set(change);
+  }
+
+  /** Opens a story on a reel or in the engine. `at` is a time or the id of a caption. */
+  open(request: StoryRequest, at: string | null = null, host = this.#presenter.host): void {
+    this.#withPanicRecovery(() => {
+      this.#startStoryOn(host);
+      this.#stories.open(request, at);
+    }, host);
+  }
+
+  /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
+  openLink(host: EngineHost, link: OpenedLink): void {
+    this.#withPanicRecovery(() => this.#links.open(host, link, () => this.#startStoryOn(host)), host);
+  }
+
+  /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
+  openLinkOnReel(host: EngineHost, link: OpenedLink): boolean {
+    return this.#presenter.batch(() => this.#links.openOnReel(host.engine, link, () => this.#startStoryOn(host)));
+  }
+
+  refuseLink(words: ProblemText): void {
+    if (this.state.queuedActCount === 0) this.#presenter.set({ isWaitingForDownload: false });
+    this.#withPanicRecovery(() => this.#links.refuse(words));
+  }
+
+  /** Shows the loading notice, unless the engine has taken over already. */
+  awaitEngine(): void {
+    if (this.#presenter.host.reel !== undefined) this.#presenter.set({ isWaitingForDownload: true });
+  }
+
+  /** Reports a failed download. The run on screen stays. */
+  downloadFailed(problem: Problem, retry: () => void): void {
+    this.#presenter.set({ isWaitingForDownload: false, loadingPart: null });
+    this.#presenter.showProblem(problem, retry);
+  }
+
+  /** What the user has done, for storage. Null if nothing would be lost by a reload. */
+  savedWork(): SavedWork | null {
+    const branches = hasWork(this.state) ? this.#withPanicRecovery(() => this.#branches.toSaved()) : null;
+    if (!branches) return null;
+    const { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
+    const view = { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf };
+    // Released versions stored an intent's `kind` under the name `want`, so that name is part of the format.
+    const waiting = this.#handover.queuedActs.map(({ kind, ...fields }) => ({ want: kind, ...fields }));
+    return { format: 1, branches, view, waiting };
+  }
+
+  /** Restores saved work; the engine must have loaded. `onFailed` is called if the engine can no longer replay it. */
+  restore(work: SavedWork, onFailed: () => void): void {
+    const onDone = (isRestored: boolean) => {
+      if (!isRestored) return onFailed();
+      for (const { want: kind, ...fields } of work.waiting) this.#handle({ kind, ...fields } as Intent);
+    };
+    this.#withPanicRecovery(() => this.#actions.restore(work, onDone));
+  }
+
+  /** Runs a line at the current position. Returns its error, if any. */
+  act(line: string): StoryError | null {
+    return this.#withPanicRecovery(() => this.#actions.act(line)) ?? null;
+  }
+
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being computed. */
+  actInSlices(...act: Parameters<Actions['actInSlices']>): boolean {
+    return this.#withPanicRecovery(() => this.#actions.actInSlices(...act)) ?? false;
+  }
+
+  /**
+   * Runs another text and keeps the current run as a branch. Resolves to its error or null. It never resolves if the
+   * user stops it.
+   */
+  rerun(source: RunSource, story: StoryMetadata, at: 'here' | 'begin'): Promise<StoryError | null> {
+    return new Promise((resolve) => this.#withPanicRecovery(() => this.#actions.rerun(source, story, at, resolve)));
+  }
+
+  /** Lets code that is loaded on demand use the presenter and the player, with recovery from panics. */
+  withPlayer(work: (presenter: Presenter, player: Player) => void): void {
+    this.#withPanicRecovery(() => work(this.#presenter, this.#player));
+  }
+
+  send(intent: Intent): void {
+    if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
+    const { problem } = this.state;
+    const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);
+    const precomputedActPlace = this.#handover.placeOfPrecomputedAct(intent);
+    if (retry) {
+      this.#presenter.set({ problem: null });
+      this.#withPanicRecovery(retry);
+    } else if (precomputedActPlace !== null)
+      this.#withPanicRecovery(() => this.#actOnReel(intent, precomputedActPlace));
+    else if (this.#handover.deferUntilDownloaded(intent)) this.#takeOverIfDue();
+    else this.#withPanicRecovery(() => this.#handle(intent));
+  }
+
+  /** The engine has loaded. It takes over from the reel when playback pauses. */
+  engineLoaded(host: EngineHost): void {
+    // Each caller that waited for the engine reports it. A second takeover would drop the acts done after the first.
+    if (this.#presenter.host.reel !== undefined) this.#handover.loadedEngine = host;
+    this.#takeOverIfDue();
+  }
+
+  /**
+   * Called when the reel has loaded precomputed results of free play's first acts. Resends the waiting intents, which
+   * it may now serve.
+   */
+  precomputedActsLoaded(): void {
+    if (this.state.queuedActCount === 0 || !this.state.isWaitingForDownload) return;
+    this.#withPanicRecovery(() => {
+      for (const intent of this.#handover.takeQueue()) this.send(intent);
+    });
+  }
+
+  /**
+   * The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and queued intents are
+   * kept.
+   */
+  engineFailed(problem: Problem): void {
+    const { isWaitingForDownload, actToUndo } = this.state;
+    const hasUserActed = actToUndo !== null;
+    if (isWaitingForDownload || hasUserActed) this.#presenter.set({ problem, isWaitingForDownload: false });
+  }
+
+  close(): void {
+    this.#presenter.isClosed = true;
+    this.#sliceRunner.stop();
+    for (const stopWatching of this.#stopWatchingByHost.values()) stopWatching();
+    this.#player.cancel();
+    this.#branches.free();
+  }
+
+  // ── intents ──
+
+  #handle<Kind extends Intent['kind']>(intent: Intent & { kind: Kind }): void {
+    this.#handlers[intent.kind as Kind](intent, this.state);
+  }
+
+  readonly #handlers: { [Kind in Intent['kind']]: (intent: Intent & { kind: Kind }, state: State) => unknown } = {
+    play: ({ direction }) => this.#player.play(direction),
+    'play-past-end': (_, { shownRun }) => shownRun && this.#player.playPastEnd(),
+    pause: () => this.#player.pause(),
+    step: ({ by }) => this.#player.step(by),
+    moment: ({ by }, { shownRun }) => shownRun && this.#player.goTo(adjacentMoment(shownRun, by)),
+    next: (_, { shownRun }) => shownRun && this.#next(shownRun),
+    back: (_, { shownRun }) => shownRun && this.#player.goTo(previousStop(shownRun)),
+    go: ({ position, time }) => this.#player.goTo({ position, time: time ?? this.#presenter.placeOf(position).time }),
+    'go-past-end': ({ time }) => this.#player.goPastEnd(time),
+    at: ({ at }) => this.#stories.goTo(at),
+    scrub: ({ wallMs }, { shownRun }) => shownRun && this.#player.scrub(shownRun, wallMs),
+    start: () => this.#presenter.run && this.#player.goTo(this.#presenter.run.timeline.begin),
+    end: (_, { shownRun }) => shownRun && this.#player.goTo(shownRun.end),
+    faster: () => this.#player.changePace(1),
+    slower: () => this.#player.changePace(-1),
+    pace: ({ pace }) => this.#player.setPace(pace),
+
+    select: ({ entity, add }, { selected, alsoSelected }) => {
+      if (entity !== null && add) return toggleSelected(this.#presenter, entity);
+      if (entity !== null) this.#presenter.set({ sideOpen: true });
+      const isSelectedAlone = sameEntity(entity, selected) && alsoSelected.length === 0;
+      select(this.#presenter, isSelectedAlone ? null : entity);
+    },
+    'select-more': () => this.#presenter.set({ isAddingToSelection: true, menu: null }),
+    menu: ({ target, at = null }) =>
+      target === null ? this.#presenter.set({ menu: null }) : openMenu(this.#presenter, this.#player, target, at),
+    'menu-form': ({ key }, { menu }) => menu && this.#presenter.set({ menu: { ...menu, formKey: key, error: null } }),
+    'menu-input': ({ key, value }, { formValues, menu }) =>
+      this.#presenter.set({ formValues: { ...formValues, [key]: value }, menu: menu && { ...menu, error: null } }),
+
+    act: ({ line }) => this.#actions.actAndPlay(line),
+    controllers: ({ count, combined }) => this.#actions.setControllers(count, combined),
+    'send-record': ({ partition, losesAnswer }, { shownRun }) =>
+      shownRun && this.#actions.sendRecord(shownRun, partition, losesAnswer),
+    draft: ({ change }, { draft }) => this.#presenter.refresh({ draft: { ...draft, ...change }, draftError: null }),
+    produce: (_, { draft }) => this.#actions.produce(draft),
+    'produce-to': ({ partition: name }, state) => {
+      const found = state.shownRun?.board.partitions.find((partition) => partition.name === name);
+      if (found === undefined) return;
+      const draft = { ...state.draft, topic: found.topic, partition: found.partition };
+      this.#presenter.updatePanels({ draft, openPartition: name, sideOpen: true, tab: 'produce', menu: null });
+    },
+    'switch-branch': ({ branch }) => this.#actions.switchTo(branch),
+    'rename-branch': ({ branch, title }) => this.#branches.rename(branch, title),
+    undo: () => this.#actions.undo(),
+    redo: () => this.#actions.redo(),
+
+    story: ({ listing }) => this.#stories.open({ name: listing.name }),
+    'own-story': (story) => this.#stories.open(story),
+    'free-play': ({ text = FREE_PLAY }) => {
+      this.#player.pausesAtSuggestion = true;
+      this.#stories.open({ text, isFreePlay: true });
+    },
+    'stop-computing': () => this.#stories.stop(),
+    recover: () => this.#stories.startOver(),
+    dismiss: () => this.#presenter.set({ problem: null, idleNotice: null }),
+
+    ask: ({ question }) => this.#presenter.updatePanels({ userQuestion: question, tab: 'why', sideOpen: true }),
+    tab: ({ tab }) => this.#presenter.updatePanels({ tab, sideOpen: true }),
+    details: ({ open }) => this.#presenter.updatePanels({ lanesOpen: open, sideOpen: open }),
+    'open-partition': ({ partition }) => this.#presenter.updatePanels({ openPartition: partition }),
+    'lane-rows': ({ first }) => this.#presenter.refresh({ firstLane: first }),
+    overview: ({ isOn }) => this.#presenter.set({ overview: isOn }),
+    internals: ({ isOn }) => this.#presenter.set({ internals: isOn }),
+    'idle-messages': ({ isOn }) => this.#presenter.set({ idleMessages: isOn }),
+    'disk-layer': ({ isOn }) => this.#presenter.set({ diskLayer: isOn }),
+    console: ({ view }) => this.#presenter.refresh({ console: view, menu: null }),
+    'console-status': ({ words }, { console }) =>
+      console && this.#presenter.set({ console: { ...console, status: words } }),
+    ledger: ({ open }) => this.#presenter.refresh({ ledger: open ? { part: 'records', row: null } : null }),
+    'ledger-part': ({ part }, { ledger }) => ledger && this.#presenter.set({ ledger: { ...ledger, part } }),
+    'ledger-row': ({ row, record }, { ledger, shownRun, selected }) => {
+      // Without its cached content, the ledger is read again, now with this row's history.
+      if (ledger && shownRun)
+        this.#presenter.refresh({ ledger: { ...ledger, row }, shownRun: { ...shownRun, ledger: null } });
+      if (row !== null && !sameEntity(record, selected)) select(this.#presenter, record);
+    },
+
+    rule: ({ rule }) => this.#presenter.set({ rule }),
+    help: ({ open }) => this.#presenter.set({ helpOpen: open }),
+    'find-story': ({ open }) => this.#presenter.set({ finderOpen: open }),
+    learn: ({ page }) => this.#presenter.set({ coursePage: page }),
+    metrics: ({ open }) => this.#setAndPauseIf(open, { metricsOpen: open }),
+    'find-loss': ({ request }) => this.#setAndPauseIf(request !== null, { lossSearch: request }),
+    'your-cluster': ({ open, pasted = null }) => this.#setAndPauseIf(open, { clusterOpen: open, pasted, whatIf: null }),
+    edit: ({ editing }) => this.#setAndPauseIf(editing !== null, { editing, menu: null }),
+    share: ({ open }, { playing }) => this.#setAndPauseIf(open && playing !== null, { shareOpen: open, menu: null }),
+    'what-if': ({ whatIf }, { playing }) =>
+      this.#setAndPauseIf(playing !== null, { whatIf, menu: null, hasInteracted: true }),
+  };
+
+  #setAndPauseIf(shouldPause: boolean, change: Partial<State>): void {
+    if (shouldPause) this.#player.pause();
+    this.#presenter.set(change);
+  }
+
+  /**
+   * The *Next* button does what free play suggests trying, if anything. Otherwise it plays on, or at the end opens the
+   * next story.
+   */
+  #next({ suggestion, nextAction }: ShownRun): void {
+    const { nextStory } = this.#presenter;
+    if (suggestion !== null) this.#followSuggestion(suggestion);
+    else if (nextAction !== 'story') this.#player.next();
+    else if (nextStory !== undefined) this.send({ kind: 'story', listing: nextStory });
+  }
+
+  #followSuggestion({ action }: Suggestion): void {
+    if (action.kind === 'stories') this.send({ kind: 'find-story', open: true });
+    else if (action.kind === 'line') this.send({ kind: 'act', line: action.line });
+    else {
+      // After a record is sent with acks=1, playback must pause for the next suggestion: to crash the leader before it
+      // is copied.
+      if (action.acks === '1') this.#player.pausesAtSuggestion = true;
+      this.send({ kind: 'draft', change: { acks: action.acks } });
+      this.send({ kind: 'send-record', partition: action.partition });
+    }
+  }
+
+  // ── reel and engine ──
+
+  /**
+   * Runs an act that the reel has precomputed, at the position and time that it was computed for, so that the engine
+   * later agrees.
+   */
+  #actOnReel(intent: Intent, place: Place): void {
+    // A queued request to play past the reel's end is dropped, because the act leaves that place.
+    const queued = this.#handover.takeQueue().filter(({ kind }) => kind !== 'play-past-end');
+    this.#player.goTo(place);
+    // Forget the idle seconds that were watched beyond this place, so that they are not kept as a branch.
+    this.#presenter.furthestPosition = place.position;
+    this.#handle(intent);
+    for (const queuedIntent of queued) this.send(queuedIntent);
+    this.#presenter.host.reel?.requestEngine();
+  }
+
+  #useHost(host: EngineHost): void {
+    this.#presenter.host = host;
+    const onRestart = () => {
+      this.#branches.dropSessions();
+      if (host === this.#presenter.host) this.#rebuild();
+    };
+    if (!this.#stopWatchingByHost.has(host)) this.#stopWatchingByHost.set(host, host.onRestart(onRestart));
+  }
+
+  /** Another story is about to be shown, so the intents that wait for the old one are dropped. */
+  #startStoryOn(host: EngineHost): void {
+    this.#useHost(host);
+    this.#handover.loadedEngine = null;
+    this.#handover.takeQueue();
+  }
+
+  #takeOverIfDue(): void {
+    const host = this.#handover.loadedEngine;
+    if (host === null || !this.#handover.isTakeOverDue) return;
+    this.#useHost(host);
+    this.#withPanicRecovery(() => {
+      for (const intent of this.#handover.takeOver(host)) this.#handle(intent);
+    });
+  }
+
+  // ── panics ──
+
+  /** Runs `work` with one redraw at its end. If the engine panics, restarts it, reports that and returns undefined. */
+  #withPanicRecovery<T>(work: () => T, host = this.#presenter.host): T | undefined {
+    try {
+      const result = this.#presenter.batch(work);
+      this.#takeOverIfDue();
+      return result;
+    } catch (error) {
+      if (!host.isPanic(error)) throw error;
+      const position = this.state.shownRun?.position ?? 0;
+      this.failedCall = this.#presenter.run?.failedCall ?? null;
+      host.restart();
+      const rebuilt = this.state.shownRun?.position;
+      if (rebuilt !== undefined)
+        this.#presenter.set({ problem: { kind: 'engine-stopped', position, rebuilt }, linkToReproducePanic: null });
+      return undefined;
+    }
+  }
+
+  /** Builds the run again in a fresh engine, at the place that was shown. */
+  #rebuild(): void {
+    const { run, shownRun, host } = this.#presenter;
+    this.#player.cancel();
+    try {
+      if (run !== null && shownRun !== null) {
+        run.dropSession();
+        run.extendToPosition(shownRun.position);
+        this.#presenter.set({ playing: null, skipNotice: null });
+        const position = Math.min(shownRun.position, run.timeline.end.position);
+        this.#presenter.replanAndShow({ position, time: shownRun.time });
+        return;
+      }
+    } catch (error) {
+      if (!host.isPanic(error)) throw error;
+      this.#presenter.run = null;
+    }
+    this.#stories.replaceRunWith({ kind: 'engine-stopped-for-good' });
+  }
+}

@@ -1,0 +1,53 @@
+// The base class of the parts of the store that open or change a run. `presenter` holds the state, `player` moves
+// through the run, `branches` has the versions of the run that the user can return to, and `sliceRunner` does long
+// computations a piece at a time.
+
+import type { Engine } from '../../engine/engine';
+import type { Problem } from '../../text/problem';
+import type { Player } from '../playback/player';
+import type { Branches } from '../run/branches';
+import type { SliceRunner } from '../run/slices';
+import { acksInUse } from '../subjects/draft';
+import type { Presenter } from './presenter';
+import { initialState, type State } from './state';
+
+/** The fields of the state that come from the engine and do not depend on the story. */
+export function engineLists(engine: Engine): Partial<State> {
+  const rules = { statement: engine.eventRules(), switches: engine.rules() };
+  return { stories: engine.stories(), commands: engine.commands(), trafficKinds: engine.trafficKinds(), rules };
+}
+
+export class StorePart {
+  constructor(
+    protected readonly presenter: Presenter,
+    protected readonly player: Player,
+    protected readonly branches: Branches,
+    protected readonly sliceRunner: SliceRunner,
+  ) {}
+
+  /** Shows an error in place of the run. `retry` is what its button does. */
+  replaceRunWith(problem: Problem, retry?: () => void): void {
+    this.player.halt();
+    this.presenter.set({ shownRun: null, playing: null });
+    this.presenter.showProblem(problem, retry);
+  }
+
+  /**
+   * Resets the state for another story, without a redraw. The engine's lists, the pace and the user's view settings
+   * stay.
+   */
+  protected resetState(change: Partial<State>): void {
+    const { stories, commands, trafficKinds, rules } = this.presenter.state;
+    const { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion } = this.presenter.state;
+    const view = { lanesOpen, sideOpen, internals, idleMessages, diskLayer, pace, reducedMotion };
+    this.presenter.state = { ...initialState, stories, commands, trafficKinds, rules, ...view, ...change };
+  }
+
+  /** Sets the initial values of the produce form, whose content is the draft. */
+  protected prefillDraft(): void {
+    const { draft, shownRun } = this.presenter.state;
+    // Free play leaves the key empty, because records without a key are labelled with letters there.
+    const [key, acks] = shownRun?.isFreePlay ? ['', 'all' as const] : ['ord-1045', acksInUse(shownRun?.board) ?? 'all'];
+    this.presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
+  }
+}

@@ -1,0 +1,123 @@
+// Opens a story by its name or from its text. The parameter `at` says where, like the element's attribute of that name:
+// a time since the story begins (`3.2s`, `450ms`) or the id of a caption. It is resolved to a `Place`, which is a
+// position with its model time.
+
+import type { Place } from '../../engine/view';
+import { pageWords } from '../../text/page';
+import { FREE_PLAY, isFreePlay } from '../playback/free_play';
+import type { StoryMetadata } from '../run/branch';
+import { openingPlace } from '../run/opening_place';
+import type { Run } from '../run/run';
+import type { OpenResult } from '../run/slices';
+import { engineLists, StorePart } from './store_part';
+
+/** A shipped story or a story's text. Null means the first shipped story. */
+export type StoryRequest =
+  | { name: string }
+  | { text: string; title?: string; level?: string; isFreePlay?: true }
+  | null;
+
+export class StoryOpener extends StorePart {
+  /**
+   * The full page opens a story where playback pauses for its first caption. An embed opens at `begin`, which host
+   * pages rely on.
+   */
+  isFullPage = false;
+
+  open(request: StoryRequest, at: string | null = null): void {
+    if (request === null || 'name' in request) {
+      this.#openShipped(request?.name ?? null, at);
+      return;
+    }
+    const { text, title = '', level } = request;
+    this.presenter.set(engineLists(this.presenter.host.engine));
+    if (text === FREE_PLAY || request.isFreePlay) {
+      this.#openText(text, { name: null, title: pageWords.freePlay, summary: '' }, at);
+      this.player.play('forwards');
+      this.presenter.set({ hasInteracted: false });
+    } else this.#openText(text, { name: null, title, summary: '', ...(level !== undefined && { level }) }, at);
+  }
+
+  #openShipped(name: string | null, at: string | null): void {
+    const { engine, storyLibrary } = this.presenter.host;
+    if (storyLibrary?.needsDownload(name)) {
+      this.presenter.set({ isWaitingForDownload: true, loadingPart: 'story' });
+      storyLibrary.requestStory(name);
+      return;
+    }
+    this.presenter.set(engineLists(engine));
+    const { stories } = this.presenter.state;
+    const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
+    if (listing !== undefined) this.#openText(engine.storyText(listing.name), listing, at);
+    else this.replaceRunWith({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
+  }
+
+  #openText(text: string, story: StoryMetadata, at: string | null): void {
+    this.sliceRunner.open(this.presenter.host, [text], (opened) => this.#show(opened, story, at));
+  }
+
+  #show(opened: OpenResult, story: StoryMetadata, at: string | null): void {
+    this.player.halt();
+    const ledger = this.presenter.state.ledger && { ...this.presenter.state.ledger, row: null };
+    if ('error' in opened) {
+      this.branches.leave();
+      this.resetState({ ...this.branches.listed(), story, ledger });
+      this.replaceRunWith({ kind: 'story-broken', message: opened.error.message });
+      return;
+    }
+    const { run } = opened;
+    this.resetState({ ...this.branches.begin(run, story), story, ledger });
+    this.presenter.replan();
+    const requested = at === null ? null : parsePlace(run, at);
+    this.presenter.set({ isOpenedAtSetup: requested === null && story.name === null && !isFreePlay(run.timeline) });
+    this.#showAt(run, requested ?? openingPlace(run, this.isFullPage), at);
+    this.prefillDraft();
+  }
+
+  /** Goes to the place that `at` names in the story on screen. Does nothing if there is no such place. */
+  goTo(at: string): void {
+    const { run } = this.presenter;
+    const place = run && parsePlace(run, at);
+    if (run === null || place === null) return;
+    this.player.goTo(place);
+    this.#showAt(run, place, at);
+  }
+
+  /** A reel (a recording) may lack the exact place. The engine then goes there when it takes over. */
+  #showAt(run: Run, place: Place, at: string | null): void {
+    this.presenter.showAt(place);
+    this.presenter.afterHandover = null;
+    const isExact = run.clampTime(place.position, place.time) === place.time;
+    if (at === null || isExact) return;
+    const showExactly = (run: Run) => this.presenter.showAt(parsePlace(run, at) ?? place);
+    this.presenter.afterHandover = { position: place.position, work: showExactly };
+    this.presenter.host.reel?.requestEngine();
+  }
+
+  /** Cancels the run that is being computed. What is on screen stays. */
+  stop(): void {
+    this.sliceRunner.stop();
+    if (this.presenter.run === null) this.replaceRunWith({ kind: 'opening-stopped' }, () => this.sliceRunner.reopen());
+  }
+
+  /**
+   * After an error, opens the first story. If the error is a panic after which the run could not be rebuilt, opens the
+   * same story.
+   */
+  startOver(): void {
+    const { problem, story } = this.presenter.state;
+    this.#openShipped(problem?.kind === 'engine-stopped-for-good' ? (story?.name ?? null) : null, null);
+  }
+}
+
+/** The place that `at` names. Null if it is neither a time nor the id of a caption. */
+function parsePlace(run: Run, at: string): Place | null {
+  const { begin, end, captions } = run.timeline;
+  const caption = captions.find(({ id }) => id === at);
+  if (caption !== undefined) return caption;
+  const [, number, unit = ''] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
+  if (number === undefined) return null;
+  const microsPerUnit = { ms: 1_000, s: 1_000_000 }[unit] ?? 1;
+  const time = Math.min(end.time, begin.time + Number(number) * microsPerUnit);
+  return { position: run.positionAtTime(time), time };
+}

@@ -1,0 +1,56 @@
+// The draft is the content of the produce form: the records that the user is about to send.
+
+import type { Board, PartitionView } from '../../engine/view';
+import { type ProduceFields, produceLine } from '../../text/story_line';
+import { userTopicsOf } from './partition_name';
+
+export type Acks = '0' | '1' | 'all';
+
+/** It has no producer (`from`), because `producerFor` chooses that when the records are sent. */
+export type Draft = Omit<ProduceFields, 'from' | 'acks'> & { acks: Acks };
+
+/** Fits the draft to a run: a missing topic becomes the first topic, and a missing partition becomes `auto`. */
+export function fitDraft(draft: Draft, partitions: readonly string[]): Draft {
+  const topics = userTopicsOf(partitions);
+  if (!topics.includes(draft.topic)) return { ...draft, topic: topics[0] ?? '', partition: 'auto' };
+  // A number was picked from the list. A string was typed, and is left for the engine to validate.
+  const isGone = typeof draft.partition === 'number' && !partitions.includes(`${draft.topic}-${draft.partition}`);
+  return isGone ? { ...draft, partition: 'auto' } : draft;
+}
+
+/** What the stage's *Send* button sends: one record with the draft's key, value and acks. */
+export function singleRecordDraft(draft: Draft, { topic, partition }: PartitionView): Draft {
+  return { ...draft, topic, partition, count: '', rate: '', headers: '' };
+}
+
+export const lineOfDraft = (board: Board, draft: Draft): string =>
+  produceLine({ ...draft, from: producerFor(board, draft.acks) });
+
+/**
+ * An existing producer to send from: one in a transaction (if acks=all), else an ordinary one, preferably with these
+ * acks.
+ */
+export function producerFor({ producers }: Board, acks: Acks): string | null {
+  // A producer has a `state` only while it is down or paused.
+  const running = producers.filter(({ state }) => state === undefined);
+  const inTransaction = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
+  const ordinary = running.filter(({ transaction }) => transaction === undefined);
+  return (inTransaction ?? ordinary.find((producer) => producer.acks === acks) ?? ordinary[0])?.node ?? null;
+}
+
+/**
+ * The key after the draft was sent. A number at its end rises by the count sent, at the same width: order-009,
+ * order-010.
+ */
+export function nextKey({ key, count }: Draft): string {
+  const sentCount = BigInt(Number.parseInt(count, 10) || 1);
+  return key.replace(/\d+$/, (digits) => String(BigInt(digits) + sentCount).padStart(digits.length, '0'));
+}
+
+/** The acks of the producer that sent last, or else of the first producer. */
+export function acksInUse(board: Board | undefined): Acks | undefined {
+  // A result's `act` is the position at which its record was sent.
+  const lastSendPosition = ({ told: results = [] }: Board['producers'][number]) => results.at(-1)?.act ?? 0;
+  const acks = board?.producers.toSorted((a, b) => lastSendPosition(b) - lastSendPosition(a))[0]?.acks;
+  return (['0', '1', 'all'] as const).find((value) => value === acks);
+}
