@@ -323,7 +323,7 @@ fn server_fact(cluster: &Cluster, id: NodeId, name: &str) -> Option<FactValue> {
         return Some(FactValue::Number(i64::from(cluster.slot(id)?.incarnation) - 1));
     }
     if name == "renamed-logs" {
-        return Some(FactValue::list(&simulation::names::renamed_logs(cluster, &cluster.slot(id)?.disk)));
+        return Some(FactValue::list(simulation::names::renamed_logs(cluster, &cluster.slot(id)?.disk)));
     }
     if cluster.quorum.is_some()
         && let Some(found) = raft::of_member(cluster, id, name)

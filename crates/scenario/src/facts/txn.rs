@@ -17,7 +17,7 @@ pub(super) fn producer_fact(cluster: &Cluster, client: ClientId, name: &str) -> 
         "coordinator" => FactValue::Broker(txn::coordinator(cluster, id).map(|broker| broker.0)),
         "transaction-state" => FactValue::text(at_coordinator()?.state.name()),
         "transaction-epoch" => FactValue::Number(at_coordinator()?.producer.epoch.into()),
-        "transaction-partitions" => FactValue::list(&partition_names(cluster, at_coordinator()?)),
+        "transaction-partitions" => FactValue::list(partition_names(cluster, at_coordinator()?)),
         _ => return None,
     })
 }
