@@ -12,9 +12,10 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
+    # The image pins the compiler, as in the other workflows.
     # As root on Debian, the tests install the Chromium that their pictures were recorded with.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.95.0-bookworm
       options: --init --shm-size=2g
     timeout-minutes: 60
     steps:

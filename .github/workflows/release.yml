@@ -15,11 +15,15 @@ jobs:
     strategy:
       matrix:
         include:
-          - { part: web, runner: ubuntu-24.04 }
-          - { part: cli, runner: ubuntu-24.04 }
-          - { part: cli, runner: ubuntu-24.04-arm }
-          - { part: cli, runner: macos-15 }
+          # A Linux program needs the glibc that it was linked with, or a later one. So it is built on Debian 12.
+          - { part: web, runner: ubuntu-24.04, image: 'rust:1.95.0-bookworm' }
+          - { part: cli, runner: ubuntu-24.04, image: 'rust:1.95.0-bookworm' }
+          - { part: cli, runner: ubuntu-24.04-arm, image: 'rust:1.95.0-bookworm' }
+          - { part: cli, runner: macos-15, image: '' }
     runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.image }}
+    env:
+      RUSTUP_TOOLCHAIN: 1.95.0
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
@@ -28,6 +32,10 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      - if: matrix.image == ''
+        run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
+      - if: matrix.part == 'web'
+        run: apt-get update && apt-get install -y zip
       - run: npm run release -- ${{ matrix.part }} --tag "$GITHUB_REF_NAME"
       - uses: actions/upload-artifact@v5
         with:
