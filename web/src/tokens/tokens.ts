@@ -6,9 +6,7 @@
 /** The number of colours for leader epochs. They repeat after that. */
 export const EPOCH_COLOUR_COUNT = 6;
 
-/** CSS that defines the custom properties, for the style sheet of a shadow root. `--hw-text` is the font size. */
-export const tokens = `
-:host {
+const colours = `
   --hw-paper: light-dark(#fdfcf9, #15181d);
   --hw-raised: light-dark(#f5f3ed, #101317);
   --hw-ink: light-dark(#1b1e24, #eceae4);
@@ -30,6 +28,15 @@ export const tokens = `
   --hw-epoch-4: light-dark(#4c5668, #aab4c5);
   --hw-epoch-5: light-dark(#a33a1d, #f0947a);
   --card: color-mix(in srgb, var(--hw-paper), light-dark(#ffffff, #252a33) 60%);
+`;
+
+/** Safari before 17.5 and Chrome before 123 do not know `light-dark()`. They get the light theme. */
+const lightColours = colours.replace(/light-dark\((#\w+), #\w+\)/g, '$1');
+
+/** CSS that defines the custom properties, for the style sheet of a shadow root. `--hw-text` is the font size. */
+export const tokens = `
+:host {
+  ${colours}
   --hw-font: system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif;
   --hw-mono: ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace;
   --hw-text: max(0.8125rem, 13px);
@@ -37,8 +44,14 @@ export const tokens = `
 }
 :host([theme="light"]) { color-scheme: light; }
 :host([theme="dark"]) { color-scheme: dark; }
+@supports not (color: light-dark(white, black)) {
+  :host, :host([theme]) {
+    color-scheme: light;
+    ${lightColours}
+  }
+}
 @media (forced-colors: active) {
-  :host {
+  :host, :host([theme]) {
     --hw-paper: Canvas;
     --hw-raised: Canvas;
     --hw-ink: CanvasText;
