@@ -8,6 +8,7 @@ import { parseArgs } from 'node:util';
 import { must, root, script } from './command.mjs';
 import { course } from './course.mjs';
 import { engineProfile } from './engine_profile.mjs';
+import { crateNotices, ENGINE_NOTICES } from './licenses.mjs';
 import { keepsEngine, setup } from './setup.mjs';
 import { shippedStories } from './shipped_stories.mjs';
 import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
@@ -24,10 +25,12 @@ export function buildEngine({ quick = false } = {}) {
 /** @param {ReturnType<typeof engineProfile>} profile */
 function compileModules({ name, env }) {
   startWasmBindgenBuild();
-  const crates = ['-p', 'bindings', '-p', 'planner_bindings', '-p', 'loss_bindings'];
-  must('cargo', ['build', '--profile', name, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], env);
+  const crates = ['bindings', 'planner_bindings', 'loss_bindings'].flatMap((crate) => ['-p', crate]);
+  const selection = [...crates, '--target', 'wasm32-unknown-unknown'];
+  must('cargo', ['build', '--profile', name, '--lib', ...selection], env);
   buildWasmTools();
   must(node, ['tools/finish_modules.mjs', name]);
+  writeFileSync(ENGINE_NOTICES, JSON.stringify(crateNotices(selection)));
 }
 
 export function build({ quick = false } = {}) {

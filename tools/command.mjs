@@ -2,9 +2,12 @@
 // repository.
 
 import { spawnSync } from 'node:child_process';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
+export const cargoHome = process.env.CARGO_HOME ?? join(homedir(), '.cargo');
 
 /** An error that the user has to fix, such as a missing program. Only its message is printed, without a stack. */
 export class Stop extends Error {}

@@ -1,21 +1,19 @@
 // @ts-check
 // How Cargo compiles the engine to WebAssembly. The profiles themselves are in Cargo.toml.
 
-import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { output, root } from './command.mjs';
+import { cargoHome, output, root } from './command.mjs';
 
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
 /** Paths that do not depend on where this machine keeps things, so that everybody ships the same bytes. */
 function remapped() {
-  const cargo = process.env.CARGO_HOME ?? join(homedir(), '.cargo');
   // Where rustup's component `rust-src` is installed, the compiler names its files instead of the library's own paths.
   const librarySource = join(output('rustc', ['--print', 'sysroot']) ?? '', 'lib/rustlib/src/rust');
   const commit = output('rustc', ['-vV'])?.match(/^commit-hash: (\w+)/m)?.[1];
   const prefixes = [
-    `${join(cargo, 'registry/src')}=/crates`,
+    `${join(cargoHome, 'registry/src')}=/crates`,
     `${root}=/highwater/`,
     `${librarySource}=/rustc/${commit}`,
   ];

@@ -1,5 +1,6 @@
 // @ts-check
-// The two forms that need no other file: the script `highwater-playground.inline.js`, and the page `highwater.html` around it.
+// The two forms that need no other file: the script `highwater-playground.inline.js`, and the page `highwater.html`
+// around it.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,15 +9,17 @@ import { root } from './command.mjs';
 /**
  * Code that runs only if the file is loaded as a module, and is a comment in a classic script.
  *
- * In a module `await` is an operator, so `/1/` after it is a regular expression, multiplied by 1. In a classic script `await`
- * is a variable, so the first slash divides and the second opens a comment. `false &&` keeps both from being evaluated.
+ * In a module `await` is an operator, so `/1/` after it is a regular expression, multiplied by 1. In a classic script
+ * `await` is a variable, so the first slash divides and the second opens a comment. `false &&` keeps both from being
+ * evaluated.
  * @param {string} code
  */
 const onlyInModule = (code) => `false && await /1/*1; ${code} //*/\n;`;
 
 /**
- * A Vite plugin that turns the IIFE `highwaterExports` into a file which is valid both as a classic script and as a module.
- * Browsers load only classic scripts from `file://`, while importers need the export, which a classic script cannot contain.
+ * A Vite plugin that turns the IIFE `highwaterExports` into a file which is valid both as a classic script and as a
+ * module. Browsers load only classic scripts from `file://`, while importers need the export, which a classic script
+ * cannot contain.
  * @returns {import('vite').Plugin}
  */
 export function scriptAndModule() {
@@ -33,7 +36,9 @@ export function scriptAndModule() {
         'let highwaterScriptUrl = globalThis.document?.currentScript?.src;',
         onlyInModule('highwaterScriptUrl = import.meta.url;'),
         "highwaterScriptUrl ||= globalThis.location?.href ?? '';",
-        `HighwaterPlayground = (() => { 'use strict';\n${script.code}\nreturn highwaterExports.HighwaterPlayground; })();`,
+        "HighwaterPlayground = (() => { 'use strict';",
+        script.code,
+        'return highwaterExports.HighwaterPlayground; })();',
         '}',
         onlyInModule('export { HighwaterPlayground };'),
       ].join('\n');

@@ -6,35 +6,28 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from './build.mjs';
 import { must, output, root, Stop, script } from './command.mjs';
+import { packageDocs } from './package_docs.mjs';
 import { setup } from './setup.mjs';
 
 const folder = join(root, 'dist-package');
 
-/** The repository's manifest, which serves installs from git, without its development parts and with paths from the package. */
+/**
+ * The repository's manifest, which serves installs from git, without its development parts and with paths from the
+ * package.
+ */
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8').replaceAll('dist-package/', ''));
 for (const key of ['private', 'engines', 'files', 'scripts', 'dependencies', 'devDependencies']) delete manifest[key];
 
 export const packedName = `${manifest.name}-${manifest.version}.tgz`;
 
-/** Fills dist-package from the last build. Everything in dist goes in, so whatever the page loads or links to is there. */
+/**
+ * Fills dist-package from the last build. Everything in dist goes in, so whatever the page loads or links to is there.
+ */
 export function assemblePackage() {
   rmSync(folder, { recursive: true, force: true });
-  const sources = {
-    dist: '.',
-    'web/package': '.',
-    LICENSE: 'LICENSE',
-    'docs/embedding.md': 'README.md',
-    'docs/challenges.md': 'challenges.md',
-    'docs/learn.md': 'learn.md',
-    'docs/pictures.md': 'pictures.md',
-    'docs/stories.md': 'stories.md',
-  };
+  const sources = { dist: '.', 'web/package': '.', LICENSE: 'LICENSE' };
   for (const [from, to] of Object.entries(sources)) cpSync(join(root, from), join(folder, to), { recursive: true });
-  // The page on embedding is the README here.
-  for (const page of Object.values(sources).filter((file) => file.endsWith('.md'))) {
-    const file = join(folder, page);
-    writeFileSync(file, readFileSync(file, 'utf8').replaceAll('](embedding.md', '](README.md'));
-  }
+  for (const { name, text } of packageDocs()) writeFileSync(join(folder, name), text);
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
   for (const config of ['web/one_file.config.mjs', 'web/cli.config.mjs']) {
     must(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--config', config, '--logLevel', 'warn']);

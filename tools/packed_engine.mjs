@@ -5,7 +5,9 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import SevenZip from '7z-wasm';
 
-/** The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). Matches may be long (fb). */
+/**
+ * The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). Matches may be long (fb).
+ */
 const METHOD = '-m0=LZMA2:d=2m:lc=4:pb=0:fb=273';
 
 /** @param {string} name */
@@ -26,7 +28,8 @@ export function packedEngine() {
 async function packed() {
   const module = readFileSync(built('engine_bg.wasm'));
   const hash = createHash('sha256').update(module).update(METHOD).digest('hex');
-  const [file, stamp] = [built('engine_bg.wasm.xz'), built('.packed-from')];
+  const file = built('engine_bg.wasm.xz');
+  const stamp = built('.packed-from');
   if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== hash) {
     const { FS, callMain } = await SevenZip({ print() {} });
     FS.writeFile('module', module);

@@ -1,12 +1,13 @@
 // @ts-check
-// `npm run release` writes the files of a release to dist-release, then installs and runs them outside the checkout. Nothing is
-// published. `npm run release -- web` and `-- cli` make one part; docs/publishing.md lists the files.
+// `npm run release` writes the files of a release to dist-release, then installs and runs them outside the checkout.
+// Nothing is published. `npm run release -- web` and `-- cli` make one part; docs/publishing.md lists the files.
 
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { must, output, root, Stop, script } from './command.mjs';
+import { crateNotices, NOTICES_FILE, noticesText } from './licenses.mjs';
 import { oneFilePage } from './one_file.mjs';
 import { packElement, packedName } from './package.mjs';
 import { setup } from './setup.mjs';
@@ -29,14 +30,16 @@ function web() {
 
 /** The command line for this machine. `HIGHWATER_CLI` names a program to pack in place of a release build. */
 function cli() {
+  const selection = ['-p', 'cli', '--features', 'lab'];
   const given = process.env.HIGHWATER_CLI;
   if (given === undefined) {
     const env = { CARGO_TARGET_DIR: join(root, 'target') };
-    must('cargo', ['build', '--release', '--locked', '-p', 'cli', '--features', 'lab'], env);
+    must('cargo', ['build', '--release', '--locked', ...selection], env);
   }
   const platform = output('rustc', ['--print', 'host-tuple']);
   if (platform === undefined) throw new Stop('rustc is needed to name the platform, and it does not run.');
   const name = stage(`highwater-${version}-${platform}`, { [given ?? 'target/release/highwater']: 'highwater' });
+  writeFileSync(join(staging, name, NOTICES_FILE), noticesText(crateNotices(selection)));
   // Without the variable, the tar of macOS adds a file of metadata beside each file.
   must('tar', ['-czf', join(folder, `${name}.tar.gz`), '-C', staging, name], { COPYFILE_DISABLE: '1' });
 }

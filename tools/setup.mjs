@@ -45,7 +45,7 @@ function checkRust() {
   const rustc = output('rustc', ['--version']);
   if (!rustc || !output('cargo', ['--version'])) {
     throw new Stop(
-      `Rust is needed, ${least} or newer: rustc or cargo is missing or does not run. Install both from https://rustup.rs.`,
+      `Rust ${least} or newer is needed: rustc or cargo is missing or does not run. Install it from https://rustup.rs.`,
     );
   }
   const [, major, minor] = rustc.match(/(\d+)\.(\d+)/).map(Number);

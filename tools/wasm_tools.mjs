@@ -18,10 +18,16 @@ const cargoBuild = [
 ];
 const bindgen = { stamp: 'tools/wasm/target/.bindgen-built', args: cargoBuild };
 const allTools = { stamp: 'tools/wasm/target/.test-tools-built', args: [...cargoBuild, '--features', 'test-tools'] };
-/** `npm test` sets this. The test tools change the features of wasm-bindgen's dependencies, which would be compiled twice. */
+/**
+ * `npm test` sets this. The test tools change the features of wasm-bindgen's dependencies, which would be compiled
+ * twice.
+ */
 const testsFollow = process.env.HIGHWATER_TEST_TOOLS === '1';
 
-/** Returns when the programs are there. If `startWasmBindgenBuild` is still running, Cargo's lock makes this wait for it. */
+/**
+ * Returns when the programs are there. If `startWasmBindgenBuild` is still running, Cargo's lock makes this wait for
+ * it.
+ */
 export function buildWasmTools({ tests = testsFollow } = {}) {
   if (isUpToDate(allTools.stamp, inputs)) return;
   const { stamp, args } = tests ? allTools : bindgen;
@@ -31,7 +37,10 @@ export function buildWasmTools({ tests = testsFollow } = {}) {
   });
 }
 
-/** Builds wasm-bindgen in the background: it is needed only after the engine is compiled. `buildWasmTools` reports errors. */
+/**
+ * Builds wasm-bindgen in the background: it is needed only after the engine is compiled. `buildWasmTools` reports
+ * errors.
+ */
 export function startWasmBindgenBuild() {
   const { stamp, args } = testsFollow ? allTools : bindgen;
   if (isUpToDate(allTools.stamp, inputs) || isUpToDate(stamp, inputs)) return;

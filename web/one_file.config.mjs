@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzip } from 'pako';
 import { defineConfig } from 'vite';
+import { licenseNotices } from '../tools/licenses.mjs';
 import { scriptAndModule } from '../tools/one_file.mjs';
 import { reels } from '../tools/reels/reels.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
@@ -26,7 +27,7 @@ export default defineConfig({
     rolldownOptions: { output: { codeSplitting: false, minify: true } },
   },
   worker: { plugins: () => [noAddressInGlue()] },
-  plugins: [modulesWithin(), noReels(), noAddressInGlue(), scriptAndModule()],
+  plugins: [modulesWithin(), noReels(), noAddressInGlue(), scriptAndModule(), licenseNotices({ inScript: true })],
 });
 
 /** An expression that holds gzipped bytes and gives the stream of their content. */
@@ -52,14 +53,17 @@ function modulesWithin() {
   };
 }
 
-/** There is nothing beside the script, and with the engine at hand a story needs no reel. The story cards are inlined. */
+/**
+ * There is nothing beside the script, and with the engine at hand a story needs no reel. The story cards are inlined.
+ */
 function noReels() {
   return {
     name: 'no-reels',
     async transform(code, id) {
       if (!id.endsWith('/web/src/engine/reel_files.ts')) return undefined;
       const cards = new Map(await reels(`${top}web/engine/`)).get('all.stories');
-      const inlined = `fetch: async (file) => (file === 'all.stories' ? new Response(${unpacking(cards)}).text() : null)`;
+      const text = `new Response(${unpacking(cards)}).text()`;
+      const inlined = `fetch: async (file) => (file === 'all.stories' ? ${text} : null)`;
       const without = code.replace('fetch: fetchReelFile', () => inlined);
       if (without === code) throw new Error('reel_files.ts no longer exports fetchReelFile as expected');
       return { code: without, map: null };

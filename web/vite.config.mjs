@@ -3,6 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig, Visitor } from 'vite';
 import { devServer } from '../tools/dev_server.mjs';
+import { licenseNotices } from '../tools/licenses.mjs';
 import { packedEngine } from '../tools/packed_engine.mjs';
 import { reels } from '../tools/reels/reels.mjs';
 import { siteFiles } from '../tools/site_files.mjs';
@@ -37,6 +38,7 @@ const english = defineConfig({
   plugins: [
     filesBesideTheScript(),
     packedEngine(),
+    licenseNotices(),
     devServer(),
     noAddressInGlue(),
     runtimeWithin(),

@@ -8,10 +8,15 @@ import { gzipSync } from 'node:zlib';
 const CHUNK_BYTES = 1 << 16;
 /** The content has no checksum. */
 const STREAM_FLAGS = Buffer.of(0, 0);
-/** A header of 12 bytes, no optional fields, and the LZMA2 filter with one byte of properties: a dictionary of 64 KiB. */
+/**
+ * A header of 12 bytes, no optional fields, and the LZMA2 filter with one byte of properties: a dictionary of 64 KiB.
+ */
 const BLOCK_HEADER = Buffer.of(2, 0, 0x21, 1, 8, 0, 0, 0);
 
-/** Early releases of Node 20 have no `zlib.crc32`, but a gzip file ends with the CRC-32 and the size. @param {Buffer} bytes */
+/**
+ * Early releases of Node 20 have no `zlib.crc32`, but a gzip file ends with the CRC-32 and the size.
+ * @param {Buffer} bytes
+ */
 const crc32 = (bytes) => gzipSync(bytes).subarray(-8, -4);
 /** Pads to a multiple of four bytes. @param {Buffer} bytes */
 const padded = (bytes) => Buffer.concat([bytes, Buffer.alloc(-bytes.length & 3)]);

@@ -9,11 +9,13 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { fromMarkdown } from 'mdast-util-from-markdown';
 import { GifReader } from 'omggif';
+import { oneFilePage } from '../../../tools/one_file.mjs';
 import { generators } from '../docs/generators.mjs';
 import { installPackage } from '../docs/installed.mjs';
 import { story } from '../docs/pages.mjs';
 import { configurationOf } from '../docs/sites.mjs';
 import { shell } from '../docs/tools.mjs';
+import { linksOf } from './links.mjs';
 
 const project = installPackage();
 const installed = join(project, 'node_modules/highwater-playground');
@@ -248,5 +250,31 @@ test('the README sets each generator up as its test site does', () => {
     assert.equal(copy, ` \`copy ${join(assets, 'highwater')}\` `);
     for (const [, , code = ''] of script.matchAll(/(``|`)(.+?)\1/g))
       assert.ok(configurationOf(name).includes(code.trim()), `${name}: ${code}`);
+  }
+});
+
+test('no page of the package has a dead link', () => {
+  const links = linksOf(installed);
+  assert.ok(links.some(({ file, link }) => file === 'README.md' && link.startsWith('stories.md')));
+  assert.deepEqual(
+    links.filter(({ isAlive }) => !isAlive),
+    [],
+  );
+});
+
+test('the site, the one-file script and highwater.html carry the notices of what they bundle', () => {
+  const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const packages = Object.keys(dependencies).map((name) => (name === 'lit' ? 'lit-html' : name));
+  const crates = ['wasm-bindgen', 'serde', 'talc', 'regex-lite', 'The Rust standard library'];
+  const script = readFileSync(join(installed, 'highwater-playground.inline.js'), 'utf8');
+  const site = readFileSync(join(installed, 'LICENSES.txt'), 'utf8');
+  // The one-file forms hold the engine with gzip, and so have no xz decoder.
+  assert.match(site, /^xz-decompress .*Igalia/ms);
+  const bundled = [...packages.filter((name) => name !== 'xz-decompress'), ...crates];
+  for (const notices of [site, script, oneFilePage(script)]) {
+    const missing = bundled.filter((name) => !new RegExp(`^${name} .*\\(.+\\)$`, 'm').test(notices));
+    assert.deepEqual(missing, []);
+    // The owners that the packages' own files name.
+    for (const owner of ['Google LLC', 'Alex Crichton']) assert.ok(notices.includes(owner), owner);
   }
 });
