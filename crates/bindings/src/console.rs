@@ -1,7 +1,7 @@
 //! Exports the shell of the page's console, in which the user types Kafka's commands. A shell outlives runs, so each
 //! call is given the session (the current run) and the position on screen (a number of steps).
 
-use view::console::{self, Cursor};
+use view::session::console::{self, Cursor};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

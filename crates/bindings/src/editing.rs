@@ -1,6 +1,6 @@
 //! Completion, highlighting and renaming in a story's text.
 
-use view::editing;
+use view::story::editing;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

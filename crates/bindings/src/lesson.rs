@@ -1,6 +1,6 @@
 //! Exports the questions that a story asks the user, and the state of its challenge (a goal that the engine judges).
 
-use view::lesson;
+use view::session::lesson;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 

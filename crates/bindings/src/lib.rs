@@ -22,8 +22,8 @@ pub use opening::{open, start_opening};
 use replication::base::time::Micros;
 use serde::Serialize;
 use simulation::workload::{Workload, WorkloadConfig, fast_forward};
-use view::lane::Columns;
-use view::session_view::{self, SessionView};
+use view::session::{self, SessionView};
+use view::timeline::lane::Columns;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -44,69 +44,69 @@ pub fn engine_version() -> String {
 #[wasm_bindgen]
 #[must_use]
 pub fn commands() -> JsValue {
-    to_js(&view::command::commands())
+    to_js(&view::story::command::commands())
 }
 
 /// Kafka's safety rules that a run may switch off.
 #[wasm_bindgen]
 #[must_use]
 pub fn rules() -> JsValue {
-    to_js(&view::rule::rules())
+    to_js(&view::story::rule::rules())
 }
 
 /// For each kind of event, the rule of Kafka that causes it.
 #[wasm_bindgen(js_name = eventRules)]
 #[must_use]
 pub fn event_rules() -> JsValue {
-    to_js(&view::event_rule::event_rules())
+    to_js(&view::event::rule::event_rules())
 }
 
 /// Every setting of the model.
 #[wasm_bindgen]
 #[must_use]
 pub fn configs() -> JsValue {
-    to_js(&view::config::configs())
+    to_js(&view::story::config::configs())
 }
 
 /// Every error in a story that can be found without running it.
 #[wasm_bindgen(js_name = findErrors)]
 #[must_use]
 pub fn find_errors(text: &str) -> JsValue {
-    to_js(&session_view::find_errors(text))
+    to_js(&session::find_errors(text))
 }
 
 /// Runs a story with its expectations and all invariants, and returns its recorded output. Throws a `StoryError`.
 #[wasm_bindgen(js_name = checkStory)]
 pub fn check_story(text: &str) -> Result<String, JsValue> {
-    view::check::check_story(text).map_err(|error| to_js(&error))
+    view::story::check::check_story(text).map_err(|error| to_js(&error))
 }
 
 /// The story with one setting changed for the process `owner`, or for all brokers and the controller if that is empty.
 /// Throws a `StoryError`.
 #[wasm_bindgen(js_name = withSetting)]
 pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, JsValue> {
-    session_view::with_setting(text, owner, name, value).map_err(|error| to_js(&error))
+    session::with_setting(text, owner, name, value).map_err(|error| to_js(&error))
 }
 
 /// The story with its `expect` and `show` lines and its questions commented out.
 #[wasm_bindgen(js_name = withoutExpectations)]
 #[must_use]
 pub fn without_expectations(text: &str) -> String {
-    session_view::without_expectations(text)
+    session::without_expectations(text)
 }
 
 /// Every kind of moment (a step worth showing). The time line refers to a kind by its index in this list.
 #[wasm_bindgen(js_name = momentKinds)]
 #[must_use]
 pub fn moment_kinds() -> JsValue {
-    to_js(&view::read_timeline::moment_kinds())
+    to_js(&view::timeline::read::moment_kinds())
 }
 
 /// The kinds of traffic that a story can name after a connection, as in `b2>b1:fetch` (broker 2's fetches to broker 1).
 #[wasm_bindgen(js_name = trafficKinds)]
 #[must_use]
 pub fn traffic_kinds() -> JsValue {
-    strings_to_js(&view::command::traffic_kinds())
+    strings_to_js(&view::story::command::traffic_kinds())
 }
 
 /// The engine's benchmark: produces at a steady rate for `seconds` of model time. Returns the number of steps.

@@ -1,7 +1,7 @@
 //! Opens a story, or applies an act to it: either in one call, or in slices of work so that the page stays responsive.
 
 use js_sys::Reflect;
-use view::session_view::{self, OpenOptions, SessionView, story_error};
+use view::session::{self, OpenOptions, SessionView, story_error};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Performance;
@@ -39,7 +39,7 @@ pub fn start_opening(
         work_limit: work_limit.map(to_u64),
         is_shipped: is_shipped == Some(true),
     };
-    session_view::SessionLoader::new(text, options).map(Opening).map_err(|mistake| to_js(&story_error(&mistake)))
+    session::SessionLoader::new(text, options).map(Opening).map_err(|mistake| to_js(&story_error(&mistake)))
 }
 
 #[wasm_bindgen]
@@ -62,7 +62,7 @@ impl Session {
 /// A story or an act that is being played slice by slice.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Opening(session_view::SessionLoader);
+pub struct Opening(session::SessionLoader);
 
 #[wasm_bindgen]
 impl Opening {

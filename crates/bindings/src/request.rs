@@ -5,7 +5,7 @@
 
 use explain::inspector::Selection;
 use js_sys::Reflect;
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
 use view::why::Question;
 use wasm_bindgen::{JsError, JsValue};
 

@@ -3,8 +3,8 @@
 use explain::narration::{Audience, narrate};
 use explain::{Catalog, Message};
 use replication::base::set::Set;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
 
 use crate::input::read_story;
 use crate::play::{StoryArgs, parse};

@@ -6,9 +6,9 @@ use explain::why::{Step, ask, questions_about};
 use scenario::language::value::{duration, print_duration};
 use scenario::story::Story;
 use view::board::Board;
-use view::session_view::SessionView;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
 use view::timeline::{Place, TimelinePart};
-use view::viewport::Viewport;
 use view::why::Question;
 
 use crate::input::read_story;

@@ -17,7 +17,7 @@ use scenario::runner::{ExecutedLine, Runner, run_to_first_error};
 use scenario::story::{Story, split_recorded, text_lines};
 use scenario::work_budget::WorkBudget;
 use serde::Serialize;
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 use self::outcome::Outcome;
 use self::setting::{Change, Setting};

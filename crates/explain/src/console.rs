@@ -31,7 +31,9 @@ pub struct OutputSpan {
 }
 
 /// Adds the `spans` to a command's output.
-pub fn explain(view::tool_output::Printed { command, output, left_out, done }: view::tool_output::Printed) -> Printed {
+pub fn explain(
+    view::session::tool_output::Printed { command, output, left_out, done }: view::session::tool_output::Printed,
+) -> Printed {
     Printed { command, spans: spans(&output), output, left_out, done }
 }
 

@@ -3,11 +3,11 @@
 //! A `Message` is a sentence, which the caller formats and escapes. A `MessageView` is a Kafka request or response.
 
 use serde::Serialize;
+use view::board::viewport::Viewport;
 use view::board::{MessageKind, MessageView};
+use view::event::message_trace::MessageTrace;
 use view::event::{Event, TimedEvent};
-use view::message_trace::MessageTrace;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::session::SessionView;
 
 use crate::event::{self, LogLine, is_repeated_by};
 use crate::{Arg, Message, ToArg};

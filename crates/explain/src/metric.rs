@@ -1,7 +1,7 @@
 //! Kafka's JMX metrics, each with what it counts.
 
 use serde::Serialize;
-use view::metric::MetricView;
+use view::board::metric::MetricView;
 
 use crate::Message;
 

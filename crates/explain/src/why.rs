@@ -1,4 +1,4 @@
-//! The answers to the user's "Why?" questions, as messages. `view::read_why` finds the causes.
+//! The answers to the user's "Why?" questions, as messages. `view::why::read` finds the causes.
 
 mod capacity;
 mod cause;
@@ -9,8 +9,8 @@ mod transaction;
 
 use replication::base::id::RecordId;
 use serde::Serialize;
-use view::record_name::Names;
-use view::session_view::SessionView;
+use view::ledger::record_name::Names;
+use view::session::SessionView;
 use view::why::{Cause, Question};
 
 use crate::{Message, records};

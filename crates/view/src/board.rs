@@ -1,16 +1,23 @@
 //! The board: a snapshot of the cluster after some number of steps, from which the page draws its stage, the picture of
 //! logs with brokers as rows.
 //!
-//! These are plain data types that are serialised to JSON; `read_board` fills them in. Times are in µs since the
+//! These are plain data types that are serialised to JSON; `read` fills them in. Times are in µs since the
 //! `begin` line of the story (the scenario as text), which ends its set-up. A partition is *open* if the page shows its
 //! records. An *act* is something done to the cluster by the story or the user.
 
+pub mod backlog;
 mod capacity;
 mod group;
+pub mod health;
+pub mod message;
+pub mod metric;
 mod rack;
 mod raft;
+pub mod read;
 mod record;
+pub(crate) mod record_status;
 mod txn;
+pub mod viewport;
 
 use replication::base::id::RecordId;
 use replication::log::record::Record;

@@ -1,6 +1,12 @@
-//! The events of a run, for the event log, the time line and the pacing of playback. `read_event` builds them.
+//! The events of a run, for the event log, the time line and the pacing of playback. `read` builds them.
 //!
 //! A position is a number of simulation steps, and times are in µs. A story line is a command of the scenario language.
+
+pub mod consequence;
+pub mod message_trace;
+pub mod read;
+pub(crate) mod records;
+pub mod rule;
 
 use std::sync::Arc;
 

@@ -5,52 +5,28 @@
 //! that). Times are µs since the `begin` line of the story (the scenario as text), which ends its set-up. Partitions
 //! are named like `orders-0`, brokers like `b1`, controllers like `c1`, and clients by their own names.
 //!
-//! A module `x` defines types, and `read_x` builds them. `session_view` is the entry point.
+//! Each subject defines its types, and its module `read` builds them. `session` is the entry point.
+//!
+//! | module | subject |
+//! | --- | --- |
+//! | `board` | the cluster at one position |
+//! | `event` | what one step changed, and what followed an act |
+//! | `ledger` | what became of each record |
+//! | `timeline` | the whole run: moments, lanes, captions and acts |
+//! | `why` | questions, and the chains of facts that answer them |
+//! | `story` | what needs no run: the shipped stories, commands, settings and the editor's help |
+//! | `session` | an open run, with its console, lessons and tool output |
 
-pub mod act;
-pub mod backlog;
 pub mod board;
-pub mod capacity_fact;
-pub mod check;
-pub mod command;
-pub mod config;
-pub mod consequence;
-pub mod console;
-pub mod editing;
 pub mod event;
-mod event_records;
-pub mod event_rule;
-pub mod group_fact;
-pub mod health;
 mod internal;
 pub mod json;
-pub mod lane;
 pub mod ledger;
-pub mod lesson;
-pub mod txn_fact;
-
-pub mod message_trace;
-pub mod metric;
 pub mod name;
-pub mod raft_fact;
-pub mod read_board;
-pub mod read_event;
-pub mod read_lane;
-pub mod read_ledger;
-pub mod read_message;
-pub mod read_schedule;
-pub mod read_timeline;
-pub mod read_why;
-pub mod record_name;
-mod record_status;
-pub mod rule;
-pub mod session_view;
+pub mod session;
 pub mod story;
-pub mod subjects;
 pub mod time;
 pub mod timeline;
-pub mod tool_output;
-pub mod viewport;
 pub mod why;
 
 #[cfg(test)]

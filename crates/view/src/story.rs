@@ -1,5 +1,11 @@
 //! The list of stories (scenarios as text) that come with Highwater, and errors in a story's text, as plain data.
 
+pub mod check;
+pub mod command;
+pub mod config;
+pub mod editing;
+pub mod rule;
+
 use serde::Serialize;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]

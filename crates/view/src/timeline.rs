@@ -1,11 +1,17 @@
-//! The types of the time line, which the page also uses to pace playback. `read_timeline` fills them in.
+//! The types of the time line, which the page also uses to pace playback. `read` fills them in.
 //!
 //! A story is a scenario as text, and an act is something done to the cluster. A position is a number of steps, a
 //! moment is a step worth showing, and a lane is one partition's row. Times are in µs since the story's `begin`.
 
+pub mod act;
+pub mod lane;
+pub mod read;
+pub mod schedule;
+pub mod subjects;
+
 use serde::Serialize;
 
-use crate::subjects::Subjects;
+use crate::timeline::subjects::Subjects;
 
 /// The time line from some position on. The page already has the earlier part.
 #[derive(Serialize, Clone, PartialEq, Debug)]

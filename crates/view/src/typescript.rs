@@ -4,10 +4,11 @@
 use simulation::observe::{Change, MomentKind};
 use ts_rs::{Config, TS};
 
-use crate::{
-    board::*, command::*, config::*, console::*, event::*, event_rule::*, lane::*, ledger::*, rule::*, story::*,
-    timeline::*,
-};
+use crate::event::rule::*;
+use crate::session::console::*;
+use crate::story::{command::*, config::*, rule::*};
+use crate::timeline::lane::*;
+use crate::{board::*, event::*, ledger::*, story::*, timeline::*};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/view.ts");
 
@@ -118,8 +119,8 @@ fn declarations() -> String {
         LaneOffsets,
         ClientMark,
         Caption,
-        crate::subjects::Subjects,
-        crate::editing::StoryCompletion,
+        crate::timeline::subjects::Subjects,
+        crate::story::editing::StoryCompletion,
         ActView,
         CommandListing,
         MenuListing,
@@ -133,12 +134,12 @@ fn declarations() -> String {
         ConfigValueView,
         StoryListing,
         StoryError,
-        crate::lesson::Ask,
-        crate::lesson::AskAnswer,
-        crate::lesson::Challenge,
-        crate::lesson::ChallengeMove,
-        crate::lesson::Verdict,
-        crate::lesson::GoalState,
+        crate::session::lesson::Ask,
+        crate::session::lesson::AskAnswer,
+        crate::session::lesson::Challenge,
+        crate::session::lesson::ChallengeMove,
+        crate::session::lesson::Verdict,
+        crate::session::lesson::GoalState,
     );
     let signs = scenario::language::sign::Sign::ALL.map(|(_, name)| format!("{name:?}"));
     text.push_str(&format!("\nexport type SignName = {};\n", signs.join(" | ")));

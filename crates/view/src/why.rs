@@ -1,17 +1,23 @@
-//! The questions of "why?" and the facts that answer them. `read_why` finds the facts, and `explain` words them.
+//! The questions of "why?" and the facts that answer them. `read` finds the facts, and `explain` words them.
 //!
 //! An answer is a chain of facts, each of which explains the one before it. It ends in a root cause, or in what will
 //! change the situation. If several causes hold at once, the last fact has branches, each a chain of its own. Times are
 //! durations in µs, counted from the moment of the answer.
 
+pub mod capacity;
+pub mod group;
+pub mod quorum;
+pub mod read;
+pub mod transaction;
+
 use serde::Serialize;
 
 use crate::board::{LinkState, ProcessState};
-use crate::capacity_fact::CapacityFact;
-use crate::group_fact::GroupFact;
 use crate::ledger::{LossCause, SettingValue};
-use crate::raft_fact::QuorumFact;
-use crate::txn_fact::TxnFact;
+use crate::why::capacity::CapacityFact;
+use crate::why::group::GroupFact;
+use crate::why::quorum::QuorumFact;
+use crate::why::transaction::TxnFact;
 
 /// What can be asked about.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]

@@ -7,7 +7,7 @@ use std::mem::discriminant;
 use std::slice;
 
 use view::event::{Event, PlainEvent, TimedEvent};
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 use super::is_internal;
 use crate::{Arg, Message, event};

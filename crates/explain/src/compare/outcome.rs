@@ -7,9 +7,9 @@ use replication::base::sort::sort;
 use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult};
 use simulation::history::History;
 use simulation::ledger::{Fate, Ledger, appends};
+use view::ledger::record_name::Names;
 use view::name;
-use view::record_name::Names;
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 use super::is_internal;
 use crate::message::sentences;

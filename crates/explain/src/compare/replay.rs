@@ -237,7 +237,7 @@ impl<'a> Replay<'a> {
                 self.note(message!("compare-note-no-retry", line));
             }
             if self.rewriter.change.setting == Setting::Copies {
-                let processes = view::act::processes(executed_line, &self.first.history);
+                let processes = view::timeline::act::processes(executed_line, &self.first.history);
                 let mut brokers = processes.iter().filter_map(|name| name.strip_prefix('b')?.parse().ok());
                 if let Some(broker) = brokers.find(|id| holds_copy(self.first, *id) && !holds_copy(&self.runner, *id)) {
                     self.note(message!("compare-note-no-copy", line, broker));

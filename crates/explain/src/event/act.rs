@@ -6,7 +6,7 @@ use replication::message::Request;
 use replication::message::admin::ElectionType;
 use scenario::language::command::{AdminRequest, Command, Line};
 use scenario::language::group::GroupCommand;
-use view::act::{command_name, main_command};
+use view::timeline::act::{command_name, main_command};
 
 use crate::narration::act::{altered_settings, configured_settings, device, link};
 use crate::{Message, ToArg, amount};

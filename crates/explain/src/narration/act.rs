@@ -14,8 +14,9 @@ use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOff
 use scenario::language::txn::TxnCommand;
 use scenario::language::value::{LinksName, purpose_name};
 use simulation::act::{Act, Operation};
-use view::consequence::Kind;
-use view::{name, read_board};
+use view::board;
+use view::event::consequence::Kind;
+use view::name;
 
 use super::caption::{Caption, Rank};
 use super::partition::under_min_isr_sentence;
@@ -193,7 +194,7 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
 /// The connections that a line acts on, as in "between broker 1 and broker 2". `processes` are their ends,
 /// and `name` turns some of those into an argument that the sentence prints as, say, "broker 1 and broker 2".
 pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) -> Option<Message> {
-    Some(match view::act::links(view::act::main_command(line))? {
+    Some(match view::timeline::act::links(view::timeline::act::main_command(line))? {
         LinksName::One(link) => {
             let mut ends = [Vec::from_iter(processes.first().cloned()), Vec::from_iter(processes.last().cloned())];
             if let Command::Each(commands) = &line.command {
@@ -211,7 +212,7 @@ pub fn link(line: &Line, processes: &[String], name: &dyn Fn(&[String]) -> Arg) 
 /// for each connection.
 fn ends_of_all(commands: &[Command]) -> [Vec<String>; 2] {
     let mut ends = [Vec::new(), Vec::new()];
-    for links in commands.iter().filter_map(view::act::links) {
+    for links in commands.iter().filter_map(view::timeline::act::links) {
         let LinksName::One(link) = links else { continue };
         for (names, name) in ends.iter_mut().zip([link.from.to_string(), link.to.to_string()]) {
             if !names.contains(&name) {
@@ -253,7 +254,7 @@ fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
 
 fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     let node = situation.processes.first();
-    let acks_of = |acks| acks_arg(&read_board::acks(acks));
+    let acks_of = |acks| acks_arg(&board::read::acks(acks));
     Some(match command {
         Command::Producer { config, .. } => {
             // `linger` is in ms, and sentences take durations in µs.

@@ -3,9 +3,9 @@
 use replication::base::id::{BrokerId, NodeId};
 use scenario::language::command::Command;
 use simulation::bandwidth::TransferStatus;
-use view::backlog::transfer_bottleneck;
+use view::board::backlog::transfer_bottleneck;
 use view::board::{BacklogView, Outlook, ReplicaRole};
-use view::consequence::{Kind, Reason};
+use view::event::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
 use super::situation::{Situation, broker_of};

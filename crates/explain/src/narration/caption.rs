@@ -1,7 +1,7 @@
 //! `Caption`, a candidate for what the narration shows, and `Rank`, which decides among the candidates.
 
 use scenario::language::sign::Sign;
-use view::subjects::Subjects;
+use view::timeline::subjects::Subjects;
 
 use crate::{Arg, Message};
 

@@ -5,8 +5,8 @@ use replication::base::id::TopicPartition;
 use replication::base::set::Set;
 use simulation::ground_truth::LossCause;
 use simulation::ledger::Ledger;
-use view::consequence::{Consequence, Kind, Reason};
-use view::{name, read_ledger};
+use view::event::consequence::{Consequence, Kind, Reason};
+use view::name;
 
 use super::record::last_name;
 use super::situation::Situation;
@@ -66,7 +66,7 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
     let mut sentences = Vec::new();
     for ((partition, cause), name, records) in groups {
         let partition = partition.map(|id| situation.partition_name(id));
-        let cause = crate::loss::cause(&read_ledger::cause(cause));
+        let cause = crate::loss::cause(&view::ledger::read::cause(cause));
         sentences.push(message!("narration-change-lost", partition, records, exact, name, cause));
     }
     sentences

@@ -18,8 +18,8 @@ mod suggestion;
 mod txn;
 
 use serde::Serialize;
-use view::session_view::SessionView;
-use view::subjects::Subjects;
+use view::session::SessionView;
+use view::timeline::subjects::Subjects;
 
 use self::caption::Caption;
 pub use self::situation::Audience;

@@ -11,7 +11,7 @@ use scenario::language::sign::Sign::{Controller, Isr, Preferred};
 use simulation::cluster::End;
 use simulation::ground_truth::LossCause;
 use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, RoleStatus};
-use view::consequence::{Kind, Reason};
+use view::event::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
 use super::record;

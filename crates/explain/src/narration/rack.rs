@@ -43,10 +43,10 @@ pub fn with_racks(situation: &Situation<'_>, processes: &[String], starts_senten
 
 /// The caption of `split`, and of `isolate` for a rack. The controller's side is the one that can go on.
 pub fn split(situation: &Situation<'_>, sides: &[Vec<NodeName>; 2]) -> Caption {
-    let resolve = |side| view::act::resolve(side, situation.act, situation.session.history());
+    let resolve = |side| view::timeline::act::resolve(side, situation.act, situation.session.history());
     let sides = [resolve(&sides[0]), resolve(&sides[1])];
     let (side, other) = (with_racks(situation, &sides[0], false), with_racks(situation, &sides[1], false));
-    let headline = match view::act::command_name(&situation.act.line) {
+    let headline = match view::timeline::act::command_name(&situation.act.line) {
         "isolate" => message!("narration-isolate", nodes = side),
         _ => message!("narration-split", side, other),
     };
@@ -70,7 +70,7 @@ pub fn add_to(caption: &mut Caption, situation: &Situation<'_>) {
     let racks = named_racks(situation);
     let Some(image) = situation.cluster().metadata().filter(|_| !racks.is_empty()) else { return };
     caption.subjects.signs.push(Racks.name());
-    let is_isolated = view::act::command_name(&situation.act.line) == "isolate";
+    let is_isolated = view::timeline::act::command_name(&situation.act.line) == "isolate";
     if !is_isolated && !matches!(situation.command(), Crash(_) | Stop(_) | Pause(_) | PowerLoss(_) | LoseDisk(_)) {
         return;
     }

@@ -3,7 +3,7 @@
 
 use scenario::language::command::{Command, Group};
 use view::board::{MetadataChange, ProcessState, QuorumView};
-use view::consequence::Kind;
+use view::event::consequence::Kind;
 
 use super::caption::{Caption, Rank};
 use super::situation::Situation;

@@ -17,11 +17,12 @@ use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult};
 use simulation::ledger::loss::Cause;
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
+use view::board;
 use view::board::{LinkState, PartitionView, ProcessState};
-use view::consequence::{Kind, Reason};
-use view::record_name::Names;
-use view::session_view::SessionView;
-use view::{name, read_board, read_ledger};
+use view::event::consequence::{Kind, Reason};
+use view::ledger::record_name::Names;
+use view::name;
+use view::session::SessionView;
 
 use super::capacity;
 use super::caption::{Caption, Rank};
@@ -92,7 +93,7 @@ impl SentRecord {
         let is_answer_lost = acts.iter().rev().take(2).any(|other| {
             matches!(&other.line.command, Command::Lose(LinksName::One(link)) if !link.both_ways)
                 && other.from.time == act.from.time
-                && view::act::processes(other, history).last() == Some(&producer)
+                && view::timeline::act::processes(other, history).last() == Some(&producer)
         });
         let topic = &produce.topic;
         let expected_partition = || {
@@ -127,7 +128,7 @@ impl SentRecord {
     }
 
     fn acks(&self) -> Arg {
-        acks_arg(&read_board::acks(self.acks))
+        acks_arg(&board::read::acks(self.acks))
     }
 
     /// A leader has refused it for lack of in-sync replicas, and still would.
@@ -195,7 +196,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
         Cause::NotCopied { appended_by, .. } if is_only_holder(appended_by) => {
             message!("narration-only-it-had", broker = appended_by.0)
         }
-        cause => crate::loss::cause(&read_ledger::cause(cause)),
+        cause => crate::loss::cause(&view::ledger::read::cause(cause)),
     };
     let headline = match records {
         1 => message!("narration-record-lost", name = last_name(situation, batch)),
@@ -213,7 +214,7 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
         None => Caption::new(Rank::Lost, headline, text, &[]),
     };
     if let Some(acks) = batch.acks.filter(|_| lost.promised && batch.append.is_some()) {
-        caption.text.push(message!("narration-never-finds-out", acks = acks_arg(&read_board::acks(acks))));
+        caption.text.push(message!("narration-never-finds-out", acks = acks_arg(&board::read::acks(acks))));
     }
     Some(Caption { partition: name, ..caption })
 }

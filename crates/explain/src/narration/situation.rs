@@ -12,11 +12,11 @@ use scenario::session::Session;
 use simulation::act::{Act, Operation};
 use simulation::cluster::Cluster;
 use simulation::world::World;
+use view::board::viewport::Viewport;
 use view::board::{Board, PartitionView, ProcessState};
-use view::consequence::{Consequence, Kind, Losses};
+use view::event::consequence::{Consequence, Kind, Losses};
 use view::name;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::session::SessionView;
 
 use super::record::SentRecord;
 
@@ -64,7 +64,7 @@ impl<'a> Situation<'a> {
         if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_narrated) {
             return None;
         }
-        let processes = view::act::processes(act, session.history());
+        let processes = view::timeline::act::processes(act, session.history());
         let record = SentRecord::last_of(view, &acts);
         let (mut consequences, losses) = view.consequences(act.from.position);
         sort_by_key(&mut consequences, |one| (one.kind, one.position, one.partition));
@@ -101,7 +101,11 @@ impl<'a> Situation<'a> {
     pub fn command(&self) -> &'a Command {
         let ExecutedLine { line, from, to, .. } = self.act;
         let is_unlike_story_command = from.time == to.time || matches!(line.command, Command::Consumer { .. });
-        if line.tool.is_some() && is_unlike_story_command { &Command::KafkaTool } else { view::act::main_command(line) }
+        if line.tool.is_some() && is_unlike_story_command {
+            &Command::KafkaTool
+        } else {
+            view::timeline::act::main_command(line)
+        }
     }
 
     pub fn partition(&self, name: &str) -> Option<&PartitionView> {
@@ -177,7 +181,7 @@ fn narrated_acts(session: &Session, audience: Audience) -> Vec<&ExecutedLine> {
     // The page's Heal button also restores the connection's usual latency with a `slow` line, which is not narrated.
     acts.dedup_by(|next, before| match (&before.line.command, &next.line.command) {
         (Command::Heal(healed), Command::Slow { .. }) => {
-            view::act::links(&next.line.command) == Some(healed) && next.from.time == before.from.time
+            view::timeline::act::links(&next.line.command) == Some(healed) && next.from.time == before.from.time
         }
         _ => false,
     });

@@ -4,7 +4,7 @@
 //! it is about.
 
 use view::board::{BottleneckKind, Outlook};
-use view::capacity_fact::{CapacityFact, ResourceUser};
+use view::why::capacity::{CapacityFact, ResourceUser};
 
 use crate::amount::{bytes, rate};
 use crate::message::sentences;

@@ -1,6 +1,6 @@
 //! Messages that say why a consumer group lags, rebalances or cannot commit.
 
-use view::group_fact::GroupFact;
+use view::why::group::GroupFact;
 
 use crate::Message;
 

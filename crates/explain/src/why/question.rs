@@ -5,7 +5,7 @@
 
 use serde::Serialize;
 use view::board::{Board, GroupView, MessageView};
-use view::capacity_fact::CapacityFact;
+use view::why::capacity::CapacityFact;
 use view::why::{Fact, Question};
 
 use super::Records;

@@ -1,6 +1,6 @@
 //! Messages that say why the controller quorum can or cannot decide.
 
-use view::raft_fact::QuorumFact;
+use view::why::quorum::QuorumFact;
 
 use crate::Message;
 

@@ -1,6 +1,6 @@
 //! Messages that say why a transaction waits, or holds back the last stable offset.
 
-use view::txn_fact::TxnFact;
+use view::why::transaction::TxnFact;
 
 use crate::Message;
 

@@ -6,7 +6,7 @@ use explain::{Catalog, Message};
 use scenario::catalog::{STORIES, find};
 use view::event::Event;
 use view::ledger::LedgerCounts;
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 const FREE_PLAY: &str = include_str!("../../../../web/src/model/free_play.story");
 const NO_HARM: &str = "No record is lost or stored twice.";

@@ -28,7 +28,7 @@ fn the_sentence_depends_on_the_value() {
 #[test]
 fn every_field_that_a_description_prints_during_a_move_is_explained() {
     let story = "cluster brokers=3\ntopic t assignment=1,2\nbegin\ncut b3-b1\nreassign t-0 replicas=1,3\nrun 1s";
-    let mut session = view::session_view::SessionView::open(story).unwrap();
+    let mut session = view::session::SessionView::open(story).unwrap();
     let end = session.timeline(0).end.position;
     session.seek(end);
     let output = session.print("describe t").unwrap().remove(0).output;

@@ -3,7 +3,7 @@
 use explain::event::{log, message};
 use explain::{Catalog, Subject};
 use view::event::{Event, OutOfSyncView, TimedEvent};
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 /// The English log of events that all happen in one step.
 fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {

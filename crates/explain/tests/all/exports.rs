@@ -1,7 +1,7 @@
 //! The text export and the sequence diagram.
 
 use explain::{Catalog, export};
-use view::session_view::{SessionView, story_text};
+use view::session::{SessionView, story_text};
 
 /// The diagram of a whole story, with the participants' names in place of their aliases (`n0`, `n1` and so on). With
 /// `routine` it includes the requests that recur in an idle cluster. The lines are in Mermaid's syntax: `a->>b` is a

@@ -3,8 +3,8 @@
 
 use explain::inspector::{Selection, inspect};
 use explain::{Catalog, Message, ToArg};
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
 use view::why::Question;
 
 use crate::catalog::read;
@@ -97,7 +97,7 @@ fn every_protocol_field_has_a_meaning() {
     let mut names = Vec::new();
     for module in ["", "/group", "/raft", "/txn"] {
         for call in ["self.add(", "self.epoch("] {
-            names.extend(literals_after(&format!("crates/view/src/read_message{module}.rs"), call));
+            names.extend(literals_after(&format!("crates/view/src/board/message{module}.rs"), call));
         }
     }
     // The inspector shows these as headings, not as fields.
@@ -107,7 +107,7 @@ fn every_protocol_field_has_a_meaning() {
 
 #[test]
 fn every_timer_has_an_effect() {
-    let names = literals_after("crates/view/src/read_schedule.rs", "(");
+    let names = literals_after("crates/view/src/timeline/schedule.rs", "(");
     assert_eq!(unexplained("timer-effect", "kind", names), [""; 0]);
 }
 

@@ -4,9 +4,9 @@
 use explain::Catalog;
 use explain::ledger::{explain, summary};
 use explain::loss::{cause, remedies};
+use view::board::viewport::Viewport;
 use view::ledger::{LedgerCounts, LossCause, SettingValue};
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::session::SessionView;
 
 use crate::catalog::read;
 
@@ -80,7 +80,7 @@ fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
 
 #[test]
 fn every_setting_that_the_ledger_can_name_has_a_reason() {
-    let source = read("crates/view/src/read_ledger.rs");
+    let source = read("crates/view/src/ledger/read.rs");
     // The names are read from the match arms of `setting_value`. `remedies` drops a setting that has no reason.
     let names = source[source.find("fn setting_value(").unwrap()..]
         .split("=> (\"")

@@ -6,8 +6,8 @@ use explain::why::{Step, ask};
 use explain::{Catalog, Message};
 use scenario::catalog::STORIES;
 use view::board::Board;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
 
 /// Things that a user can select on this board, the view of the cluster that the page shows. Of each replica's records
 /// it takes only the last.

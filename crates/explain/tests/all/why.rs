@@ -3,7 +3,7 @@
 use explain::Catalog;
 use explain::why::{answer, ask};
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
-use view::session_view::SessionView;
+use view::session::SessionView;
 use view::why::{Fact, Question, ReplicaPosition};
 
 /// The sentence for one cause. The question does not affect it.

@@ -1,9 +1,9 @@
 //! The board, which is the snapshot of the cluster that the page draws: pagination of large clusters, and the state of
 //! brokers, replicas and consumers. Each test plays a story, a scenario as text (see docs/stories.md). Times are in µs.
 
+use view::board::viewport::Viewport;
 use view::board::{Board, PartitionView, ReplicaView, RoleStatus};
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::session::{SessionView, story_text};
 
 const LARGE: &str = "
 cluster brokers=3
@@ -250,7 +250,7 @@ fn of_an_internal_topic_only_the_partitions_in_use_are_shown() {
     let expected = ["t-0", "__consumer_offsets-24", "u-0"];
     assert_eq!(session.timeline(0).partitions, expected);
     assert!(session.board(end, &Viewport::default()).partitions.iter().map(|partition| &partition.name).eq(expected));
-    let lane = &session.lanes(&view::lane::Columns { edges: Vec::new(), per_mark: 1 }, &[2], &[]).lanes[0];
+    let lane = &session.lanes(&view::timeline::lane::Columns { edges: Vec::new(), per_mark: 1 }, &[2], &[]).lanes[0];
     assert_eq!((lane.partition, lane.bands[0].leader), (2, Some(2)));
 }
 

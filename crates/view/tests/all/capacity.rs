@@ -3,10 +3,10 @@
 //! Each test plays a story, a scenario as text (see docs/stories.md); the board is the cluster's snapshot at one time.
 //! The expected figures follow from the story's amounts. Each predicted time is compared with the rest of the run.
 
+use view::board::viewport::Viewport;
 use view::board::{BacklogView, Board, Bottleneck, BottleneckKind, MessageKind, Outlook};
-use view::capacity_fact::CapacityFact;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::session::SessionView;
+use view::why::capacity::CapacityFact;
 use view::why::{Cause, Fact, Question};
 
 const SECOND: i64 = 1_000_000;

@@ -1,7 +1,7 @@
 //! Completion, renaming and the other edits of a story, a scenario as text (see docs/stories.md).
 //! Renaming replaces the names that were pasted from a real cluster with neutral ones.
 
-use view::editing::{complete, has_pasted_names, summary, with_controllers, with_replaced_names};
+use view::story::editing::{complete, has_pasted_names, summary, with_controllers, with_replaced_names};
 
 #[test]
 fn completion_proposes_commands_keys_values_and_the_names_declared_above() {
@@ -67,7 +67,7 @@ fn names_are_replaced_in_a_story_as_people_type_it() {
     let typed = "cluster brokers=2 RACKS = east, west\r\nGiven Topic “secret” # secret\r\ngiven partition secret-0 replicas=1\r\nrestore";
     let (story, _) = with_replaced_names(typed, "");
     assert!(has_pasted_names(typed) && !["secret", "east", "west"].iter().any(|name| story.contains(name)), "{story}");
-    assert_eq!(view::session_view::find_errors(&story), []);
+    assert_eq!(view::session::find_errors(&story), []);
 }
 
 #[test]

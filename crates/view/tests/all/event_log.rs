@@ -1,7 +1,7 @@
 //! Windows of the event log (its last so many events), and the order of events within one step of the simulation.
 
 use view::event::Event;
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 const STORY: &str = "\
 cluster brokers=3

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use serde::Serialize;
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::{SessionView, story_text};
 use view::why::Question;
 
 #[track_caller]

@@ -5,9 +5,9 @@
 //! A record is "promised" if its producer reported success. `session.board` is also called just to seek to a position.
 
 use view::board::Board;
+use view::board::viewport::Viewport;
 use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, ProducerResult, RemovalCause, SettingValue};
-use view::session_view::{SessionView, stories, story_text};
-use view::viewport::Viewport;
+use view::session::{SessionView, stories, story_text};
 
 const ALL_RECORDS: usize = 10_000;
 

@@ -1,9 +1,9 @@
 //! The trace of the messages between two positions (numbers of steps) of a run: each once, with how it ended.
 
 use view::board::MessageKind;
-use view::message_trace::MessageTrace;
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::event::message_trace::MessageTrace;
+use view::session::{SessionView, story_text};
 
 /// Opens one of the stories that come with Highwater, and returns it with the positions of its beginning and its end.
 fn open(name: &str) -> (SessionView, u64, u64) {

@@ -1,7 +1,7 @@
 //! Events and answers about idempotent producers: duplicates, gaps in sequence numbers, and epoch bumps.
 
 use view::event::{Event, TimedEvent};
-use view::session_view::{SessionView, story_text};
+use view::session::{SessionView, story_text};
 use view::why::{Fact, ProducerFaultView, Question};
 
 /// Opens one of the stories (scenarios) that come with Highwater, and returns it with its events.

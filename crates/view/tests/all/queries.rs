@@ -5,10 +5,10 @@
 //! the whole run, from position 0 on.
 
 use simulation::observe::field::{Fields, Value};
+use view::board::viewport::Viewport;
 use view::board::{Board, ReplicaRole};
 use view::event::{Event, PlainEvent};
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::session::{SessionView, story_text};
 use view::why::{Fact, Question};
 
 const PARTITION: &str = "orders.placed-0";

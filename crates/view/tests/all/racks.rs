@@ -1,10 +1,10 @@
 //! Racks and network splits on the board, the snapshot of the cluster that the page draws.
 //! A rack's controls are the commands that the user can run on it. `heal` ends a cut of the network.
 
+use view::board::viewport::Viewport;
 use view::board::{Board, RackState};
 use view::ledger::ProcessEnd;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::session::SessionView;
 
 fn open() -> SessionView {
     SessionView::open("cluster brokers=4 racks=eu-1,b,eu-1,b\ntopic t assignment=1,2,3\nbegin").unwrap()

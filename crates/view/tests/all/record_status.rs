@@ -1,9 +1,9 @@
 //! Names of records, and their marks (such as lost or duplicated) at producers, at consumers and in logs.
 //! Each test plays a story, a scenario as text (see docs/stories.md), and reads the board, the cluster's snapshot.
 
+use view::board::viewport::Viewport;
 use view::board::{Board, RecordMark, SendResult};
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::session::{SessionView, story_text};
 
 const THREE_BROKERS: &str =
     "cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproducer shop acks=1\n";

@@ -3,7 +3,7 @@
 //! A `say` line is a caption. A `focus` line after it names what to look at, including signs: details of the page's
 //! picture, such as the ISR.
 
-use view::session_view::{SessionView, find_errors};
+use view::session::{SessionView, find_errors};
 use view::timeline::{Caption, TimelinePart};
 
 fn timeline(cluster: &str, lines: &str) -> TimelinePart {

@@ -4,11 +4,11 @@
 //! activity such as sending, which its `sign` names. A position is a number of steps, and times are in µs. The
 //! time line calls the violation of an invariant a "finding".
 
-use view::lane::{ClientMark, Columns, Lanes};
-use view::read_timeline::moment_kinds;
-use view::session_view::{SessionView, story_text};
+use view::board::viewport::Viewport;
+use view::session::{SessionView, story_text};
+use view::timeline::lane::{ClientMark, Columns, Lanes};
+use view::timeline::read::moment_kinds;
 use view::timeline::{ScheduledEvent, TimelinePart};
-use view::viewport::Viewport;
 
 const SET_UP: &str = "\
 # A world to look at.

@@ -4,10 +4,10 @@
 //! A story is a scenario as text, and an answer is a chain of facts in which each explains the one before it.
 //! Times are in µs.
 
+use view::board::viewport::Viewport;
 use view::board::{Board, LinkState, ProcessState};
 use view::event::Event;
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::session::{SessionView, story_text};
 use view::why::{Cause, ElectionReason, Fact, NotElectedReason, Question};
 
 const PARTITION: &str = "orders.placed-0";

@@ -1,7 +1,7 @@
 //! Answers to "why?" about consumer groups lead to the cause that the story (a scenario as text) has set up.
 
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
 use view::why::Question;
 
 /// Consumer `a` of group `g` reads `t-0`, and has committed offset 0. `b` has not subscribed. Broker 2 coordinates.

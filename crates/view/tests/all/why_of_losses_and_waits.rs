@@ -1,11 +1,11 @@
 //! Answers to "why?" in small stories (scenarios as text, see docs/stories.md): a batch that lingers, a record that is
 //! lost with its leader, a fetch that does not arrive. `hold` keeps a connection's messages back. Times are in µs.
 
+use view::board::viewport::Viewport;
 use view::board::{LinkState, ProcessState};
 use view::event::Event;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
-use view::session_view::{SessionView, story_text};
-use view::viewport::Viewport;
+use view::session::{SessionView, story_text};
 use view::why::{Fact, Question};
 
 /// Plays these lines on three brokers, of which broker 1 leads `t-0`, and seeks to the end.

@@ -1,8 +1,8 @@
 //! "Why?" in a cluster with a controller quorum.
 
-use view::raft_fact::QuorumFact;
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
+use view::why::quorum::QuorumFact;
 use view::why::{Cause, Fact, Question};
 
 /// Plays these lines of a story (see docs/stories.md) on three brokers and three controllers, and seeks to the end.

@@ -1,9 +1,9 @@
 //! Answers to "why?" and the ledger (what became of each record) in stories with transactions.
 //! A story is a scenario as text; see docs/stories.md. In one, `hold` keeps a connection's messages back.
 
-use view::session_view::SessionView;
-use view::txn_fact::TxnFact::{self, *};
-use view::viewport::Viewport;
+use view::board::viewport::Viewport;
+use view::session::SessionView;
+use view::why::transaction::TxnFact::{self, *};
 use view::why::{Fact, Question};
 
 /// Broker 1 leads `t-0`, broker 2 coordinates, and `p` has written one record in an open transaction.

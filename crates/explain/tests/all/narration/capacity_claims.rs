@@ -57,7 +57,7 @@ impl Checker<'_> {
                     && cluster
                         .partitions()
                         .iter()
-                        .all(|id| view::read_board::hosted_partition(cluster, broker().unwrap(), *id).is_none())
+                        .all(|id| view::board::read::hosted_partition(cluster, broker().unwrap(), *id).is_none())
             }
             "recovering-why" => cluster.brokers().any(|(id, _)| {
                 let size = cluster.log_recovery(id).map(|recovery| recovery.bytes);
@@ -99,7 +99,7 @@ impl Checker<'_> {
                 self.line.contains("throttle=") && !self.requests.contains(&Api::AlterPartitionReassignments)
             }
             "throttle-not-set-why" => brokers.iter().all(|id| {
-                view::backlog::throttle(cluster, *id).is_none() || !cluster.metadata().unwrap().is_active(*id)
+                view::board::backlog::throttle(cluster, *id).is_none() || !cluster.metadata().unwrap().is_active(*id)
             }),
             // A line for a rack takes one step per broker, and is narrated from the first on.
             "bandwidth-text" => named().any(|id| gives_limit(message, "rate", cluster.limits(id).network)),

@@ -2,7 +2,7 @@
 //! and regression tests of single sentences. Leaders, ISRs and times follow from Kafka's defaults.
 
 use explain::narration::{Action, Audience, Narration, Suggestion, narrate, suggest};
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 use super::{ENGLISH, english, narration_at};
 

@@ -5,7 +5,7 @@
 
 use simulation::chooser::draw;
 use view::board::{Board, ProcessState};
-use view::command::{ArgKind, ArgListing, CommandListing, commands};
+use view::story::command::{ArgKind, ArgListing, CommandListing, commands};
 
 /// Seeded random choices.
 pub struct Dice {

@@ -11,7 +11,7 @@ use std::sync::LazyLock;
 
 use explain::narration::{Audience, Narration, narrate};
 use explain::{Catalog, Message};
-use view::session_view::SessionView;
+use view::session::SessionView;
 
 static ENGLISH: LazyLock<Catalog> = LazyLock::new(Catalog::english);
 

@@ -302,7 +302,7 @@ impl Oracle {
 }
 
 fn is_stopping(cluster: &Cluster, broker: BrokerId) -> bool {
-    let process = cluster.slot(NodeId::Broker(broker)).and_then(view::read_board::as_broker);
+    let process = cluster.slot(NodeId::Broker(broker)).and_then(view::board::read::as_broker);
     process
         .is_some_and(|it| it.lifecycle.state == replication::broker::lifecycle::BrokerState::PendingControlledShutdown)
 }

@@ -10,10 +10,10 @@ use explain::narration::{Action, Narration, Suggestion, suggest};
 use explain::{Arg, Message};
 use replication::base::id::TopicPartition;
 use simulation::observe::MomentKind;
-use view::command::CommandListing;
+use view::board::viewport::Viewport;
 use view::ledger::{Fate, LedgerRow};
-use view::session_view::SessionView;
-use view::viewport::Viewport;
+use view::session::SessionView;
+use view::story::command::CommandListing;
 
 use super::claims::{Checker, headline, short_id, words};
 use super::menus::{Dice, offered, random_act};

@@ -1,0 +1,177 @@
+//! The viewport: which partitions and messages the page can show.
+//!
+//! Only these are read, so the cost of a board (the snapshot that the page draws) depends on the screen and not on the
+//! cluster. A small cluster is returned whole. A larger one is paginated: it has a summary of each topic, and the
+//! visible rows. A row is a partition of an expanded topic; rows are numbered across topics. A partition is open if its
+//! logs are shown.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use replication::base::config::TopicConfig;
+use replication::base::id::TopicPartition;
+use replication::base::set::Set;
+use replication::log::metadata_record::PartitionRegistration;
+use replication::quorum::image::MetadataImage;
+
+use crate::board::TopicView;
+use crate::board::health::Health;
+use crate::name;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Viewport {
+    /// How many of the newest records to include for each replica of an open partition.
+    pub records: usize,
+    /// Clusters with more partitions than this are paginated.
+    pub pagination_threshold: usize,
+    /// The visible rows of a paginated cluster.
+    pub rows: Range<usize>,
+    /// Partitions whose logs are shown, wherever their rows are.
+    pub open_partitions: Vec<String>,
+    /// Topics whose partitions have rows.
+    pub expanded_topics: Vec<String>,
+    /// Only partitions whose name contains this. A filter expands all topics.
+    pub name_filter: String,
+    /// Only partitions that are offline, under min ISR or under-replicated. This also expands all topics.
+    pub unhealthy_only: bool,
+    /// Include heartbeats and empty fetches.
+    pub routine_messages: bool,
+    /// How many fields of each message to include.
+    pub max_fields: usize,
+    /// The key of the message that is open in the inspector. It is never filtered out, and has all its fields.
+    pub selected_message: Option<String>,
+}
+
+impl Default for Viewport {
+    fn default() -> Self {
+        Viewport {
+            records: 16,
+            pagination_threshold: 40,
+            rows: 0..0,
+            open_partitions: Vec::new(),
+            expanded_topics: Vec::new(),
+            name_filter: String::new(),
+            unhealthy_only: false,
+            routine_messages: true,
+            max_fields: 8,
+            selected_message: None,
+        }
+    }
+}
+
+/// A partition that the board includes.
+#[derive(Debug)]
+pub struct VisiblePartition<'a> {
+    pub id: TopicPartition,
+    /// Its entry in the controller's metadata.
+    pub record: &'a Arc<PartitionRegistration>,
+    /// `None` if its topic is collapsed or a filter hides it.
+    pub row: Option<u32>,
+    /// Whether its logs are shown.
+    pub open: bool,
+}
+
+/// The partitions that the board includes, in topic order, and the topic summaries of a paginated cluster.
+#[derive(Default, Debug)]
+pub struct VisiblePartitions<'a> {
+    pub partitions: Vec<VisiblePartition<'a>>,
+    pub topics: Vec<TopicView>,
+    pub partition_count: u32,
+    /// Makes `has` true for every partition.
+    everything: bool,
+}
+
+impl<'a> VisiblePartitions<'a> {
+    /// For listing all messages: every partition counts as visible, but none is listed.
+    pub fn everything() -> VisiblePartitions<'a> {
+        VisiblePartitions { everything: true, ..VisiblePartitions::default() }
+    }
+
+    /// The partitions that the viewport shows. A small cluster omits the `unused` partitions of internal topics, and a
+    /// paginated one lists them under their topic.
+    pub fn choose(
+        image: &'a MetadataImage,
+        viewport: &Viewport,
+        unused: &Set<TopicPartition>,
+    ) -> VisiblePartitions<'a> {
+        let open: Vec<TopicPartition> =
+            viewport.open_partitions.iter().filter_map(|name| name::find_partition(image, name)).collect();
+        let mut visible =
+            VisiblePartitions { partition_count: image.partitions.len() as u32, ..VisiblePartitions::default() };
+        if image.partitions.len() - unused.len() <= viewport.pagination_threshold {
+            visible.partitions = image
+                .partitions
+                .iter()
+                .filter(|(id, _)| !unused.contains(*id))
+                .zip(0..)
+                .map(|((id, record), row)| VisiblePartition {
+                    id: *id,
+                    record,
+                    row: Some(row),
+                    open: open.contains(id),
+                })
+                .collect();
+            visible.partition_count = visible.partitions.len() as u32;
+            return visible;
+        }
+        let mut rows = 0;
+        let mut config = TopicConfig::default();
+        let mut topic_id = None;
+        for (id, record) in &image.partitions {
+            if topic_id != Some(id.topic) {
+                topic_id = Some(id.topic);
+                config = image.topic_config(id.topic);
+                visible.topics.push(TopicView::named(image.topic_name(id.topic)));
+            }
+            let topic = visible.topics.last_mut().expect("the topic of this partition was added");
+            let health = Health::of(record, &config);
+            topic.count(health);
+            let matches_filters = (!viewport.unhealthy_only || health != Health::Healthy)
+                && (viewport.name_filter.is_empty()
+                    || name::partition(Some(image), *id).contains(&viewport.name_filter));
+            let mut row = None;
+            if matches_filters {
+                topic.matching += 1;
+                if topic.is_expanded(viewport) {
+                    row = Some(rows as u32);
+                    rows += 1;
+                }
+            }
+            let is_visible = row.is_some_and(|row| viewport.rows.contains(&(row as usize)));
+            let open = open.contains(id);
+            if is_visible || open {
+                visible.partitions.push(VisiblePartition { id: *id, record, row, open });
+            }
+        }
+        visible
+    }
+
+    /// Whether a partition is visible.
+    pub fn has(&self, id: TopicPartition) -> bool {
+        self.everything || self.partitions.binary_search_by(|visible| visible.id.cmp(&id)).is_ok()
+    }
+}
+
+impl TopicView {
+    fn named(name: Option<&Arc<str>>) -> TopicView {
+        TopicView {
+            name: name.map(ToString::to_string).unwrap_or_default(),
+            matching: 0,
+            no_leader: 0,
+            under_min_isr: 0,
+            under_replicated: 0,
+            health: String::new(),
+        }
+    }
+
+    fn count(&mut self, health: Health) {
+        self.no_leader += u32::from(health == Health::NoLeader);
+        self.under_min_isr += u32::from(health == Health::UnderMinIsr);
+        self.under_replicated += u32::from(health == Health::UnderReplicated);
+        self.health.push(health.letter());
+    }
+
+    fn is_expanded(&self, viewport: &Viewport) -> bool {
+        !viewport.name_filter.is_empty() || viewport.unhealthy_only || viewport.expanded_topics.contains(&self.name)
+    }
+}

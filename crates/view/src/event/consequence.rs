@@ -1,0 +1,476 @@
+//! Finds the consequences of an act (something done to the cluster) for the sentences that narrate it: elections, ISR
+//! changes, refusals and truncations, each with its reason, and the records that were lost.
+//!
+//! A position is a number of steps. The history's track, its index of notable steps (*moments*) and of each partition's
+//! leaders (*lanes*), says when these changes happened. Only those steps are replayed, and the results are cached.
+
+use std::sync::Arc;
+
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::set::Set;
+use replication::base::why::{DeletionCause, Why};
+use replication::broker::lifecycle::BrokerState;
+use replication::message::application::{Answer, Completion, ReadError, SendOutcome};
+use replication::node::Node;
+use simulation::ground_truth::{BatchTruth, Election, LossCause};
+use simulation::history::{History, ObservedStep, Position};
+use simulation::ledger::{Fate, Ledger};
+use simulation::names::send_error;
+use simulation::observe::{Change, MomentKind};
+use simulation::world::World;
+
+use crate::board::read::as_broker;
+use crate::internal;
+
+/// These limits keep the cost of one position independent of the length of the run. Of each sort of step (elections,
+/// ISR changes, deletions, refusals), only the first and the newest are read. Of the moments since the act, only
+/// `MOMENTS_PER_END` at either end are looked at.
+const FIRST_STEPS: usize = 32;
+const NEWEST_STEPS: usize = 128;
+const MOMENTS_PER_END: usize = 5000;
+/// The number of batches per producer that are checked for losses.
+const NEWEST_BATCHES: usize = 512;
+
+/// One change that followed an act.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Consequence {
+    /// The position after the step in which it happened.
+    pub position: Position,
+    pub kind: Kind,
+    pub partition: Option<TopicPartition>,
+    /// The affected process.
+    pub process: Option<NodeId>,
+    /// The previous leader, or the broker that refused.
+    pub other: Option<BrokerId>,
+    pub reason: Reason,
+}
+
+/// Ordered from the most to the least important.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Kind {
+    /// A broker halted because its disk was full.
+    Halted,
+    Leaderless,
+    Elected,
+    ControllerElected,
+    /// A log got shorter.
+    Truncated,
+    MetadataTruncated,
+    /// A producer told its application of a failure.
+    SendFailed,
+    /// A broker answered a Produce with an error.
+    ProduceRefused,
+    /// An administrator's or a raw request.
+    RequestRefused,
+    /// A commit, a poll or a transactional call threw.
+    CallFailed,
+    ProposalRefused,
+    LeftIsr,
+    /// A broker left the ELR after an unclean restart. An ELR that is cleared because the ISR has recovered is not
+    /// reported.
+    LeftElr,
+    JoinedIsr,
+    /// A follower emptied its log, because its leader had deleted the records that it needed next.
+    FollowerRestarted,
+    RecoveryBegan,
+    RecoveryEnded,
+    /// `retention.bytes` or `retention.ms` deleted segments.
+    RetentionDeleted,
+    Created,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reason {
+    /// There is no reason to give.
+    None,
+    SessionEnded,
+    ShutsDown,
+    Restarted,
+    Unregistered,
+    /// A reassignment, or its cancellation, removed the replica.
+    Moved,
+    LostDirectory,
+    /// It had not caught up for the leader's `replica.lag.time.max.ms`, here in µs.
+    Lagged(i64),
+    Preferred,
+    /// A member of the ISR or the ELR became available.
+    Available,
+    LastKnownLeader,
+    Unclean,
+    /// The offsets `first..first + count` were removed from a log.
+    Removed {
+        cause: LossCause,
+        first: i64,
+        count: i64,
+    },
+    /// The limit was `retention.bytes` if `by_size`, and otherwise `retention.ms`.
+    Retention {
+        by_size: bool,
+    },
+    /// Kafka's name of an error or an exception.
+    Error(Arc<str>),
+}
+
+/// The lost records among the newest of each producer.
+#[derive(Clone, Debug, Default)]
+pub struct Losses {
+    /// Oldest first for each producer, each with whether it was lost since the act.
+    pub batches: Vec<(BatchTruth, bool)>,
+    /// No producer has more batches than were checked.
+    pub is_complete: bool,
+}
+
+/// Reads consequences and caches them. It must be replaced when the run changes.
+#[derive(Clone, Debug, Default)]
+pub struct Reader {
+    /// The consequences of each step that has been replayed, by the position after it.
+    steps: Map<Position, Vec<Consequence>>,
+    /// A position, and the first record of each batch that was already lost there.
+    lost_at: Option<(Position, Set<RecordId>)>,
+}
+
+impl Reader {
+    /// The consequences after a position, up to the current one, in no particular order.
+    pub fn since(&mut self, history: &mut History, after: Position) -> Vec<Consequence> {
+        let positions = notable_steps(history, after);
+        self.steps.retain(|position, _| positions.contains(position));
+        let unread = Vec::from_iter(positions.iter().copied().filter(|position| !self.steps.contains_key(position)));
+        history.steps_at(&unread, &mut |observed, world| {
+            self.steps.insert(observed.step.number, of_step(&observed, world));
+        });
+        let world = history.world();
+        let mut all = Vec::new();
+        for consequences in self.steps.values() {
+            all.extend_from_slice(consequences);
+        }
+        for loss in world.truth.losses.iter().rev().take_while(|loss| loss.step > after) {
+            // The log's end fell from `loss.from` to `loss.to`. The count begins at the first removed batch if that is
+            // later, because offsets below the start of the log were deleted before.
+            let Some(first) = loss.batches.first().map(|batch| batch.base_offset.max(loss.to).0) else { continue };
+            all.push(Consequence {
+                position: loss.step,
+                kind: Kind::Truncated,
+                partition: Some(loss.partition),
+                process: Some(NodeId::Broker(loss.broker)),
+                other: None,
+                reason: Reason::Removed { cause: loss.cause, first, count: loss.from.0 - first },
+            });
+        }
+        if !all.is_empty() {
+            let hidden = internal::unused(&world.cluster);
+            all.retain(|one| one.partition.is_none_or(|partition| !hidden.contains(&partition)));
+        }
+        all
+    }
+
+    /// The records that are lost at the current position. Those that were not lost yet at `after` are flagged as new.
+    pub fn losses(&mut self, history: &mut History, after: Position) -> Losses {
+        let mut losses = lost_in(history.world(), history);
+        if losses.batches.is_empty() {
+            return losses;
+        }
+        if self.lost_at.as_ref().is_none_or(|(position, _)| *position != after) {
+            let before = lost_in(&history.world_at(after), history);
+            self.lost_at = Some((after, before.batches.iter().map(|(batch, _)| batch.first).collect()));
+        }
+        for (batch, is_new) in &mut losses.batches {
+            *is_new = self.lost_at.as_ref().is_some_and(|(_, before)| !before.contains(&batch.first));
+        }
+        losses
+    }
+}
+
+/// The batches that are lost in this world, none of them flagged as new.
+fn lost_in(world: &World, history: &History) -> Losses {
+    let ledger = Ledger::new(world, history.track());
+    let mut losses = Losses { batches: Vec::new(), is_complete: true };
+    for sender in world.truth.senders.values() {
+        let count = sender.batches.len();
+        losses.is_complete &= count <= NEWEST_BATCHES;
+        for batch in sender.batches.range(count.saturating_sub(NEWEST_BATCHES)..count) {
+            if ledger.fate(&batch) == Fate::Lost {
+                losses.batches.push((batch.into_owned(), false));
+            }
+        }
+    }
+    losses
+}
+
+/// The positions after `after` whose steps may have a consequence.
+fn notable_steps(history: &History, after: Position) -> Set<Position> {
+    use MomentKind::*;
+    let (track, current_position) = (history.track(), history.position());
+    let [mut elections, mut isr_changes, mut deletions, mut others] = [(); 4].map(|()| Set::new());
+    for lane in track.lanes().values() {
+        let mut epoch = None;
+        for point in lane.leaders.iter().take_while(|point| point.position <= current_position) {
+            let is_election = epoch.replace(point.leader_epoch) != Some(point.leader_epoch);
+            if point.position > after {
+                if is_election { &mut elections } else { &mut isr_changes }.insert(point.position);
+            }
+        }
+    }
+    // Of the `count` moments up to the current position, take the first ones, then the newest among the rest.
+    let count = track.moments_from(after + 1).len().saturating_sub(track.moments_from(current_position + 1).len());
+    let newest =
+        track.moments_up_to(current_position).rev().take(count.saturating_sub(MOMENTS_PER_END).min(MOMENTS_PER_END));
+    for moment in track.moments_from(after + 1).take(count.min(MOMENTS_PER_END)).chain(newest) {
+        match moment.kind {
+            Retention | FollowerRestarted => deletions.insert(moment.position),
+            ControllerActivated | MetadataTruncated | ElrChanged | DiskFull | LogRecovery => {
+                elections.insert(moment.position)
+            }
+            Refused | ProduceRefused | ProposalRefused | MemberFailed | TransactionFailed => {
+                others.insert(moment.position)
+            }
+            // The answer to a request.
+            Acknowledged if moment.partition.is_none() => others.insert(moment.position),
+            _ => false,
+        };
+    }
+    let mut positions = Set::new();
+    for sort in [&elections, &isr_changes, &deletions, &others] {
+        for (index, position) in sort.iter().enumerate() {
+            if index < FIRST_STEPS || index + NEWEST_STEPS >= sort.len() {
+                positions.insert(*position);
+            }
+        }
+    }
+    positions
+}
+
+/// The consequences of one step. `world` is the state after it.
+fn of_step(observed: &ObservedStep, world: &World) -> Vec<Consequence> {
+    let step = StepSummary::new(observed, world);
+    let mut all = Vec::new();
+    let mut add = |kind, partition: Option<&TopicPartition>, process, other, reason| {
+        all.push(Consequence {
+            position: observed.step.number,
+            kind,
+            partition: partition.copied(),
+            process,
+            other,
+            reason,
+        });
+    };
+    let broker = |id: &BrokerId| Some(NodeId::Broker(*id));
+    let error = |name: &str| Reason::Error(name.into());
+    for (partition, (from, to)) in &step.leaders {
+        match (from, to) {
+            _ if step.creates(*partition) => {
+                add(Kind::Created, Some(partition), to.map(NodeId::Broker), None, Reason::None)
+            }
+            (Some(from), None) => {
+                add(Kind::Leaderless, Some(partition), None, Some(*from), step.departure_reason(*partition, *from))
+            }
+            (_, Some(leader)) if from != to => {
+                add(Kind::Elected, Some(partition), broker(leader), *from, step.election(*partition, *from));
+            }
+            _ => {}
+        }
+    }
+    for (partition, (from, to)) in step.isrs.iter().filter(|(partition, _)| !step.creates(**partition)) {
+        for id in from.iter().filter(|id| !to.contains(id)) {
+            add(Kind::LeftIsr, Some(partition), broker(id), None, step.departure_reason(*partition, *id));
+        }
+        for id in to.iter().filter(|id| !from.contains(id)) {
+            // A follower that completes a reassignment is elected in the step in which it joins, but has caught up first.
+            let election = step.leaders.get(partition).filter(|(_, leader)| *leader == Some(*id));
+            let has_caught_up =
+                election.is_none_or(|(previous, _)| matches!(step.election(*partition, *previous), Reason::Moved));
+            add(
+                Kind::JoinedIsr,
+                Some(partition),
+                broker(id),
+                None,
+                if has_caught_up { Reason::None } else { Reason::Available },
+            );
+        }
+    }
+    for change in &observed.changes {
+        match change {
+            Change::ElrChanged { partition, from, to } => {
+                for id in from.iter().filter(|id| !to.contains(id) && step.registered.contains(id)) {
+                    add(Kind::LeftElr, Some(partition), broker(id), None, Reason::Restarted);
+                }
+            }
+            Change::ProduceAnswered { broker, client, partition, error: code, .. } if code.is_error() => {
+                let client = Some(NodeId::Client(*client));
+                add(Kind::ProduceRefused, Some(partition), client, Some(*broker), error(code.name()));
+            }
+            Change::ProposalRefused { broker: id, partition, error: code } => {
+                add(Kind::ProposalRefused, Some(partition), broker(id), None, error(code.name()));
+            }
+            Change::ControllerActivated { controller, .. } => {
+                add(Kind::ControllerElected, None, Some(*controller), None, Reason::None);
+            }
+            Change::DiskFull { broker: id, .. } => add(Kind::Halted, None, broker(id), None, Reason::None),
+            Change::RecoveryBegan { broker: id, .. } => add(Kind::RecoveryBegan, None, broker(id), None, Reason::None),
+            Change::RecoveryEnded { broker: id } => add(Kind::RecoveryEnded, None, broker(id), None, Reason::None),
+            Change::FollowerRestarted { broker: id, partition, .. } => {
+                add(Kind::FollowerRestarted, Some(partition), broker(id), None, Reason::None)
+            }
+            Change::RetentionDeleted { broker: id, partition, cause, .. } if *cause != DeletionCause::LogStart => {
+                add(
+                    Kind::RetentionDeleted,
+                    Some(partition),
+                    broker(id),
+                    None,
+                    Reason::Retention { by_size: *cause == DeletionCause::Size },
+                );
+            }
+            Change::MetadataTruncated { node, .. } => {
+                add(Kind::MetadataTruncated, None, Some(*node), None, Reason::None)
+            }
+            Change::CommitFailed { consumer: client, exception, .. }
+            | Change::PollFailed { consumer: client, exception }
+            | Change::TxnCallEnded { producer: client, exception: Some(exception), .. } => {
+                add(Kind::CallFailed, None, Some(NodeId::Client(*client)), None, error(exception));
+            }
+            Change::Completed { client, completion } => {
+                if let Some((kind, partition, name)) = client_failure(completion) {
+                    add(kind, partition, Some(NodeId::Client(*client)), None, error(name));
+                }
+            }
+            _ => {}
+        }
+    }
+    all
+}
+
+/// The kind, partition and error name of a client's call that failed.
+fn client_failure(completion: &Completion) -> Option<(Kind, Option<&TopicPartition>, &'static str)> {
+    Some(match completion {
+        Completion::Sent { partition, outcome: SendOutcome::Failed { error, .. }, .. } => {
+            (Kind::SendFailed, partition.as_ref(), send_error(*error))
+        }
+        Completion::Answered { answer: Answer::Response(response), .. } if response.first_error().is_error() => {
+            (Kind::RequestRefused, None, response.first_error().name())
+        }
+        Completion::ReadFailed { error, .. } => {
+            let name = match error {
+                ReadError::OffsetOutOfRange { .. } => "OffsetOutOfRangeException",
+                ReadError::LogTruncation { .. } => "LogTruncationException",
+                ReadError::Broker(code) => code.name(),
+            };
+            (Kind::CallFailed, None, name)
+        }
+        _ => return None,
+    })
+}
+
+/// A step and the world after it.
+struct StepSummary<'a> {
+    observed: &'a ObservedStep,
+    world: &'a World,
+    registered: Vec<BrokerId>,
+    /// The first new partition of each topic that got some.
+    created: Vec<TopicPartition>,
+    /// Each partition's leader before and after the step. One step can change a partition several times, as when two
+    /// sessions expire at once; the states in between are never visible.
+    leaders: Map<TopicPartition, (Option<BrokerId>, Option<BrokerId>)>,
+    isrs: Map<TopicPartition, (&'a [BrokerId], &'a [BrokerId])>,
+}
+
+impl<'a> StepSummary<'a> {
+    fn new(observed: &'a ObservedStep, world: &'a World) -> Self {
+        let mut step = StepSummary {
+            observed,
+            world,
+            registered: Vec::new(),
+            created: Vec::new(),
+            leaders: Map::new(),
+            isrs: Map::new(),
+        };
+        for change in &observed.changes {
+            match *change {
+                Change::LeaderChanged { partition, from, to, .. } => {
+                    step.leaders.entry(partition).or_insert_with(|| (from, to)).1 = to;
+                }
+                Change::IsrChanged { partition, ref from, ref to } => {
+                    step.isrs.entry(partition).or_insert_with(|| (from, to)).1 = to;
+                }
+                Change::BrokerRegistered { broker, .. } => step.registered.push(broker),
+                Change::TopicCreated { topic, .. } => step.created.push(TopicPartition::new(topic, 0)),
+                Change::PartitionsAdded { topic, first, .. } => step.created.push(TopicPartition::new(topic, first)),
+                _ => {}
+            }
+        }
+        step
+    }
+
+    fn creates(&self, partition: TopicPartition) -> bool {
+        self.created.iter().any(|first| first.topic == partition.topic && first.partition <= partition.partition)
+    }
+
+    fn unclean_election(&self, partition: TopicPartition) -> Option<Reason> {
+        let term = self.world.truth.partitions.get(&partition)?.leaderships.last()?;
+        match term.election {
+            _ if term.step != self.observed.step.number => None,
+            Election::Clean => None,
+            Election::LastKnownLeader => Some(Reason::LastKnownLeader),
+            Election::Unclean | Election::WithoutConsent => Some(Reason::Unclean),
+        }
+    }
+
+    /// Why a partition got a new leader. `previous` is the leader before the step.
+    fn election(&self, partition: TopicPartition, previous: Option<BrokerId>) -> Reason {
+        let stays_in_sync = |id| self.world.cluster.registration(partition).is_some_and(|it| it.isr.contains(&id));
+        self.unclean_election(partition).unwrap_or_else(|| match previous {
+            None => Reason::Available,
+            Some(previous) if stays_in_sync(previous) => Reason::Preferred,
+            Some(previous) => self.departure_reason(partition, previous),
+        })
+    }
+
+    /// Whether a broker is down although its session has not expired. If it is fenced, it had asked to shut down, and died
+    /// before the quorum committed that.
+    fn died_within_session(&self, broker: BrokerId) -> bool {
+        let cluster = &self.world.cluster;
+        let session_end = || {
+            let slot = cluster.slot(NodeId::Controller(cluster.active_controller()?))?;
+            let Node::Controller(controller) = slot.node()? else { return None };
+            let epoch = cluster.metadata()?.brokers.get(&broker)?.broker_epoch;
+            Some(controller.sessions().last_contact(broker, epoch)? + slot.config.controller().session_timeout)
+        };
+        cluster.node(NodeId::Broker(broker)).is_none() && session_end().is_some_and(|end| end > cluster.now)
+    }
+
+    /// Why a broker left the ISR or lost the leadership. The controller removes a broker that is unregistered, restarted,
+    /// stopping or fenced. Any other leaves because its leader proposed it. Source: ReplicationControlManager.
+    fn departure_reason(&self, partition: TopicPartition, broker: BrokerId) -> Reason {
+        let cluster = &self.world.cluster;
+        let broker_record = cluster.metadata().and_then(|image| image.brokers.get(&broker));
+        let (Some(broker_record), Some(registration)) = (broker_record, cluster.registration(partition)) else {
+            return Reason::Unregistered;
+        };
+        let slot = |id| cluster.slot(NodeId::Broker(id));
+        let has_expired = |why: &Why| matches!(why, Why::SessionExpired { broker: expired, .. } if *expired == broker);
+        let is_stopping = slot(broker)
+            .and_then(as_broker)
+            .is_some_and(|process| process.lifecycle.state == BrokerState::PendingControlledShutdown);
+        if !registration.replicas.contains(&broker) {
+            Reason::Moved
+        } else if self.registered.contains(&broker) {
+            Reason::Restarted
+        } else if self.observed.step.explained.iter().any(has_expired) {
+            Reason::SessionEnded
+        } else if broker_record.in_controlled_shutdown
+            || broker_record.fenced && (is_stopping || self.died_within_session(broker))
+        {
+            Reason::ShutsDown
+        } else if registration.in_lost_directory.contains(&broker) {
+            Reason::LostDirectory
+        } else if self.unclean_election(partition).is_some() {
+            Reason::Unclean
+        } else if broker_record.fenced {
+            // A quorum commits the fencing some steps after the session has expired.
+            Reason::SessionEnded
+        } else {
+            let leader_slot = registration.leader.and_then(slot);
+            let lag_limit_ms = leader_slot.map(|slot| slot.config.broker().replica_lag_time_max.0);
+            Reason::Lagged(lag_limit_ms.unwrap_or_default() * 1000)
+        }
+    }
+}

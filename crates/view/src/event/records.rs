@@ -1,0 +1,106 @@
+//! Finds the records that an event is about, so that its sentence can name them.
+
+use std::sync::Arc;
+
+use replication::base::id::{BrokerId, RecordId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::log::record::Record;
+use replication::log::record_batch::RecordBatch;
+use replication::message::application::Completion;
+use simulation::observe::Change;
+use simulation::world::World;
+
+use crate::ledger::record_name::Names;
+
+/// If an event has more records than this, only the first and the last are named.
+const MOST_NAMED: i64 = 3;
+
+/// A record's id, with its key if that is known.
+pub type Mention = (RecordId, Option<Arc<str>>);
+
+/// The records that an event is about, read from the world right after the change. Empty if one of them cannot be
+/// found.
+pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
+    let in_log = |broker: &BrokerId, partition: &TopicPartition, from: &Offset, to: Offset| {
+        let log = after.cluster.log(*broker, *partition)?;
+        mentions_between(*from, to, &|offset| log.batch_at(offset).map(|batch| &**batch))
+    };
+    let found = match change {
+        Change::Appended { broker, partition, base_offset: from, next_offset: to, .. }
+        | Change::HighWatermarkMoved { broker, partition, from, to, is_leader: true } => {
+            in_log(broker, partition, from, *to)
+        }
+        Change::FetchAnswered { broker, partition, base_offset, records, .. } => {
+            in_log(broker, partition, base_offset, Offset(base_offset.0 + i64::from(*records)))
+        }
+        Change::Truncated { broker, partition, from, to } => {
+            let loss = after.truth.losses.iter().rfind(|it| (it.broker, it.partition) == (*broker, *partition));
+            loss.and_then(|loss| mentions_between(*to, *from, &|offset| batch_at(&loss.batches, offset)))
+        }
+        Change::Completed { completion: Completion::Received { batches, left_out, from, next, .. }, .. } => {
+            // If batches were left out, the consumer did not get every record between the two offsets.
+            mentions_between(*from, *next, &|offset| batch_at(batches, offset)).filter(|_| left_out.is_empty())
+        }
+        Change::Completed { completion: Completion::Sent { records, .. }, .. } => {
+            sample_mentions(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
+        }
+        Change::ProduceSent { first, records, .. } => {
+            // The event gives only the first record and a count. The others are the producer's next records, unless
+            // some of those went to another partition, so check that they are all in the same batch.
+            let nth = |index| RecordId { n: first.n + index, ..*first };
+            let batch_of = |index| {
+                let (_, batch) = after.truth.record(nth(index))?;
+                Some(batch?.first)
+            };
+            let is_consecutive = (1..*records).all(|index| batch_of(index).is_some_and(|it| Some(it) == batch_of(0)));
+            sample_mentions(i64::from(*records), &|index| is_consecutive.then(|| (nth(index as u32), None)))
+        }
+        _ => None,
+    };
+    found.unwrap_or_default()
+}
+
+/// The records' names. Empty if one has no name, as with a transaction marker.
+pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
+    let mut all = Vec::new();
+    for (id, key) in mentions {
+        let name = match key {
+            Some(key) => names.with_key(*id, Some(key)).unwrap_or_default(),
+            None => names.of(*id),
+        };
+        if name.is_empty() {
+            return Vec::new();
+        }
+        all.push(name);
+    }
+    all
+}
+
+/// The mentions of `count` consecutive records: all of them, or only the first and the last.
+fn sample_mentions(count: i64, mention_at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
+    let stride = if count > MOST_NAMED { count - 1 } else { 1 };
+    let mut mentions = Vec::new();
+    for index in (0..count).step_by(stride as usize) {
+        mentions.push(mention_at(index)?);
+    }
+    Some(mentions)
+}
+
+fn mentions_between<'a>(
+    from: Offset,
+    to: Offset,
+    batch_at: &dyn Fn(Offset) -> Option<&'a RecordBatch>,
+) -> Option<Vec<Mention>> {
+    sample_mentions(to.0 - from.0, &|index| {
+        let offset = Offset(from.0 + index);
+        record_in(batch_at(offset)?, offset).map(|record| (record.id, record.key()))
+    })
+}
+
+pub fn batch_at(batches: &[Arc<RecordBatch>], offset: Offset) -> Option<&RecordBatch> {
+    batches.get(batches.partition_point(|batch| batch.next_offset() <= offset)).map(|batch| &**batch)
+}
+
+pub fn record_in(batch: &RecordBatch, offset: Offset) -> Option<&Record> {
+    batch.records.get(usize::try_from(offset.0 - batch.base_offset.0).ok()?)
+}

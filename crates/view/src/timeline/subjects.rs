@@ -1,0 +1,120 @@
+//! Finds what a story's caption is about, so that the stage (the page's picture of the cluster) can highlight it or
+//! bring it into view. A sign is a detail of the stage, such as the ISR or the high watermark. A story can name signs
+//! in a `focus` line after the caption.
+
+use replication::base::config::ProcessConfig;
+use replication::base::coordinator::{OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
+use replication::base::id::NodeId;
+use scenario::language::sign::Sign;
+use scenario::runner::Caption;
+use serde::Serialize;
+use simulation::cluster::Cluster;
+
+use crate::board::read::acks;
+use crate::name;
+
+#[derive(Serialize, Clone, PartialEq, Eq, Debug, Default)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Subjects {
+    /// The details that the stage shows, by their names in a `focus` line.
+    #[cfg_attr(test, ts(type = "Array<SignName>"))]
+    pub signs: Vec<&'static str>,
+    /// Highlighted, besides those in the caption's focus.
+    pub processes: Vec<String>,
+    /// Internal topics, whose partitions are not shown otherwise.
+    pub topics: Vec<String>,
+}
+
+/// The signs that the caption's `focus` names. If it names none, the subjects are taken from its English words.
+pub fn of_caption(caption: &Caption, cluster: &Cluster) -> Subjects {
+    if caption.focus.signs.is_empty() {
+        return from_english(&caption.headline, &caption.text, cluster);
+    }
+    Subjects { signs: caption.focus.signs.iter().map(|sign| sign.name()).collect(), ..Subjects::default() }
+}
+
+/// The patterns, in lower case, that call for each sign. `<` stands for the start of a word and `>` for its end.
+/// The first six signs are looked for only in the headline.
+const KEYWORDS: [(Sign, &[&str]); 14] = [
+    (Sign::Fetches, &["<fetch", "<ask>", "<asks>"]),
+    (Sign::HighWatermark, &["high watermark", "committed", "<safe>"]),
+    (Sign::Isr, &["<isr>", "<elr>", "in sync", "in-sync", "in.sync"]),
+    (Sign::Followers, &["<followers>"]),
+    (Sign::Producer, &["producer", "<send>", "<sends>", "acks="]),
+    (Sign::Consumer, &["consumer", "<reader"]),
+    (Sign::Controller, &["controller"]),
+    (Sign::Epochs, &["epoch"]),
+    (Sign::Racks, &["<rack"]),
+    (Sign::Disks, &["flush", "page cache", "power"]),
+    (Sign::Preferred, &["preferred"]),
+    (Sign::SavedOffsets, &["<save"]),
+    (Sign::Quorum, &["controller", "quorum", "voter", "majority"]),
+    (Sign::Generation, &["generation", "group epoch"]),
+];
+
+/// The default for stories that name no signs. It is part of the story language: changing it changes how they look.
+pub fn from_english(headline: &str, text: &str, cluster: &Cluster) -> Subjects {
+    let written = format!("{headline} {text}");
+    let (headline, all) = (headline.to_ascii_lowercase(), written.to_ascii_lowercase());
+    let mut subjects = Subjects::default();
+    for (sign, patterns) in KEYWORDS {
+        let patterns = match sign {
+            // With a controller quorum, "asks" (the third pattern) and a bare "epoch" are about the quorum.
+            Sign::Fetches if cluster.quorum.is_some() => &patterns[..2],
+            Sign::Epochs if cluster.quorum.is_some() => &["leader epoch"],
+            _ => patterns,
+        };
+        // The signs declared before `Controller` count only in the headline.
+        let text = if (sign as u8) < Sign::Controller as u8 { &headline } else { &all };
+        if patterns.iter().any(|pattern| matches_pattern(text, pattern)) {
+            subjects.signs.push(sign.name());
+        }
+    }
+    // A word of one letter and one digit, such as o1 or p2, is taken for a record's key, except that b1 and c1 are
+    // the names of processes.
+    if words(&written).any(|word| matches!(word.as_bytes(), [b'a' | b'd'..=b'z', b'0'..=b'9'])) {
+        subjects.signs.push(Sign::Keys.name());
+    }
+    let headline = spaced(&headline);
+    for (id, slot) in &cluster.slots {
+        let node = name::node(cluster, *id);
+        let called = match (id, &slot.config.process) {
+            (NodeId::Broker(id), _) => format!("broker {}", id.0),
+            (NodeId::Controller(id), _) if cluster.quorum.is_some() => format!("controller {}", id.0),
+            (NodeId::Controller(_), _) => "controller".into(),
+            // A bare "a" would match the English article.
+            (_, ProcessConfig::Consumer(config)) if node == "a" && config.group_id.is_some() => "member a".into(),
+            _ => node.clone(),
+        };
+        // Among several producers a headline may name one by its acks.
+        let by_acks = matches!(&slot.config.process, ProcessConfig::Producer(config)
+            if headline.contains(&format!(" acks {} ", acks(config.acks))));
+        if by_acks || headline.contains(&spaced(&called)) {
+            subjects.processes.push(node);
+        }
+    }
+    let internal = [OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC].into_iter();
+    subjects.topics = internal.filter(|topic| written.contains(topic)).map(String::from).collect();
+    subjects
+}
+
+fn is_word_character(c: char) -> bool {
+    c.is_ascii_alphanumeric() || c == '_'
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c| !is_word_character(c)).filter(|word| !word.is_empty())
+}
+
+/// The words with one space before and after each.
+fn spaced(text: &str) -> String {
+    words(text).fold(" ".to_string(), |spaced, word| spaced + word + " ")
+}
+
+/// Whether a text matches a pattern of `KEYWORDS`.
+fn matches_pattern(text: &str, pattern: &str) -> bool {
+    match pattern.strip_prefix('<') {
+        Some(start) => spaced(text).contains(&format!(" {}", start.replace('>', " "))),
+        None => text.contains(pattern),
+    }
+}

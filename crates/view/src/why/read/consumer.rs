@@ -1,0 +1,196 @@
+//! What a consumer waits for, and whether it may read a record.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
+
+use replication::base::config::{ConsumerConfig, Isolation, ProcessConfig};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::timer::Timer;
+use replication::base::why::{NodeNotReady, NotRead};
+use replication::client::consumer::{Consumer, SentRequest as ConsumerRequest};
+use replication::client::network::RequestKind;
+use replication::message::admin::NamedPartition;
+use replication::node::Node;
+
+use super::client::{PendingRequests, client_connection};
+use super::{Chain, ChainExt, WhyContext, branch, one};
+use crate::board::read::hosted_partition;
+use crate::why::Fact;
+
+/// A consumer's limit of unanswered requests per connection. Source:
+/// ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION.
+const MAX_IN_FLIGHT_REQUESTS: i32 = 100;
+
+impl<'a> WhyContext<'a> {
+    /// What a consumer waits for, with one branch for each assigned partition.
+    pub(super) fn consumer_waits(&self, client: ClientId) -> Option<Chain> {
+        let node = NodeId::Client(client);
+        if let Some(obstacle) = self.down_or_paused(node) {
+            return Some(obstacle);
+        }
+        let (consumer, config) = self.consumer(client)?;
+        let mut branches: Vec<Chain> = Vec::new();
+        let mut previous = None;
+        for name in consumer.assigned().keys() {
+            let reason = consumer.why_not_read(name, self.now(), config);
+            // A group's member often waits for the same thing in all its partitions; that is said once.
+            if consumer.group().is_none() || !previous.is_some_and(|previous| is_same_wait(previous, reason)) {
+                branches.push(self.partition_waits(client, consumer, config, name));
+            }
+            previous = Some(reason);
+        }
+        match branches.len() {
+            0 if consumer.is_subscribed() => self.member_waits(client),
+            0 => Some(one(Fact::NothingWaits { node: self.node_name(node) })),
+            1 => branches.pop(),
+            _ => {
+                let head = one(Fact::ConsumerAssigned {
+                    consumer: self.node_name(node),
+                    partitions: consumer.assigned().len() as u32,
+                });
+                Some(branch(head, branches))
+            }
+        }
+    }
+
+    pub(super) fn consumer(&self, client: ClientId) -> Option<(&'a Consumer, &'a ConsumerConfig)> {
+        match self.process(client)? {
+            (Node::Consumer(consumer), ProcessConfig::Consumer(config)) => Some((consumer, config)),
+            _ => None,
+        }
+    }
+
+    /// What a consumer waits for before it gets more records of one partition.
+    pub(super) fn partition_waits(
+        &self,
+        client: ClientId,
+        consumer: &Consumer,
+        config: &ConsumerConfig,
+        name: &NamedPartition,
+    ) -> Chain {
+        let node = NodeId::Client(client);
+        let partition = name.to_string();
+        let pending_requests = PendingRequests::of(client, consumer.client());
+        let id = self.partition_named(&partition);
+        match consumer.why_not_read(name, self.now(), config) {
+            Some(NotRead::FetchInFlight { broker, since }) => {
+                let request = consumer.client().connections().get(&broker).and_then(|connection| {
+                    let fetches = |asked: &_| matches!(asked, RequestKind::Application(ConsumerRequest::Fetch(_)));
+                    connection.in_flight.iter().find(|request| fetches(&request.kind))
+                });
+                let connection = client_connection(client, broker);
+                let waits = request.map_or(Chain::new(), |request| self.request(connection, request.correlation));
+                self.asked_once("Fetch", connection, since, waits)
+            }
+            Some(NotRead::NotInMetadata) => self.knows_no_leader(&pending_requests, partition, None),
+            Some(NotRead::NoLeader) => self.knows_no_leader(&pending_requests, partition, id),
+            Some(because @ (NotRead::AwaitsReset | NotRead::AwaitsValidation)) => {
+                let resets = matches!(because, NotRead::AwaitsReset);
+                let head = Fact::PositionUnsettled { consumer: self.node_name(node), partition, resets };
+                one(head).then(self.position_request(client, consumer, id))
+            }
+            Some(NotRead::NodeNotReady { broker, because }) => {
+                self.not_ready(&pending_requests, broker, because, MAX_IN_FLIGHT_REQUESTS)
+            }
+            Some(NotRead::Failed) => one(Fact::ReadFailed { consumer: self.node_name(node), partition }),
+            Some(NotRead::Group) => self.member_waits(client).unwrap_or_default(),
+            None => Chain::new(),
+        }
+    }
+
+    /// The state of the request that resets or validates a position: in flight or backing off.
+    fn position_request(&self, client: ClientId, consumer: &Consumer, id: Option<TopicPartition>) -> Chain {
+        let Some(id) = id else { return Chain::new() };
+        let is_about_partition = |request: &_| match request {
+            ConsumerRequest::ListOffsets(list) => list.iter().any(|one| one.id == id),
+            ConsumerRequest::Validation(list) => list.iter().any(|one| one.id == id),
+            _ => false,
+        };
+        let backoff = self.retry(NodeId::Client(client), Timer::RetryBackoff(id), "retry.backoff.ms");
+        backoff.or_else(|| self.request_of_kind(client, consumer.client(), &is_about_partition)).unwrap_or_default()
+    }
+
+    /// Explains a record that is below the high watermark but not below the last stable offset, for a `read_committed`
+    /// consumer. Source: UnifiedLog.lastStableOffset; KIP-98.
+    pub(super) fn not_stable(
+        &self,
+        client: ClientId,
+        isolation: Isolation,
+        id: TopicPartition,
+        leader: BrokerId,
+        offset: i64,
+    ) -> Option<Chain> {
+        let leading = hosted_partition(self.cluster, leader, id).filter(|_| isolation == Isolation::ReadCommitted)?;
+        let last_stable_offset = leading.last_stable_offset(self.cluster.log(leader, id)?).0;
+        (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| {
+            let head =
+                Fact::RecordNotStable { consumer: self.node_name(NodeId::Client(client)), offset, last_stable_offset };
+            // Without a transactional producer the scenario writes the markers by hand, so there is no more to say.
+            let holder = self.cluster.uses_transactions().then(|| self.stable_offset_held(id, leader));
+            one(head).then(holder.unwrap_or_default())
+        })
+    }
+
+    /// Whether a consumer has read a record or may read it, and otherwise what it waits for.
+    pub(super) fn readable(&self, consumer: &str, id: TopicPartition, offset: i64) -> Option<Chain> {
+        let client = self.client(consumer)?;
+        let consumer = consumer.to_string();
+        if let Some(obstacle) = self.down_or_paused(NodeId::Client(client)) {
+            return Some(obstacle);
+        }
+        let (process, config) = self.consumer(client)?;
+        let name = process.assigned().keys().find(|name| self.partition_named(&name.to_string()) == Some(id));
+        let Some(name) = name else {
+            return Some(one(Fact::NotAssigned { consumer, partition: self.partition_name(id) }));
+        };
+        let position = process.assigned().get(name).and_then(|assigned| assigned.position());
+        let position = position.map(|position| position.offset.0);
+        if let Some(position) = position.filter(|position| *position > offset) {
+            let reads = self.truth.reads.get(&(client, id));
+            let has_read =
+                reads.is_some_and(|reads| reads.iter().any(|range| range.from.0 <= offset && offset < range.next.0));
+            // A range that was read may include markers and aborted records, which the application never got.
+            if has_read
+                && self.truth.txn.is_some()
+                && let Some(left_out) = self.left_out(client, id, offset)
+            {
+                return Some(left_out);
+            }
+            return Some(one(if has_read {
+                Fact::ConsumerHasRead { consumer, offset, position }
+            } else {
+                Fact::ConsumerPassedOver { consumer, offset, position }
+            }));
+        }
+        let Some(leader) = self.leader(id) else {
+            let head = Fact::RecordUndecided { partition: self.partition_name(id), offset };
+            return Some(one(head).then(self.no_leader(id)));
+        };
+        if let Some(deleted) = self.deleted(id, leader, offset) {
+            return Some(one(deleted));
+        }
+        if let Some(unstable) = self.not_stable(client, config.isolation, id, leader, offset) {
+            return Some(unstable);
+        }
+        let high_watermark = self.high_watermark_on(leader, id);
+        Some(if offset >= high_watermark {
+            let head = one(Fact::RecordNotReadable { consumer, offset, high_watermark });
+            head.then(self.not_committed(id, leader, offset))
+        } else {
+            let head = one(Fact::RecordReadable { consumer, offset, high_watermark, position });
+            head.then(self.partition_waits(client, process, config, name))
+        })
+    }
+}
+
+/// Whether two partitions that are not read for these reasons wait for the same thing.
+fn is_same_wait(a: Option<NotRead>, b: Option<NotRead>) -> bool {
+    let needs_metadata =
+        |reason| matches!(reason, Some(NotRead::NodeNotReady { because: NodeNotReady::MetadataFirst, .. }));
+    match a {
+        // One metadata update serves all brokers.
+        _ if needs_metadata(a) => needs_metadata(b),
+        None | Some(NotRead::Group | NotRead::FetchInFlight { .. } | NotRead::NodeNotReady { .. }) => a == b,
+        // The other reasons are about one partition.
+        Some(_) => false,
+    }
+}

@@ -1,0 +1,344 @@
+//! Answers a user's "why?" with a chain of facts, in which each explains the one before it.
+//!
+//! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
+//! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
+//! Elections, refusals and deletions by retention are looked up in past steps, and the rates of a backlog come from a
+//! `Forecast`, a trial run ahead. Everything else is read from the current state.
+
+mod broker;
+mod capacity;
+mod client;
+mod consumer;
+mod election;
+mod follower;
+mod group;
+mod isr;
+mod producer;
+mod raft;
+mod record;
+mod refusal;
+mod request;
+#[cfg(test)]
+mod tests;
+#[cfg(test)]
+mod truth;
+mod txn;
+mod watermark;
+
+use std::sync::Arc;
+
+use replication::base::config::ProcessConfig;
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::time::SimTime;
+use replication::base::timer::Timer;
+use replication::broker::Broker;
+use replication::controller::Controller;
+use replication::node::Node;
+use replication::quorum::image::MetadataImage;
+use simulation::cluster::{Cluster, Slot};
+use simulation::ground_truth::GroundTruth;
+use simulation::history::{History, Position};
+use simulation::world::World;
+
+use crate::board::ProcessState;
+use crate::board::backlog::{Forecast, ForecastCache};
+use crate::board::read::{as_broker, hosted_partition, process_state};
+use crate::name;
+use crate::why::capacity::CapacityFact;
+use crate::why::{Branch, Cause, ElectionReason, Fact, Question};
+
+/// Facts in order, each explaining the one before it.
+type Chain = Vec<Cause>;
+
+/// How a chain is continued.
+trait ChainExt {
+    fn add(&mut self, fact: Fact);
+    fn add_some(&mut self, fact: Option<Fact>);
+    /// This chain, followed by the one that explains it.
+    fn then(self, rest: Chain) -> Chain;
+}
+
+impl ChainExt for Chain {
+    fn add(&mut self, fact: Fact) {
+        self.push(fact.into());
+    }
+
+    fn add_some(&mut self, fact: Option<Fact>) {
+        if let Some(fact) = fact {
+            self.add(fact);
+        }
+    }
+
+    fn then(mut self, rest: Chain) -> Chain {
+        self.extend(rest);
+        self
+    }
+}
+
+/// The chain of causes at the history's current position. Empty if the question's subject does not exist.
+/// It is shared with the cache, because cloning a `Fact` would add 2 KB to the WebAssembly module.
+pub fn why(history: &mut History, cache: &mut LookupCache, question: &Question) -> Arc<Vec<Cause>> {
+    match question {
+        Question::Refusal { position } => refusal::refusal(history, cache, *position, None),
+        Question::LastRefusal { node } => refusal::refusal(history, cache, refusal::newest(history), Some(node)),
+        _ => Arc::new(answer(history, cache, question).unwrap_or_default()),
+    }
+}
+
+/// Caches what answers need from other positions of the run. It must be replaced when the run changes.
+#[derive(Clone, Debug, Default)]
+pub struct LookupCache {
+    pub(crate) forecast: ForecastCache,
+    /// How leaders were elected, by partition and step.
+    elections: Map<(TopicPartition, Position), Option<ElectionReason>>,
+    /// The arguments and the result of the last call of `refusal::refusal`.
+    refusal: Option<(Position, Option<String>, Arc<Chain>)>,
+}
+
+fn answer(history: &mut History, cache: &mut LookupCache, question: &Question) -> Option<Chain> {
+    match question {
+        Question::Acknowledgement { producer, n } => record::acknowledgement(history, producer, *n),
+        Question::Loss { producer, n } => record::loss(history, producer, *n),
+        Question::Leadership { partition } => election::leadership(history, cache, partition),
+        _ => {
+            let forecast = cache.forecast.get(history);
+            let world = history.world();
+            let context =
+                WhyContext { forecast: forecast.as_deref(), ..WhyContext::of(world, world.cluster.metadata()?) };
+            let mut chain = context.answer(question)?;
+            add_deletion(history, question, &mut chain);
+            Some(chain)
+        }
+    }
+}
+
+/// Adds retention's last deletion to an answer about retention, or about a record that retention has deleted.
+/// The result means nothing: it is an `Option` only for the sake of `?`.
+fn add_deletion(history: &mut History, question: &Question, chain: &mut Chain) -> Option<()> {
+    // `index` is where the deletion goes in the chain. The offset -1 is below every log start offset.
+    let (partition, offset, index) = match (question, &chain.first()?.fact) {
+        (Question::Retention { partition }, _) => (partition, -1, 0),
+        (_, Fact::RecordDeleted { partition, offset, .. }) => (partition, *offset, 1),
+        _ => return None,
+    };
+    let id = name::find_partition(history.world().cluster.metadata()?, partition)?;
+    let fact = capacity::last_deletion(history, id)?;
+    if matches!(fact, CapacityFact::SegmentsDeleted { log_start_offset, .. } if offset < log_start_offset) {
+        chain.insert(index, Fact::Capacity { fact }.into());
+    }
+    Some(())
+}
+
+/// The state from which questions are answered. Each submodule adds the methods for one subject.
+struct WhyContext<'a> {
+    cluster: &'a Cluster,
+    /// The simulation's record of what has happened, which no single process knows.
+    truth: &'a GroundTruth,
+    /// The controller's metadata.
+    image: &'a MetadataImage,
+    forecast: Option<&'a Forecast>,
+}
+
+impl<'a> WhyContext<'a> {
+    fn of(world: &'a World, image: &'a MetadataImage) -> Self {
+        WhyContext { cluster: &world.cluster, truth: &world.truth, image, forecast: None }
+    }
+
+    fn answer(&self, question: &Question) -> Option<Chain> {
+        Some(match question {
+            Question::Record { partition, offset } => self.record(self.partition_named(partition)?, *offset),
+            Question::Readable { consumer, partition, offset } => {
+                self.readable(consumer, self.partition_named(partition)?, *offset)?
+            }
+            Question::HighWatermark { partition, broker: None } => {
+                self.high_watermark(self.partition_named(partition)?, None)
+            }
+            Question::HighWatermark { partition, broker: Some(broker) } => {
+                self.replica_high_watermark(self.partition_named(partition)?, BrokerId(*broker))
+            }
+            Question::Membership { partition, broker } => {
+                self.membership(self.partition_named(partition)?, BrokerId(*broker))
+            }
+            Question::Parked { key } => self.parked(key)?,
+            Question::Message { key } => self.message(key)?,
+            Question::Producer { node } => self.producer_waits(self.client(node)?)?,
+            Question::Consumer { node } => self.consumer_waits(self.client(node)?)?,
+            Question::LastStableOffset { partition } => self.last_stable_offset(self.partition_named(partition)?)?,
+            Question::Transaction { producer } => self.transaction(self.client(producer)?)?,
+            Question::Quorum => self.with_quorum()?.quorum(),
+            Question::Controller { node } => {
+                self.with_quorum()?.quorum_member(self.cluster.controllers().find(|id| id.to_string() == *node)?)?
+            }
+            Question::Lag { group, partition } => self.group_lag(group, self.partition_named(partition)?)?,
+            Question::Rebalance { group } => self.rebalance(group)?,
+            Question::Commit { consumer } => self.last_commit(self.client(consumer)?)?,
+            Question::Session { broker } => self.session(self.existing_broker(*broker)?),
+            Question::Metadata { broker } => self.metadata(self.existing_broker(*broker)?),
+            Question::Backlog { partition, broker } => {
+                self.backlog(self.partition_named(partition)?, BrokerId(*broker))
+            }
+            Question::Reassignment { partition } => self.reassignment(self.partition_named(partition)?)?,
+            Question::Disk { broker } => self.disk(self.existing_broker(*broker)?),
+            Question::Retention { partition } => self.retention(self.partition_named(partition)?)?,
+            // The free functions `why` and `answer` handle these, because they need the history.
+            Question::Acknowledgement { .. }
+            | Question::Loss { .. }
+            | Question::Leadership { .. }
+            | Question::Refusal { .. }
+            | Question::LastRefusal { .. } => return None,
+        })
+    }
+
+    fn partition_named(&self, partition: &str) -> Option<TopicPartition> {
+        name::find_partition(self.image, partition)
+    }
+
+    /// The broker's id, if the cluster has such a broker.
+    fn existing_broker(&self, broker: i32) -> Option<BrokerId> {
+        let broker = BrokerId(broker);
+        self.slot(broker).map(|_| broker)
+    }
+
+    fn client(&self, name: &str) -> Option<ClientId> {
+        self.cluster.client_named(name)
+    }
+
+    fn partition_name(&self, id: TopicPartition) -> String {
+        name::partition(Some(self.image), id)
+    }
+
+    fn node_name(&self, id: NodeId) -> String {
+        name::node(self.cluster, id)
+    }
+
+    fn now(&self) -> SimTime {
+        self.cluster.now
+    }
+
+    /// The µs until a time, or 0 if it has passed.
+    fn time_until(&self, at: SimTime) -> i64 {
+        at.since(self.now()).0 as i64
+    }
+
+    fn time_since(&self, at: SimTime) -> i64 {
+        self.now().since(at).0 as i64
+    }
+
+    fn slot(&self, broker: BrokerId) -> Option<&'a Slot> {
+        self.cluster.slot(NodeId::Broker(broker))
+    }
+
+    fn broker(&self, broker: BrokerId) -> Option<(&'a Broker, &'a Slot)> {
+        let slot = self.slot(broker)?;
+        Some((as_broker(slot)?, slot))
+    }
+
+    fn controller(&self) -> Option<(&'a Controller, &'a Slot)> {
+        let slot = self.cluster.slot(self.controller_node()?)?;
+        let Node::Controller(controller) = slot.node()? else { return None };
+        Some((controller, slot))
+    }
+
+    /// The node of the controller, whether or not it is up.
+    fn controller_node(&self) -> Option<NodeId> {
+        self.cluster.deciding_controller().map(NodeId::Controller)
+    }
+
+    /// `Some(self)` if the cluster has a controller quorum.
+    fn with_quorum(&self) -> Option<&Self> {
+        self.cluster.quorum.is_some().then_some(self)
+    }
+
+    /// What prevents the controller from making decisions, if anything.
+    fn controller_obstacle(&self) -> Option<Fact> {
+        if self.cluster.quorum.is_some() {
+            self.quorum_obstacle()
+        } else {
+            self.process_obstacle(self.controller_node()?)
+        }
+    }
+
+    /// The µs until a timer of a process fires.
+    fn time_until_timer(&self, node: NodeId, timer: Timer) -> Option<i64> {
+        let alarm = self.cluster.slot(node)?.timers.get(&timer)?;
+        Some(self.time_until(alarm.at))
+    }
+
+    /// The fact that a process tries again when a timer fires; `None` if it is not set. `setting` names the
+    /// backoff, if one does.
+    fn retry(&self, node: NodeId, timer: Timer, setting: &str) -> Option<Chain> {
+        Some(self.tries_again(node, setting, self.time_until_timer(node, timer)?))
+    }
+
+    fn tries_again(&self, node: NodeId, setting: &str, ends_in: i64) -> Chain {
+        one(Fact::TriesAgain { node: self.node_name(node), setting: setting.into(), ends_in })
+    }
+
+    /// `process_obstacle` as a chain.
+    fn down_or_paused(&self, node: NodeId) -> Option<Chain> {
+        self.process_obstacle(node).map(one)
+    }
+
+    /// The high watermark of a broker's replica, or -1 if it has none.
+    fn high_watermark_on(&self, broker: BrokerId, id: TopicPartition) -> i64 {
+        hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.high_watermark.0)
+    }
+
+    /// The leader epoch of a broker's replica, or -1 if it has none.
+    fn leader_epoch_on(&self, broker: BrokerId, id: TopicPartition) -> i32 {
+        hosted_partition(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0)
+    }
+
+    /// The fact that a process is down, halted or paused, if it is.
+    fn process_obstacle(&self, node: NodeId) -> Option<Fact> {
+        let slot = self.cluster.slot(node)?;
+        let state = process_state(slot, ProcessState::Running);
+        let halt = node.broker().and_then(|broker| self.halt(broker));
+        matches!(state, ProcessState::Down | ProcessState::Paused)
+            .then(|| halt.unwrap_or_else(|| Fact::ProcessIs { node: self.node_name(node), state }))
+    }
+
+    /// The broker that acts as the partition's leader, preferring the one that the controller elected.
+    fn leader(&self, id: TopicPartition) -> Option<BrokerId> {
+        acting_leader(self.cluster, self.image, id)
+    }
+
+    fn process(&self, client: ClientId) -> Option<(&'a Node, &'a ProcessConfig)> {
+        let slot = self.cluster.slot(NodeId::Client(client))?;
+        Some((slot.node()?, &slot.config.process))
+    }
+}
+
+/// Continues a chain with its non-empty branches. A single one is appended; several are attached to the last fact.
+fn branch(mut chain: Chain, branches: Vec<Chain>) -> Chain {
+    let mut non_empty = Vec::new();
+    for chain in branches {
+        if !chain.is_empty() {
+            non_empty.push(Branch { chain });
+        }
+    }
+    if let [only] = &mut non_empty[..] {
+        chain.append(&mut only.chain);
+    } else if let Some(last) = chain.last_mut() {
+        last.branches = non_empty;
+    }
+    chain
+}
+
+/// A chain of a single fact.
+fn one(fact: Fact) -> Chain {
+    vec![fact.into()]
+}
+
+/// A chain of the fact, or an empty one.
+fn maybe(fact: Option<Fact>) -> Chain {
+    fact.map_or_else(Chain::new, one)
+}
+
+/// The leader in the controller's metadata if it acts as one, and otherwise any replica that still does.
+pub(crate) fn acting_leader(cluster: &Cluster, image: &MetadataImage, id: TopicPartition) -> Option<BrokerId> {
+    let record = image.partitions.get(&id)?;
+    let acts = |broker: &BrokerId| hosted_partition(cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());
+    record.leader.filter(acts).or_else(|| record.replicas.iter().copied().find(acts))
+}

@@ -1,0 +1,347 @@
+//! Explains where an unanswered request is: in flight, unread at its receiver, parked in a purgatory, or answered with
+//! the response in flight.
+//! A link is a connection, and a lane is one direction of it. A chain is a list of facts in which each explains the one
+//! before it. The board is the snapshot of the cluster that the page draws.
+
+use replication::base::id::{BrokerId, CorrelationId, NodeId};
+use replication::base::time::SimTime;
+use replication::base::timer::Timer;
+use replication::base::why::Why;
+use replication::broker::delayed::{ParkedFetch, Reply, Requester};
+use replication::client::network::ConnectionState;
+use replication::message::fetch::{FetchPartition, Reader};
+use replication::message::{Connection, Purpose};
+use replication::node::Node;
+use simulation::act::Direction;
+use simulation::network::{Condition, Content, Link, Path};
+
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
+use crate::board::LinkState;
+use crate::board::message;
+use crate::why::Fact;
+
+impl WhyContext<'_> {
+    /// Explains a message by its key on the board, such as `b2>b1:fetch:17`.
+    pub(super) fn message(&self, key: &str) -> Option<Chain> {
+        let (link, direction, correlation) = message::find(self.cluster, key)?;
+        self.message_in_flight(link, direction, correlation)
+    }
+
+    /// Explains what delays the response to a request.
+    pub(super) fn request(&self, connection: Connection, correlation: CorrelationId) -> Chain {
+        let link = self.cluster.network.find(connection).map(|id| self.cluster.network.link(id));
+        let in_flight = link.and_then(|link| {
+            let answer = self.message_in_flight(link, Direction::Response, correlation);
+            answer.or_else(|| self.message_in_flight(link, Direction::Request, correlation))
+        });
+        in_flight.unwrap_or_else(|| self.at_server(connection, correlation))
+    }
+
+    /// The oldest request of a connection whose answer has not arrived.
+    pub(super) fn unanswered(&self, connection: Connection) -> Option<CorrelationId> {
+        let link = self.cluster.network.link(self.cluster.network.find(connection)?);
+        let answer = link.responses.packets.iter().find_map(|packet| match &packet.content {
+            Content::Message(envelope) => Some(envelope.correlation),
+            Content::Closed => None,
+        });
+        answer.or_else(|| link.unanswered.first().map(|asked| asked.correlation))
+    }
+
+    /// Explains a message that is in flight in this direction. `None` if it is not.
+    fn message_in_flight(&self, link: &Link, direction: Direction, correlation: CorrelationId) -> Option<Chain> {
+        let lane = link.lane(direction);
+        let sought =
+            |content: &Content| matches!(content, Content::Message(envelope) if envelope.correlation == correlation);
+        let queue_index = lane.packets.iter().position(|packet| sought(&packet.content))?;
+        let packet = &lane.packets[queue_index];
+        let Content::Message(envelope) = &packet.content else {
+            return None;
+        };
+        let api = envelope.body.api().name().to_string();
+        let path = link.path(direction);
+        let mut chain = Chain::new();
+        if queue_index > 0 && !lane.is_blocked() {
+            chain.add(Fact::Behind { api: api.clone(), before: queue_index as u32 });
+        }
+        let receiver = link.receiver(direction);
+        if lane.is_blocked() {
+            chain.add(Fact::NotArrived {
+                api,
+                answer: direction == Direction::Response,
+                from: self.node_name(path.from),
+                to: self.node_name(path.to),
+                ago: self.time_since(packet.sent_at),
+            });
+            chain.add(self.link_fault(path)?);
+            chain.add_some(self.request_timeout(link.connection, correlation));
+        } else if lane.in_socket {
+            chain.add(Fact::WaitsInSocket { api, node: self.node_name(receiver) });
+            chain.add_some(self.process_obstacle(receiver));
+        } else if let Some(busy_with) = blocking_request(link, direction) {
+            chain.add(Fact::AnswersOneAtATime {
+                node: self.node_name(receiver),
+                api,
+                answers_first: self.api_at(link.connection, busy_with),
+            });
+            chain.extend(self.at_server(link.connection, busy_with));
+        } else if let Some(transfer) = self.transfer(link.connection, direction, &api) {
+            chain.extend(transfer);
+        } else {
+            if let Condition { slow: Some(by), .. } = self.cluster.network.condition_of(path) {
+                chain.add(Fact::LinkSlow {
+                    from: self.node_name(path.from),
+                    to: self.node_name(path.to),
+                    by: by.0 as i64,
+                });
+            }
+            // A message to a process that is down still travels. Its connection is refused when it arrives.
+            chain.add(Fact::OnItsWay {
+                api,
+                from: self.node_name(path.from),
+                to: self.node_name(path.to),
+                arrives_in: self.time_until(packet.arrives_at),
+            });
+            chain.add_some(self.process_obstacle(receiver));
+        }
+        Some(chain)
+    }
+
+    /// Explains a request that the receiver has read and not answered yet.
+    fn at_server(&self, connection: Connection, correlation: CorrelationId) -> Chain {
+        if let Some(obstacle) = self.process_obstacle(connection.to) {
+            let gives_up = self.request_timeout(connection, correlation);
+            return one(obstacle).then(maybe(gives_up));
+        }
+        if let Some(waits) = self.with_quorum().and_then(|context| context.deferred_answer(connection, correlation)) {
+            return waits;
+        }
+        let is_this_request =
+            |requester: &Requester| requester.connection == connection && requester.correlation == correlation;
+        let broker = connection.to.broker().and_then(|id| self.broker(id));
+        if let Some((broker, _)) = broker {
+            if broker.txn.is_some()
+                && let Some(held) = self.held_for_transaction(broker, &is_this_request)
+            {
+                return held;
+            }
+            if let Some((key, _)) = broker.produces.iter().find(|(_, produce)| is_this_request(&produce.requester)) {
+                return self.parked_produce(broker.id, key);
+            }
+            if let Some((key, _)) = broker.fetches.iter().find(|(_, fetch)| is_this_request(&fetch.requester)) {
+                return self.parked_fetch(broker.id, key);
+            }
+        }
+        maybe(self.request_timeout(connection, correlation))
+    }
+
+    /// Explains a parked request by its key on the board, such as `b1:produce:7`.
+    pub(super) fn parked(&self, key: &str) -> Option<Chain> {
+        let mut parts = key.split(':');
+        let broker = self.existing_broker(parts.next()?.strip_prefix('b')?.parse().ok()?)?;
+        let kind = parts.next()?;
+        let number: u64 = parts.next()?.parse().ok()?;
+        Some(match kind {
+            "produce" => self.parked_produce(broker, number),
+            "fetch" => self.parked_fetch(broker, number),
+            _ => return None,
+        })
+    }
+
+    /// What a Produce in the purgatory waits for, with a branch for each partition.
+    fn parked_produce(&self, broker: BrokerId, key: u64) -> Chain {
+        let Some((process, _)) = self.broker(broker) else {
+            return Chain::new();
+        };
+        let waits = process.why_produce_waits(key).into_iter().filter_map(|why| match why {
+            Why::ProduceWaits { partition, required_offset, high_watermark, until, .. } => {
+                let head = one(Fact::ProduceWaits {
+                    partition: self.partition_name(partition),
+                    required_offset: required_offset.0,
+                    high_watermark: high_watermark.0,
+                    ends_in: self.time_until(until),
+                });
+                Some(head.then(self.high_watermark_of(partition, broker, Some(required_offset.0 - 1))))
+            }
+            _ => None,
+        });
+        let Some(parked) = process.produces.get(key) else {
+            return Chain::new();
+        };
+        // A paused broker neither completes nor expires requests.
+        let waits = match self.process_obstacle(NodeId::Broker(broker)) {
+            Some(obstacle) => vec![one(obstacle)],
+            None => waits.collect(),
+        };
+        let api = if parked.reply == Reply::Produce { "Produce" } else { "WriteTxnMarkers" };
+        self.asked(api, parked.requester.connection, parked.since, waits)
+    }
+
+    /// What a Fetch in the purgatory waits for. A follower's fetch gets one reason, and a consumer's a branch for each
+    /// partition.
+    fn parked_fetch(&self, broker: BrokerId, key: u64) -> Chain {
+        let Some((process, slot)) = self.broker(broker) else {
+            return Chain::new();
+        };
+        let Some(parked) = process.fetches.get(key) else {
+            return Chain::new();
+        };
+        if let Some(obstacle) = self.process_obstacle(NodeId::Broker(broker)) {
+            return self.asked("Fetch", parked.requester.connection, parked.since, vec![one(obstacle)]);
+        }
+        if parked.requester.connection.purpose == Purpose::Fetch
+            && let Some(follower) = parked.requester.connection.from.broker()
+            && let Some(asked) = process.awaited_by(parked).first()
+        {
+            let end = |id| slot.disk.log(id).map(|log| log.log_end_offset());
+            let has_new_records =
+                |asked: &FetchPartition| end(asked.partition).is_some_and(|end| end > asked.fetch_offset);
+            let mut with_records = process.awaited_by(parked).into_iter().filter(has_new_records);
+            if let Some(throttle) =
+                with_records.find_map(|asked| self.leader_throttle(asked.partition, broker, follower))
+            {
+                return throttle;
+            }
+            if parked.request.partitions.iter().any(has_new_records) {
+                return one(self.too_few_bytes(parked, "replica.fetch.min.bytes"));
+            }
+            return one(Fact::FetchParked {
+                broker: follower.0,
+                leader: broker.0,
+                partition: self.partition_name(asked.partition),
+                fetch_offset: asked.fetch_offset.0,
+                ends_in: self.time_until(parked.until),
+            });
+        }
+        let waits = process.why_fetch_waits(key).into_iter().filter_map(|why| match why {
+            Why::FetchWaits { partition, fetch_offset, until } => {
+                let waits = Fact::FetchWaits {
+                    partition: self.partition_name(partition),
+                    fetch_offset: fetch_offset.0,
+                    ends_in: self.time_until(until),
+                };
+                let log_end_offset = slot.disk.log(partition).map_or(fetch_offset, |log| log.log_end_offset());
+                let from = parked.requester.connection.from;
+                let high_watermark = process.partitions.get(&partition)?.high_watermark;
+                let unstable = || {
+                    let Reader::Consumer { isolation, .. } = &parked.request.reader else {
+                        return None;
+                    };
+                    self.not_stable(from.client()?, *isolation, partition, broker, fetch_offset.0)
+                };
+                // If there are records, they are either not readable yet or fewer than the fetch's minimum.
+                Some(if log_end_offset <= fetch_offset {
+                    one(waits)
+                } else if fetch_offset >= high_watermark {
+                    let head = one(Fact::RecordNotReadable {
+                        consumer: self.node_name(from),
+                        offset: fetch_offset.0,
+                        high_watermark: high_watermark.0,
+                    });
+                    head.then(self.high_watermark_of(partition, broker, Some(fetch_offset.0)))
+                } else {
+                    unstable().unwrap_or_else(|| one(self.too_few_bytes(parked, "fetch.min.bytes")))
+                })
+            }
+            _ => None,
+        });
+        self.asked("Fetch", parked.requester.connection, parked.since, waits.collect())
+    }
+
+    fn too_few_bytes(&self, parked: &ParkedFetch, setting: &str) -> Fact {
+        Fact::FetchWaitsForBytes {
+            node: self.node_name(parked.requester.connection.from),
+            setting: setting.to_string(),
+            min_bytes: parked.request.effective_min_bytes(),
+            ends_in: self.time_until(parked.until),
+        }
+    }
+
+    /// The fact that a request was sent, followed by what it waits for.
+    fn asked(&self, api: &str, connection: Connection, since: SimTime, waits: Vec<Chain>) -> Chain {
+        let head = one(Fact::Asked {
+            api: api.to_string(),
+            from: self.node_name(connection.from),
+            to: self.node_name(connection.to),
+            ago: self.time_since(since),
+        });
+        branch(head, waits)
+    }
+
+    /// Like `asked` with one branch, except that the chain of a parked request already begins with when it was sent.
+    pub(super) fn asked_once(&self, api: &str, connection: Connection, since: SimTime, waits: Chain) -> Chain {
+        if matches!(waits.first().map(|first| &first.fact), Some(Fact::Asked { .. })) {
+            return waits;
+        }
+        self.asked(api, connection, since, vec![waits])
+    }
+
+    /// The fault that blocks a link, if any.
+    pub(super) fn link_fault(&self, path: Path) -> Option<Fact> {
+        let state = match self.cluster.network.condition_of(path) {
+            Condition { cut: true, .. } => LinkState::Cut,
+            Condition { held: true, .. } => LinkState::Held,
+            _ => return None,
+        };
+        Some(Fact::LinkIs { from: self.node_name(path.from), to: self.node_name(path.to), state })
+    }
+
+    /// The fact of when, and by which setting, a request times out. If its sender is down or paused, that fact instead.
+    fn request_timeout(&self, connection: Connection, correlation: CorrelationId) -> Option<Fact> {
+        if let Some(obstacle) = self.process_obstacle(connection.from) {
+            return Some(obstacle);
+        }
+        let (setting, ends_in) = match (connection.from, connection.purpose) {
+            (NodeId::Broker(follower), Purpose::Fetch) => {
+                let (broker, slot) = self.broker(follower)?;
+                let awaited = broker.fetchers.get(&connection.to.broker()?)?.in_flight?;
+                let timeout = slot.config.broker().request_timeout;
+                ("request.timeout.ms", self.time_until(awaited.since + timeout))
+            }
+            (_, Purpose::TxnMarkers | Purpose::TxnVerification) => {
+                ("request.timeout.ms", self.txn_request_ends_in(connection, correlation)?)
+            }
+            (from, purpose) => {
+                let setting = match purpose {
+                    Purpose::Heartbeat => "broker.heartbeat.interval.ms",
+                    Purpose::Metadata => "controller.quorum.request.timeout.ms",
+                    Purpose::AlterPartition | Purpose::Forwarding => "controller.socket.timeout.ms",
+                    Purpose::Client if self.is_connecting(connection) => "socket.connection.setup.timeout.ms",
+                    _ => "request.timeout.ms",
+                };
+                (setting, self.time_until_timer(from, Timer::RequestTimeout(correlation))?)
+            }
+        };
+        Some(Fact::GivesUp { node: self.node_name(connection.from), setting: setting.to_string(), ends_in })
+    }
+
+    /// Whether a client's TCP connection is still being set up.
+    fn is_connecting(&self, Connection { from, to, .. }: Connection) -> bool {
+        let state = to.broker().and_then(|broker| match self.cluster.node(from)? {
+            Node::Producer(producer) => Some(producer.client().connections().get(&broker)?.state),
+            Node::Consumer(consumer) => Some(consumer.client().connections().get(&broker)?.state),
+            _ => None,
+        });
+        state == Some(ConnectionState::Connecting)
+    }
+
+    /// The API of the request that the receiver is processing.
+    fn api_at(&self, connection: Connection, correlation: CorrelationId) -> String {
+        let broker = connection.to.broker().and_then(|id| self.broker(id));
+        if let Some(api) = broker.and_then(|(broker, _)| broker.txn.as_ref()?.held_api(connection)) {
+            return api.name().into();
+        }
+        let parked_produce = broker.is_some_and(|(broker, _)| {
+            broker.produces.iter().any(|(_, produce)| {
+                produce.requester.connection == connection && produce.requester.correlation == correlation
+            })
+        });
+        if parked_produce { "Produce" } else { "Fetch" }.to_string()
+    }
+}
+
+/// The request that the receiver must answer before it reads the next one on this connection.
+fn blocking_request(link: &Link, direction: Direction) -> Option<CorrelationId> {
+    let mut read = link.unanswered.iter().filter(|asked| asked.delivered);
+    let busy = direction == Direction::Request && link.is_muted();
+    read.next().filter(|_| busy).map(|asked| asked.correlation)
+}

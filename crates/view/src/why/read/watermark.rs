@@ -1,0 +1,183 @@
+//! Explains a high watermark: the leader's by the followers that it waits for, and a follower's by its last fetch
+//! response.
+//!
+//! A chain is a list of facts in which each explains the one before it. It may end in several branches.
+
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::why::Why;
+use replication::broker::Broker;
+use replication::partition::isr::IsrState;
+use simulation::cluster::Slot;
+
+use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
+use crate::board::read::hosted_partition;
+use crate::name::numbers;
+use crate::why::{CountedAs, Fact, ReplicaPosition};
+
+/// The replicas that the high watermark waits for, with their log end offsets as the leader knows them.
+type Counted = Vec<(BrokerId, Offset)>;
+
+impl WhyContext<'_> {
+    /// Explains the acting leader's high watermark. With `offset`, it names every follower that lacks the record at that
+    /// offset; without it, only the followers with the lowest log end offset.
+    pub(super) fn high_watermark(&self, id: TopicPartition, offset: Option<i64>) -> Chain {
+        match self.leader(id) {
+            Some(leader) => self.high_watermark_of(id, leader, offset),
+            None => self.no_leader(id),
+        }
+    }
+
+    /// Like `high_watermark`, for a given broker that acts as leader, even if it has been deposed.
+    pub(super) fn high_watermark_of(&self, id: TopicPartition, leader: BrokerId, offset: Option<i64>) -> Chain {
+        let Some((broker, slot)) = self.broker(leader) else {
+            return Chain::new();
+        };
+        let partition = self.partition_name(id);
+        match broker.why_high_watermark(&slot.disk, id, self.now(), &slot.config) {
+            Some(Why::HighWatermarkAtLogEnd { high_watermark, .. }) => {
+                let at_end = one(Fact::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 });
+                // A paused leader appends nothing, which is worth adding.
+                match self.down_or_paused(NodeId::Broker(leader)) {
+                    Some(obstacle) => at_end.then(obstacle).then(maybe(self.session_end(leader))),
+                    None => at_end,
+                }
+            }
+            Some(Why::HighWatermarkFrozen { high_watermark, isr, min_insync_replicas, .. }) => {
+                let frozen = one(Fact::HighWatermarkFrozen {
+                    partition,
+                    high_watermark: high_watermark.0,
+                    isr: numbers(&isr),
+                    min_insync_replicas,
+                });
+                branch(frozen, self.replicas_outside(id, &isr))
+            }
+            Some(Why::HighWatermarkHeldBack { high_watermark, by, counted, .. }) => {
+                let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
+                // `by` are the followers with the lowest log end offset.
+                let blockers = match offset {
+                    Some(offset) => counted.iter().copied().filter(|(_, at)| at.0 <= offset).collect(),
+                    None => by,
+                };
+                self.held_back(id, (broker, slot), high_watermark, (counted, blockers), end)
+            }
+            // The broker does not lead.
+            _ => self.membership(id, leader),
+        }
+    }
+
+    /// Explains a high watermark below the log end, `end`. `counted` are the followers that it waits for, and each of
+    /// the `blockers` among them gets a branch.
+    fn held_back(
+        &self,
+        id: TopicPartition,
+        (leader, slot): (&Broker, &Slot),
+        high_watermark: Offset,
+        (counted, blockers): (Counted, Counted),
+        end: Offset,
+    ) -> Chain {
+        let partition = self.partition_name(id);
+        let mut positions = vec![ReplicaPosition { broker: leader.id.0, log_end_offset: end.0 }];
+        let mut smallest_end = end;
+        for (broker, at) in counted {
+            positions.push(ReplicaPosition { broker: broker.0, log_end_offset: at.0 });
+            smallest_end = smallest_end.min(at);
+        }
+        if smallest_end > high_watermark {
+            return one(Fact::HighWatermarkMayMove { partition, to: smallest_end.0 });
+        }
+        let high_watermark = high_watermark.0;
+        let head = if smallest_end.0 == high_watermark {
+            Fact::HighWatermarkIsSmallest { partition, high_watermark, counted: positions }
+        } else {
+            Fact::HighWatermarkDoesNotGoBack { partition, high_watermark, counted: positions }
+        };
+        let holders = blockers.iter().map(|(holder, _)| self.held_back_by(id, (leader, slot), *holder));
+        branch(one(head), holders.collect())
+    }
+
+    /// Explains a follower that holds back the high watermark: its offset as the leader knows it, and what delays it.
+    fn held_back_by(&self, id: TopicPartition, (leader, slot): (&Broker, &Slot), follower: BrokerId) -> Chain {
+        let leading = leader.partitions.get(&id).and_then(|held| held.as_leader());
+        let Some((leading, known)) = leading.and_then(|leading| Some((leading, leading.replica(follower)?))) else {
+            return Chain::new();
+        };
+        let partition = self.partition_name(id);
+        let mut chain = one(Fact::HeldBackBy {
+            broker: follower.0,
+            partition: partition.clone(),
+            log_end_offset: known.log_end_offset.0,
+            last_fetch_ago: known.last_fetch_time.map(|at| self.time_since(at)),
+        });
+        let counted_as = match &leading.isr_state {
+            state if state.is_joining(follower) => Some(CountedAs::Joining),
+            state if state.is_leaving(follower) => Some(CountedAs::Leaving),
+            IsrState::Committed { isr } | IsrState::PendingExpand { isr, .. } | IsrState::PendingShrink { isr, .. } => {
+                (!isr.contains(&follower)).then_some(CountedAs::CaughtUp)
+            }
+        };
+        if let Some(because) = counted_as {
+            chain.add(Fact::CountedThough { broker: follower.0, because });
+        }
+        if counted_as == Some(CountedAs::Leaving) {
+            chain.extend(self.proposal(id, leader.id));
+            return chain;
+        }
+        let log_end_offset = self.cluster.log(follower, id).map_or(0, |log| log.log_end_offset().0);
+        if log_end_offset > known.log_end_offset.0 {
+            chain.add(Fact::HasMoreThanLeaderKnows {
+                broker: follower.0,
+                partition,
+                log_end_offset,
+                leader_knows: known.log_end_offset.0,
+            });
+        }
+        chain.extend(self.fetching(id, leader.id, follower));
+        if leading.isr_state.isr().contains(&follower) && !self.is_making_progress(&chain) {
+            chain.extend(self.predict_isr_exit(id, (leader, slot), follower));
+        }
+        chain
+    }
+
+    /// Explains one replica's own high watermark, and how a follower will learn a newer one.
+    pub(super) fn replica_high_watermark(&self, id: TopicPartition, broker: BrokerId) -> Chain {
+        let leader = self.leader(id);
+        let (Some(replica), Some(leader)) = (hosted_partition(self.cluster, broker, id), leader) else {
+            return match (self.process_obstacle(NodeId::Broker(broker)), leader) {
+                (Some(obstacle), _) => one(obstacle),
+                (None, None) => self.no_leader(id),
+                (None, Some(leader)) => self.fetching(id, leader, broker),
+            };
+        };
+        if leader == broker {
+            return self.high_watermark_of(id, broker, None);
+        }
+        // The leader's high watermark.
+        let leaders = hosted_partition(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
+        let (partition, high_watermark) = (self.partition_name(id), replica.high_watermark.0);
+        if high_watermark >= leaders.0 {
+            return one(Fact::FollowerHasHighWatermark { broker: broker.0, partition, high_watermark });
+        }
+        let mut chain = one(Fact::FollowerHighWatermark {
+            broker: broker.0,
+            partition,
+            high_watermark,
+            leader: leader.0,
+            leaders: leaders.0,
+        });
+        // The follower has the records, but its fetch session will not send this high watermark again.
+        if self.cluster.log(broker, id).is_some_and(|log| log.log_end_offset() >= leaders)
+            && self.cluster.session_omits_watermarks(leader, broker, id)
+        {
+            chain.add(Fact::ToldWithDivergence {
+                broker: broker.0,
+                partition: self.partition_name(id),
+                leader: leader.0,
+                high_watermark: leaders.0,
+            });
+            return chain;
+        }
+        chain.extend(self.fetching(id, leader, broker));
+        chain
+    }
+}
