@@ -1,0 +1,119 @@
+// @ts-check
+// What programs can use of a build, as lines of text such as `engine: Session.act(position: number, line: string): any`
+// or `part: caption`, and whether such a line of a release still holds.
+//
+// `node web/test/engine/interface.mjs > web/test/fixtures/released_interfaces/RELEASE.txt` records a release.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+
+/** The files of types, by the name that their lines begin with. */
+const DECLARATION_FILES = {
+  engine: 'web/engine/engine.d.ts',
+  planner: 'web/engine/planner.d.ts',
+  loss: 'web/engine/loss.d.ts',
+  package: 'web/package/highwater-playground.d.ts',
+  'package/check': 'web/package/check.d.ts',
+};
+
+/** `read` returns the text of a file of the repository or of the build, or '' if there is none. */
+export function interfaceLines(read = (/** @type {string} */ file) => (existsSync(file) ? readText(file) : '')) {
+  const { exports, bin = {}, scripts = {} } = JSON.parse(read('package.json'));
+  const [element] = JSON.parse(read('web/package/custom-elements.json')).modules[0].declarations;
+  /** @type {(kind: string, entries: { name: string }[]) => string[]} */
+  const named = (kind, entries) => entries.map(({ name }) => `${kind}: ${name || '(default)'}`);
+  return [
+    ...Object.entries(DECLARATION_FILES).flatMap(([module, file]) =>
+      exportsOf(read(file)).map((declaration) => `${module}: ${declaration}`),
+    ),
+    ...Object.keys(exports).map((path) => `package entry: ${path}`),
+    ...Object.keys(bin).map((name) => `command: ${name}`),
+    ...Object.keys(scripts).map((name) => `npm script: ${name}`),
+    ...named('attribute', element.attributes),
+    ...named('member', element.members),
+    ...named('event', element.events),
+    ...named('slot', element.slots),
+    ...named('part', element.cssParts),
+    ...named('CSS property', element.cssProperties),
+  ];
+}
+
+/** @param {string} file */
+const readText = (file) => readFileSync(file, 'utf8');
+
+/** The exported functions and types of a `.d.ts` file, and the members of its classes and interfaces. */
+function exportsOf(/** @type {string} */ source) {
+  const code = source.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, '');
+  const functions = [...code.matchAll(/^export (default )?function ([^;]*);/gm)].map(([, isDefault, signature = '']) =>
+    isDefault ? signature.replace(/^\w+ ?/, 'default') : signature,
+  );
+  const types = [...code.matchAll(/^export (?:class|interface|type) (\w+)/gm)].map(([, name = '']) => name);
+  const members = [...code.matchAll(/^export (?:class|interface) (\w+)[^{\n]*\{$([\s\S]*?)^\}/gm)]
+    // `InitOutput` lists the raw exports, which only the glue can call.
+    .filter(([, name]) => name !== 'InitOutput')
+    .flatMap(([, name, body = '']) =>
+      splitOutsideBrackets(body, ';')
+        .filter((member) => !member.startsWith('private '))
+        .map((member) => `${name}.${member.replace(/^readonly /, '')}`),
+    );
+  const inOneLine = (/** @type {string} */ text) => text.replace(/\s+/g, ' ').replace(/(?<=\() |,? (?=\))/g, '');
+  return [...functions, ...types, ...members].map(inOneLine);
+}
+
+/** The trimmed, non-empty parts. @param {string} text @param {string} separator */
+function splitOutsideBrackets(text, separator) {
+  const parts = [''];
+  let depth = 0;
+  for (const [token] of text.matchAll(/=>|[\s\S]/g)) {
+    if ('([{<'.includes(token)) depth += 1;
+    if (')]}>'.includes(token)) depth -= 1;
+    if (token === separator && depth === 0) parts.push('');
+    else parts[parts.length - 1] += token;
+  }
+  return parts.map((part) => part.trim()).filter((part) => part !== '');
+}
+
+/** Splits a line into its name, its parameters if it is a function, and its type or result. @param {string} line */
+function parse(line) {
+  const [scope, head = '', ...type] = splitOutsideBrackets(line, ':');
+  const [, name = head, parameters = ''] = head.match(/^(.+?)\((.*)\)$/) ?? [];
+  return {
+    name: `${scope}: ${name}`,
+    type: type.join(':'),
+    parameters: splitOutsideBrackets(parameters, ',').map((parameter) => {
+      const [parameterName = '', ...parameterType] = splitOutsideBrackets(parameter, ':');
+      return { isOptional: parameterName.endsWith('?'), type: parameterType.join(':') };
+    }),
+  };
+}
+
+/** Whether a type has every alternative of a released one. `any` may have become a real type. */
+function covers(/** @type {string} */ type, /** @type {string} */ released) {
+  const alternatives = splitOutsideBrackets(type, '|');
+  return released === 'any' || splitOutsideBrackets(released, '|').every((one) => alternatives.includes(one));
+}
+
+/**
+ * The lines of a release that no current line fulfils. A function may have gained optional parameters, and a union
+ * more alternatives. The names of parameters do not matter.
+ * @param {string[]} releasedLines @param {string[]} currentLines
+ */
+export function brokenLines(releasedLines, currentLines) {
+  const current = currentLines.map(parse);
+  /** @type {(now: ReturnType<typeof parse>, released: ReturnType<typeof parse>) => boolean} */
+  const fulfils = (now, released) =>
+    now.name === released.name &&
+    covers(now.type, released.type) &&
+    now.parameters.length >= released.parameters.length &&
+    now.parameters.every(({ type, isOptional }, index) => {
+      const before = released.parameters[index];
+      if (before === undefined) return isOptional;
+      return covers(type, before.type) && (isOptional || !before.isOptional);
+    });
+  return releasedLines.filter((line) => {
+    const released = parse(line);
+    return !current.some((now) => fulfils(now, released));
+  });
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) console.log(interfaceLines().join('\n'));
