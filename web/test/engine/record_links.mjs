@@ -1,11 +1,20 @@
 // @ts-check
-// `node web/test/engine/record_links.mjs RELEASE` stores the links that the last build makes: one for every caption of
-// every story, and one after every action in some sessions of free play. It is run once for each release.
+// `node web/test/engine/record_links.mjs RELEASE` stores the links that the last build makes: for every caption of
+// every story, after every action of some sessions of free play, after random acts, in comparisons and in challenges.
+// It is run once for each release.
 
 import assert from 'node:assert/strict';
-import { writeReleasedLinks } from './released_links.mjs';
-import { hostWithoutRestart, loadShare } from './share.mjs';
-import { startEngine } from './shipped.mjs';
+import { engine, Page, share } from './page_in_node.mjs';
+import {
+  actAtRandom,
+  challenges,
+  compareAtRandom,
+  oneOf,
+  SESSION_KINDS,
+  startChallenge,
+  startSession,
+} from './random_sessions.mjs';
+import { readReleasedLinks, writeReleasedLinks } from './released_links.mjs';
 
 /** Sessions of free play. Each action is a story line or a click on Send, and is followed by a wait in ms. */
 const SESSIONS = {
@@ -27,30 +36,25 @@ const SESSIONS = {
     'transaction commit writer 3000',
 };
 
+const SESSIONS_OF_EACH_KIND = 3;
+const ACTS_IN_A_SESSION = 6;
+
 const [release] = process.argv.slice(2);
 assert.ok(release, 'usage: node web/test/engine/record_links.mjs RELEASE');
-const engine = /** @type {import('../../src/engine/engine').Engine} */ (/** @type {unknown} */ (startEngine()));
-const share = await loadShare();
-Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame() {} });
-const store = new share.Store(hostWithoutRestart(engine), () => {});
 /** @type {import('./released_links.mjs').ReleasedLink[]} */
 const links = [];
+const knownLinks = new Set(readReleasedLinks().map(({ link }) => link));
 
-const shownRun = () => store.state.shownRun ?? assert.fail('nothing is shown');
-
-async function untilOpened() {
-  while (store.state.progressPercent !== null) await new Promise(setImmediate);
-  assert.equal(store.state.problem, null);
+/** A link that an earlier release made too is not stored again. @param {Page} page @param {string} name */
+async function record(page, name) {
+  assert.equal(page.store.state.problem, null, name);
+  const { position, time } = page.shownRun;
+  const link = await page.makeLink();
+  if (!knownLinks.has(link)) links.push({ name, position, time, link, results: page.results });
 }
 
-/** @param {string} name */
-async function record(name) {
-  const { position, time } = shownRun();
-  links.push({ name, position, time, link: (await share.makeLink(store)) ?? assert.fail(`${name} has no link`) });
-}
-
-/** @param {string} action */
-function perform(action) {
+/** @param {Page} page @param {string} action */
+function perform({ store }, action) {
   const send = action.match(/^send(?: acks=(\w+))?$/);
   if (send === null) return assert.equal(store.act(action), null, action);
   store.send({ kind: 'draft', change: { acks: send[1] === '0' || send[1] === '1' ? send[1] : 'all' } });
@@ -58,27 +62,57 @@ function perform(action) {
   assert.equal(store.state.draftError, null);
 }
 
-for (const { name } of engine.stories()) {
-  store.open({ name });
-  await untilOpened();
-  for (const { id } of shownRun().timeline.captions) {
-    store.send({ kind: 'at', at: id });
-    await record(`${name}/${id}`);
+for (const listing of engine.stories()) {
+  const page = new Page();
+  await page.send({ kind: 'story', listing });
+  for (const { id } of page.shownRun.timeline.captions) {
+    await page.send({ kind: 'at', at: id });
+    await record(page, `${listing.name}/${id}`);
   }
+  page.store.close();
 }
 
 for (const [name, session] of Object.entries(SESSIONS)) {
-  store.send({ kind: 'free-play' });
-  await untilOpened();
-  store.send({ kind: 'go-past-end', time: shownRun().time + 250_000 });
+  const page = new Page();
+  await page.send({ kind: 'free-play' });
+  await page.wait(250_000);
   for (const [index, step] of session.split('; ').entries()) {
     const [, action = '', wait] = step.match(/^(.*) (\d+)$/) ?? [];
-    perform(action);
-    store.send({ kind: 'go-past-end', time: shownRun().time + Number(wait) * 1000 });
-    await record(`free_play_${name}/${index + 1}`);
+    perform(page, action);
+    await page.wait(Number(wait) * 1000);
+    await record(page, `free_play_${name}/${index + 1}`);
+  }
+  page.store.close();
+}
+
+for (const kind of Object.keys(SESSION_KINDS)) {
+  for (let session = 1; session <= SESSIONS_OF_EACH_KIND; session++) {
+    const page = await startSession(kind);
+    for (let act = 1; act <= ACTS_IN_A_SESSION; act++) {
+      await actAtRandom(page, kind);
+      if (act % 2 === 0) await record(page, `random_${kind}/${session}.${act}`);
+    }
+    await compareAtRandom(page);
+    await record(page, `comparison/${kind}.${session}`);
+    page.store.close();
   }
 }
 
-store.close();
+for (const level of challenges()) {
+  const attempt = await startChallenge(level);
+  for (let tries = 0; tries < 3; tries++) {
+    // The engine refuses a move that is not possible now, which leaves the run as it is.
+    attempt.page.store.act(oneOf(attempt.challenge.moves).line);
+    await attempt.page.wait(oneOf([100_000, 1_000_000, 10_000_000]));
+  }
+  await record(attempt.page, `challenge_${level.name}/random`);
+  attempt.page.store.close();
+
+  const { page, challenge } = await startChallenge(level);
+  assert.equal(page.store.act(challenge.solution), null);
+  await record(page, `challenge_${level.name}/solved`);
+  page.store.close();
+}
+
 await share.close();
 console.log(`${links.length} links are in ${writeReleasedLinks(release, links)}`);

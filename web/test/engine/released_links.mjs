@@ -8,15 +8,19 @@ const folder = 'web/test/fixtures/released_links';
 
 /**
  * A link, and the moment that the release showed for it. The link itself holds the caption and the outcome digest.
- * @typedef {{ name: string, position: number, time: number, link: string }} ReleasedLink
+ * `results` is `Page.results`, which the oldest file lacks.
+ * @typedef {{ name: string, position: number, time: number, link: string, results: object | null }} ReleasedLink
  */
 
 /** @type {(release: string, links: ReleasedLink[]) => string} returns the file's path */
 export function writeReleasedLinks(release, links) {
   const path = join(folder, `${release}.tsv`);
-  const rows = links.map(({ name, position, time, link }) => `${name}\t${position}\t${time}\t${link}\n`);
+  const rows = links.map(
+    ({ name, position, time, link, results }) =>
+      `${[name, position, time, link, JSON.stringify(results)].join('\t')}\n`,
+  );
   // The file of a release is never replaced.
-  writeFileSync(path, `name\tposition\ttime\tlink\n${rows.join('')}`, { flag: 'wx' });
+  writeFileSync(path, `name\tposition\ttime\tlink\tresults\n${rows.join('')}`, { flag: 'wx' });
   return path;
 }
 
@@ -30,8 +34,9 @@ export function readReleasedLinks() {
     .flatMap((file) => {
       const [, ...rows] = readFileSync(join(folder, file), 'utf8').trim().split(/\r?\n/);
       return rows.map((row) => {
-        const [name, position, time, link = ''] = row.split('\t');
-        return { name: `${file.replace('.tsv', '')}/${name}`, position: Number(position), time: Number(time), link };
+        const [name, position, time, link = '', results = 'null'] = row.split('\t');
+        const place = { position: Number(position), time: Number(time) };
+        return { name: `${file.replace('.tsv', '')}/${name}`, ...place, link, results: JSON.parse(results) };
       });
     });
 }

@@ -4,46 +4,43 @@
 // Only a correction of Kafka's behaviour may change that. It is listed in released_links/corrections.json:
 //   { "links": ["RELEASE/STORY/CAPTION", "RELEASE/STORY"], "changes": ["position"],
 //     "why": "What Kafka does, and the source." }
-// "changes" may name "position" (the number of steps), "time", "caption" and "outcome" (the page then shows its
-// notice).
+// "changes" may name "position" (the number of steps), "time", "caption", "results" (the times of the acts, a
+// challenge's state or a comparison) and "outcome" (the page then shows its notice).
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
+import { engine, Page, share } from './page_in_node.mjs';
 import { readReleasedLinks } from './released_links.mjs';
-import { hostWithoutRestart, loadShare } from './share.mjs';
-import { startEngine } from './shipped.mjs';
 
 /** @import { ReleasedLink } from './released_links.mjs' */
 
 /** @type {{ links: string[], changes: string[], why: string }[]} */
 const corrections = JSON.parse(readFileSync('web/test/fixtures/released_links/corrections.json', 'utf8'));
 const released = readReleasedLinks();
-const engine = /** @type {import('../../src/engine/engine').Engine} */ (/** @type {unknown} */ (startEngine()));
-const share = await loadShare();
-Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame() {} });
 after(() => share.close());
 
 /**
  * Opens a link as the page does, and describes what differs from the release.
  * @param {ReleasedLink} released
  */
-async function changesOf({ name, position, time, link }) {
-  const opened = await share.openLink(link, engine);
-  assert.ok(!('trouble' in opened), `${name} cannot be read`);
-  const store = new share.Store(hostWithoutRestart(engine), () => {});
-  store.openLink(hostWithoutRestart(engine), opened);
-  while (store.state.progressPercent !== null) await new Promise(setImmediate);
-  const { shownRun, problem: trouble } = store.state;
-  store.close();
+async function changesOf({ name, position, time, link, results }) {
+  const page = new Page();
+  const opened = await page.openLink(link);
+  const { shownRun, problem: trouble } = page.store.state;
   const notice = trouble?.kind === 'link' ? trouble.words : null;
   assert.ok(shownRun, `${name} does not open: ${notice?.text}`);
+  const resultsNow = results && page.results;
+  page.store.close();
 
   const { at, engine: madeWith } = opened.content;
   /** @type {Record<string, string>} */
   const changes = {};
   if (shownRun.time !== time) changes.time = `${shownRun.time} µs instead of ${time}`;
   if (shownRun.position !== position) changes.position = `${shownRun.position} instead of ${position}`;
+  if (!isDeepStrictEqual(resultsNow, results))
+    changes.results = `${JSON.stringify(resultsNow)} instead of ${JSON.stringify(results)}`;
   const { captions } = shownRun.timeline;
   if (at.caption !== null && !captions.some(({ id, position }) => id === at.caption && position === shownRun.position))
     changes.caption = `${at.caption} does not begin here`;

@@ -8,6 +8,9 @@ import { createServer } from 'vite';
  * @returns {Promise<
  *   typeof import('../../src/share/open') & typeof import('../../src/share/make') &
  *   typeof import('../../src/model/store/store') &
+ *   typeof import('../../src/share/link') & typeof import('../../src/share/packed') &
+ *   typeof import('../../src/model/saved/progress') & typeof import('../../src/model/saved/saved_work') &
+ *   typeof import('../../src/cluster/inputs') &
  *   { close: () => Promise<void> }
  * >}
  */
@@ -19,7 +22,7 @@ export async function loadShare() {
     optimizeDeps: { noDiscovery: true, include: [] },
   });
   const load = (file) => server.ssrLoadModule(`/web/src/${file}`);
-  const [link, open, packed, make, links, store] = await Promise.all(
+  const modules = await Promise.all(
     [
       'share/link.ts',
       'share/open.ts',
@@ -27,12 +30,15 @@ export async function loadShare() {
       'share/make.ts',
       'model/store/link_opener.ts',
       'model/store/store.ts',
+      'model/saved/progress.ts',
+      'model/saved/saved_work.ts',
+      'cluster/inputs.ts',
     ].map(load),
   );
   // As in the page, where they are fetched along with the engine.
   const words = await load('text/messages.ts');
   await words.loadMessages();
-  return { ...link, ...open, ...packed, ...make, ...links, ...store, close: () => server.close() };
+  return Object.assign({ close: () => server.close() }, ...modules);
 }
 
 /** Wraps an engine without restarts, so that a test sees any panic. */

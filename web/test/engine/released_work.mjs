@@ -1,0 +1,41 @@
+// @ts-check
+// The files in web/test/fixtures/released_work: one for each release, with what its page kept in a browser.
+
+/** @import { Page } from './page_in_node.mjs' */
+
+export const WORK_FOLDER = 'web/test/fixtures/released_work';
+
+/**
+ * @typedef {object} ReleasedWork
+ * @property {{ name: string, work: string, branches: object[] }[]} tabs each tab's saved work, and its `visitBranches`
+ * @property {Record<string, string>} paste the session storage after a paste
+ * @property {string} progress
+ * @property {string} progressLink
+ */
+
+/** A browser's storage that keeps its values in `items`. @param {Record<string, string>} items */
+export function storageOf(items) {
+  return {
+    getItem: (/** @type {string} */ key) => items[key] ?? null,
+    setItem: (/** @type {string} */ key, /** @type {string} */ value) => void Object.assign(items, { [key]: value }),
+    removeItem: (/** @type {string} */ key) => void delete items[key],
+  };
+}
+
+/** What the page shows now, after a redo, and on each of its branches. @param {Page} page */
+export async function visitBranches(page) {
+  const describe = () => {
+    const { branches, currentBranch } = page.store.state;
+    const title = branches.find(({ id }) => id === currentBranch)?.title;
+    return { id: currentBranch, title, time: page.shownRun.time, outcome: page.outcome, ...page.results };
+  };
+  const visited = [describe()];
+  await page.send({ kind: 'what-if', whatIf: null });
+  await page.send({ kind: 'redo' });
+  visited.push(describe());
+  for (const { id } of page.store.state.branches) {
+    await page.send({ kind: 'switch-branch', branch: id });
+    visited.push(describe());
+  }
+  return visited;
+}
