@@ -15,6 +15,17 @@ const crates = order(
 const replication = order(
   'base < log < message < outbox < input < partition < quorum < controller < broker < client < node',
 );
+const simulation = order(
+  [
+    // The cluster
+    '{digest feed queries raft shrink} < chooser < act < network < event < schedule < bandwidth < cluster < restore',
+    // Its observers
+    '{names packed txn} < {group observe ground_truth} < recorder < world',
+    '{diff exemption outcome settle} < invariant',
+    // The history
+    'track < {history ledger} < workload',
+  ].join(' < '),
+);
 const web = order(
   '{engine tokens} < text < model < scene < render < panel < {share edit terminal compare} < ' +
     'lesson < cluster < element',
@@ -25,15 +36,20 @@ const web = order(
  * @property {string} from The file or module that imports.
  * @property {string} to What it imports.
  * @property {string} at The file and line of the import.
+ * @property {boolean} [isInTest] The import is in a Rust module of unit tests.
  */
 
 const webImports = typeScriptImports();
+// A test of a lower layer may play a whole run to get its input.
+const simulationImports = rustImports('simulation').filter(({ isInTest }) => !isInTest);
 
 report([
   ...betweenCrates(),
-  ...insideReplication(),
+  ...insideCrate(replication, rustImports('replication')),
+  ...insideCrate(simulation, simulationImports),
   ...insideWeb(),
   ...cycles(webImports),
+  ...cycles(simulationImports),
   ...cycles(rustImports('explorer')),
   ...cycles(rustImports('real_kafka')),
 ]);
@@ -62,10 +78,11 @@ function betweenCrates() {
   });
 }
 
-function insideReplication() {
-  return rustImports('replication').flatMap(({ from, to, at }) => {
+/** @param {Map<string, number>} ranks @param {Import[]} imports */
+function insideCrate(ranks, imports) {
+  return imports.flatMap(({ from, to, at }) => {
     // The order is that of the top-level modules.
-    const problem = !from.includes('::') && violation(replication, from, to);
+    const problem = !from.includes('::') && violation(ranks, from, to);
     return problem ? [`${at}: ${problem}`] : [];
   });
 }
@@ -139,16 +156,18 @@ function rustImports(crate) {
     const text = read(file).replace(/\/\/.*$/gm, '');
     // Inside an inline module, such as the tests at the end of a file, the first `super` is the file itself.
     const inlineModule = text.search(/^mod \w+ \{/m);
+    const inlineTests = text.search(/^mod tests \{/m);
     const uses = text.matchAll(/\b(crate::|(?:super::)+)((?:\w+::)*(?:\w+|\{(?:[^{}]|\{[^{}]*\})*\}))/g);
     return [...uses].flatMap(({ 1: prefix, 2: tree, index }) => {
       const levelsUp = prefix.split('::').length - (inlineModule >= 0 && index > inlineModule ? 2 : 1);
+      const isInTest = module.includes('tests') || (inlineTests >= 0 && index > inlineTests);
       const base = prefix === 'crate::' ? [] : module.slice(0, module.length - levelsUp);
       return pathsIn(tree).flatMap((path) => {
         const target = [...base, ...path];
         const depth = module.findIndex((name, i) => name !== target[i]) + 1;
         if (depth === 0 || depth > target.length) return [];
         const [from, to] = [module, target].map((names) => names.slice(0, depth).join('::'));
-        return [{ from, to, at: place(file, text, index) }];
+        return [{ from, to, at: place(file, text, index), isInTest }];
       });
     });
   });

@@ -15,7 +15,6 @@ use replication::log::metadata_record::MetadataRecord;
 use replication::message::application::Command;
 use replication::message::{Connection, Purpose};
 
-use crate::bandwidth::Device;
 use crate::feed::Feed;
 use crate::raft::{DiskFault, Setup};
 
@@ -210,4 +209,11 @@ impl LinkSelector {
     pub fn only(self, purpose: Purpose) -> Self {
         LinkSelector { purpose: Some(purpose), ..self }
     }
+}
+
+/// The part of a broker that an operation limits.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Device {
+    Network,
+    Disk,
 }

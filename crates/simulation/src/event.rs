@@ -37,6 +37,9 @@ pub enum Deferred {
     Stop,
 }
 
+/// A number of steps.
+pub type Position = u64;
+
 /// What one act did.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {

@@ -1,39 +1,41 @@
-//! The simulation: scheduling, network, faults and history.
+//! The simulation, in three layers: the cluster, its observers, and the history of a run.
 //!
-//! A `Cluster` is a value that only `Cluster::apply` changes. It contains no Kafka rule: it delivers messages, fires
-//! timers and injects faults. `World` adds the ground truth, the facts that no process can know but that the ledger
-//! (what became of every record) and the invariants need.
+//! It contains no Kafka rule. Each layer uses only those before it, and the modules have an order too, which
+//! docs/architecture.md states and tools/checks/imports.mjs enforces.
 
+// 1. The cluster: a value that only `Cluster::apply` changes. It delivers messages, fires timers and injects faults.
 pub mod act;
 pub mod bandwidth;
-mod checkpoints;
 pub mod chooser;
-pub mod client_trace;
 pub mod cluster;
-pub mod diff;
 pub mod digest;
 pub mod event;
-pub mod exemption;
-mod fault;
 pub mod feed;
-pub mod gaps;
+pub mod network;
+pub mod queries;
+pub mod raft;
+pub mod restore;
+pub mod schedule;
+mod shrink;
+
+// 2. Its observers, which read a cluster and never influence it. `World` is a cluster with its ground truth: the facts
+// that no process can know, but that the invariants and the ledger need.
+pub mod diff;
+pub mod exemption;
 pub mod ground_truth;
 pub mod group;
-pub mod history;
 pub mod invariant;
-pub mod ledger;
 pub mod names;
-pub mod network;
 pub mod observe;
 pub mod outcome;
 mod packed;
-pub mod queries;
-pub mod raft;
 pub mod recorder;
-pub mod restore;
-pub mod schedule;
 pub mod settle;
-pub mod track;
 pub mod txn;
-pub mod workload;
 pub mod world;
+
+// 3. The history: a whole run, which can be rewound, with its time line and the ledger of what became of every record.
+pub mod history;
+pub mod ledger;
+pub mod track;
+pub mod workload;

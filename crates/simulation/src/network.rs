@@ -28,6 +28,7 @@ use replication::message::{Body, Connection, Envelope, Purpose, Request};
 
 use crate::act::{Direction, LinkSelector};
 use crate::chooser::draw;
+use crate::shrink::shrink_unshared;
 
 /// The bounds of a one-way latency.
 const MIN_LATENCY_MICROS: u64 = 200;
@@ -395,7 +396,7 @@ impl Network {
 
     pub(crate) fn shrink_to_fit(&mut self) {
         for link in &mut self.links {
-            crate::checkpoints::shrink_unshared(link);
+            shrink_unshared(link);
         }
     }
 

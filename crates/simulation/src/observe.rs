@@ -34,10 +34,11 @@ use replication::message::Connection;
 use replication::message::application::Completion;
 
 use self::define::events;
-use self::text::{completion_text, condition_text, deletion_cause, ids, leader_text, limit_text, path_text, plural};
+use self::text::{
+    assignment_text, completion_text, condition_text, deletion_cause, ids, leader_text, limit_text, path_text, plural,
+};
 use crate::cluster::Cluster;
 use crate::cluster::End;
-use crate::group::changes::assignment_text;
 use crate::names::{self, Label, committer, print_bytes, print_duration};
 use crate::network::{Condition, Path};
 use crate::queries::Role;
@@ -45,7 +46,7 @@ use crate::queries::Role;
 events! {
     with cluster;
 
-    // Moments that belong to no event but to a step as a whole. `track.rs` assigns them.
+    // Moments that belong to no event but to a step as a whole. `track` assigns them.
     step_moment Acknowledged("acknowledged", 6, "acknowledged");
     step_moment Refused("refused", 8, "failed");
     step_moment ConsumerRead("consumer-read", 4, "records read");

@@ -10,6 +10,8 @@ use std::sync::Arc;
 
 use replication::base::chunks::Chunks;
 
+use crate::shrink::shrink_unshared;
+
 const ITEMS_PER_BLOCK: usize = 32;
 /// This many of the newest items stay uncompressed, because they are the ones that still change.
 const UNCOMPRESSED_ITEMS: usize = 16;
@@ -113,7 +115,7 @@ impl<T: Row> PackedList<T> {
     }
 
     pub(crate) fn shrink_to_fit(&mut self) {
-        crate::checkpoints::shrink_unshared(&mut self.tail);
+        shrink_unshared(&mut self.tail);
     }
 }
 

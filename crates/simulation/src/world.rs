@@ -7,9 +7,8 @@ use crate::chooser::{Chooser, by_seed};
 use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::event::Step;
-use crate::exemption::end_if_recovered;
 use crate::ground_truth::GroundTruth;
-use crate::recorder::StepNotes;
+use crate::recorder::{StepNotes, end_if_recovered};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct World {
@@ -36,7 +35,7 @@ impl World {
         // Kafka's guarantees are suspended for a partition after an unclean election, for example. That period, an
         // exemption, ends once the partition is healthy again.
         while let Some(partition) = notes.may_have_recovered.pop() {
-            end_if_recovered(self, partition);
+            end_if_recovered(&mut self.truth, &self.cluster, partition);
         }
         step
     }

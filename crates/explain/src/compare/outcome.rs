@@ -4,9 +4,9 @@
 use replication::base::id::RecordId;
 use replication::base::map::Map;
 use replication::base::sort::sort;
-use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult};
+use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger, appends};
+use simulation::ledger::{Fate, Ledger};
 use view::ledger::record_name::Names;
 use view::name;
 use view::session::SessionView;

@@ -13,7 +13,7 @@ use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
 use scenario::language::value::LinksName;
 use scenario::runner::ExecutedLine;
 use simulation::act::Operation;
-use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult};
+use simulation::ground_truth::{BatchTruth, Outcome as ProducerResult, appends};
 use simulation::ledger::loss::Cause;
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
@@ -167,7 +167,7 @@ fn holders(ledger: &Ledger<'_>, batch: &BatchTruth) -> Vec<i32> {
 
 /// Where a leader last appended the producer's record number `n`.
 fn offset_of(batch: &BatchTruth, n: u32) -> Option<i64> {
-    ledger::appends(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
+    appends(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
 }
 
 /// The name of a batch's last record.
@@ -334,7 +334,7 @@ fn uncommitted(situation: &Situation<'_>, record: &SentRecord, partition: &Parti
     if is_at_risk {
         return caption_of(message!("narration-at-risk", acks = record.acks()));
     }
-    let appended = record.batch.as_ref().and_then(|batch| ledger::appends(batch).next_back());
+    let appended = record.batch.as_ref().and_then(|batch| appends(batch).next_back());
     let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE_AFTER_MICROS);
     let leader = BrokerId(partition.leader.unwrap_or_default());
     let to_follower = |id| capacity::transfer(situation, NodeId::Broker(leader), NodeId::Broker(BrokerId(id)));

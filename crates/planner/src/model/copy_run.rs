@@ -21,8 +21,7 @@ use replication::log::record_batch::RecordBatch;
 use replication::message::Request;
 use replication::message::application::Command;
 use replication::message::produce::ProduceRequest;
-use simulation::act::Operation;
-use simulation::bandwidth::Device;
+use simulation::act::{Device, Operation};
 use simulation::restore::{GivenPartition, GivenTopic, WRITER, phases};
 
 use super::engine_run::EngineRun;

@@ -2,9 +2,9 @@
 //! became of every record sent, and from `truth`, the simulation's own record of what happened.
 
 use replication::base::id::ClientId;
-use simulation::ground_truth::BatchTruth;
+use simulation::ground_truth::{BatchTruth, appends};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger, appends};
+use simulation::ledger::{Fate, Ledger};
 
 use crate::language::condition::FactValue;
 

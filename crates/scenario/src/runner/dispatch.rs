@@ -4,8 +4,7 @@ use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
 use replication::base::time::Micros;
 use replication::message::application::Command as ClientCommand;
-use simulation::act::{ClientKind, Operation};
-use simulation::bandwidth::Device;
+use simulation::act::{ClientKind, Device, Operation};
 use simulation::raft::DiskFault;
 
 use super::Runner;

@@ -9,7 +9,7 @@ use std::path::Path;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
 use simulation::exemption::{is_exempt, was_ever_exempt};
-use simulation::gaps::Gaps;
+use simulation::ground_truth::gaps::Gaps;
 use simulation::group::members_of;
 
 /// Runs a story with `more_lines` appended. `name` is its path below `crates/`, without the extension.

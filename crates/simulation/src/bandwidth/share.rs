@@ -25,7 +25,7 @@ impl Transfer {
 
 impl Bandwidth {
     /// Sets the rate and the bottleneck of every transfer.
-    pub(super) fn share(&mut self) {
+    pub fn share(&mut self) {
         let mut supplies: Vec<Supply> = Vec::new();
         for transfer in self.transfers.iter().filter(|transfer| !transfer.is_stalled) {
             for resource in transfer.route.resources().into_iter().flatten() {

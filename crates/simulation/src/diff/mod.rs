@@ -6,8 +6,11 @@
 //! give the same changes in the same order.
 
 mod broker;
+mod group;
 mod metadata;
+mod raft;
 mod transient;
+mod txn;
 
 use std::sync::Arc;
 
@@ -171,8 +174,7 @@ impl ProcessBefore {
                 // The new metadata records: those that a quorum has committed, or that the single controller has
                 // written.
                 let quorum = after.cluster.quorum.as_ref();
-                let committed =
-                    quorum.map(|quorum| crate::raft::changes::committed(quorum, id, *log_length as i64, changes));
+                let committed = quorum.map(|quorum| raft::committed(quorum, id, *log_length as i64, changes));
                 let records = committed.as_deref().or(slot.disk.metadata_log.get(*log_length..)).unwrap_or_default();
                 metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone()), changes);
                 // A ClearElr record names no partitions, so the ELRs that it emptied are found by comparing.

@@ -6,6 +6,7 @@ use replication::base::offset::Offset;
 use replication::base::why::Why;
 use replication::message::{Body, Envelope, Request, Response};
 
+use super::{group, raft, txn};
 use crate::event::Step;
 use crate::network::{Content, Link};
 use crate::observe::Change;
@@ -30,7 +31,7 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (&Why::PositionReset { partition, from, to }, NodeId::Client(consumer)) => {
             Some(Change::PositionReset { consumer, partition, from, to })
         }
-        (Why::Group(group, event), node) => crate::group::changes::change(node, group, event),
+        (Why::Group(group, event), node) => group::change(node, group, event),
         (&Why::LogRemoved { partition }, NodeId::Broker(broker)) => Some(Change::LogRemoved { broker, partition }),
         (&Why::DiskFull { partition, used, capacity, .. }, NodeId::Broker(broker)) => {
             Some(Change::DiskFull { broker, partition, used, capacity })
@@ -54,9 +55,9 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
     };
     for why in &step.explained {
         let found = match why {
-            Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
+            Why::Raft(event) => Some(raft::reported(*event)),
             // A transactional call can end in the step of the operation that makes it, and such a step has no actor.
-            Why::Txn(event) => crate::txn::events::change(event, step.actor()),
+            Why::Txn(event) => txn::change(event, step.actor()),
             _ => change(why),
         };
         if let Some(change) = found {

@@ -11,8 +11,12 @@
 //! in which Kafka's guarantees do not hold for a partition (`exemption.rs`); it ends when the partition is *healthy*
 //! again.
 
+pub mod gaps;
+pub mod group;
+mod risk;
 mod rows;
 pub(crate) mod throttle;
+pub mod txn;
 mod updates;
 
 use std::borrow::Cow;
@@ -31,13 +35,13 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
+use self::gaps::Gaps;
+use self::group::GroupTruth;
+pub use self::risk::Recovery;
 use self::throttle::ThrottledResponse;
+use self::txn::TxnTruth;
 use crate::cluster::End;
-use crate::exemption::Recovery;
-use crate::gaps::Gaps;
-use crate::group::ground_truth::GroupTruth;
 use crate::packed::PackedList;
-use crate::txn::ground_truth::TxnTruth;
 
 /// Everything that is recorded about a run besides the cluster's current state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -342,4 +346,9 @@ impl GroundTruth {
         let batch = record.batch.and_then(|index| sender.batches.get(index as usize));
         Some((record, batch))
     }
+}
+
+/// Every append of a batch by a leader, oldest first.
+pub fn appends(batch: &BatchTruth) -> impl DoubleEndedIterator<Item = &Append> + Clone {
+    batch.append.iter().chain(&batch.repeated_appends)
 }

@@ -1,4 +1,4 @@
-//! Updates of the ground truth, one for each kind of event that `recorder.rs` detects.
+//! Updates of the ground truth, one for each kind of event that `recorder` detects.
 //!
 //! `tracked` is always an entry of the ground truth. A *raw* request is one that the admin client sends exactly as
 //! given. A *gap* is a situation in which Kafka itself can lose committed records (`gaps.rs`).
@@ -16,7 +16,7 @@ use replication::message::Envelope;
 use replication::message::alter_partition::AlterPartitionRequest;
 
 use crate::cluster::StepTime;
-use crate::gaps::Gaps;
+use crate::ground_truth::gaps::Gaps;
 use crate::ground_truth::{
     Append, BatchTruth, Election, FailureCount, FinalResult, GroundTruth, Leadership, Outcome, PartitionTruth,
     RecordTruth, Sender,
@@ -162,7 +162,7 @@ impl GroundTruth {
         let committed_batches = log.batches_from(from).take_while(|batch| batch.next_offset() <= to);
         for batch in committed_batches {
             if let Some(truth) = self.txn.as_mut().filter(|_| batch.control.is_some()) {
-                crate::txn::ground_truth::note_committed_marker(truth, partition, batch);
+                crate::ground_truth::txn::note_committed_marker(truth, partition, batch);
             }
             if let Some(tracked) = self.batch_mut(batch.records[0].id) {
                 tracked.committed.get_or_insert((when.at, when.step));

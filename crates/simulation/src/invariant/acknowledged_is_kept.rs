@@ -10,8 +10,7 @@ use replication::base::offset::Offset;
 use replication::log::log::Log;
 
 use super::{Check, Invariant, Report, deleted_below, is_exempt, txn, was_lost_while_exempt};
-use crate::ground_truth::Outcome;
-use crate::ledger::appends;
+use crate::ground_truth::{Outcome, appends};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {

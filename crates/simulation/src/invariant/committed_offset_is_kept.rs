@@ -28,7 +28,7 @@ mod group {
     use replication::base::id::TopicPartition;
     use replication::log::group_record::{GroupEntry, GroupRecord};
 
-    use crate::group::ground_truth::GroupTruth;
+    use crate::ground_truth::group::GroupTruth;
     use crate::invariant::{Report, deleted_below, is_exempt, was_lost_while_exempt};
     use crate::world::World;
 

@@ -44,7 +44,6 @@ mod weak_isr;
 
 use std::borrow::Cow;
 use std::ops::Range;
-use std::sync::Arc;
 
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::map::Map;
@@ -52,12 +51,12 @@ use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
-use replication::log::record_batch::RecordBatch;
 use replication::quorum::image::MetadataImage;
 
 use crate::cluster::Cluster;
 use crate::exemption::{has_lost_metadata, has_uncovered_loss, is_exempt, last_recovery, was_lost_while_exempt};
 use crate::ground_truth::BatchTruth;
+use crate::queries::first_difference_from;
 use crate::raft::Quorum;
 use crate::world::World;
 pub use checker::{Checker, Coverage};
@@ -364,22 +363,6 @@ fn first_difference(
     // Most logs agree, which spares looking up what was deleted.
     first_difference_from(start, a, b, bound)?;
     first_difference_from(start.max(deleted_below(world, partition)), a, b, bound)
-}
-
-/// The first offset in `start..bound` at which two logs differ.
-pub(crate) fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
-    // A log start may lie within a batch.
-    let below = |batch: &&Arc<RecordBatch>| batch.base_offset.max(start) < bound;
-    let (mut left, mut right) = (a.batches_from(start).take_while(below), b.batches_from(start).take_while(below));
-    loop {
-        match (left.next(), right.next()) {
-            (None, None) => return None,
-            (Some(x), Some(y)) if Arc::ptr_eq(x, y) || x == y => {}
-            (Some(x), Some(y)) => return Some(x.base_offset.max(y.base_offset).max(start)),
-            // One log ends below the bound.
-            (Some(only), None) | (None, Some(only)) => return Some(only.base_offset.max(start)),
-        }
-    }
 }
 
 /// The invariants whose situation (`exercised_when`) a test has reached.

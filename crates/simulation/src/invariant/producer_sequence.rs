@@ -13,8 +13,7 @@ use replication::log::log::Log;
 use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, increment_sequence};
 
 use super::{Check, Invariant, Report, deleted_below, is_exempt, recovered_from};
-use crate::ground_truth::{BatchTruth, Outcome};
-use crate::ledger::appends;
+use crate::ground_truth::{BatchTruth, Outcome, appends};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {

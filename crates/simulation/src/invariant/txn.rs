@@ -18,8 +18,7 @@ use replication::log::record_batch::{RecordBatch, TransactionResult};
 use super::{Report, deleted_below, is_exempt, recovered_from};
 use crate::exemption::was_ever_exempt;
 use crate::ground_truth::{self, BatchTruth, Leadership};
-use crate::txn::settle::reads_committed;
-use crate::txn::{self, Outcome};
+use crate::txn::{self, Outcome, reads_committed};
 use crate::world::World;
 
 /// A transactional batch in its leader's log.

@@ -15,9 +15,9 @@ use replication::base::rule::Rule;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
 
-use super::{Ledger, Removal, appends};
+use super::{Ledger, Removal};
 use crate::cluster::End;
-use crate::ground_truth::{Append, BatchTruth, Election, Leadership, LossCause, Rejection};
+use crate::ground_truth::{Append, BatchTruth, Election, Leadership, LossCause, Rejection, appends};
 
 /// The explanation of a lost record.
 #[derive(Clone, PartialEq, Eq, Debug)]

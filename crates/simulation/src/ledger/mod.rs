@@ -13,7 +13,6 @@
 pub mod cost;
 pub mod loss;
 
-use replication::base::chunks;
 use replication::base::config::{Acks, ProcessConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
@@ -24,7 +23,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::message::{Body, Request};
 
 use crate::act::Direction;
-use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth, Read};
+use crate::ground_truth::{Append, BatchTruth, Leadership, LossCause, Outcome, PartitionTruth, Read, appends};
 use crate::network::Content;
 use crate::queries::{Replica, Role};
 use crate::track::Track;
@@ -242,12 +241,6 @@ impl<'a> Ledger<'a> {
         let slot = self.world.cluster.slots.get(&NodeId::Client(sender));
         slot.is_some_and(|slot| slot.process.is_some() && matches!(slot.config.process, ProcessConfig::Producer(_)))
     }
-}
-
-/// Every append of a batch by a leader, oldest first.
-pub fn appends(batch: &BatchTruth) -> impl DoubleEndedIterator<Item = &Append> + Clone {
-    // Like `chain`, with less code in each caller.
-    chunks::Iter::new(batch.append.as_slice(), &[], &batch.repeated_appends)
 }
 
 /// The first append of a batch that this log holds.

@@ -90,3 +90,15 @@ pub fn limit_text(limit: &Option<u64>, unit: &str) -> String {
 pub fn leader_text(leader: &Option<BrokerId>) -> String {
     leader.map_or("none".into(), |id| id.to_string())
 }
+
+/// The trace phrase for a changed assignment, such as `gives up a-0 and gets a-1`. With `lost`, the revoked partitions
+/// were taken away and not given up.
+pub(crate) fn assignment_text(gained: &str, revoked: &str, lost: bool) -> String {
+    let verb = if lost { "has lost" } else { "gives up" };
+    match (revoked, gained) {
+        ("", "") => String::new(),
+        ("", _) => format!("gets {gained}"),
+        (_, "") => format!("{verb} {revoked}"),
+        _ => format!("{verb} {revoked} and gets {gained}"),
+    }
+}

@@ -15,9 +15,9 @@ use replication::log::record::Record;
 use replication::log::record_batch::RecordBatch;
 use replication::node::Node;
 use simulation::cluster::Slot;
-use simulation::ground_truth::{Append, BatchTruth, Outcome, Sender};
+use simulation::ground_truth::{Append, BatchTruth, Outcome, Sender, appends};
 use simulation::history::History;
-use simulation::ledger::{Fate, Ledger, appends};
+use simulation::ledger::{Fate, Ledger};
 use simulation::names::send_error;
 use simulation::world::World;
 

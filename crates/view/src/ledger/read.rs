@@ -19,10 +19,10 @@ use replication::message::application::{Command, SendError};
 use replication::quorum::image::MetadataImage;
 use simulation::act::{Act, Operation};
 use simulation::cluster::{Cluster, End};
-use simulation::ground_truth::{BatchTruth, FinalResult, LossCause as RemovedBy, Outcome, Sender, Traffic};
+use simulation::ground_truth::{BatchTruth, FinalResult, LossCause as RemovedBy, Outcome, Sender, Traffic, appends};
 use simulation::history::History;
 use simulation::ledger::loss::{Cause, LossExplanation, Setting};
-use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal, appends};
+use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal};
 use simulation::txn;
 
 use crate::board::ProcessState;

@@ -11,8 +11,8 @@ use replication::message::Request;
 use replication::message::application::{Command, RecordToSend};
 use simulation::act::{Act, Operation};
 use simulation::feed::Feed;
+use simulation::ground_truth::appends;
 use simulation::history::History;
-use simulation::ledger::appends;
 use simulation::world::World;
 
 use crate::board::record_status::record_at;

@@ -6,8 +6,7 @@ use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
 use replication::base::time::{Micros, SimTime};
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
-use simulation::act::{Act, ClientKind, LinkSelector, Operation};
-use simulation::bandwidth::Device;
+use simulation::act::{Act, ClientKind, Device, LinkSelector, Operation};
 use simulation::history::History;
 use simulation::workload::{TOPIC, Workload, WorkloadConfig};
 

@@ -10,13 +10,13 @@ use replication::client::consumer::group::Phase;
 use replication::client::consumer::subscription::{AssignedPartition, FetchState};
 use replication::client::producer::txn::SessionState;
 
-use super::members_of;
 use crate::cluster::Cluster;
+use crate::group::members_of;
 use crate::settle::NotSettled;
 use crate::txn;
 
 /// Adds to `pending` every reason why a group has not settled.
-pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
+pub(super) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for (client, name, config) in cluster.group_consumers() {
         let is_paused = cluster.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused);
         let consumer = cluster.consumer(client).filter(|_| !is_paused);

@@ -12,8 +12,7 @@ use replication::base::time::SimTime;
 use replication::message::Response;
 use replication::message::application::{Answer, Completion, SendOutcome};
 
-use crate::event::Step;
-use crate::history::Position;
+use crate::event::{Position, Step};
 use crate::observe::Change;
 use crate::packed::{PackedList, Row};
 

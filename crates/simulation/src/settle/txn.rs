@@ -3,18 +3,18 @@
 //!
 //! *Settled* means that only periodic work is left.
 
-use replication::base::config::{Isolation, ProcessConfig};
-use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, TopicPartition};
 use replication::base::offset::Offset;
 
 use crate::cluster::Cluster;
 use crate::settle::NotSettled;
+use crate::txn::{self, reads_committed};
 
 /// Adds to `pending` every reason why transactions have not settled.
-pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
+pub(super) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     for (node, slot) in &cluster.slots {
         if let Some(client) = node.client().filter(|_| !slot.paused)
-            && super::session(cluster, client).is_some_and(|session| session.is_busy())
+            && txn::session(cluster, client).is_some_and(|session| session.is_busy())
         {
             pending.push(NotSettled::RequestOpen(client));
         }
@@ -25,7 +25,7 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
             pending.push(NotSettled::TransactionEnds(partition));
         }
     };
-    for known in super::list(cluster) {
+    for known in txn::list(cluster) {
         // The transaction is decided, and its coordinator has not given up sending markers.
         if known.metadata.prepared().is_some() && !known.markers_cancelled {
             for partition in &known.metadata.partitions {
@@ -41,7 +41,7 @@ pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
 
 /// Whether a read_committed consumer, whose next offset is `next`, has reached a transaction that holds back the last
 /// stable offset.
-pub(crate) fn is_at_last_stable_offset(
+pub(super) fn is_at_last_stable_offset(
     cluster: &Cluster,
     consumer: ClientId,
     leader: BrokerId,
@@ -49,10 +49,5 @@ pub(crate) fn is_at_last_stable_offset(
     next: Offset,
 ) -> bool {
     reads_committed(cluster, consumer)
-        && super::holder(cluster, leader, partition).is_some_and(|holder| holder.first_offset <= next)
-}
-
-pub(crate) fn reads_committed(cluster: &Cluster, consumer: ClientId) -> bool {
-    let config = cluster.slot(NodeId::Client(consumer)).map(|slot| &slot.config.process);
-    matches!(config, Some(ProcessConfig::Consumer(config)) if config.isolation == Isolation::ReadCommitted)
+        && txn::holder(cluster, leader, partition).is_some_and(|holder| holder.first_offset <= next)
 }

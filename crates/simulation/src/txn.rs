@@ -1,13 +1,9 @@
 //! Read-only access to transactions: their state on the coordinators, the outcome of their records, and which one holds
 //! back a last stable offset.
 
-pub(crate) mod events;
-pub mod ground_truth;
-pub(crate) mod settle;
-
 use std::sync::Arc;
 
-use replication::base::config::ProcessConfig;
+use replication::base::config::{Isolation, ProcessConfig};
 use replication::base::coordinator::CoordinatorType;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -89,6 +85,12 @@ pub fn transactional_id(cluster: &Cluster, client: ClientId) -> Option<&str> {
         ProcessConfig::Producer(config) => config.transactional_id.as_deref(),
         _ => None,
     }
+}
+
+/// Whether a consumer has `isolation.level=read_committed`.
+pub(crate) fn reads_committed(cluster: &Cluster, consumer: ClientId) -> bool {
+    let config = cluster.slot(NodeId::Client(consumer)).map(|slot| &slot.config.process);
+    matches!(config, Some(ProcessConfig::Consumer(config)) if config.isolation == Isolation::ReadCommitted)
 }
 
 /// The partition of an internal topic to which a key belongs, once the topic exists.

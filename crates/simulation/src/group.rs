@@ -2,10 +2,6 @@
 //!
 //! A *shard* is a coordinator's state for one partition of `__consumer_offsets`.
 
-pub(crate) mod changes;
-pub mod ground_truth;
-pub(crate) mod settle;
-
 use std::sync::Arc;
 
 use replication::base::config::{ConsumerConfig, GroupProtocol, ProcessConfig};

@@ -11,7 +11,7 @@ use crate::cluster::Cluster;
 use crate::settle::NotSettled;
 
 /// Adds to `pending` every reason why the quorum has not settled.
-pub(crate) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
+pub(super) fn unsettled(cluster: &Cluster, pending: &mut Vec<NotSettled>) {
     if cluster.quorum_state() == "electing" {
         pending.push(NotSettled::NoActiveController);
     }

@@ -13,9 +13,7 @@ use replication::quorum::raft::RaftClient;
 
 use crate::cluster::Cluster;
 use crate::network::Path;
-
-/// The roles by which a story can name a controller.
-pub const ROLES: [&str; 6] = ["active", "standby1", "standby2", "standby3", "standby4", "longest-log"];
+use crate::raft::ROLES;
 
 impl Cluster {
     /// A running controller's state as a member of the quorum.

@@ -7,23 +7,24 @@
 //! A *default step* runs the next scheduled event (`Act::Due`) with the seed's random numbers. The *track* is the index
 //! of the run for the time line.
 
+mod checkpoints;
+
 use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
 
+use self::checkpoints::Checkpoints;
 use crate::act::Act;
-use crate::checkpoints::Checkpoints;
 use crate::chooser::scripted;
 use crate::diff::StateBefore;
+pub use crate::event::Position;
 use crate::event::Step;
 use crate::invariant::{Checker, Coverage, Violation, check_all, check_touched_and_whole_logs};
 use crate::observe::Change;
 use crate::recorder::StepNotes;
-use crate::track::{LeaderPoint, Track, moments_of};
+pub use crate::track::ObservedStep;
+use crate::track::{LeaderPoint, Track};
 use crate::world::World;
-
-/// A number of steps.
-pub type Position = u64;
 
 /// A step that differs from the default.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -40,21 +41,6 @@ impl Choice {
 
     fn is_default(&self) -> bool {
         matches!(self.act, Act::Due) && self.answers.is_empty()
-    }
-}
-
-/// One step and what it changed.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ObservedStep {
-    pub act: Act,
-    pub step: Step,
-    pub changes: Vec<Change>,
-}
-
-impl ObservedStep {
-    /// Whether the step has a mark on the time line.
-    pub fn is_moment(&self) -> bool {
-        moments_of(self).next().is_some()
     }
 }
 

@@ -1,6 +1,6 @@
 //! *Gaps*: situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine behaves like
-//! Kafka, so each of them begins an exemption from the invariants (`exemption.rs`). `recorder.rs` and
-//! `ground_truth/updates.rs` detect them.
+//! Kafka, so each of them begins an exemption from the invariants (`exemption.rs`). `recorder` and
+//! `updates.rs` detect them.
 
 /// Which of these situations have arisen for one partition since it was last healthy: in sync, with no log that differs
 /// from the leader's.

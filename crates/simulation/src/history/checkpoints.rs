@@ -6,7 +6,8 @@
 
 use std::sync::Arc;
 
-use crate::history::Position;
+use crate::event::Position;
+use crate::shrink::shrink_unshared;
 use crate::world::World;
 
 /// A checkpoint takes some 35 KB in a small busy cluster. Fewer would make seeking in a long run slower.
@@ -90,12 +91,4 @@ fn shrink_to_fit(world: &mut World) {
         sender.records.shrink_to_fit();
         sender.batches.shrink_to_fit();
     }
-}
-
-/// Replaces a value by its clone, whose collections have no spare capacity, and returns it. A value with another owner
-/// is left alone, and gives `None`.
-pub(crate) fn shrink_unshared<T: Clone>(value: &mut Arc<T>) -> Option<&mut T> {
-    let value = Arc::get_mut(value)?;
-    *value = value.clone();
-    Some(value)
 }

@@ -6,6 +6,10 @@
 //! A *feed* is an application that sends records at a rate. A *raw* request is one that the admin client sends exactly
 //! as given.
 
+mod group;
+mod raft;
+mod txn;
+
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::timer::Timer;
@@ -15,7 +19,6 @@ use replication::quorum::image::MetadataImage;
 
 use crate::network::Link;
 use crate::queries::{Role, image_of};
-use crate::txn;
 use crate::world::World;
 
 /// A reason why the cluster has not settled.
@@ -136,10 +139,10 @@ pub fn is_settled(world: &World) -> bool {
 
 fn check_clients(world: &World, pending: &mut Vec<NotSettled>) {
     if world.cluster.has_groups() {
-        crate::group::settle::unsettled(&world.cluster, pending);
+        group::unsettled(&world.cluster, pending);
     }
     if world.cluster.uses_transactions() {
-        txn::settle::unsettled(&world.cluster, pending);
+        txn::unsettled(&world.cluster, pending);
     }
     for (client, sender) in &world.truth.senders {
         let records = (sender.records.len() as u32).saturating_sub(sender.completed);
@@ -211,7 +214,7 @@ fn means_pending_work(timer: Timer) -> bool {
 
 fn check_brokers(world: &World, pending: &mut Vec<NotSettled>) {
     if world.cluster.quorum.is_some() {
-        crate::raft::settle::unsettled(&world.cluster, pending);
+        raft::unsettled(&world.cluster, pending);
     }
     let Some(image) = world.cluster.metadata() else { return };
     for (broker, slot) in world.cluster.brokers() {
@@ -284,7 +287,7 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
             pending.push(NotSettled::NotInIsr { broker, partition });
         }
     }
-    // Consumers without a group that have read this partition. `group/settle.rs` checks the others.
+    // Consumers without a group that have read this partition. `group.rs` checks the others.
     for ((client, of), reads) in &world.truth.reads {
         let next = reads.last().map_or(Offset::ZERO, |read| read.next);
         let node = world
@@ -295,7 +298,7 @@ fn check_partition(world: &World, partition: TopicPartition, pending: &mut Vec<N
         let next = next.max(node.and_then(|node| position(node, image, partition)).unwrap_or(next));
         let is_held_by_transaction = || {
             world.cluster.log(leader_id, partition).is_some_and(|log| log.producers.has_transactions())
-                && txn::settle::is_at_last_stable_offset(&world.cluster, *client, leader_id, partition, next)
+                && txn::is_at_last_stable_offset(&world.cluster, *client, leader_id, partition, next)
         };
         if *of == partition && node.is_some() && next < leader.high_watermark && !is_held_by_transaction() {
             pending.push(NotSettled::ConsumerBehind {

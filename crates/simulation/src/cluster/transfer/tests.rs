@@ -8,6 +8,7 @@ use replication::message::application::{Command, RecordToSend};
 
 use super::*;
 use crate::act::{Act, LinkSelector, Operation};
+use crate::bandwidth::{Resource, TransferKind};
 use crate::workload::{TOPIC, Workload, WorkloadConfig};
 use crate::world::World;
 

@@ -7,12 +7,12 @@ use replication::base::offset::Offset;
 use replication::base::raft::RaftEvent;
 use replication::log::metadata_record::MetadataRecord;
 
-use super::Quorum;
 use crate::observe::Change;
+use crate::raft::Quorum;
 
 /// Returns the records that this controller has just committed from offset `from` on, and adds their event to
 /// `changes`. It does neither if another controller committed them, or if all are NoOp records.
-pub(crate) fn committed(
+pub(super) fn committed(
     quorum: &Quorum,
     controller: NodeId,
     from: i64,
@@ -27,7 +27,7 @@ pub(crate) fn committed(
 }
 
 /// The change that stands for an event that a process reported.
-pub(crate) fn reported(event: RaftEvent) -> Change {
+pub(super) fn reported(event: RaftEvent) -> Change {
     let node = NodeId::Controller;
     match event {
         RaftEvent::RoleChanged { controller, role, epoch } => {

@@ -3,55 +3,18 @@
 //! With one controller, its log is the truth about the cluster. With a quorum no single process has that truth at all times, so the
 //! simulation keeps the committed log itself, and `Cluster::metadata` is its image. Neither is visible to a process.
 
-pub(crate) mod changes;
 mod fault;
 mod queries;
-pub(crate) mod settle;
 
 use std::sync::Arc;
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ControllerId, NodeId};
-use replication::base::map::Map;
 use replication::log::metadata_record::MetadataRecord;
-use replication::log::raft::RaftLog;
 use replication::quorum::image::MetadataImage;
 
-pub use self::fault::DiskFault;
-pub use self::queries::ROLES;
 use crate::cluster::{Cluster, Observer, StepContext};
-
-/// How the disks of a quorum are formatted.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Setup {
-    pub voters: Vec<ControllerId>,
-    /// This controller starts as the candidate of `first_epoch`, and so wins. In Kafka, whichever times out first wins.
-    pub first_leader: ControllerId,
-    pub first_epoch: LeaderEpoch,
-    /// `kraft.version=1`: the voter set is stored in the log and can be changed.
-    pub dynamic: bool,
-    /// A controller and a broker of the same id are one process.
-    pub combined: bool,
-}
-
-/// What the simulation knows about the quorum as a whole.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Quorum {
-    pub setup: Setup,
-    /// The metadata log as far as any leader has committed it.
-    pub committed: RaftLog,
-    /// The controller that committed the latest records.
-    pub committed_by: ControllerId,
-    /// The winner of each election, by epoch.
-    pub leaders: Vec<(LeaderEpoch, ControllerId)>,
-    /// The names that the story has given to controllers.
-    pub aliases: Map<Arc<str>, ControllerId>,
-    /// A static voter (without `kraft.version=1`) has lost its disk and may vote twice in an epoch, so KRaft's
-    /// guarantees no longer hold.
-    pub static_voter_lost_disk: bool,
-    /// A leader replaced committed records from this offset on.
-    pub rewritten_from: Option<i64>,
-}
+use crate::raft::Quorum;
 
 impl Cluster {
     fn quorum_mut(&mut self) -> &mut Quorum {

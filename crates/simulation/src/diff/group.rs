@@ -10,7 +10,7 @@ use replication::base::offset::Offset;
 use crate::observe::Change;
 
 /// The change for an event that `node` reported. `None` for an acknowledged commit, which only invariants need.
-pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Option<Change> {
+pub(super) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Option<Change> {
     let group = group.clone();
     let list = |partitions: &Assignment| Vec::from_iter(partitions.iter().map(ToString::to_string)).join(", ").into();
     Some(match *event {
@@ -33,16 +33,4 @@ pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Opti
             Change::PollFailed { consumer: node.client()?, exception: exception.clone() }
         }
     })
-}
-
-/// The trace phrase for a changed assignment, such as `gives up a-0 and gets a-1`. With `lost`, the revoked partitions
-/// were taken away and not given up.
-pub(crate) fn assignment_text(gained: &str, revoked: &str, lost: bool) -> String {
-    let verb = if lost { "has lost" } else { "gives up" };
-    match (revoked, gained) {
-        ("", "") => String::new(),
-        ("", _) => format!("gets {gained}"),
-        (_, "") => format!("{verb} {revoked}"),
-        _ => format!("{verb} {revoked} and gets {gained}"),
-    }
 }

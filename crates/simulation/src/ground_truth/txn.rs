@@ -21,8 +21,8 @@ use replication::message::fetch::Reader;
 use replication::message::{Body, Envelope, Request};
 use replication::outbox::Effect;
 
-use super::Outcome;
 use crate::ground_truth::GroundTruth;
+use crate::txn::Outcome;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TxnTruth {

@@ -9,23 +9,14 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ControllerId, DirectoryId, NodeId};
 use replication::base::map::Map;
 use replication::base::raft::Voter;
-use replication::base::time::Micros;
 use replication::log::raft::{Election, RaftDisk, RaftLog};
 use replication::message::Purpose;
 use replication::message::application::Command;
 
-use super::{Quorum, Setup};
 use crate::act::Operation;
 use crate::cluster::{Cluster, End, Observer, StepContext};
 use crate::event::{Deferred, Event, Rejected};
-
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum DiskFault {
-    PowerLoss,
-    Lost,
-    /// Extra latency per append. Zero removes it.
-    Slow(Micros),
-}
+use crate::raft::{DiskFault, Quorum, Setup};
 
 impl Cluster {
     /// Makes the controllers that are added later a quorum. Rejected once the cluster has any process.

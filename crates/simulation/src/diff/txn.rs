@@ -7,7 +7,7 @@ use crate::observe::Change;
 
 /// The change for a report of `actor`, the process that acted in the step. Returns `None` for a report that only the
 /// invariants need.
-pub(crate) fn change(event: &TxnEvent, actor: Option<NodeId>) -> Option<Change> {
+pub(super) fn change(event: &TxnEvent, actor: Option<NodeId>) -> Option<Change> {
     Some(match event.clone() {
         TxnEvent::FirstRecord(_) | TxnEvent::Ended { .. } => return None,
         TxnEvent::CallEnded { producer, method, thrown } => Change::TxnCallEnded {

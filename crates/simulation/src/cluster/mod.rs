@@ -8,6 +8,13 @@
 //! supplies random numbers. The *ground truth* is what the simulation records about a run beyond what any process
 //! knows.
 
+mod capacity;
+mod fault;
+mod feed;
+mod queries;
+mod quorum;
+mod transfer;
+
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -25,11 +32,11 @@ use replication::node::Node;
 use replication::outbox::{Delay, Effect, Outbox};
 use replication::quorum::image::MetadataImage;
 
+pub use self::feed::ActiveFeed;
 use crate::act::{Act, Direction};
 use crate::bandwidth::Bandwidth;
 use crate::chooser::{Chooser, Question, Subject};
 use crate::event::{Deferred, Event, Rejected, Step, StepKind};
-use crate::feed::ActiveFeed;
 use crate::network::{Content, LinkId, Network, Packet, TransferState, direction_of};
 use crate::raft::Quorum;
 use crate::schedule::Schedule;

@@ -3,7 +3,7 @@
 //! A *transfer* is a message with records that takes time to send, because a broker's network or disk has a limited
 //! rate.
 
-use replication::base::id::{BrokerId, CorrelationId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::Micros;
 use replication::base::timer::Timer;
@@ -11,48 +11,10 @@ use replication::log::log::Log;
 use replication::message::Connection;
 use replication::node::Node;
 
-use super::{Limits, PER_BYTE, Resource, Route, TransferKind};
 use crate::act::Direction;
+use crate::bandwidth::{Limits, LogRecovery, PER_BYTE, Resource, Route, TransferKind, TransferStatus};
 use crate::cluster::Cluster;
 use crate::network::Content;
-
-/// A message with records that is being transferred.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct TransferStatus {
-    pub connection: Connection,
-    pub direction: Direction,
-    pub correlation: CorrelationId,
-    pub from: NodeId,
-    pub to: NodeId,
-    pub kind: TransferKind,
-    /// The follower or consumer is behind, so the sender reads the records from its disk.
-    pub is_catch_up: bool,
-    pub bytes: u64,
-    pub bytes_left: u64,
-    /// Bytes per second; 0 while a cut or a pause stalls it.
-    pub rate: u64,
-    /// The time to its last byte at the current rate.
-    pub time_left: Option<Micros>,
-    /// The resource that limits its rate; `None` while it is stalled.
-    pub bottleneck: Option<(BrokerId, Resource)>,
-}
-
-/// A broker that scans its unflushed records after an unclean stop.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct LogRecovery {
-    pub bytes: u64,
-    pub bytes_left: u64,
-    /// The disk's rate in bytes per second.
-    pub rate: u64,
-    pub time_left: Micros,
-}
-
-impl TransferStatus {
-    pub fn uses(&self, broker: BrokerId, resource: Resource) -> bool {
-        let route = Route { from: self.from, to: self.to, is_catch_up: self.is_catch_up };
-        route.resources().contains(&Some((broker, resource)))
-    }
-}
 
 impl Cluster {
     /// The rates of a broker's network and disk; unlimited by default.

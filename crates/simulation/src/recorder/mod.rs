@@ -7,6 +7,8 @@
 //! Kafka's guarantees do not hold for a partition, and a *recovery* is its end (`exemption.rs`). A *raw* request is one
 //! that the admin client sends exactly as given, without a producer.
 
+mod recovery;
+
 use std::sync::Arc;
 
 use replication::base::config::{Acks, ConfigResource};
@@ -28,6 +30,7 @@ use replication::node::Node;
 use replication::outbox::Effect;
 use replication::quorum::image::MetadataImage;
 
+pub(crate) use self::recovery::end_if_recovered;
 use crate::cluster::{End, Observer, StepTime};
 use crate::ground_truth::{Election, GroundTruth, Jump, Loss, LossCause, Outcome, ProcessEnd, Read, Rejection};
 use crate::queries::{Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
@@ -294,7 +297,7 @@ impl Recorder<'_> {
             }
         }
         if let Some(truth) = self.truth.txn.as_mut().filter(|_| is_leader && !accepts_requests(node)) {
-            crate::txn::ground_truth::note_starting_leader(truth, partition, after.leader_epoch, new_end);
+            crate::ground_truth::txn::note_starting_leader(truth, partition, after.leader_epoch, new_end);
         }
         let old_high_watermark = before.map(|replica| replica.high_watermark);
         if before.is_some_and(|before| before.log_start_offset < after.log_start_offset)
@@ -479,7 +482,7 @@ impl Recorder<'_> {
     fn on_client_effects(&mut self, when: &StepTime, client: ClientId, node: &Node, effects: &[Effect]) {
         for effect in effects {
             if self.truth.txn.is_some() || concerns_transactions(effect) {
-                crate::txn::ground_truth::note(self.truth, client, effect);
+                crate::ground_truth::txn::note(self.truth, client, effect);
             }
             match effect {
                 Effect::Send(envelope) => {

@@ -6,6 +6,8 @@
 //!
 //! A *raw* request is one that the admin client sends exactly as given.
 
+pub mod client_trace;
+
 use std::ops::Range;
 
 use replication::base::epoch::LeaderEpoch;
@@ -16,14 +18,28 @@ use replication::base::raft::METADATA_PARTITION;
 use replication::base::time::SimTime;
 use replication::message::application::{Answer, Completion, SendOutcome};
 
+use self::client_trace::ClientTrace;
 use crate::act::Act;
-use crate::client_trace::ClientTrace;
-use crate::event::{Step, StepKind};
-use crate::history::{ObservedStep, Position};
+use crate::event::{Position, Step, StepKind};
 use crate::invariant::Violation;
 use crate::observe::Change;
 pub use crate::observe::MomentKind;
 use crate::packed::{PackedList, Row};
+
+/// One step and what it changed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ObservedStep {
+    pub act: Act,
+    pub step: Step,
+    pub changes: Vec<Change>,
+}
+
+impl ObservedStep {
+    /// Whether the step has a mark on the time line.
+    pub fn is_moment(&self) -> bool {
+        moments_of(self).next().is_some()
+    }
+}
 
 /// A notable step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
