@@ -1,4 +1,4 @@
-//! Amounts of bytes and rates in bytes per second, as a story writes them: `500KB`, `1.5GiB`, `10MB/s`.
+//! Amounts of bytes and rates in bytes per second, as a story writes them: `500KB`, `1.5 GiB`, `10MB/s`, `1Gbit/s`.
 
 use super::error::{Code, SourceLocation, StoryError};
 use super::value::{Kind, Value, print_bytes};
@@ -7,7 +7,7 @@ use super::value::{Kind, Value, print_bytes};
 /// amount too large for `u64` saturates, so that the caller reports it as out of bounds.
 pub fn bytes(text: &str) -> Option<u64> {
     let (number, unit) = text.split_at(text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len()));
-    let unit = bytes_per_unit(&unit.to_ascii_lowercase())?;
+    let unit = bytes_per_unit(&unit.trim_start().to_ascii_lowercase())?;
     let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
     if integer.is_empty() || fraction.is_empty() || fraction.contains('.') {
         return None;
@@ -17,18 +17,19 @@ pub fn bytes(text: &str) -> Option<u64> {
     Some(integer.parse().unwrap_or(u64::MAX).saturating_mul(unit).saturating_add(fraction_bytes))
 }
 
-/// `None` unless the unit, in lower case, is empty or one of B, KB, KiB and so on up to TiB.
+/// `None` unless the unit, in lower case, is empty, `bytes`, or one of B, KB, K, KiB, Ki and so on up to TiB.
 fn bytes_per_unit(unit: &str) -> Option<u64> {
     match (unit, byte_size::split_prefix(unit)) {
-        ("" | "b", _) => Some(1),
-        (_, (factor @ 2.., "b")) => Some(factor),
+        ("" | "b" | "byte" | "bytes", _) => Some(1),
+        (_, (factor @ 2.., "b" | "")) => Some(factor),
         _ => None,
     }
 }
 
-/// Like `bytes`, with an optional `/s` at the end.
+/// Like `bytes`, with an optional `/s` at the end, or else any rate that the planner reads, such as `1Gbit/s`. `bytes`
+/// comes first because stories have always read `Mb/s` as megabytes.
 pub fn bytes_per_second(text: &str) -> Option<u64> {
-    bytes(text.strip_suffix("/s").or(text.strip_suffix("/S")).unwrap_or(text))
+    bytes(text.strip_suffix("/s").or(text.strip_suffix("/S")).unwrap_or(text)).or_else(|| byte_size::parse_rate(text))
 }
 
 /// The type of an argument that is an amount or a rate.
@@ -82,6 +83,16 @@ mod tests {
         assert_eq!(bytes("99999999999999999999999TB"), Some(u64::MAX));
         for text in ["", "MB", ".5MB", "1.MB", "1.2.3MB", "-1MB", "10Mbit", "10MB/s", "1é"] {
             assert_eq!(bytes(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn sizes_and_rates_are_read_as_people_type_them() {
+        for text in ["1 MB", "1\u{a0}mb", "1M", "1000 k", "1000000 bytes"] {
+            assert_eq!(bytes(text), Some(1_000_000), "{text}");
+        }
+        for text in ["1Gbit/s", "1 Gbit/s", "1Gbps", "1000 mbit", "125 MB/s", "125MBps", "125MB/sec", "125Mb/s"] {
+            assert_eq!(bytes_per_second(text), Some(125_000_000), "{text}");
         }
     }
 }

@@ -157,11 +157,15 @@ fn continues_value(value: &str, next: &str, expected: Expected) -> bool {
     let may_be_time = matches!(expected, Expected::Argument(Kind::Duration) | Expected::Fact);
     (!matches!(expected, Expected::FreeText) && value.ends_with(','))
         || (may_be_time && is_unit(duration))
-        || (may_be_amount && is_unit(bytes_per_second))
+        // A prefix alone is not joined: in `produce t size=100 k`, `k` is the key.
+        || (may_be_amount && next.contains(['b', 'B']) && is_unit(bytes_per_second))
 }
 
 /// Normalises the dashes and the letter case of a value, as far as its kind allows.
 fn corrected_value(typed: String, expected: Expected, declared: &Declarations) -> String {
+    // A quoted list, as the page's forms write it: `"1, 2"`.
+    let is_list = matches!(expected, Expected::Argument(Kind::Assignment | Kind::Replicas | Kind::Ids | Kind::Racks));
+    let typed = if is_list { typed.replace(", ", ",") } else { typed };
     if typed.chars().all(|c| c.is_ascii() && !c.is_ascii_uppercase()) {
         return typed;
     }

@@ -502,7 +502,7 @@ fn parse_unsigned(text: &str) -> Option<i64> {
 pub fn duration(text: &str) -> Option<u64> {
     let digits = text.find(|c: char| !c.is_ascii_digit() && c != '.')?;
     let (number, unit) = text.split_at(digits);
-    let unit: u64 = match unit {
+    let unit: u64 = match unit.trim_start() {
         "us" => 1,
         "ms" => 1_000,
         "s" => 1_000_000,

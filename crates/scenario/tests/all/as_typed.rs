@@ -103,7 +103,15 @@ fn a_line_as_typed_means_the_clean_line() {
         ("say a \"Half curly.”", "say a \"Half curly.\""),
         ("say a “The “last” one.” “Next.”", "say a \"The “last” one.\" \"Next.\""),
         ("produce orders k value='{\"a\": 1}'", r#"produce orders k value="{\"a\": 1}""#),
+        ("bandwidth b1 b2 1 Gbit/s", "bandwidth b1 b2 125MB/s"),
+        ("Bandwidth b1 8 Mbps", "bandwidth b1 1MB/s"),
+        ("reassign orders-0 replicas=1 throttle=8Mbit/s", "reassign orders-0 replicas=1 throttle=1MB/s"),
+        // The page's forms quote a value that has a blank.
+        ("produce orders k size=\"1 MB\"", "produce orders k size=1MB"),
+        ("slow-disk b1 by=\"200 ms\"", "slow-disk b1 by=200ms"),
+        ("topic u assignment=\"1, 2\"", "topic u assignment=1,2"),
         // Free text stays as it is.
+        ("produce orders size=5 k", "produce orders key=k size=5"),
         ("produce orders It's value='Tis–so", "produce orders \"It's\" value=\"'Tis–so\""),
         ("produce orders value=5 s", "produce orders key=s value=5"),
         ("produce orders value= k", "produce orders key=k value=\"\""),

@@ -55,7 +55,7 @@ fn an_error_names_the_word_and_what_was_expected() {
         ("split b1 b9", Code::UnknownNode, 10, "the processes are b1, b2, b3, b4, c1, shop"),
         ("split b1,b2", Code::MissingArgument, 7, "other is required"),
         ("bandwidth b1", Code::MissingArgument, 11, "rate is required: a rate such as 10MB/s"),
-        ("bandwidth b1 10Mbit/s", Code::BadValue, 14, "expected a rate such as 10MB/s"),
+        ("bandwidth b1 10MB/min", Code::BadValue, 14, "expected a rate such as 10MB/s"),
         ("bandwidth b1 0MB/s", Code::OutOfBounds, 14, ", or off"),
         ("bandwidth c1 1MB/s", Code::UnknownBroker, 11, "this cluster has b1"),
         ("capacity b1 99999999999999999999TB", Code::OutOfBounds, 13, "expected a size"),

@@ -216,7 +216,7 @@ fn setting_error(
             let mut expected = describe_setting_kind(kind);
             // For a value such as `5MB`, say which plain number to write.
             if let (Code::BadValue, SettingKind::Int { .. }, Some(bytes)) = (code, kind, bytes_per_second(text))
-                && text.ends_with(char::is_alphabetic)
+                && text.contains(['b', 'B'])
             {
                 expected += &format!(", without a unit: {bytes}");
             }
