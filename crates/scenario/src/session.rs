@@ -22,6 +22,7 @@ use crate::story::{Story, split_recorded, text_lines};
 
 pub mod console;
 pub mod loader;
+pub mod playable;
 pub mod user_actions;
 
 /// Steps that one call of `extend_by` or `extend_to_position` takes at most.

@@ -122,6 +122,11 @@ impl SessionLoader {
         Ok(true)
     }
 
+    /// How many of the recorded actions have not been started.
+    pub(super) fn actions_left(&self) -> usize {
+        self.user_actions.len()
+    }
+
     /// An estimate in percent. A run that is heading for the limit on steps reaches 100 there.
     pub fn progress(&self) -> u32 {
         let mark = self.session.runner.mark();

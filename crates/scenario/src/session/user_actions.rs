@@ -40,8 +40,9 @@ impl Session {
         let first = self.runner.executed.iter().position(|executed| executed.is_user_action);
         let Some(first) = first else { return String::new() };
         let executed = &self.runner.executed[first];
-        // If the user's first line is a `run to`, the anchor replaces it.
-        let is_run_to = matches!(executed.line.command, Command::RunTo { .. });
+        // If the user's first line is a `run to` that ends on a step, the anchor replaces it. Without `steps`, the line
+        // moves the clock to a time between two steps, which the story's own run does not have.
+        let is_run_to = matches!(executed.line.command, Command::RunTo { steps: Some(_), .. });
         let (at, skipped) = if is_run_to { (executed.to, 1) } else { (executed.from, 0) };
         let mut lines = vec![self.anchor(at)];
         let executed = self.runner.executed[first + skipped..].iter();
@@ -67,26 +68,39 @@ impl Session {
         found
     }
 
+    /// The time of an anchor line, in µs since the run began, and its `steps`.
+    fn parse_anchor(&self, number: u32, text: &str) -> Result<(u64, u64), StoryError> {
+        let anchor = line(number, text, &mut self.declared.clone())?;
+        if let Some(Command::RunTo { time, steps }) = anchor.map(|anchor| anchor.command) {
+            return Ok((self.begin().time + time, steps.unwrap_or(1)));
+        }
+        let expected = "recorded actions begin with a line such as run to 3.2s steps=1";
+        Err(StoryError::new(Code::NotPossible, SourceLocation::new(number, 1), format!("replay {text}"), expected))
+    }
+
+    /// Whether these actions begin within what has been played.
+    pub(super) fn contains_anchor(&mut self, user_actions: &str) -> bool {
+        let anchor = self.parse_anchor(1, user_actions.lines().next().unwrap_or_default());
+        let Ok((time, steps)) = anchor else { return false };
+        let end = self.end();
+        let is_within = time < end.time || self.last_before(time).saturating_add(steps) <= end.position;
+        self.runner.begin.is_some() && time <= end.time && is_within
+    }
+
     /// Goes to the point that the anchor line `text` names, and drops the rest of the story. `number` is the line
     /// number for errors.
     pub(super) fn go_to_anchor(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
-        let anchor = line(number, text, &mut self.declared.clone())?;
-        let Some((time, steps)) = anchor.as_ref().and_then(|anchor| match anchor.command {
-            Command::RunTo { time, steps } => Some((self.begin().time + time, steps.unwrap_or(1))),
-            _ => None,
-        }) else {
-            let expected = "recorded actions begin with a line such as run to 3.2s steps=1";
-            return Err(StoryError::new(
-                Code::NotPossible,
-                SourceLocation::new(number, 1),
-                format!("replay {text}"),
-                expected,
-            ));
-        };
+        let (time, steps) = self.parse_anchor(number, text)?;
         let end = self.end();
         // The anchor's `steps` count from the last position before its time.
         let base = if time > end.time { end.position } else { self.last_before(time) };
         let position = base.saturating_add(steps);
+        // No step has the anchor's time, so the user acted between two steps. Version 0.1.0 wrote such anchors, and a
+        // correction of the model can move a step away.
+        if steps > 0 && time > self.begin().time && self.has_no_step_at(time, base) {
+            self.go_back(self.between_lines(base));
+            return self.replay_line(number, &format!("run to {}us", time - self.begin().time));
+        }
         if position <= end.position {
             // Stay at the anchor's time, even if the link is from another version of the engine that took more steps
             // then.
@@ -99,6 +113,15 @@ impl Session {
         let more = position - end.position;
         let place = format!("run to {} steps={more}", print_duration(time - self.begin().time));
         self.replay_line(number, &place)
+    }
+
+    /// Whether the step after the position `before` comes later than `time`, or never.
+    fn has_no_step_at(&mut self, time: u64, before: Position) -> bool {
+        let history = &mut self.runner.history;
+        if before < history.end() {
+            return history.world_at(before + 1).cluster.now.0 > time;
+        }
+        history.world_at(before).cluster.next_due_at().is_none_or(|due| due.0 > time)
     }
 
     /// Starts to replay one of the user's lines.

@@ -16,6 +16,7 @@ mod least_min_isr;
 mod long_runs;
 mod manual;
 mod not_modelled;
+mod playable;
 mod printed;
 mod questions;
 mod quorum;

@@ -198,3 +198,23 @@ fn only_user_actions_count_towards_the_limit_in_a_shipped_story() {
     let done = OpenOptions { user_actions, ..granted };
     assert_eq!(code(story, done), Err(Code::TooMuchWork));
 }
+
+/// The page moves the clock to the time on screen before it acts. No step of the story has that time.
+#[test]
+fn an_action_between_two_steps_is_reproduced() {
+    let idle = "cluster brokers=3\ntopic t assignment=1,2,3\nsettle\nbegin\n";
+    for story in [idle.to_string(), format!("{idle}run 3s\n")] {
+        let mut session = open(&story);
+        session.act(session.begin().position, "run to 7us\ncrash b3").unwrap();
+        assert_eq!(check_reopens(&story, &mut session).text(), session.text());
+        // As version 0.1.0 stored it.
+        assert_eq!(open_with(&story, "run to 7us steps=1\ncrash b3").unwrap().text(), session.text());
+    }
+}
+
+#[test]
+fn a_typed_run_to_does_not_bring_back_the_lines_that_it_replaced() {
+    let mut session = open(STORY);
+    session.act(session.begin().position, "run to 200ms\ncrash b3").unwrap();
+    assert!(!check_reopens(STORY, &mut session).text().contains("k1"));
+}
