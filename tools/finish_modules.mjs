@@ -46,6 +46,17 @@ const features = [
 /** @param {string} program @param {string[]} args */
 const run = (program, args) => promisify(execFile)(program, args, { cwd: root });
 
+/**
+ * wasm-bindgen also declares the module's raw functions, with `any` for each reference. Only its glue may call those.
+ * @param {string} name
+ */
+function hideRawTypes(name) {
+  rmSync(join(folder, `${name}_bg.wasm.d.ts`));
+  const file = join(folder, `${name}.d.ts`);
+  const rawFunction = /^ +readonly \w+: \(.*\) => .*;\n/gm;
+  writeFileSync(file, readFileSync(file, 'utf8').replace(rawFunction, ''));
+}
+
 /** @param {typeof modules[number]} module */
 async function finish({ name, crate, glue, passes }) {
   const compiled = join(root, `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`);
@@ -57,6 +68,7 @@ async function finish({ name, crate, glue, passes }) {
   rmSync(stamp, { force: true });
   const output = ['--out-dir', folder, '--out-name', name];
   await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
+  hideRawTypes(name);
   if (passes !== null && profile !== 'quick') {
     const file = join(folder, `${name}_bg.wasm`);
     await run(process.execPath, [WASM_OPT, ...passes, ...features, file, '-o', file]);

@@ -107,7 +107,10 @@ function recordedAct(engine, story, line) {
 function frameAt(session, position, partitions) {
   const board = session.board(position, wholeBoard(partitions));
   const why = Object.fromEntries(
-    board.partitions.map(({ name }) => [name, withText(session.answer({ kind: 'high-watermark', partition: name }))]),
+    board.partitions.map(({ name }) => [
+      name,
+      withText(session.answerAt(position, { kind: 'high-watermark', partition: name })),
+    ]),
   );
   const lines = withText(session.log(position, 1).filter(({ lastPosition }) => lastPosition === position));
   return { board, why, lines };

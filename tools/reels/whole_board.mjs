@@ -14,12 +14,12 @@ export function wholeBoard(open) {
     paginationThreshold: ALL,
     pageStart: 0,
     pageSize: 0,
-    open,
+    openPartitions: open,
     expandedTopics: [],
     nameFilter: '',
     unhealthyOnly: false,
-    idle: true,
-    fields: ALL,
+    routineMessages: true,
+    maxFields: ALL,
     selectedMessage: null,
   };
 }

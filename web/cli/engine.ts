@@ -14,7 +14,7 @@ export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 /** The WebAssembly module has no story texts, so `withStories` adds the shipped stories to it. */
 export function startEngine(): CheckingEngine {
   glue.initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.wasm'))) });
-  return withStories(glue as unknown as CheckingEngine, () => shippedStories);
+  return withStories(glue, () => shippedStories);
 }
 
 /** Starts a fresh WebAssembly instance, because a panic leaves the old one unusable. */

@@ -6,7 +6,7 @@ import { createReadStream, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { initSync, plan as runPlanner } from '../engine/planner.js';
 import { packageUrl } from '../src/engine/package_url';
-import type { PlanRequest } from '../src/engine/plan';
+import type { PlanReport, PlanRequest } from '../src/engine/plan';
 import { decodeText } from '../src/text/file_text';
 
 export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
@@ -51,9 +51,7 @@ export async function plan(args: string[]): Promise<number> {
     (error: Error) => [error.message, false] as const,
   );
   initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.planner.wasm'))) });
-  const report: { stdout: string; stderr: string; status: number } = JSON.parse(
-    runPlanner(JSON.stringify(values), text, isReadable),
-  );
+  const report: PlanReport = JSON.parse(runPlanner(JSON.stringify(values), text, isReadable));
   process.stderr.write(report.stderr);
   // A command such as `head` may close the pipe early. That is ignored, so that the exit status still gives the answer.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {

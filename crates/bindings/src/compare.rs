@@ -7,7 +7,7 @@ use crate::to_js;
 
 /// Lists the settings of the story `text` that can be changed. Unless `change` (such as `acks=all`) is empty, also
 /// compares the runs with and without it.
-#[wasm_bindgen(js_name = whatIf)]
+#[wasm_bindgen(js_name = whatIf, unchecked_return_type = "explain.WhatIf")]
 #[must_use]
 pub fn what_if(text: &str, change: &str) -> JsValue {
     to_js(&explain::compare::what_if(text, change))

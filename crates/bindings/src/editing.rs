@@ -7,14 +7,14 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use crate::{strings_to_js, to_js};
 
 /// Completions at the end of `text`, which is a story up to the caret.
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "view.StoryCompletion")]
 #[must_use]
 pub fn complete(text: &str) -> JsValue {
     to_js(&editing::complete(text))
 }
 
 /// The styled pieces of each line. `errors` are the places to mark, flattened: line, column, line, column, …
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "[style: string, text: string][][]")]
 #[must_use]
 pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
     let errors = errors.chunks_exact(2).map(|pair| editing::SourceLocation { line: pair[0], column: pair[1] });
@@ -50,7 +50,7 @@ pub fn has_pasted_names(text: &str) -> bool {
 }
 
 /// The story and the user's acts, as a pair, with the names from a pasted cluster replaced.
-#[wasm_bindgen(js_name = withReplacedNames)]
+#[wasm_bindgen(js_name = withReplacedNames, unchecked_return_type = "[text: string, userActions: string]")]
 #[must_use]
 pub fn with_replaced_names(text: &str, user_actions: &str) -> JsValue {
     let (text, user_actions) = editing::with_replaced_names(text, user_actions);

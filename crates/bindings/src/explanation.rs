@@ -9,50 +9,61 @@ use crate::{Session, request, to_js, to_u64};
 #[wasm_bindgen]
 impl Session {
     /// The events of `Session::latest_events`, as lines of the event log.
+    #[wasm_bindgen(unchecked_return_type = "explain.LogLine[]")]
     pub fn log(&mut self, position: f64, count: u32) -> JsValue {
         to_js(&explain::event::log(&self.view.latest_events(to_u64(position), count as usize)))
     }
 
     /// The event log and captions between two positions, as lines of text. Empty if nothing happened.
-    #[wasm_bindgen(js_name = exportText)]
+    #[wasm_bindgen(js_name = exportText, unchecked_return_type = "explain.Arg[]")]
     pub fn export_text(&mut self, from: f64, to: f64) -> JsValue {
         to_js(&explain::export::text(&mut self.view, to_u64(from), to_u64(to)))
     }
 
     /// The statements of a Mermaid sequence diagram. Empty if nothing happened. `routine` adds heartbeats and the like.
-    #[wasm_bindgen(js_name = exportDiagram)]
+    #[wasm_bindgen(js_name = exportDiagram, unchecked_return_type = "explain.DiagramLine[]")]
     pub fn export_diagram(&mut self, from: f64, to: f64, routine: bool) -> JsValue {
         to_js(&explain::export::diagram(&mut self.view, to_u64(from), to_u64(to), routine))
     }
 
-    /// The causes of `Session::why`, as messages. Null if the question is malformed.
-    pub fn answer(&mut self, question: JsValue) -> JsValue {
-        to_js(&request::question(&question).map(|question| explain::why::ask(&mut self.view, &question)))
-    }
-
-    /// What the inspector shows about the selected item. Null if the selection is malformed.
-    pub fn inspect(&mut self, position: f64, viewport: JsValue, selected: JsValue) -> Result<JsValue, JsValue> {
-        let board = self.view.board(to_u64(position), &request::viewport(&viewport)?);
-        Ok(to_js(&request::selection(&selected).map(|selection| explain::inspector::inspect(&board, &selection))))
+    /// The chain of causes that answers a "Why?" question. Null if the question is malformed.
+    #[wasm_bindgen(js_name = answerAt, unchecked_return_type = "explain.Answer | null")]
+    pub fn answer_at(
+        &mut self,
+        position: f64,
+        #[wasm_bindgen(unchecked_param_type = "view.Question")] question: JsValue,
+    ) -> JsValue {
+        to_js(&request::tagged(question).map(|question| explain::why::ask(self.at(position), &question)))
     }
 
     /// What became of the `newest` records sent and of those lost or duplicated, with totals and the history of the
     /// `n`-th record of `producer`.
-    #[wasm_bindgen(js_name = explainLedger)]
-    #[must_use]
-    pub fn explain_ledger(&self, newest: u32, producer: Option<String>, n: Option<u32>) -> JsValue {
-        to_js(&explain::ledger::explain(self.view.ledger(newest as usize), producer.as_deref().zip(n)))
+    #[wasm_bindgen(js_name = ledgerAt, unchecked_return_type = "explain.ExplainedLedger")]
+    pub fn ledger_at(&mut self, position: f64, newest: u32, producer: Option<String>, n: Option<u32>) -> JsValue {
+        to_js(&explain::ledger::explain(self.at(position).ledger(newest as usize), producer.as_deref().zip(n)))
     }
 
-    #[wasm_bindgen(js_name = explainMetrics)]
-    #[must_use]
-    pub fn explain_metrics(&self, process: &str) -> JsValue {
-        to_js(&Vec::from_iter(self.view.metrics(process).iter().map(explain::metric::explain)))
+    /// What a broker or controller reports to JMX. Empty while it is down.
+    #[wasm_bindgen(js_name = metricsAt, unchecked_return_type = "explain.ExplainedMetric[]")]
+    pub fn metrics_at(&mut self, position: f64, process: &str) -> JsValue {
+        to_js(&Vec::from_iter(self.at(position).metrics(process).iter().map(explain::metric::explain)))
     }
 
-    #[wasm_bindgen(js_name = nextTimer)]
-    #[must_use]
-    pub fn next_timer(&self, now: f64) -> JsValue {
-        to_js(&explain::timer::next(&self.view.scheduled(), now as i64))
+    /// The most notable pending timer. `now` is the time on screen.
+    #[wasm_bindgen(js_name = nextTimerAt, unchecked_return_type = "explain.NextTimer | null")]
+    pub fn next_timer_at(&mut self, position: f64, now: f64) -> JsValue {
+        to_js(&explain::timer::next(&self.at(position).scheduled(), now as i64))
+    }
+
+    /// What the inspector shows about the selected item. Null if the selection is malformed.
+    #[wasm_bindgen(unchecked_return_type = "explain.InspectorContent | null")]
+    pub fn inspect(
+        &mut self,
+        position: f64,
+        #[wasm_bindgen(unchecked_param_type = "view.Viewport")] viewport: JsValue,
+        #[wasm_bindgen(unchecked_param_type = "explain.Selection")] selected: JsValue,
+    ) -> Result<JsValue, JsValue> {
+        let board = self.view.board(to_u64(position), &request::viewport(viewport)?);
+        Ok(to_js(&request::tagged(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
     }
 }

@@ -83,8 +83,12 @@ fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
     assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"]}"#), Ok(1));
     assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"], "first": 1}"#), Ok(0));
     assert_eq!(partitions(r#"{"count": 5, "unfolded": ["orders"], "troubled": true}"#), Ok(0));
-    // `open` must be a list of names.
-    assert!(partitions(r#"{"open": 3}"#).is_err());
+    // Any number is a count: a fraction is cut off, and a negative one is 0.
+    assert_eq!(partitions(r#"{"paginationThreshold": 1.5}"#), Ok(1));
+    assert_eq!(partitions(r#"{"paginationThreshold": -1}"#), Ok(0));
+    for malformed in [r#"{"open": 3}"#, r#"{"records": null}"#, r#"{"count": 1, "pageSize": 1}"#, "null", "3"] {
+        assert!(partitions(malformed).is_err(), "{malformed}");
+    }
 }
 
 #[wasm_bindgen_test]
@@ -94,7 +98,15 @@ fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
     session.board(end, object("{}")).expect("every field has a default");
     let mut causes = |question: &str| Array::from(&session.why(object(question))).length();
     assert!(causes(r#"{"kind": "record", "partition": "orders-0", "offset": 0}"#) > 0);
-    for malformed in [r#"{"kind": "record", "partition": "orders-0"}"#, r#"{"kind": "weather"}"#, "null"] {
+    assert!(causes(r#"{"kind": "record", "partition": "orders-0", "offset": 0.5}"#) > 0);
+    assert!(causes(r#"{"kind": "high-watermark", "partition": "orders-0", "broker": null}"#) > 0);
+    for malformed in [
+        r#"{"kind": "record", "partition": "orders-0"}"#,
+        r#"{"kind": "record", "partition": "orders-0", "offset": "0"}"#,
+        r#"["leadership", "orders-0"]"#,
+        r#"{"kind": "weather"}"#,
+        "null",
+    ] {
         assert_eq!(causes(malformed), 0, "{malformed}");
     }
 }
@@ -106,6 +118,6 @@ fn opening_in_slices_stops_at_the_deadline_and_gives_the_same_run() {
     let past_deadline = 0.0;
     assert_eq!(opening.advance_until(past_deadline), Ok(false));
     assert_eq!(opening.advance_until(f64::INFINITY), Ok(true));
-    let at_once = crate::open(&story, None, None, None, None).expect("a valid story");
+    let mut at_once = crate::open(&story, None, None, None, None).expect("a valid story");
     assert_eq!(opening.finish().expect("it was played").digest(), at_once.digest());
 }

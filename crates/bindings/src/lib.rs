@@ -3,6 +3,9 @@
 //!
 //! Results are plain objects, with 64-bit integers as numbers. An error in a story (a scenario as text) is thrown as a
 //! plain `StoryError`.
+//!
+//! Each `JsValue` in an export's signature names its TypeScript type, with `unchecked_return_type` or
+//! `unchecked_param_type`. Those types are generated from the Rust types of `view` and `explain`.
 
 mod compare;
 mod console;
@@ -13,6 +16,7 @@ mod in_browser;
 mod lesson;
 mod narration;
 mod opening;
+mod released_cursor;
 mod released_names;
 mod request;
 
@@ -26,6 +30,10 @@ use view::session::{self, SessionView};
 use view::timeline::lane::Columns;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+
+#[wasm_bindgen(typescript_custom_section)]
+const TYPE_IMPORTS: &str = "import type * as explain from '../src/engine/explain';
+import type * as view from '../src/engine/view';";
 
 /// Runs once, when the module is instantiated: a panic then says where it happened in the browser's console.
 #[wasm_bindgen(start)]
@@ -41,35 +49,35 @@ pub fn engine_version() -> String {
 }
 
 /// The commands of the story language.
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "view.CommandListing[]")]
 #[must_use]
 pub fn commands() -> JsValue {
     to_js(&view::story::command::commands())
 }
 
 /// Kafka's safety rules that a run may switch off.
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "view.RuleListing[]")]
 #[must_use]
 pub fn rules() -> JsValue {
     to_js(&view::story::rule::rules())
 }
 
 /// For each kind of event, the rule of Kafka that causes it.
-#[wasm_bindgen(js_name = eventRules)]
+#[wasm_bindgen(js_name = eventRules, unchecked_return_type = "view.EventRule[]")]
 #[must_use]
 pub fn event_rules() -> JsValue {
     to_js(&view::event::rule::event_rules())
 }
 
 /// Every setting of the model.
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "view.ConfigListing[]")]
 #[must_use]
 pub fn configs() -> JsValue {
     to_js(&view::story::config::configs())
 }
 
 /// Every error in a story that can be found without running it.
-#[wasm_bindgen(js_name = findErrors)]
+#[wasm_bindgen(js_name = findErrors, unchecked_return_type = "view.StoryError[]")]
 #[must_use]
 pub fn find_errors(text: &str) -> JsValue {
     to_js(&session::find_errors(text))
@@ -82,7 +90,7 @@ pub fn check_story(text: &str) -> Result<String, JsValue> {
 }
 
 /// The story with one setting changed for the process `owner`, or for all brokers and the controller if that is empty.
-/// Throws a `StoryError`.
+/// An empty value restores the default. Throws a `StoryError`.
 #[wasm_bindgen(js_name = withSetting)]
 pub fn with_setting(text: &str, owner: &str, name: &str, value: &str) -> Result<String, JsValue> {
     session::with_setting(text, owner, name, value).map_err(|error| to_js(&error))
@@ -96,14 +104,14 @@ pub fn without_expectations(text: &str) -> String {
 }
 
 /// Every kind of moment (a step worth showing). The time line refers to a kind by its index in this list.
-#[wasm_bindgen(js_name = momentKinds)]
+#[wasm_bindgen(js_name = momentKinds, unchecked_return_type = "view.MomentKindView[]")]
 #[must_use]
 pub fn moment_kinds() -> JsValue {
     to_js(&view::timeline::read::moment_kinds())
 }
 
 /// The kinds of traffic that a story can name after a connection, as in `b2>b1:fetch` (broker 2's fetches to broker 1).
-#[wasm_bindgen(js_name = trafficKinds)]
+#[wasm_bindgen(js_name = trafficKinds, unchecked_return_type = "string[]")]
 #[must_use]
 pub fn traffic_kinds() -> JsValue {
     strings_to_js(&view::story::command::traffic_kinds())
@@ -118,7 +126,8 @@ pub fn steady_produce(brokers: i32, partitions: i32, seconds: u32) -> f64 {
     fast_forward(&mut world, &mut load, Micros(1_000_000 * u64::from(seconds))).steps as f64
 }
 
-/// One interactive run of a story. Positions count steps, and times are in µs.
+/// One interactive run of a story. A position is a number of steps, and times are µs since the story's `begin`.
+/// Several positions may share a microsecond.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Session {
@@ -127,19 +136,50 @@ pub struct Session {
 
 #[wasm_bindgen]
 impl Session {
-    /// The settings of all topics and processes at the current position.
-    #[must_use]
-    pub fn configs(&self) -> JsValue {
-        to_js(&self.view.configs())
+    /// The explicit settings of all topics and processes.
+    #[wasm_bindgen(js_name = configsAt, unchecked_return_type = "view.ConfigView[]")]
+    pub fn configs_at(&mut self, position: f64) -> JsValue {
+        to_js(&self.at(position).configs())
     }
 
-    #[wasm_bindgen(js_name = partitionFor)]
-    #[must_use]
-    pub fn partition_for(&self, topic: &str, key: &str) -> Option<i32> {
-        self.view.partition_for(topic, key)
+    /// The partition that a record with this key goes to; `undefined` for an unknown topic.
+    #[wasm_bindgen(js_name = partitionAt)]
+    pub fn partition_at(&mut self, position: f64, topic: &str, key: &str) -> Option<i32> {
+        self.at(position).partition_for(topic, key)
+    }
+
+    /// The earliest scheduled event of each kind, sorted by time.
+    #[wasm_bindgen(js_name = scheduledAt, unchecked_return_type = "view.ScheduledEvent[]")]
+    pub fn scheduled_at(&mut self, position: f64) -> JsValue {
+        to_js(&self.at(position).scheduled())
+    }
+
+    /// The output of a story line such as `describe`. An empty line gives the output of all admin commands so far.
+    /// Long output loses its start unless `in_full` is set. Throws a `StoryError` if the line does not print.
+    #[wasm_bindgen(js_name = printAt, unchecked_return_type = "explain.Printed[]")]
+    pub fn print_at(&mut self, position: f64, line: &str, in_full: Option<bool>) -> Result<JsValue, JsValue> {
+        let view = self.at(position);
+        let printed = if in_full == Some(true) { view.print_in_full(line) } else { view.print(line) };
+        match printed {
+            Ok(printed) => Ok(to_js(&Vec::from_iter(printed.into_iter().map(explain::console::explain)))),
+            Err(error) => Err(to_js(&error)),
+        }
+    }
+
+    /// A hash of the whole state, as 16 hex digits.
+    #[wasm_bindgen(js_name = digestAt)]
+    pub fn digest_at(&mut self, position: f64) -> String {
+        format!("{:016x}", self.at(position).state_digest())
+    }
+
+    /// A hash of the leaders, logs and client results, as 16 hex digits. It is comparable across versions.
+    #[wasm_bindgen(js_name = outcomeDigestAt)]
+    pub fn outcome_digest_at(&mut self, position: f64) -> String {
+        format!("{:016x}", self.at(position).outcome_digest())
     }
 
     /// The time line from the position `from` on.
+    #[wasm_bindgen(unchecked_return_type = "view.TimelinePart")]
     pub fn timeline(&mut self, from: f64) -> JsValue {
         to_js(&self.view.timeline(to_u64(from)))
     }
@@ -148,17 +188,12 @@ impl Session {
     /// flattened: time, position, time, position, … `full` and `others` are partitions' indexes: the former get offsets
     /// and client results, the latter only leader and ISR. Clients' sends, results and reads within `per_mark` columns
     /// are merged into one mark.
+    #[wasm_bindgen(unchecked_return_type = "view.Lanes")]
     #[must_use]
     pub fn lanes(&self, edges: &[f64], per_mark: u32, full: &[u32], others: &[u32]) -> JsValue {
         let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, to_u64(edge[1])));
         let columns = Columns { edges: edges.collect(), per_mark };
         to_js(&self.view.lanes(&columns, full, others))
-    }
-
-    /// The earliest scheduled event of each kind, sorted by time.
-    #[must_use]
-    pub fn scheduled(&self) -> JsValue {
-        to_js(&self.view.scheduled())
     }
 
     /// An independent clone of the run.
@@ -169,51 +204,30 @@ impl Session {
 
     /// Seeks to a position and returns the part of its state that is in the viewport. Throws if the viewport is
     /// malformed.
-    pub fn board(&mut self, position: f64, viewport: JsValue) -> Result<JsValue, JsValue> {
-        Ok(to_js(&self.view.board(to_u64(position), &request::viewport(&viewport)?)))
+    #[wasm_bindgen(unchecked_return_type = "view.Board")]
+    pub fn board(
+        &mut self,
+        position: f64,
+        #[wasm_bindgen(unchecked_param_type = "view.Viewport")] viewport: JsValue,
+    ) -> Result<JsValue, JsValue> {
+        Ok(to_js(&self.view.board(to_u64(position), &request::viewport(viewport)?)))
     }
 
     /// Seeks to the last position whose time is not after `time`, and returns that position with its time.
-    #[wasm_bindgen(js_name = positionAt)]
+    #[wasm_bindgen(js_name = positionAt, unchecked_return_type = "view.Place")]
     pub fn position_at(&mut self, time: f64) -> JsValue {
         to_js(&self.view.position_at(time as i64))
     }
 
-    /// The last `count` events up to a position.
-    #[wasm_bindgen(js_name = latestEvents)]
+    /// The last `count` events up to a position, oldest first.
+    #[wasm_bindgen(js_name = latestEvents, unchecked_return_type = "view.TimedEvent[]")]
     pub fn latest_events(&mut self, position: f64, count: u32) -> JsValue {
         to_js(&self.view.latest_events(to_u64(position), count as usize))
     }
 
-    /// The chain of causes that answers a "Why?" question. Empty if the question is malformed.
-    pub fn why(&mut self, question: JsValue) -> JsValue {
-        let question = request::question(&question);
-        to_js(&*question.map(|question| self.view.why(&question)).unwrap_or_default())
-    }
-
-    /// What became of the records sent: a row for each of the `newest` ones, and for up to 200 older ones that are lost
-    /// or duplicated.
-    #[must_use]
-    pub fn ledger(&self, newest: u32) -> JsValue {
-        to_js(&self.view.ledger(newest as usize))
-    }
-
-    /// The JMX metrics of one broker or controller.
-    #[must_use]
-    pub fn metrics(&self, process: &str) -> JsValue {
-        to_js(&self.view.metrics(process))
-    }
-
-    /// The output of a story line such as `describe`. Long output is cut unless `in_full` is set.
-    pub fn print(&mut self, line: &str, in_full: Option<bool>) -> Result<JsValue, JsValue> {
-        let printed = if in_full == Some(true) { self.view.print_in_full(line) } else { self.view.print(line) };
-        match printed {
-            Ok(printed) => Ok(to_js(&Vec::from_iter(printed.into_iter().map(explain::console::explain)))),
-            Err(error) => Err(to_js(&error)),
-        }
-    }
-
-    /// Applies a story line at a position, and returns the run's new end. Throws a `StoryError`.
+    /// Applies a story line at a position, in place of all that followed it, and returns the run's new end. Throws
+    /// a `StoryError`.
+    #[wasm_bindgen(unchecked_return_type = "view.Place")]
     pub fn act(&mut self, position: f64, line: &str) -> Result<JsValue, JsValue> {
         match self.view.act(to_u64(position), line) {
             Ok(end) => Ok(to_js(&end)),
@@ -222,19 +236,19 @@ impl Session {
     }
 
     /// Discards everything after a position, and returns the run's new end.
-    #[wasm_bindgen(js_name = undoTo)]
+    #[wasm_bindgen(js_name = undoTo, unchecked_return_type = "view.Place")]
     pub fn undo_to(&mut self, position: f64) -> JsValue {
         to_js(&self.view.undo_to(to_u64(position)))
     }
 
-    /// Extends the run by at most this much model time.
-    #[wasm_bindgen(js_name = extendBy)]
+    /// Extends the run by at most this much model time, and by a bounded number of steps.
+    #[wasm_bindgen(js_name = extendBy, unchecked_return_type = "view.RunExtension")]
     pub fn extend_by(&mut self, micros: f64) -> JsValue {
         to_js(&self.view.extend_by(to_u64(micros)))
     }
 
     /// Extends the run towards a position, by a bounded number of steps. Returns the new end.
-    #[wasm_bindgen(js_name = extendToPosition)]
+    #[wasm_bindgen(js_name = extendToPosition, unchecked_return_type = "view.RunExtension")]
     pub fn extend_to_position(&mut self, position: f64) -> JsValue {
         to_js(&self.view.extend_to_position(to_u64(position)))
     }
@@ -252,22 +266,17 @@ impl Session {
 
     /// Up to `limit` messages that are in flight at some point between the positions `from` and `to`. `idle` adds
     /// routine ones, such as heartbeats.
-    #[wasm_bindgen(js_name = traceMessages)]
+    #[wasm_bindgen(js_name = traceMessages, unchecked_return_type = "view.MessageTrace[]")]
     pub fn trace_messages(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
         to_js(&self.view.trace_messages(to_u64(from), to_u64(to), idle, limit as usize))
     }
+}
 
-    /// A hash of the whole state, as 16 hex digits.
-    #[must_use]
-    pub fn digest(&self) -> String {
-        format!("{:016x}", self.view.state_digest())
-    }
-
-    /// A hash of the leaders, logs and client results, as 16 hex digits.
-    #[wasm_bindgen(js_name = outcomeDigest)]
-    #[must_use]
-    pub fn outcome_digest(&self) -> String {
-        format!("{:016x}", self.view.outcome_digest())
+impl Session {
+    /// The run, moved to a position.
+    fn at(&mut self, position: f64) -> &mut SessionView {
+        self.view.seek(to_u64(position));
+        &mut self.view
     }
 }
 

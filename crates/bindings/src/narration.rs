@@ -4,19 +4,19 @@ use explain::narration::{self, Audience};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{Session, to_js, to_u64};
+use crate::{Session, to_js};
 
 #[wasm_bindgen]
 impl Session {
     /// The generated caption for a position; `null` where a caption written in the story applies instead.
+    #[wasm_bindgen(unchecked_return_type = "explain.Narration | null")]
     pub fn narration(&mut self, position: f64) -> JsValue {
-        self.view.seek(to_u64(position));
-        to_js(&narration::narrate(&mut self.view, Audience::Page))
+        to_js(&narration::narrate(self.at(position), Audience::Page))
     }
 
     /// What the user could try next at a position.
+    #[wasm_bindgen(unchecked_return_type = "explain.Suggestion | null")]
     pub fn suggestion(&mut self, position: f64) -> JsValue {
-        self.view.seek(to_u64(position));
-        to_js(&narration::suggest(&mut self.view))
+        to_js(&narration::suggest(self.at(position)))
     }
 }

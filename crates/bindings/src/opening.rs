@@ -53,7 +53,7 @@ impl Session {
 
     /// Continues this session with `act`, the copy that `startAct` returned for this position, and frees that object.
     /// Returns the run's new end.
-    #[wasm_bindgen(js_name = finishAct)]
+    #[wasm_bindgen(js_name = finishAct, unchecked_return_type = "view.Place")]
     pub fn finish_act(&mut self, position: f64, act: Opening) -> Result<JsValue, JsValue> {
         self.view.finish_act(to_u64(position), act.0).map(|end| to_js(&end)).map_err(|mistake| to_js(&mistake))
     }

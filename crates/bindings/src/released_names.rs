@@ -5,13 +5,13 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::Session;
 
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "view.StoryError[]")]
 #[must_use]
 pub fn mistakes(text: &str) -> JsValue {
     crate::find_errors(text)
 }
 
-#[wasm_bindgen]
+#[wasm_bindgen(unchecked_return_type = "string[]")]
 #[must_use]
 pub fn purposes() -> JsValue {
     crate::traffic_kinds()
@@ -19,19 +19,22 @@ pub fn purposes() -> JsValue {
 
 #[wasm_bindgen]
 impl Session {
+    #[wasm_bindgen(unchecked_return_type = "view.TimedEvent[]")]
     pub fn happened(&mut self, position: f64, count: u32) -> JsValue {
         self.latest_events(position, count)
     }
 
-    #[wasm_bindgen(js_name = runOn)]
+    #[wasm_bindgen(js_name = runOn, unchecked_return_type = "view.RunExtension")]
     pub fn run_on(&mut self, micros: f64) -> JsValue {
         self.extend_by(micros)
     }
 
+    #[wasm_bindgen(unchecked_return_type = "view.RunExtension")]
     pub fn reach(&mut self, position: f64) -> JsValue {
         self.extend_to_position(position)
     }
 
+    #[wasm_bindgen(unchecked_return_type = "view.MessageTrace[]")]
     pub fn travelled(&mut self, from: f64, to: f64, idle: bool, limit: u32) -> JsValue {
         self.trace_messages(from, to, idle, limit)
     }

@@ -8,17 +8,21 @@ mod server;
 
 use std::fmt::Debug;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use view::board::{Board, PartitionView, ReplicaView};
+use view::number::saturating;
 
 use crate::why::{SuggestedQuestion, questions_about};
 use crate::{Arg, Message, ToArg};
 
 /// Something on the board (the engine's view of the cluster at one step), by the names that the board gives it. A
 /// `node` is a process's name, such as `c1`, and a `key` identifies a request or response.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Deserialize, Clone, PartialEq, Eq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Selection {
     Broker {
+        #[serde(deserialize_with = "saturating")]
         id: i32,
     },
     Controller {
@@ -29,11 +33,14 @@ pub enum Selection {
     },
     Replica {
         partition: String,
+        #[serde(deserialize_with = "saturating")]
         broker: i32,
     },
     Record {
         partition: String,
+        #[serde(deserialize_with = "saturating")]
         broker: i32,
+        #[serde(deserialize_with = "saturating")]
         offset: i64,
     },
     /// A request or response in flight.

@@ -60,6 +60,7 @@ fn declarations() -> String {
         crate::why::Answer,
         crate::why::Step,
         crate::why::SuggestedQuestion,
+        crate::inspector::Selection,
         crate::inspector::InspectorContent,
         crate::inspector::Inspection,
         crate::inspector::Section,

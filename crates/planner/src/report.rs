@@ -37,6 +37,7 @@ pub struct Request {
 
 /// What the command prints, and its exit status.
 #[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PlanReport"))]
 pub struct Report {
     pub stdout: String,
     pub stderr: String,

@@ -7,7 +7,7 @@ use ts_rs::{Config, TS};
 use crate::answer::{Answer, Fault, Finding, Outcome, Question, Step, Target, Tone};
 use crate::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
 use crate::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
-use crate::report::Request;
+use crate::report::{Report, Request};
 use crate::view::{AnswerView, Column, Columns, Role};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/plan.ts");
@@ -41,6 +41,7 @@ fn the_typescript_types_are_those_of_the_planner() {
         Finding::decl,
         Step::decl,
         Request::decl,
+        Report::decl,
         LossRequest::decl,
         LossSource::decl,
         FaultKind::decl,

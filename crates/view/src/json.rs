@@ -1,7 +1,7 @@
 //! Writes plain data as JSON, as `serde_json::to_string` does.
 //!
 //! Unlike `serde_json`, this writer has no errors and no state besides its text. So a derived `Serialize` compiles to a
-//! plain sequence of calls, without a check after each field, which makes the WebAssembly module smaller.
+//! plain sequence of calls, without a check after each field, which makes the engine smaller and a board quicker.
 //! It panics only on a map key that is not a string, and if a `Serialize` implementation reports an error.
 
 use std::fmt::{self, Display};

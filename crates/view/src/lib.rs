@@ -23,6 +23,7 @@ mod internal;
 pub mod json;
 pub mod ledger;
 pub mod name;
+pub mod number;
 pub mod session;
 pub mod story;
 pub mod time;

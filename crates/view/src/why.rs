@@ -10,37 +10,61 @@ pub mod quorum;
 pub mod read;
 pub mod transaction;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::board::{LinkState, ProcessState};
 use crate::ledger::{LossCause, SettingValue};
+use crate::number::{saturating, saturating_option};
 use crate::why::capacity::CapacityFact;
 use crate::why::group::GroupFact;
 use crate::why::quorum::QuorumFact;
 use crate::why::transaction::TxnFact;
 
 /// What can be asked about.
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[derive(Serialize, Deserialize, Clone, PartialEq, Eq, Debug)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Question {
     /// Why is the record at this offset (not) committed?
-    Record { partition: String, offset: i64 },
+    Record {
+        partition: String,
+        #[serde(deserialize_with = "saturating")]
+        offset: i64,
+    },
     /// Why may this consumer (not) read it?
-    Readable { consumer: String, partition: String, offset: i64 },
+    Readable {
+        consumer: String,
+        partition: String,
+        #[serde(deserialize_with = "saturating")]
+        offset: i64,
+    },
     /// What result did a producer get for its n-th record, or why has it none yet?
-    Acknowledgement { producer: String, n: u32 },
+    Acknowledgement {
+        producer: String,
+        #[serde(deserialize_with = "saturating")]
+        n: u32,
+    },
     /// Why is a producer's n-th record lost, or where is it stored?
-    Loss { producer: String, n: u32 },
+    Loss {
+        producer: String,
+        #[serde(deserialize_with = "saturating")]
+        n: u32,
+    },
     /// Why is the high watermark where it is? The leader's, when no broker is named.
     HighWatermark {
         partition: String,
-        #[serde(skip_serializing_if = "Option::is_none")]
+        #[serde(default, deserialize_with = "saturating_option", skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(test, ts(optional))]
         broker: Option<i32>,
     },
     /// Why does this broker lead, or nobody?
     Leadership { partition: String },
     /// Why is this broker in or out of the ISR?
-    Membership { partition: String, broker: i32 },
+    Membership {
+        partition: String,
+        #[serde(deserialize_with = "saturating")]
+        broker: i32,
+    },
     /// Why does this parked request wait?
     Parked { key: String },
     /// Where is this message, and what delays it?
@@ -54,11 +78,20 @@ pub enum Question {
     /// What is the state of this producer's transaction?
     Transaction { producer: String },
     /// Why is this broker fenced, or not?
-    Session { broker: i32 },
+    Session {
+        #[serde(deserialize_with = "saturating")]
+        broker: i32,
+    },
     /// Why is this broker behind in the metadata, or not?
-    Metadata { broker: i32 },
+    Metadata {
+        #[serde(deserialize_with = "saturating")]
+        broker: i32,
+    },
     /// Why was a request refused in the step that led to this position?
-    Refusal { position: u64 },
+    Refusal {
+        #[serde(deserialize_with = "saturating")]
+        position: u64,
+    },
     /// Why was the last request of this process refused?
     LastRefusal { node: String },
     /// Can the controller quorum decide, and if not, why?
@@ -72,25 +105,35 @@ pub enum Question {
     /// What became of this consumer's last commit?
     Commit { consumer: String },
     /// How far is this follower behind, and what limits its copying?
-    Backlog { partition: String, broker: i32 },
+    Backlog {
+        partition: String,
+        #[serde(deserialize_with = "saturating")]
+        broker: i32,
+    },
     /// What does this partition's reassignment wait for?
     Reassignment { partition: String },
     /// How full is this broker's disk, and has it halted or is it recovering?
-    Disk { broker: i32 },
+    Disk {
+        #[serde(deserialize_with = "saturating")]
+        broker: i32,
+    },
     /// What has retention deleted from this partition, and what does it keep?
     Retention { partition: String },
 }
 
 /// One link of a chain.
 #[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Cause {
     #[serde(rename = "because")]
+    #[cfg_attr(test, ts(type = "{ kind: string, [field: string]: unknown }"))]
     pub fact: Fact,
     /// Causes that hold at the same time. Only the last fact of a chain has them.
     pub branches: Vec<Branch>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Branch {
     pub chain: Vec<Cause>,
 }

@@ -69,7 +69,7 @@ export function createSettingsTab(
   }
 
   function template(): TemplateResult {
-    const configs = store.read((run) => run.session.configs()) ?? [];
+    const configs = store.read((run, { shownRun }) => shownRun && run.session.configsAt(shownRun.position)) ?? [];
     const inScope = store.engine.configs().filter(({ scope }) => view.scope === 'all' || view.scope === scope);
     const matches = inScope.filter(({ name, meaning }) => matchesQuery(view.query, name, meaning));
     const scopeOptions = (['all', ...SCOPES] as const).map((scope) => [scope, words.scopes[scope]] as const);

@@ -149,7 +149,9 @@ export type Step = { message: Sentence,
  */
 branches: Array<Array<Step>>, };
 
-export type SuggestedQuestion = { question: import('./question').Question, title: Sentence, };
+export type SuggestedQuestion = { question: import('./view').Question, title: Sentence, };
+
+export type Selection = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "replica", partition: string, broker: number, } | { "kind": "record", partition: string, broker: number, offset: number, } | { "kind": "message", key: string, } | { "kind": "parked", key: string, } | { "kind": "producer", node: string, } | { "kind": "consumer", node: string, } | { "kind": "group", name: string, } | { "kind": "connection", from: string, to: string | null, };
 
 export type InspectorContent = { 
 /**

@@ -152,6 +152,8 @@ export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-res
  */
 restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, bandwidth: string, "write-rate": string, throttle: string, json: boolean, full: boolean, };
 
+export type PlanReport = { stdout: string, stderr: string, status: number, };
+
 export type LossRequest = { source: LossSource, 
 /**
  * The most faults in one run.

@@ -32,8 +32,6 @@ const needsEngineError = () => new Error('This is not on the reel; it needs the 
 
 /** `Session` documents the methods. `finishAct` replaces `reel` by the one that contains the act. */
 export function sessionForReel(reel: Reel) {
-  /** The frame last passed to `board`. */
-  let currentFrame = reel.frames[0] as ReelFrame;
   const frameAtOrBefore = (position: number) => lastWhere(reel.frames, (frame) => frame.position <= position);
 
   const latestEvents = (position: number, count: number) => {
@@ -54,8 +52,8 @@ export function sessionForReel(reel: Reel) {
     userActsText: () => reel.byHand ?? '',
     inspect: () => null,
     suggestion: () => null,
-    partitionFor: () => undefined,
-    explainMetrics: () => [],
+    partitionAt: () => undefined,
+    metricsAt: () => [],
     free() {},
 
     /**
@@ -64,7 +62,7 @@ export function sessionForReel(reel: Reel) {
      */
     lanes(_edges, _columnsPerMark, detailed, others) {
       const { lanes, clients } = reel.lanes;
-      const lanesOf = (indexes: Uint32Array) =>
+      const lanesOf = (indexes: Iterable<number>) =>
         [...indexes].flatMap((index) => lanes.filter(({ partition }) => partition === index));
       return {
         lanes: [...lanesOf(detailed), ...lanesOf(others).map((lane) => ({ ...lane, offsets: [] }))],
@@ -75,12 +73,11 @@ export function sessionForReel(reel: Reel) {
     board(position, viewport) {
       const frame = frameAtOrBefore(position);
       if (frame?.position !== position) throw needsEngineError();
-      currentFrame = frame;
       return clipToViewport(frame.content().board, viewport);
     },
 
     positionAt(time) {
-      const frame = lastWhere(reel.frames, (frame) => frame.time <= time) ?? currentFrame;
+      const frame = lastWhere(reel.frames, (frame) => frame.time <= time) ?? (reel.frames[0] as ReelFrame);
       return { position: frame.position, time: frame.time };
     },
 
@@ -93,9 +90,9 @@ export function sessionForReel(reel: Reel) {
       return frames.flatMap(({ content }) => content().lines).filter((line, i, all) => !isExtendedBy(line, all[i + 1]));
     },
 
-    answer(question) {
+    answerAt(position, question) {
       const isRecorded = question.kind === 'high-watermark' && question.broker === undefined;
-      return isRecorded ? (currentFrame.content().why[question.partition] ?? null) : null;
+      return isRecorded ? (frameAtOrBefore(position)?.content().why[question.partition] ?? null) : null;
     },
 
     /** The act is the last of `lines`. A line before it can only be a wait until the act's time, so it is ignored. */
@@ -121,7 +118,7 @@ export function clipToViewport(board: Board, viewport: Viewport): Board {
   // Some fields describe single records: results (`told`, `rawClients`), `read`, `lost`, truncated (`cut`) and carried
   // (`names`). They are present only if records are requested; those about a partition, only if its log is shown.
   const hasRecords = viewport.records > 0;
-  const showsLog = (partition: string) => hasRecords && viewport.open.includes(partition);
+  const showsLog = (partition: string) => hasRecords && viewport.openPartitions.includes(partition);
   const showsAnyLog = board.partitions.some(({ name }) => showsLog(name));
   const omitUnless = <T>(isKept: boolean, field: keyof T, object: T): T =>
     isKept ? object : { ...object, [field]: undefined };
@@ -140,11 +137,11 @@ export function clipToViewport(board: Board, viewport: Viewport): Board {
       })),
     })),
     messages: board.messages
-      .filter(({ idle, key }) => viewport.idle || !idle || key === viewport.selectedMessage)
+      .filter(({ idle, key }) => viewport.routineMessages || !idle || key === viewport.selectedMessage)
       .map((message) => ({
         ...message,
         parts: message.parts.map((part) => omitUnless(hasRecords, 'names', part)),
-        fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, viewport.fields),
+        fields: message.key === viewport.selectedMessage ? message.fields : message.fields.slice(0, viewport.maxFields),
       })),
   };
 }

@@ -2,14 +2,16 @@
 // wasm-bindgen generates.
 
 import * as glue from '../../engine/engine.js';
-import type { Engine, EngineHost } from './engine';
+import type { EngineHost } from './engine';
+import { withStories } from './stories';
 import { warmUp } from './warm_up';
 
 export async function startEngine(module: WebAssembly.Module): Promise<EngineHost> {
   await glue.default({ module_or_path: module });
   const restartListeners = new Set<() => void>();
   const host: EngineHost = {
-    engine: glue as unknown as Engine,
+    // The loader adds the stories as their files arrive.
+    engine: withStories(glue, () => []),
     restart() {
       glue.__wbg_reset_state();
       for (const rebuild of restartListeners) rebuild();

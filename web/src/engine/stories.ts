@@ -9,7 +9,10 @@ export interface ShippedStory {
 }
 
 /** `knownStories` is called on each use, because the page learns of stories as their files arrive. */
-export function withStories<E extends Engine>(engine: E, knownStories: () => readonly ShippedStory[]): E {
+export function withStories<E extends object>(
+  engine: E,
+  knownStories: () => readonly ShippedStory[],
+): E & Pick<Engine, 'stories' | 'storyText'> {
   const stories = () => knownStories().map(({ listing }) => listing);
   const storyText = (name: string) => {
     const story = knownStories().find(({ listing }) => listing.name === name);

@@ -1251,6 +1251,82 @@ message: string,
  */
 reason: string, };
 
+export type Viewport = { 
+/**
+ * How many of the newest records to include for each replica of an open partition.
+ */
+records: number, 
+/**
+ * Clusters with more partitions than this are paginated.
+ */
+paginationThreshold: number, 
+/**
+ * The first visible row of a paginated cluster.
+ */
+pageStart: number, 
+/**
+ * How many rows of a paginated cluster are visible.
+ */
+pageSize: number, 
+/**
+ * Partitions whose logs are shown, wherever their rows are.
+ */
+openPartitions: ReadonlyArray<string>, 
+/**
+ * Topics whose partitions have rows.
+ */
+expandedTopics: ReadonlyArray<string>, 
+/**
+ * Only partitions whose name contains this. A filter expands all topics.
+ */
+nameFilter: string, 
+/**
+ * Only partitions that are offline, under min ISR or under-replicated. This also expands all topics.
+ */
+unhealthyOnly: boolean, 
+/**
+ * Include heartbeats and empty fetches.
+ */
+routineMessages: boolean, 
+/**
+ * How many fields of each message to include.
+ */
+maxFields: number, 
+/**
+ * The key of the message that is open in the inspector. It is never filtered out, and has all its fields.
+ */
+selectedMessage: string | null, };
+
+export type Question = { "kind": "record", partition: string, offset: number, } | { "kind": "readable", consumer: string, partition: string, offset: number, } | { "kind": "acknowledgement", producer: string, n: number, } | { "kind": "loss", producer: string, n: number, } | { "kind": "high-watermark", partition: string, broker?: number, } | { "kind": "leadership", partition: string, } | { "kind": "membership", partition: string, broker: number, } | { "kind": "parked", key: string, } | { "kind": "message", key: string, } | { "kind": "producer", node: string, } | { "kind": "consumer", node: string, } | { "kind": "last-stable-offset", partition: string, } | { "kind": "transaction", producer: string, } | { "kind": "session", broker: number, } | { "kind": "metadata", broker: number, } | { "kind": "refusal", position: number, } | { "kind": "last-refusal", node: string, } | { "kind": "quorum" } | { "kind": "controller", node: string, } | { "kind": "lag", group: string, partition: string, } | { "kind": "rebalance", group: string, } | { "kind": "commit", consumer: string, } | { "kind": "backlog", partition: string, broker: number, } | { "kind": "reassignment", partition: string, } | { "kind": "disk", broker: number, } | { "kind": "retention", partition: string, };
+
+export type Cause = { because: { kind: string, [field: string]: unknown }, 
+/**
+ * Causes that hold at the same time. Only the last fact of a chain has them.
+ */
+branches: Array<Branch>, };
+
+export type Branch = { chain: Array<Cause>, };
+
+export type MessageTrace = { message: MessageView, 
+/**
+ * The position after the step in which it arrived or was lost; none if it is in flight when the interval ends.
+ */
+ended: number | null, 
+/**
+ * It was not delivered: its connection closed, or its receiver was down.
+ */
+lost: boolean, };
+
+export type MetricView = { 
+/**
+ * `kafka.server:type=ReplicaManager`
+ */
+mbean: string, name: string, 
+/**
+ * A gauge's current value, or a meter's count since the process started.
+ */
+value: number, };
+
 export type Ask = { id: string, at: Place, question: string, answers: Array<AskAnswer>, 
 /**
  * The point at which the run has shown the right answer.

@@ -25,11 +25,11 @@ function* typicalCalls(engine: Engine): Generator<void> {
     position = session.extendBy(RUN_AFTER_ACT_MICROS).end.position;
     yield;
     const soonAfterAct = session.positionAt(actEnd.time + 6000).position;
-    session.board(soonAfterAct, { ...emptyViewport, records: 4, paginationThreshold: 1, idle: true });
+    session.board(soonAfterAct, { ...emptyViewport, records: 4, paginationThreshold: 1, routineMessages: true });
     session.latestEvents(position, 40);
     session.log(position, 40);
     yield;
-    session.explainLedger(1);
+    session.ledgerAt(position, 1);
     session.fork().free();
   }
   session.free();

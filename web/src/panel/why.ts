@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Step as Cause, SuggestedQuestion } from '../engine/explain';
-import type { Question } from '../engine/question';
+import type { Question } from '../engine/view';
 import type { Send } from '../model/store/intent';
 import { sameQuestion } from '../model/subjects/question';
 import type { Term } from '../text/glossary';

@@ -87,10 +87,10 @@ export function viewportOf({ selected }: Frame, drawnPartitions: readonly string
   return {
     ...emptyViewport,
     paginationThreshold: PAGINATION_THRESHOLD,
-    open: [...open],
+    openPartitions: [...open],
     selectedMessage,
     records: recordCount,
-    idle: true,
-    fields: TOOLTIP_FIELDS,
+    routineMessages: true,
+    maxFields: TOOLTIP_FIELDS,
   };
 }

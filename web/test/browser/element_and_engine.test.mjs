@@ -63,7 +63,7 @@ test('the element seeks to a caption and back', async () => {
 
   const { caption, position } = await seek(page, 'elected');
   assert.equal(caption, 'elected');
-  assert.equal(position, startEngine().open(STORY).timeline(0).captions[1].position);
+  assert.equal(position, startEngine().open(STORY).timeline(0).captions[1]?.position);
   assert.ok(await page.locator('#headline').getByText('Broker 2 leads.').isVisible());
   assert.notEqual(await of(page, 'digest'), atStart);
 

@@ -5,9 +5,7 @@ import assert from 'node:assert/strict';
 import { hostWithoutRestart, loadShare } from './share.mjs';
 import { startEngine } from './shipped.mjs';
 
-/** @import { Engine } from '../../src/engine/engine' */
-
-export const engine = /** @type {Engine} */ (/** @type {unknown} */ (startEngine()));
+export const engine = startEngine();
 /** The page's modules. Call `share.close()` at the end. */
 export const share = await loadShare();
 Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame() {} });

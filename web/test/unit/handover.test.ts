@@ -32,7 +32,10 @@ function reelWithout(omittedPosition: number | null): Reel {
     }
     // A reel also holds the answers to "why is the high watermark here?", and each step's lines of the event log.
     const why = Object.fromEntries(
-      board.partitions.map(({ name }) => [name, session.answer({ kind: 'high-watermark', partition: name }) as Answer]),
+      board.partitions.map(({ name }) => [
+        name,
+        session.answerAt(position, { kind: 'high-watermark', partition: name }) as Answer,
+      ]),
     );
     const lines = session.log(position, 12).filter((line) => line.position === position);
     frames.push({

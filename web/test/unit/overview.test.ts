@@ -21,7 +21,7 @@ describe('the overview of 1,024 partitions in four topics on 32 brokers', () => 
       pageStart: 80,
       pageSize: 40,
       expandedTopics: ['orders'],
-      open: ['orders-3', 'audit-0'],
+      openPartitions: ['orders-3', 'audit-0'],
     });
     const { columns, topics, rows, partitionCount } = overviewScene(board, { ...page, pageStart: 80, topic: 'orders' });
     expect(columns.map(({ partition }) => partition.partition)).toEqual(Array.from({ length: 40 }, (_, i) => 80 + i));

@@ -67,7 +67,7 @@ it('a reel shows what the engine shows, at each of its positions and each time t
     expectEqual(reelSession.text(), engineSession.text(), name);
     // The viewport says how much of a board to return. This one asks for every partition's log, and for idle messages.
     const open = timeline.partitions;
-    const request = { ...viewport, open, records: 24, idle: true };
+    const request = { ...viewport, openPartitions: open, records: 24, routineMessages: true };
     for (const { position, time } of reel.frames) {
       const where = `${name} at ${position}`;
       const board = engineSession.board(position, request);
@@ -75,7 +75,11 @@ it('a reel shows what the engine shows, at each of its positions and each time t
       expectEqual(time, board.time, where);
       for (const { name: partition } of board.partitions) {
         const question = { kind: 'high-watermark', partition } as const;
-        expectEqual(reelSession.answer(question), withFormattedMessages(engineSession.answer(question)), where);
+        expectEqual(
+          reelSession.answerAt(position, question),
+          withFormattedMessages(engineSession.answerAt(position, question)),
+          where,
+        );
       }
       expectEqual(
         reelSession.latestEvents(position, LOG_LINES),
@@ -90,7 +94,7 @@ it('a reel shows what the engine shows, at each of its positions and each time t
     }
     const { position } = timeline.end;
     for (const records of [0, 3, 10_000]) {
-      const partialRequest = { ...viewport, records, open: open.slice(0, 1) };
+      const partialRequest = { ...viewport, records, openPartitions: open.slice(0, 1) };
       expectEqual(reelSession.board(position, partialRequest), engineSession.board(position, partialRequest), name);
     }
     for (const time of sampleTimes(timeline)) {

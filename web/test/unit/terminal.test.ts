@@ -3,7 +3,6 @@
 // page's notes.
 
 import { expect, it, vi } from 'vitest';
-import { emptyViewport } from '../../src/engine/viewport';
 import { completionText } from '../../src/terminal/prompt';
 import { loadMessages, say } from '../../src/text/messages';
 import { engine, openTerminal } from '../fixtures/terminal';
@@ -21,11 +20,10 @@ it('applies pasted commands to the run, and replaying the recorded actions gives
   expect(enter(paste)).toEqual({ output: '1\n2\n3\n', notes: '', failed: false });
   expect(store.state.playing).toBe('forwards');
   const replayed = engine.open(STORY, store.read((run) => run.session.userActsText()) ?? '');
-  // Requesting a board moves the replayed run to the position on screen.
-  replayed.board(store.state.shownRun?.position ?? 0, emptyViewport);
+  const position = store.state.shownRun?.position ?? 0;
   // The format is topic:partition:end offset, and `seq 3` produced three records.
-  expect(replayed.print('get-offsets')[0]?.output).toBe('orders:0:3\n');
-  expect(replayed.digest()).toBe(store.digest);
+  expect(replayed.printAt(position, 'get-offsets')[0]?.output).toBe('orders:0:3\n');
+  expect(replayed.digestAt(position)).toBe(store.digest);
 });
 
 it('reports an undone command as no longer in effect', () => {

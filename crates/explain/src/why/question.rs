@@ -18,7 +18,7 @@ const MAX_PER_KIND: usize = 4;
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct SuggestedQuestion {
-    #[cfg_attr(test, ts(type = "import('./question').Question"))]
+    #[cfg_attr(test, ts(type = "import('./view').Question"))]
     pub question: Question,
     pub title: Message,
 }

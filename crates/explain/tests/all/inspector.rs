@@ -40,7 +40,7 @@ fn a_broker_says_what_it_leads_follows_and_does_not_host() {
 #[test]
 fn partitions_outside_the_viewport_are_counted() {
     let story = "cluster brokers=1\ntopic t partitions=50\nbegin";
-    let visible = |count| Viewport { expanded_topics: vec!["t".into()], rows: 0..count, ..Viewport::default() };
+    let visible = |count| Viewport { expanded_topics: vec!["t".into()], page_size: count, ..Viewport::default() };
     assert_eq!(notes(story, &visible(1), Selection::Broker { id: 1 }), ["Broker 1 leads t-0 and 49 more."]);
     assert_eq!(notes(story, &visible(0), Selection::Broker { id: 1 }), ["Broker 1 leads 50 partitions."]);
 }

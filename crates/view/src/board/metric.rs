@@ -12,6 +12,7 @@ use crate::name;
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MetricView {
     /// `kafka.server:type=ReplicaManager`
     pub mbean: &'static str,

@@ -13,33 +13,59 @@ use replication::base::id::TopicPartition;
 use replication::base::set::Set;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::quorum::image::MetadataImage;
+use serde::Deserialize;
 
 use crate::board::TopicView;
 use crate::board::health::Health;
 use crate::name;
+use crate::number::saturating;
 
-#[derive(Clone, PartialEq, Eq, Debug)]
+/// In a request, a missing field is zero, false or empty. The aliases are the names of earlier releases.
+#[derive(Deserialize, Clone, PartialEq, Eq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Viewport {
     /// How many of the newest records to include for each replica of an open partition.
+    #[serde(default, deserialize_with = "saturating")]
     pub records: usize,
     /// Clusters with more partitions than this are paginated.
+    #[serde(default, deserialize_with = "saturating", alias = "whole")]
     pub pagination_threshold: usize,
-    /// The visible rows of a paginated cluster.
-    pub rows: Range<usize>,
+    /// The first visible row of a paginated cluster.
+    #[serde(default, deserialize_with = "saturating", alias = "first")]
+    pub page_start: usize,
+    /// How many rows of a paginated cluster are visible.
+    #[serde(default, deserialize_with = "saturating", alias = "count")]
+    pub page_size: usize,
     /// Partitions whose logs are shown, wherever their rows are.
+    #[serde(default, alias = "open")]
+    #[cfg_attr(test, ts(type = "ReadonlyArray<string>"))]
     pub open_partitions: Vec<String>,
     /// Topics whose partitions have rows.
+    #[serde(default, alias = "unfolded")]
+    #[cfg_attr(test, ts(type = "ReadonlyArray<string>"))]
     pub expanded_topics: Vec<String>,
     /// Only partitions whose name contains this. A filter expands all topics.
+    #[serde(default, alias = "find")]
     pub name_filter: String,
     /// Only partitions that are offline, under min ISR or under-replicated. This also expands all topics.
+    #[serde(default, alias = "troubled")]
     pub unhealthy_only: bool,
     /// Include heartbeats and empty fetches.
+    #[serde(default, alias = "idle")]
     pub routine_messages: bool,
     /// How many fields of each message to include.
+    #[serde(default, deserialize_with = "saturating", alias = "fields")]
     pub max_fields: usize,
     /// The key of the message that is open in the inspector. It is never filtered out, and has all its fields.
+    #[serde(default, alias = "message")]
     pub selected_message: Option<String>,
+}
+
+impl Viewport {
+    fn visible_rows(&self) -> Range<usize> {
+        self.page_start..self.page_start.saturating_add(self.page_size)
+    }
 }
 
 impl Default for Viewport {
@@ -47,7 +73,8 @@ impl Default for Viewport {
         Viewport {
             records: 16,
             pagination_threshold: 40,
-            rows: 0..0,
+            page_start: 0,
+            page_size: 0,
             open_partitions: Vec::new(),
             expanded_topics: Vec::new(),
             name_filter: String::new(),
@@ -137,7 +164,7 @@ impl<'a> VisiblePartitions<'a> {
                     rows += 1;
                 }
             }
-            let is_visible = row.is_some_and(|row| viewport.rows.contains(&(row as usize)));
+            let is_visible = row.is_some_and(|row| viewport.visible_rows().contains(&(row as usize)));
             let open = open.contains(id);
             if is_visible || open {
                 visible.partitions.push(VisiblePartition { id: *id, record, row, open });

@@ -14,6 +14,7 @@ use crate::time::Clock;
 /// One message, and how its flight ended.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MessageTrace {
     pub message: MessageView,
     /// The position after the step in which it arrived or was lost; none if it is in flight when the interval ends.

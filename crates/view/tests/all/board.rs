@@ -46,7 +46,8 @@ fn a_small_board_is_whole_and_a_large_one_is_paginated() {
     let paginated = session.board(end, &Viewport::default());
     assert_eq!((paginated.partitions.len(), paginated.partition_count), (0, 65));
     let scrolled = Viewport {
-        rows: 58..62,
+        page_start: 58,
+        page_size: 4,
         expanded_topics: vec!["a".into(), "b".into()],
         open_partitions: vec!["a-7".into()],
         ..Viewport::default()
@@ -76,7 +77,7 @@ fn a_paginated_board_summarises_the_health_of_each_topic() {
 fn a_filter_expands_topics_and_numbers_only_the_matching_rows() {
     let (mut session, end) = at_end(LARGE);
     let filtered = |name: &str, unhealthy_only| Viewport {
-        rows: 0..3,
+        page_size: 3,
         name_filter: name.into(),
         unhealthy_only,
         ..Viewport::default()

@@ -50,8 +50,7 @@ export function searchNextMoment(run: Run, openPartition: string | null): Search
 
 /** The notice for a stop at `position`, the number of steps so far. A session is the run's instance in the engine. */
 export function idleNoticeAt(run: Run, { position, time }: Place): IdleNotice {
-  const session = run.sessionAt(position);
-  const scheduled = session.scheduled();
-  const next = session.nextTimer(time);
+  const scheduled = run.session.scheduledAt(position);
+  const next = run.session.nextTimerAt(position, time);
   return { time, searchedMicros: next === null || run.cannotExtend ? null : MAX_SEARCH_MICROS, scheduled, next };
 }

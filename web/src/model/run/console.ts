@@ -39,7 +39,7 @@ export function consoleOutputOf(
   const pastActs = acts.filter(({ position }) => position <= board.position);
   const line = printingLine(openConsole, board, pastActs);
   try {
-    return line === null ? [] : session.print(line);
+    return line === null ? [] : session.printAt(board.position, line);
   } catch (error) {
     if (isStoryError(error)) return [];
     throw error;

@@ -44,7 +44,8 @@ export class MetricHistory {
     const { position, time, brokers, controllers } = run.board(run.positionAtTime(at), emptyViewport);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];
     const totals = new Map<string, number>();
-    for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.session.explainMetrics(node))) {
+    const metrics = processes.flatMap(({ node }) => run.session.metricsAt(position, node));
+    for (const { mbean, name, value, meaning } of metrics) {
       const key = `${mbean} ${name}`;
       const total = totals.get(key) ?? 0;
       totals.set(key, name === 'MaxLag' ? Math.max(total, value) : total + value);

@@ -8,7 +8,7 @@
 import { type Engine, isStoryError, type PendingRun, type Session } from '../../engine/engine';
 import { mergeTimeline, type Timeline } from '../../engine/timeline';
 import type { ActView, Board, MomentKindView, Place, RunExtension } from '../../engine/view';
-import { emptyViewport, type Viewport } from '../../engine/viewport';
+import type { Viewport } from '../../engine/viewport';
 import { lastUserAct, userActsAfter } from './branch';
 import { type Computation, freeOnFailure, openSession, playOnCopy, runToEnd, UNITS_PER_YIELD } from './computation';
 
@@ -103,15 +103,6 @@ export class Run {
     return this.#loadedSession ?? runToEnd(this.load());
   }
 
-  /**
-   * The session, moved to a position. Many of its methods answer for the position of the last board read, so one is
-   * read.
-   */
-  sessionAt(position: number): Session {
-    this.session.board(position, emptyViewport);
-    return this.session;
-  }
-
   get timeline(): Timeline {
     if (this.#cachedTimeline === null || Number.isFinite(this.#timelineStaleFrom)) {
       this.#cachedTimeline = this.#readTimeline(this.session, this.#timelineStaleFrom);
@@ -150,10 +141,7 @@ export class Run {
     return Math.min(maxPosition, Math.max(minPosition, this.session.positionAt(Math.floor(time)).position));
   }
 
-  /**
-   * The last position whose time is not after `time`, from the story's begin to the run's end. It seeks the session
-   * there.
-   */
+  /** The last position whose time is not after `time`, from the story's begin to the run's end. */
   positionAtTime(time: number): number {
     return this.positionAtTimeWithin(time, this.timeline.begin.position, Number.POSITIVE_INFINITY);
   }
@@ -172,7 +160,7 @@ export class Run {
    */
   outcomeAt({ position, time }: Place): { outcome: string; back: number } {
     const lastAtTime = this.session.positionAt(Math.floor(time)).position;
-    return { outcome: this.sessionAt(position).outcomeDigest(), back: Math.max(0, lastAtTime - position) };
+    return { outcome: this.session.outcomeDigestAt(position), back: Math.max(0, lastAtTime - position) };
   }
 
   /** Plays a line on a copy, for `adopt`. Throws a `StoryError` if the line is wrong. */
@@ -357,7 +345,7 @@ function freeSession(session?: Session | null): void {
   try {
     // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's
     // memory. So this harmless call is a probe: if it throws, `free` is skipped.
-    session?.partitionFor('', '');
+    session?.challenge();
     session?.free();
   } catch {
     // The engine panicked, so the session is gone already.

@@ -119,7 +119,7 @@ function runLaterSlice<T>(computation: Computation<T>): IteratorResult<number, T
 function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Computation<OpenResult> {
   try {
     const [story, userActsText] = request;
-    const run = new Run(engine, story, userActsText, yield* openSession(engine, request));
+    const run = new Run(engine, story, userActsText ?? '', yield* openSession(engine, request));
     return { run: yield* freeOnFailure(run, prepareRun(run, time)) };
   } catch (error) {
     if (isStoryError(error)) return { error };

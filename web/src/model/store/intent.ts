@@ -1,8 +1,7 @@
 // An intent is a request of the user, which a panel sends to the store to change the page's state. This file lists them
 // all. Times are model time in µs, unless their name says otherwise.
 
-import type { Question } from '../../engine/question';
-import type { ConfigView, LedgerRow, StoryListing } from '../../engine/view';
+import type { ConfigView, LedgerRow, Question, StoryListing } from '../../engine/view';
 import type { Pace } from '../playback/pacing';
 import type { Direction } from '../playback/playback';
 import type { OpenConsole } from '../run/console';

@@ -52,7 +52,7 @@ export class Presenter {
    * Limits how much of the board is read. The stage soon replaces these rough limits with its own. Compared by
    * identity.
    */
-  viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, fields: 8 };
+  viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, maxFields: 8 };
   isClosed = false;
 
   constructor(
@@ -131,7 +131,7 @@ export class Presenter {
     const recentEvents = reusable?.recentEvents ?? run.session.latestEvents(position, eventsNeeded(timeline, board));
     this.#cachedSidePanel ??= this.#sidePanel(run, board, partition);
     const { draft, console, ledger } = this.state;
-    const readLedger = () => run.session.explainLedger(MAX_LEDGER_ROWS, ledger?.row?.producer, ledger?.row?.n);
+    const readLedger = () => run.session.ledgerAt(position, MAX_LEDGER_ROWS, ledger?.row?.producer, ledger?.row?.n);
     const shownRun: Omit<ShownRun, 'suggestion'> = {
       ...this.#cachedSidePanel,
       ...plan,
@@ -147,7 +147,7 @@ export class Presenter {
       focus,
       recentEvents,
       consoleOutput: console && consoleOutputOf(console, run.session, board, timeline.acts),
-      keyPartition: draft.key === '' ? null : (run.session.partitionFor(draft.topic, draft.key) ?? null),
+      keyPartition: draft.key === '' ? null : (run.session.partitionAt(position, draft.topic, draft.key) ?? null),
       ledger: ledger && (reusable?.ledger ?? readLedger()),
       nextAction: this.#nextAction(plan, position),
     };
@@ -224,13 +224,14 @@ export class Presenter {
     // *Why* answers the user's question, else the first one about the selection. Without an answer it explains the high
     // watermark.
     let question = userQuestion ?? inspectorContent?.questions[0]?.question ?? null;
-    let answer = question && session.answer(question);
+    let answer = question && session.answerAt(board.position, question);
     if (!answer?.chain.length && partition !== null) {
       question = { kind: 'high-watermark', partition };
-      answer = session.answer(question);
+      answer = session.answerAt(board.position, question);
     }
     const server = selected && isServer(selected) ? nodeOf(board, selected) : null;
-    return { log, question, answer, inspectorContent, metrics: server === null ? [] : session.explainMetrics(server) };
+    const metrics = server === null ? [] : session.metricsAt(board.position, server);
+    return { log, question, answer, inspectorContent, metrics };
   }
 }
 

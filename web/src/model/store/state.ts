@@ -10,7 +10,6 @@ import type {
   Printed,
   Suggestion,
 } from '../../engine/explain';
-import type { Question } from '../../engine/question';
 import type {
   ActView,
   Board,
@@ -18,6 +17,7 @@ import type {
   CommandListing,
   EventRule,
   Lanes,
+  Question,
   RuleListing,
   StoryError,
   StoryListing,

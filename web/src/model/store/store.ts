@@ -90,7 +90,7 @@ export class Store {
 
   /** A hash of the cluster's whole state at the position on screen. */
   get digest(): string | null {
-    return this.read((run, { shownRun }) => shownRun && run.sessionAt(shownRun.position).digest());
+    return this.read((run, { shownRun }) => shownRun && run.session.digestAt(shownRun.position));
   }
 
   get storyText(): string | null {

@@ -2,8 +2,7 @@
 // Bandwidth, disk space, throttles, log recovery and a follower's backlog are gauges: labelled bars at the bottom of a
 // broker's row. A panel is the box of one replica's log, and `em` is the font size in px.
 
-import type { Question } from '../../engine/question';
-import type { BacklogView, BandwidthView, BrokerView, RackView, SplitView } from '../../engine/view';
+import type { BacklogView, BandwidthView, BrokerView, Question, RackView, SplitView } from '../../engine/view';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { formatBytes, resourceText as text } from '../../text/resources';

@@ -3,7 +3,7 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Question } from '../../../engine/question';
+import type { Question } from '../../../engine/view';
 import type { Entity } from '../../../model/subjects/entity';
 import { isSelected } from '../../../scene/frame';
 import { right } from '../../../scene/geometry';

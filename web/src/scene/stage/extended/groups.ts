@@ -1,8 +1,7 @@
 // Lays out consumer groups. Each is a card with a heading and its members: to the right of the brokers on a wide stage,
 // and below them otherwise. `em` is the font size in px, and `body` the area of the brokers' rows.
 
-import type { Question } from '../../../engine/question';
-import type { Board, GroupView } from '../../../engine/view';
+import type { Board, GroupView, Question } from '../../../engine/view';
 import { addMemberLines } from '../../../model/new_clients';
 import { memberLines, groupText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';

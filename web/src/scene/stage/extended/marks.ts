@@ -2,7 +2,7 @@
 // consumers' positions and the groups' committed ("saved") offsets; above them is the producer that holds back the last
 // stable offset.
 
-import type { Question } from '../../../engine/question';
+import type { Question } from '../../../engine/view';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { stageText } from '../../../text/stage';
 import { bottom, clamp, type Rect, right } from '../../geometry';
