@@ -9,6 +9,7 @@ import { root } from './command.mjs';
  * @property {string} name
  * @property {string} command A program and its arguments, separated by blanks.
  * @property {string} lane Steps of one lane run in the order given; lanes run side by side.
+ * @property {Record<string, string>} [env] Variables for this step alone.
  * @property {Step[]} [needs] Earlier steps that must have passed.
  *
  * @typedef {{ name: string, passed: boolean, seconds: number }} Outcome
@@ -29,7 +30,7 @@ export function runSteps(steps, env) {
       step,
       turn.then(([, ...needed]) => {
         const failed = needed.find((outcome) => outcome?.passed === false);
-        return failed === undefined ? runStep(step, env) : skip(step, failed);
+        return failed === undefined ? runStep(step, { ...env, ...step.env }) : skip(step, failed);
       }),
     );
   }

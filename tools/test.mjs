@@ -17,6 +17,19 @@ const build = { part: '', name: 'Build', lane: 'build', command: 'node tools/bui
 /** The types of the engine's glue are the same in every profile, so `npm run check` takes them from the quick one. */
 const quickEngine = { ...build, name: 'Quick engine', command: 'node tools/build.mjs --quick --engine-only' };
 
+/**
+ * `npm run check` first rewrites the page's types from the Rust types, so that `tsc` names each use of a field that has
+ * changed. `npm test` writes nothing: its Rust tests fail if those files are out of date.
+ * @type {Check}
+ */
+const pageTypes = {
+  ...rust(
+    'Types of the engine are written',
+    'cargo test --locked --quiet -p view -p explain -p planner --lib typescript',
+  ),
+  env: { BLESS: '1' },
+};
+
 const cargoOptions = '--locked --features cli/lab';
 const compile = rust('Rust tests compile', `cargo test ${cargoOptions} --no-run`);
 const bindings = { ...rust('Bindings in Chromium', 'node tools/wasm_pack.mjs --chrome'), part: 'wasm' };
@@ -35,6 +48,7 @@ const checks = [
   // This mostly uses one core, and would leave the other idle if it came last.
   bindings,
   rust('Rust tests', `cargo test ${cargoOptions} --no-fail-fast`),
+  { ...afterBuild('web', 'Every export has a type', 'node tools/checks/export_types.mjs'), quick: true },
   types('Web types', 'web'),
   types('Browser test types', 'web/test/browser'),
   types('Package types', 'web/cli'),
@@ -81,7 +95,8 @@ function chosen(parts) {
     ({ part, quick }) => parts.length === 0 || parts.includes(part) || (quick && parts.includes('check')),
   );
   if (parts.length > 0 && parts.every((name) => name === 'check')) {
-    return [quickEngine, ...wanted.map((step) => (step.needs ? { ...step, needs: [quickEngine] } : step))];
+    const needs = [pageTypes, quickEngine];
+    return [...needs, ...wanted.map((step) => (step.needs ? { ...step, needs } : step))];
   }
   return [build, ...checks].filter(
     (step) => wanted.includes(step) || wanted.some(({ needs }) => needs?.includes(step)),

@@ -1,0 +1,20 @@
+// @ts-check
+// Every parameter and result of the three WebAssembly modules has a TypeScript type. wasm-bindgen declares a `JsValue`
+// as `any` unless the export names its type. A misspelt name would be `any` too, because `tsc` skips declaration files.
+
+import { read, report } from './files.mjs';
+
+report(['engine', 'planner', 'loss'].flatMap((name) => problems(`web/engine/${name}.d.ts`)));
+
+/** @param {string} file */
+function problems(file) {
+  const code = read(file).replace(/\/\*.*?\*\//gs, '');
+  const untyped = code.split('\n').filter((line) => /\bany\b/.test(line));
+  const unknown = [...code.matchAll(/\b(view|explain)\.(\w+)/g)].filter(
+    ([, module, name]) => !read(`web/src/engine/${module}.ts`).includes(`export type ${name} `),
+  );
+  return [
+    ...untyped.map((line) => `${file}: add unchecked_return_type or unchecked_param_type to ${line.trim()}`),
+    ...unknown.map(([type]) => `${file}: there is no type ${type}`),
+  ];
+}
