@@ -11,7 +11,7 @@ import { compactFluent, translations } from '../tools/translations/build.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
 
-const english = defineConfig({
+export default defineConfig({
   root: top,
   base: './',
   publicDir: false,
@@ -45,33 +45,11 @@ const english = defineConfig({
     compiledOnArrival(),
     compactFluent(),
     unindentedTemplates(),
-    translations(inLanguage),
+    translations(),
   ],
   // The time limits only catch a test that hangs: a busy machine must not reach them.
   test: { include: ['web/test/unit/**/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
 });
-
-export default english;
-
-/** The same scripts under other names, without the entry script. */
-function inLanguage(code, plugins) {
-  const { root, base, publicDir, worker, build } = english;
-  const output = { ...build.rolldownOptions.output, chunkFileNames: `highwater-playground.${code}_[name].js` };
-  return {
-    ...{ root, base, publicDir, worker, configFile: false, logLevel: 'warn' },
-    build: {
-      ...build,
-      write: false,
-      lib: {
-        entry: 'web/src/element/mounted.ts',
-        formats: ['es'],
-        fileName: () => `highwater-playground.${code}_mounted.js`,
-      },
-      rolldownOptions: { ...build.rolldownOptions, output, preserveEntrySignatures: 'allow-extension' },
-    },
-    plugins: [...plugins, noAddressInGlue(), runtimeWithin(), compiledOnArrival(), unindentedTemplates()],
-  };
-}
 
 function filesBesideTheScript() {
   return {

@@ -9,15 +9,13 @@ const MAX_COLUMNS = 120;
 const UNBREAKABLE = /https?:\/\/[^\s'"`]+|[\w+/=-]{80,}/g;
 /** A list of names that is assigned an array literal, unless that is a spread or the receiver of a method. */
 const TUPLE = /\b(?:const|let) \[[^;]*?\] =\s+(?:\/\*\*.*?\*\/ \(\[|\[(?!\s*\.\.\.)[^;]*\](?: as [^;]+)?;)/g;
-/** Translations are keyed on the source text of this folder. */
-const EXCUSED = 'web/src/text/';
 
 const generatedPaths = read('.gitattributes').match(/^\S+(?= linguist-generated$)/gm) ?? [];
 const generated = new Set(files(...generatedPaths));
 
 report(
   files('web/', 'tools/')
-    .filter((file) => /\.(ts|mjs|js|css)$/.test(file) && !generated.has(file) && !file.startsWith(EXCUSED))
+    .filter((file) => /\.(ts|mjs|js|css)$/.test(file) && !generated.has(file))
     .flatMap((file) => [...longLines(file), ...tuples(file)]),
 );
 

@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { createFormatter } from '../../web/src/text/formatter.ts';
 
 const folder = new URL('../../messages/en/', import.meta.url);
-export const sources = readdirSync(folder).map((file) => readFileSync(new URL(file, folder), 'utf8'));
+const files = readdirSync(folder).filter((file) => file.endsWith('.ftl'));
+export const sources = files.map((file) => readFileSync(new URL(file, folder), 'utf8'));
 const inEnglish = createFormatter(sources);
 
 /** The message behind each sentence that was formatted. Translations are made from these. */

@@ -2,17 +2,12 @@
 // Each is `{ context, english }`. Those that the page looks up while it runs also have a `scope`: see
 // web/src/text/translation.ts.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../command.mjs';
 import { shippedStories } from '../shipped_stories.mjs';
-import { pageTexts } from './page_texts.mjs';
 
 const read = (file) => readFileSync(join(root, file), 'utf8');
-
-export function page() {
-  return readdirSync(join(root, 'web/src/text')).flatMap((file) => pageTexts(file, read(`web/src/text/${file}`)));
-}
 
 export function stories() {
   const cards = JSON.parse(read('crates/scenario/stories.json')).flatMap(({ stories }) => stories);

@@ -16,9 +16,15 @@ const stampOf = (source) => createHash('sha256').update(source.replace(/\s+/g, '
 const messagesIn = (file) =>
   new Map([...read(file).matchAll(MESSAGE)].map(([, stamp, source, id]) => [id, { stamp, source }]));
 
+/** The paths of the Fluent files within a language's folder: the engine's sentences, and in `page` the labels. */
+const englishFiles = (messages) =>
+  readdirSync(join(messages, 'en'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ftl'))
+    .map((file) => file.replaceAll('\\', '/'));
+
 /** Each message as `{ file, context, english, translation, state, problem }`. See `entriesOf` in languages.mjs. */
 export function fluentEntries(messages, code) {
-  const files = readdirSync(join(messages, 'en'));
+  const files = englishFiles(messages);
   const all = files.map((file) => ({ file, english: messagesIn(join(messages, 'en', file)) }));
   const known = usesOf(all.flatMap(({ english }) => [...english.values()].map(({ source }) => source)).join('\n'));
   return all.flatMap(({ file, english }) => {
@@ -39,7 +45,7 @@ export function fluentEntries(messages, code) {
 
 /** Stamps the messages that have no stamp, and removes those that English no longer has. */
 export function updateFluent(messages, code) {
-  for (const file of readdirSync(join(messages, 'en'))) {
+  for (const file of englishFiles(messages)) {
     const path = join(messages, code, file);
     if (!existsSync(path)) continue;
     const english = messagesIn(join(messages, 'en', file));
@@ -58,6 +64,8 @@ function problemOf(english, translation, known) {
     ['missing variable $', lacking(english.printed, translation.variables)],
     ['missing variant ', lacking(english.variants, translation.variants)],
     ['unknown variant ', lacking(translation.variants, english.variants)],
+    ['missing attribute .', lacking(english.attributes, translation.attributes)],
+    ['unknown attribute .', lacking(translation.attributes, english.attributes)],
     ['unknown function ', lacking(translation.functions, known.functions)],
     ['unknown message ', lacking(translation.references, known.ids)],
   ];
@@ -66,7 +74,7 @@ function problemOf(english, translation, known) {
 
 /** The names in Fluent source. Variants that select by number are left out, because each language has its own. */
 function usesOf(source) {
-  const kinds = ['ids', 'variables', 'printed', 'variants', 'functions', 'references'];
+  const kinds = ['ids', 'variables', 'printed', 'variants', 'attributes', 'functions', 'references'];
   const uses = Object.fromEntries(kinds.map((kind) => [kind, new Set()]));
   const visit = (node, isSelector) => {
     if (node === null || typeof node !== 'object') return;
@@ -79,6 +87,7 @@ function usesOf(source) {
   };
   for (const message of new FluentResource(source).body) {
     uses.ids.add(message.id);
+    for (const name of Object.keys(message.attributes)) uses.attributes.add(name);
     visit(message, false);
   }
   return uses;

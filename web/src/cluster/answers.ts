@@ -5,8 +5,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
-import { clusterWords as words } from '../text/cluster';
-import { pageWords } from '../text/page';
+import { clusterWords as words } from '../text/labels/cluster';
+import { pageWords } from '../text/labels/page';
 import { button, errorNote, linkButton } from './controls';
 import { answerDetails } from './details';
 import { replicaGrid } from './grid';
@@ -57,7 +57,7 @@ function clusterSummary(model: ClusterModel, analysis: Analysis, { openOnStage }
   const minIsrButton = (value: number) =>
     button(String(value), () => model.changeChoices(() => ({ minIsr: value })), {
       pressed: input.choices.minIsr === value,
-      label: `${words.minIsr}=${value}`,
+      label: `${'min.insync.replicas'}=${value}`,
     });
   return html`<div class="row source">
       <p class="muted"><strong>${overview.summary}.</strong> ${words.privacyNote}</p>
@@ -87,14 +87,14 @@ function questionButtons(model: ClusterModel, { overview, question }: Analysis):
   const questionButton = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
     button(text, () => model.ask({ kind }), { pressed: question.kind === kind });
   const rackFailureButton = (target: string) =>
-    button(words.rackFails(target), () => model.ask({ kind: 'what-if', target, fault: 'crash' }), {
+    button(words.rackFails({ rack: target }), () => model.ask({ kind: 'what-if', target, fault: 'crash' }), {
       pressed: question.kind === 'what-if' && question.target === target,
     });
   const firstGroup = overview.groups[0]?.name;
   const lagButton =
     firstGroup === undefined
       ? nothing
-      : button(words.lag.name, () => model.ask({ kind: 'lag', group: firstGroup }), {
+      : button(words.lagName, () => model.ask({ kind: 'lag', group: firstGroup }), {
           pressed: question.kind === 'lag',
         });
   return html`${lagButton}
@@ -116,7 +116,7 @@ function faultButtons(model: ClusterModel, { overview, question }: Analysis): Te
   const faultButton = (fault: Fault, text = words.faults[fault]) =>
     button(text, () => model.ask({ ...question, fault }), { pressed: question.fault === fault });
   return html`<span class="row faults" role="group"
-    aria-label=${typeof target === 'number' ? words.broker(target) : words.rack(target)}>
+    aria-label=${typeof target === 'number' ? words.broker({ id: target }) : words.rack({ name: target })}>
     ${isRunning ? [faultButton('stop'), faultButton('crash')] : faultButton('stop', words.start)} ${faultButton('gone')}
   </span>`;
 }

@@ -6,11 +6,11 @@
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
-import { clusterWords } from '../text/cluster';
+import { builderWords as words } from '../text/labels/builder';
+import { clusterWords } from '../text/labels/cluster';
 import { button, errorNote, titledDropDown } from './controls';
 import type { Analysis, ClusterModel } from './model';
 
-const words = clusterWords.builder;
 /** Kafka's ids and counts are 32-bit integers. */
 const MAX_INT32 = 2 ** 31 - 1;
 /** More rows of fields would stall the page. */
@@ -51,7 +51,7 @@ export function builderForm(model: ClusterModel, analysis: Analysis): TemplateRe
         </table>
         ${
           pastedTopics.length > MAX_TOPIC_ROWS
-            ? html`<p class="muted">${words.moreTopics(pastedTopics.length - MAX_TOPIC_ROWS)}</p>`
+            ? html`<p class="muted">${words.moreTopics({ count: pastedTopics.length - MAX_TOPIC_ROWS })}</p>`
             : nothing
         }
         ${button(words.addTopic, () => model.changeChoices((choices) => withNewTopic(choices, overview)))}
@@ -68,7 +68,9 @@ export function builderForm(model: ClusterModel, analysis: Analysis): TemplateRe
 const QUORUMS = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((count) => ({ count, combined })))];
 
 function quorumDropDown(model: ClusterModel, { controllers: chosenQuorum }: Choices): TemplateResult {
-  const labels = QUORUMS.map((quorum) => (quorum ? words.quorumSize(quorum.count, quorum.combined) : words.asPasted));
+  const labels = QUORUMS.map((quorum) =>
+    quorum ? words.quorumSize({ count: quorum.count, combined: quorum.combined }) : words.asPasted,
+  );
   const chosenIndex = QUORUMS.findIndex(
     (quorum) => quorum?.count === chosenQuorum?.count && quorum?.combined === chosenQuorum?.combined,
   );
@@ -96,7 +98,7 @@ function withNewTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview)
  * loss does.
  */
 function brokerRow(model: ClusterModel, { input, overview }: Analysis, { id, rack }: Broker): TemplateResult {
-  const name = clusterWords.broker(id);
+  const name = clusterWords.broker({ id });
   const index = input.choices.addedBrokers.indexOf(id);
   const isPasted = index < 0;
   const renumber = (newId: number) => {
@@ -114,10 +116,11 @@ function brokerRow(model: ClusterModel, { input, overview }: Analysis, { id, rac
     });
   const remove = () =>
     model.changeChoices(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((addedId) => addedId !== id) }));
+  const removeButton = button('×', remove, { label: words.remove({ what: name }) });
   return html`<tr>
-    <td>${isPasted ? id : numberField(words.fieldLabel(words.id, name), id, renumber, { min: 0 })}</td>
-    <td>${textField(words.fieldLabel(words.rack, name), rack ?? '', setRack)}</td>
-    <td>${isPasted || overview.brokers.length === 1 ? nothing : button('×', remove, { label: words.remove(name) })}</td>
+    <td>${isPasted ? id : numberField(words.fieldLabel({ field: words.id, what: name }), id, renumber, { min: 0 })}</td>
+    <td>${textField(words.fieldLabel({ field: words.rack, what: name }), rack ?? '', setRack)}</td>
+    <td>${isPasted || overview.brokers.length === 1 ? nothing : removeButton}</td>
   </tr>`;
 }
 
@@ -144,17 +147,19 @@ function topicRow(model: ClusterModel, { input, overview }: Analysis, name: stri
     }));
   const cells = newTopic
     ? [
-        textField(words.fieldLabel(words.name, name), name, (to) => change({ name: to })),
-        numberField(words.fieldLabel(words.partitions, name), newTopic.partitions, (partitions) =>
+        textField(words.fieldLabel({ field: words.name, what: name }), name, (to) => change({ name: to })),
+        numberField(words.fieldLabel({ field: words.partitions, what: name }), newTopic.partitions, (partitions) =>
           change({ partitions }),
         ),
-        numberField(words.fieldLabel(words.copies, name), newTopic.copies, (copies) => change({ copies })),
+        numberField(words.fieldLabel({ field: words.copies, what: name }), newTopic.copies, (copies) =>
+          change({ copies }),
+        ),
       ]
     : [name, partitions, copies];
   return html`<tr>
     ${cells.map((cell) => html`<td>${cell}</td>`)}
-    <td>${numberField(words.fieldLabel(words.minIsr, name), minIsr, setMinIsr)}</td>
-    <td>${button('×', remove, { label: words.remove(name) })}</td>
+    <td>${numberField(words.fieldLabel({ field: words.minIsr, what: name }), minIsr, setMinIsr)}</td>
+    <td>${button('×', remove, { label: words.remove({ what: name }) })}</td>
   </tr>`;
 }
 

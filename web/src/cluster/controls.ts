@@ -3,7 +3,7 @@
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { copyText } from '../panel/controls';
-import { clusterWords as words } from '../text/cluster';
+import { clusterWords as words } from '../text/labels/cluster';
 
 /** `label` is for screen readers, where the text alone is ambiguous. */
 type ButtonOptions = { variant?: 'primary' | 'link'; pressed?: boolean; label?: string };

@@ -7,7 +7,8 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Choices, Finding, Note, Step } from '../engine/plan';
 import { inputValue, preventingDefault } from '../panel/controls';
 import { saveFile } from '../panel/download';
-import { clusterWords as words } from '../text/cluster';
+import { labelFor } from '../text/label_file';
+import { clusterWords as words } from '../text/labels/cluster';
 import { copyableCommand, linkButton } from './controls';
 import type { Analysis, ClusterModel } from './model';
 
@@ -25,7 +26,7 @@ export function answerDetails(model: ClusterModel, analysis: Analysis): Template
   return html`<div class="details">
     <div class="row steps-title">
       <h3>${answer.steps.length > 0 ? words.whatToDo : noStepsTitle}</h3>
-      ${linkButton(words.saveAsText, () => saveFile(words.fileName, plainText, 'text/plain'))}
+      ${linkButton(words.saveAsText, () => saveFile('highwater-plan.txt', plainText, 'text/plain'))}
     </div>
     ${waitsForCopying ? rateFields(model, input.choices) : nothing}
     <ol class="steps">
@@ -41,8 +42,9 @@ export function answerDetails(model: ClusterModel, analysis: Analysis): Template
 
 /** Fields for the rates that decide how long copying takes. Their text, such as `50MB/s`, is passed on unparsed. */
 function rateFields(model: ClusterModel, choices: Choices): TemplateResult {
-  const field = (name: keyof typeof words.rates) => html`<label><span class="muted">${words.rates[name].label}</span>
-    <input spellcheck="false" autocapitalize="off" placeholder=${words.rates[name].example} .value=${choices[name]}
+  const field = (name: keyof typeof words.rateLabels) => html`<label><span
+    class="muted">${words.rateLabels[name]}</span>
+    <input spellcheck="false" autocapitalize="off" placeholder=${words.rateExamples[name]} .value=${choices[name]}
       @change=${(event: Event) => model.changeChoices(() => ({ [name]: inputValue(event) }))} /></label>`;
   return html`<div class="rates">${field('bandwidth')} ${field('writeRate')} ${field('throttle')}</div>`;
 }
@@ -63,7 +65,8 @@ function pasteNotes(model: ClusterModel, notes: Note[]): TemplateResult {
       <span class="warning">${warningCounts.join(', ')}</span></summary>
     ${notes.map(
       ({ kind, text }) =>
-        html`<p><strong class=${kind in words.noteWarnings ? 'warning' : 'muted'}>${kind}:</strong> ${text}</p>`,
+        html`<p><strong class=${labelFor(words.noteWarnings, kind) ? 'warning' : 'muted'}
+          >${kind}:</strong> ${text}</p>`,
     )}
   </details>`;
 }
@@ -78,7 +81,7 @@ function findingItem({ label, tone, partitions }: Finding): TemplateResult {
         hiddenPartitions.length === 0
           ? nothing
           : html`<details>
-            <summary>${words.morePartitions(partitions.length - COLLAPSED_PARTITIONS)}</summary>
+            <summary>${words.morePartitions({ count: partitions.length - COLLAPSED_PARTITIONS })}</summary>
             ${hiddenPartitions.join(', ')}${truncationNote}
           </details>`
       }

@@ -4,7 +4,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';
-import { clusterWords as words } from '../text/cluster';
+import { clusterWords as words } from '../text/labels/cluster';
 import { button, linkButton } from './controls';
 import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
 
@@ -57,7 +57,7 @@ function searchField(model: ClusterModel, visibleCount: number, matchCount: numb
   return html`<p class="row muted">
     <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${model.state.filter}
       @input=${({ target }: Event) => model.showColumns({ filter: (target as HTMLInputElement).value })} />
-    ${words.partitionsShown(visibleCount, matchCount)}
+    ${words.partitionsShown({ shown: visibleCount, all: matchCount })}
     ${
       visibleCount < matchCount
         ? linkButton(words.showMore, () => model.showColumns({ partitionLimit: visibleCount + PARTITIONS_PER_PAGE }))
@@ -98,7 +98,7 @@ function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, 
   const { id, rack, down, guessed: isDownGuessed, madeUp: isInvented } = broker;
   const isQuestionTarget = question.kind === 'what-if' && [id, rack].includes(question.target);
   const brokerLink = (text: string, onClick: () => void) =>
-    button(text, onClick, { variant: 'link', label: words.brokerButtonLabel(text, id) });
+    button(text, onClick, { variant: 'link', label: words.brokerButtonLabel({ action: text, id }) });
   // A null partition means all of the broker's replicas.
   const catchUp = (partition: string | null) =>
     model.changeChoices(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
@@ -107,7 +107,7 @@ function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, 
     const role = roles[id];
     if (role === undefined) return nothing;
     if (!isBehind(role)) return html`<span class="replica ${role}">${role}</span>`;
-    const label = words.replicaCaughtUp(role, name, id);
+    const label = words.replicaCaughtUp({ role, partition: name, id });
     return html`<button type="button" class="replica late" aria-label=${label} title=${label}
       @click=${() => catchUp(name)}>${role}</button>`;
   };
@@ -115,13 +115,13 @@ function brokerRow(model: ClusterModel, { question }: Analysis, row: BrokerRow, 
     <th scope="row"><div class="broker">
       <div>
         <strong class="id ${down ? 'off' : ''}">${id}</strong>
-        <span class="muted">${rack === null ? nothing : words.rack(rack)}</span>
+        <span class="muted">${rack === null ? nothing : words.rack({ name: rack })}</span>
         <p class=${tone}>${verdict}</p>
         ${isDownGuessed && !isInvented ? brokerLink(down ? words.markLate : words.markDown, correctGuess) : nothing}
         ${isLate ? brokerLink(words.markCaughtUp, () => catchUp(null)) : nothing}
       </div>
       ${button(words.whatIf, () => model.ask({ kind: 'what-if', target: id, fault: 'stop' }), {
-        label: words.brokerButtonLabel(words.whatIf, id),
+        label: words.brokerButtonLabel({ action: words.whatIf, id }),
       })}
     </div></th>
     ${columns.map((column) => html`<td data-tone=${column.finding?.tone ?? nothing}>${replica(column)}</td>`)}

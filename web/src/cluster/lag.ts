@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Finding, LagRow } from '../engine/plan';
-import { clusterWords as words } from '../text/cluster';
+import { clusterWords as words } from '../text/labels/cluster';
 import { linkButton, titledDropDown } from './controls';
 import { type Analysis, type ClusterModel, PARTITIONS_PER_PAGE } from './model';
 
@@ -25,7 +25,7 @@ export function lagTable(
   const fullBarLag = Math.max(MIN_FULL_BAR_LAG, ...rows.map(({ lag }) => Number(lag) || 0));
   const names = groups.map(({ name }) => name);
   const chooseGroup = (index: number) => model.ask({ kind: 'lag', group: names[index] ?? group });
-  const showMore = html`<p class="row muted">${words.partitionsShown(rows.length, rowByPartition.size)}
+  const showMore = html`<p class="row muted">${words.partitionsShown({ shown: rows.length, all: rowByPartition.size })}
     ${linkButton(words.showMore, () => model.set({ partitionLimit: rows.length + PARTITIONS_PER_PAGE }))}</p>`;
   const tableRow = ({ partition, saved: committedOffset, end: endOffset, lag, member, tone }: Row) => html`<tr>
     <th scope="row"><strong>${partition}</strong></th><td>${committedOffset}</td><td>${endOffset}</td>
@@ -33,10 +33,13 @@ export function lagTable(
     <td class="member muted" title=${member}>${member}</td>
   </tr>`;
   return html`<div class="replicas">
-    ${groups.length > 1 ? titledDropDown(words.lag.group, names, names.indexOf(group), chooseGroup) : nothing}
-    <div class="grid lags" role="region" tabindex="0" aria-label=${words.lag.table(group)}>
+    ${groups.length > 1 ? titledDropDown(words.lagGroup, names, names.indexOf(group), chooseGroup) : nothing}
+    <div class="grid lags" role="region" tabindex="0" aria-label=${words.lagTable({ group: group })}>
       <table>
-        <thead><tr>${words.lag.titles.map((title) => html`<th class="muted" scope="col">${title}</th>`)}</tr></thead>
+        <thead><tr>${Object.values(words.lagColumns).map(
+          (title) => html`<th
+          class="muted" scope="col">${title}</th>`,
+        )}</tr></thead>
         <tbody>${rows.map(tableRow)}</tbody>
       </table>
     </div>

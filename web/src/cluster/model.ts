@@ -6,8 +6,8 @@ import type { AnswerView, Choices, Columns, Overview, Question } from '../engine
 import { PlannerClient } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import { InvalidInputError } from '../engine/worker_client';
-import { clusterWords as words } from '../text/cluster';
 import { readTextFiles } from '../text/file_text';
+import { clusterWords as words } from '../text/labels/cluster';
 import { NO_CHOICES } from './inputs';
 
 /** The limit for files. It is twice the planner's limit for text, because UTF-16 files are twice as large. */
@@ -206,13 +206,13 @@ export class ClusterModel {
   #fail(error: unknown, change: Partial<ClusterState> = {}): void {
     this.#isLoadingColumns = false;
     this.set({ ...change, pendingInput: null });
-    this.showRejection(error instanceof InvalidInputError ? error.message : words.failed(String(error)));
+    this.showRejection(error instanceof InvalidInputError ? error.message : words.failed({ detail: String(error) }));
   }
 }
 
 async function readWithinLimit(files: readonly Blob[]): Promise<string> {
   const bytes = files.reduce((sum, file) => sum + file.size, 0);
-  if (bytes > MAX_MEBIBYTES * 2 ** 20) throw new InvalidInputError(words.tooLarge(MAX_MEBIBYTES));
+  if (bytes > MAX_MEBIBYTES * 2 ** 20) throw new InvalidInputError(words.tooLarge({ mebibytes: MAX_MEBIBYTES }));
   return readTextFiles(files);
 }
 

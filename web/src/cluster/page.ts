@@ -9,7 +9,7 @@ import type { PastedContent } from '../model/store/intent';
 import type { Store } from '../model/store/store';
 import { setModal } from '../panel/controls';
 import { sharedStyleSheet } from '../render/sheet';
-import { clusterWords as words } from '../text/cluster';
+import { clusterWords as words } from '../text/labels/cluster';
 import { partLoading } from '../text/problem';
 import { analysisView, type PageActions } from './answers';
 import { builderForm } from './builder';

@@ -1,7 +1,7 @@
 // The start view of the page "Your cluster": a field to paste into, a file, an example, or a cluster built by clicking.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { clusterWords as words } from '../text/cluster';
+import { clusterWords as words } from '../text/labels/cluster';
 import collectScript from './collect.sh?raw';
 import { button, copyableCommand, errorNote, linkButton } from './controls';
 import { BUILDER_START, EXAMPLE_PASTE } from './inputs';

@@ -13,9 +13,11 @@ import { isInternal } from '../model/subjects/partition_name';
 import { asOptions, button, collapsible, dropDown, iconButton } from '../panel/controls';
 import type { Icon } from '../panel/icon';
 import { styled } from '../render/styled';
-import { compareWords as words } from '../text/compare';
+import { labelFor } from '../text/label_file';
+import { compareWords as words } from '../text/labels/compare';
+import { pageWords } from '../text/labels/page';
+import { timeWords } from '../text/labels/time';
 import { say } from '../text/messages';
-import { pageWords, timeWords } from '../text/page';
 import { formatSeconds } from '../text/quantity';
 
 /** `change` is a setting with its new value, such as `acks=all`. Null goes back to the list of changes. */
@@ -29,12 +31,13 @@ const closeButton = (send: Send) =>
 export function changeList({ settings, problem }: WhatIf, state: State, send: Send): TemplateResult {
   const changeButton = (change: string, label = change) => button(label, () => send(compareWith(change)));
   const settingItem = ({ name, values, label }: WhatIfSetting) => html`<li>
-    <div><h3>${words.settings[name]}</h3><p class="quiet">${words.currentSetting(say(label))}</p></div>
+    <div><h3>${labelFor(words.settings, name)}</h3><p
+      class="quiet">${words.currentSetting({ setting: say(label) })}</p></div>
     <div>${values.map((value) => changeButton(`${name}=${value}`))}</div>
   </li>`;
   const ruleItem = ({ name }: WhatIfSetting, value: string) => html`<li>
     <p>${state.rules.switches.find((rule) => rule.name === name)?.says}</p>
-    <div>${changeButton(`${name}=${value}`, value === 'on' ? words.switchOn(name) : name)}</div>
+    <div>${changeButton(`${name}=${value}`, value === 'on' ? words.switchOn({ rule: name }) : name)}</div>
   </li>`;
   const rulesSwitchableTo = (value: string) =>
     settings.filter(({ isRule, values }) => isRule && values.includes(value)).map((rule) => ruleItem(rule, value));
@@ -78,7 +81,7 @@ function bothRuns({ report, runs, partition }: Comparison, send: Send): Template
 
 function runColumn({ label, outcome, harmed, facts }: WhatIfSide, { isChanged = false }, send: Send): TemplateResult {
   const setting = isChanged
-    ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange(say(label))}
+    ? html`<button type="button" class="what-if-setting" aria-label=${words.chooseOtherChange({ setting: say(label) })}
       @click=${() => send(compareWith(null))}>${say(label)}</button>`
     : html`<span class="what-if-setting">${say(label)}</span>`;
   return html`<div class="what-if-side" role="group" aria-label=${isChanged ? words.changedRun : words.originalRun}>
@@ -105,7 +108,7 @@ function timeBar(comparison: Comparison, send: Send): TemplateResult {
     event.preventDefault();
     send({ kind: /Right|Up/.test(event.key) ? 'next' : 'back' });
   };
-  const timeText = words.seconds(formatSeconds(time));
+  const timeText = words.seconds({ clock: formatSeconds(time) });
   return html`<div class="what-if-time" role="group" aria-label=${timeWords.timeBar}>
     ${control('stepBack', timeWords.back, { kind: 'back' })}
     ${

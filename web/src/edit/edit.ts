@@ -8,7 +8,7 @@ import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { TabbedDialog } from '../panel/modal';
 import { progressBar } from '../panel/notices';
-import { editWords as words } from '../text/edit';
+import { editWords as words } from '../text/labels/edit';
 import style from './edit.css?inline';
 import { createRulesTab } from './rules_tab';
 import { createSettingsTab } from './settings_tab';

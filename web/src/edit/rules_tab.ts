@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { RuleListing, StoryError } from '../engine/view';
 import type { Store } from '../model/store/store';
 import { errorNote } from '../panel/menu_form';
-import { ruleSwitchWords as words } from '../text/edit';
+import { ruleSwitchWords as words } from '../text/labels/rule_switch';
 import { matchesQuery, searchField } from './search';
 
 export function createRulesTab(store: Store, redraw: () => void) {
@@ -18,13 +18,13 @@ export function createRulesTab(store: Store, redraw: () => void) {
       redraw();
     };
     return html`<li class=${isOn ? '' : 'off'}>
-      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${words.switchLabel(name)}
+      <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${words.switchLabel({ name })}
         aria-describedby="rule-${name}" @click=${toggle}>
         <span class="knob" aria-hidden="true">${isOn ? words.on : words.off}</span></button>
       <div id="rule-${name}">
         <p class="edit-rule">${statement}</p>
         <p>${effectIfOff}</p>
-        <p class="quiet hint"><code>${name}</code> · ${words.source(source, since)}</p>
+        <p class="quiet hint"><code>${name}</code> · ${words.source({ source, since })}</p>
         ${errorNote(lastToggle?.rule === name ? lastToggle.error : null)}
       </div>
     </li>`;

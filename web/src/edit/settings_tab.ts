@@ -12,7 +12,8 @@ import type { Store } from '../model/store/store';
 import { button, choiceButtons, collapsible, dropDown } from '../panel/controls';
 import { errorNote } from '../panel/menu_form';
 import { valueField } from '../panel/value_field';
-import { ownerName, rangeLabel, settingWords as words } from '../text/edit';
+import { appliedNote, defaultLabel, ownerName, rangeLabel } from '../text/edit';
+import { settingWords as words } from '../text/labels/setting';
 import { matchesQuery, searchField } from './search';
 import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
 
@@ -91,7 +92,7 @@ export function createSettingsTab(
     const owner = owners.find((owner) => owner === view.owners[scope]) ?? firstTopic ?? owners[0];
     const title = html`<h3 id="settings-${scope}">${words.scopes[scope]}</h3>`;
     if (owner === undefined)
-      return html`<div class="edit-group-head">${title}<p class="quiet">${words.noOwner(scope)}</p></div>`;
+      return html`<div class="edit-group-head">${title}<p class="quiet">${words.noOwner[scope]}</p></div>`;
     const ownerOptions = owners.map((owner) => [owner, ownerName(scope, owner)] as const);
     const chooseOwner = (chosen: string) => update({ owners: { ...view.owners, [scope]: chosen } });
     const folded = view.query === '' ? settings.filter(({ name }) => !(`${scope} ${name}` in COMMON_SETTINGS)) : [];
@@ -102,11 +103,15 @@ export function createSettingsTab(
     };
     return html`<section class="edit-group" aria-labelledby="settings-${scope}">
       <div class="edit-group-head">
-        ${title}${dropDown(words.ownerSelector(scope), ownerOptions, owner, chooseOwner)}
+        ${title}${dropDown(words.ownerSelector[scope], ownerOptions, owner, chooseOwner)}
         <p class="quiet">${scope === 'topic' ? words.dynamicNote : words.staticNote}</p>
       </div>
       ${settings.filter((setting) => !folded.includes(setting)).map(formFor)}
-      ${folded.length === 0 ? nothing : collapsible(words.moreSettings(folded.length, scope), folded.map(formFor))}
+      ${
+        folded.length === 0
+          ? nothing
+          : collapsible(words.moreSettings({ count: folded.length })[scope], folded.map(formFor))
+      }
     </section>`;
   }
 
@@ -136,7 +141,7 @@ export function createSettingsTab(
     // `fallback` is shown while the field is empty (''), as it is when brokers differ. The default would be misleading
     // then.
     const field = { label: setting.name, presets, choices, fallback: doBrokersDiffer ? '' : setting.default };
-    const defaultNote = `${words.defaultIs(setting.default)} ${setting.unit}`.trim();
+    const defaultNote = `${defaultLabel(setting.default)} ${setting.unit}`.trim();
     const defaultAndRange = [defaultNote, rangeLabel(setting)].filter(Boolean).join(', ');
     // Applying '' restores the default.
     const resetButton = isExplicit && setting.dynamic ? button(words.resetToDefault, () => applyNow(row, '')) : nothing;
@@ -144,7 +149,7 @@ export function createSettingsTab(
       <div><code class="edit-name">${setting.name}</code>
         ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
         <p>${setting.meaning} <span class="quiet">${defaultAndRange}.
-          ${doBrokersDiffer ? words.brokersDiffer(values) : nothing}
+          ${doBrokersDiffer ? words.brokersDiffer({ values }) : nothing}
           ${pendingValue === undefined ? nothing : words.pending}</span></p></div>
       ${isReadOnly ? html`<code>${value}</code>` : valueField(field, value, onInput)}
       <div class="edit-done">
@@ -186,7 +191,7 @@ export function createSettingsTab(
     const line = configLine(row.setting, row.owner, value) ?? '';
     if (row.setting.dynamic) row.lastSent = { value, line };
     const error = store.act(line);
-    showResult(row, error && { error }, words.applied(row.setting.name, value));
+    showResult(row, error && { error }, appliedNote(row.setting.name, value));
   }
 
   /** Reruns the story with the value in its setup. */
@@ -216,7 +221,11 @@ export function createSettingsTab(
       const text = store.read(() => store.engine.withoutExpectations(source.text)) ?? source.text;
       error = await store.rerun({ ...source, text }, storyHeading, 'here');
     }
-    showResult(row, error && { error, source }, words.wasRerun(row.setting.name, keepsExpectations));
+    showResult(
+      row,
+      error && { error, source },
+      words.wasRerun({ name: row.setting.name, isChecked: keepsExpectations }),
+    );
   }
 
   function showResult(row: Row, failure: Row['failure'], successMessage = ''): void {

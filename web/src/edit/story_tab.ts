@@ -8,8 +8,9 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
 import type { Store } from '../model/store/store';
 import { button, inputValue } from '../panel/controls';
-import { storyWords as words } from '../text/edit';
 import { readTextFiles } from '../text/file_text';
+import { storyWords as words } from '../text/labels/story';
+import { withThousandsSeparators } from '../text/quantity';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const MAX_FILE_BYTES = 4 * 1_048_576;
@@ -60,7 +61,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   function template(): TemplateResult {
     const runText = store.storyText ?? '';
     const caret = textArea?.selectionStart ?? 0;
-    const checkResult = errors.length > 0 ? words.errorCount(errors.length) : words.noErrors;
+    const checkResult = errors.length > 0 ? words.errorCount({ count: errors.length }) : words.noErrors;
     const revert = () => {
       loadRunText();
       redraw();
@@ -183,7 +184,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
   function errorItem(error: StoryError): TemplateResult {
     return html`<li>
       <button type="button" class="plain"
-        @click=${() => selectError(error)}>${words.errorLocation(error.line, error.column)}</button>
+        @click=${() => selectError(error)}>${words.errorLocation({ line: error.line, column: error.column })}</button>
       <span class="error">${error.reason}</span></li>`;
   }
 
@@ -255,11 +256,16 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     if (file === undefined) return;
     const isTooLarge = file.size > MAX_FILE_BYTES;
     const content = isTooLarge ? null : await readTextFiles([file]).catch(() => null);
-    if (isTooLarge) fileMessage = words.tooLarge(file.name, file.size, MAX_FILE_BYTES);
-    else if (content === null) fileMessage = words.unreadable(file.name);
+    if (isTooLarge)
+      fileMessage = words.tooLarge({
+        name: file.name,
+        bytes: withThousandsSeparators(file.size),
+        most: withThousandsSeparators(MAX_FILE_BYTES),
+      });
+    else if (content === null) fileMessage = words.unreadable({ name: file.name });
     else {
       setAndCheckText(content);
-      if (errors.length === 0) fileMessage = words.fileLoaded(file.name);
+      if (errors.length === 0) fileMessage = words.fileLoaded({ name: file.name });
     }
     redrawAtFirstError();
   }

@@ -8,7 +8,7 @@ import { hasWork } from '../model/saved/saved_work';
 import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { pageAddress } from '../share/address';
-import { pageWords } from '../text/page';
+import { pageWords } from '../text/labels/page';
 import type { PageHistory } from './page_history';
 
 /** Delay before the address is updated. Some browsers allow only a hundred changes in half a minute. */

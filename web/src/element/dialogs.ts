@@ -1,9 +1,10 @@
 // The dialogs and panels that are bundled separately. Each is downloaded when the page's state first says that it is
 // open. `host` is the custom element, and an `Intent` is a message that asks the store to change the state.
 
-import type { Editing, Intent, PastedContent } from '../model/store/intent';
+import type { Intent } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
+import { setLanguage } from '../text/language';
 import type { LazyPart } from '../text/problem';
 
 interface Dialog<Request> {
@@ -14,7 +15,7 @@ interface Dialog<Request> {
   end(): void;
 }
 
-interface DialogKind<Request> {
+interface DialogKind<Request, Script> {
   /** Names the dialog's script in messages about its download. */
   part: LazyPart;
   /**
@@ -22,69 +23,79 @@ interface DialogKind<Request> {
    * whenever this value changes, so a dialog that must follow every change of the state returns the whole state here.
    */
   request(state: State): Request | null;
-  load(): Promise<Dialog<Request>>;
+  script(): Promise<Script>;
+  create(script: Script): Dialog<Request>;
   /** The intent that opens the dialog with this request, or with null closes it. Needed when the download fails. */
   intent(request: Request | null): Intent;
 }
 
 export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store, onLinkCopied: (link: string) => void) {
   return [
-    lazyDialog<Editing>(store, {
+    lazyDialog(store, {
       part: 'editor',
       request: ({ editing }) => editing,
-      load: async () => (await import('../edit/edit')).createEditDialog(root, store),
+      script: () => import('../edit/edit'),
+      create: ({ createEditDialog }) => createEditDialog(root, store),
       intent: (editing) => ({ kind: 'edit', editing }),
     }),
     lazyDialog(store, {
       part: 'share',
       request: ({ shareOpen }) => shareOpen || null,
-      load: async () => new (await import('../share/dialog')).ShareDialog(host, root, store, onLinkCopied),
+      script: () => import('../share/dialog'),
+      create: ({ ShareDialog }) => new ShareDialog(host, root, store, onLinkCopied),
       intent: (request) => ({ kind: 'share', open: request !== null }),
     }),
     lazyDialog(store, {
       part: 'finder',
       // The full list of stories may arrive while the finder is open.
       request: ({ finderOpen, stories }) => (finderOpen ? stories : null),
-      load: async () => new (await import('../lesson/story_finder')).StoryFinder(root, store),
+      script: () => import('../lesson/story_finder'),
+      create: ({ StoryFinder }) => new StoryFinder(root, store),
       intent: (request) => ({ kind: 'find-story', open: request !== null }),
     }),
-    lazyDialog<string | true>(store, {
+    lazyDialog(store, {
       part: 'course',
       request: (state) => state.coursePage ?? (needsLesson(state) || null),
-      load: async () => new (await import('../lesson/learn')).Learn(root, store),
+      script: () => import('../lesson/learn'),
+      create: ({ Learn }) => new Learn(root, store),
       intent: (request) => ({ kind: 'learn', page: request === true ? null : request }),
     }),
     lazyDialog(store, {
       part: 'metrics',
       request: ({ metricsOpen }) => metricsOpen || null,
-      load: async () => new (await import('../lesson/metric_charts')).MetricCharts(root, store),
+      script: () => import('../lesson/metric_charts'),
+      create: ({ MetricCharts }) => new MetricCharts(root, store),
       intent: (request) => ({ kind: 'metrics', open: request !== null }),
     }),
     lazyDialog(store, {
       part: 'loss',
       request: ({ lossSearch }) => lossSearch,
-      load: async () => new (await import('../lesson/find_loss')).FindLossDialog(root, store),
+      script: () => import('../lesson/find_loss'),
+      create: ({ FindLossDialog }) => new FindLossDialog(root, store),
       intent: (request) => ({ kind: 'find-loss', request }),
     }),
-    lazyDialog<PastedContent | true>(store, {
+    lazyDialog(store, {
       part: 'cluster',
       request: ({ clusterOpen, pasted }) => (clusterOpen ? (pasted ?? true) : null),
-      load: async () => new (await import('../cluster/page')).ClusterPage(root, store),
+      script: () => import('../cluster/page'),
+      create: ({ ClusterPage }) => new ClusterPage(root, store),
       intent: (request) =>
         request === null || request === true
           ? { kind: 'your-cluster', open: request === true }
           : { kind: 'your-cluster', open: true, pasted: request },
     }),
-    lazyDialog<State>(store, {
+    lazyDialog(store, {
       part: 'comparison',
       request: (state) => (state.whatIf === null ? null : state),
-      load: async () => (await import('../compare/side_by_side')).createWhatIfPanel(root, store),
+      script: () => import('../compare/side_by_side'),
+      create: ({ createWhatIfPanel }) => createWhatIfPanel(root, store),
       intent: (state) => ({ kind: 'what-if', whatIf: state?.whatIf ?? null }),
     }),
-    lazyDialog<State>(store, {
+    lazyDialog(store, {
       part: 'console',
       request: (state) => (state.console === null ? null : state),
-      load: async () => (await import('../terminal/terminal_view')).createTerminalView(root, store),
+      script: () => import('../terminal/terminal_view'),
+      create: ({ createTerminalView }) => createTerminalView(root, store),
       intent: (state) => ({ kind: 'console', view: state?.console ?? null }),
     }),
   ];
@@ -100,18 +111,20 @@ function needsLesson({ story, shownRun, problem }: State): boolean {
 }
 
 /** Downloads a dialog when it is first requested, then opens and closes it as the state says. */
-function lazyDialog<Request>(store: Store, kind: DialogKind<Request>) {
-  let loading: Promise<Dialog<Request> | null> | null = null;
+function lazyDialog<Request, Script>(store: Store, kind: DialogKind<Request, Script>) {
+  let loading: Promise<Script | null> | null = null;
   let dialog: Dialog<Request> | null = null;
   let latestRequest: Request | null = null;
   let hasEnded = false;
 
   async function open(request: Request): Promise<void> {
     const retry = () => store.send(kind.intent(request));
-    loading ??= store.download(kind.part, kind.load(), retry);
-    dialog = await loading;
-    if (hasEnded) dialog?.end();
-    else if (dialog === null) {
+    loading ??= store.download(kind.part, kind.script(), retry);
+    const script = await loading;
+    if (hasEnded) return;
+    setLanguage(store.language);
+    dialog ??= script && kind.create(script);
+    if (dialog === null) {
       // The download has failed.
       loading = null;
       store.send(kind.intent(null));

@@ -5,8 +5,8 @@
 import { requestEngineEarly, startedDownloads } from '../engine/early_download';
 import { reelFiles } from '../engine/reel_files';
 import type { Intent } from '../model/store/intent';
+import { languageFiles } from './language_files';
 import type { MountedPlayground } from './mounted';
-import { translatedScripts } from './translated_scripts';
 
 /** Attributes that the page's address can set. */
 const addressAttributes = ['story', 'at', 'controls', 'theme', 'learn'] as const;
@@ -28,10 +28,8 @@ const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not(
  */
 const NEEDS_ENGINE = '[src], [learn], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
-/**
- * The function that loads a language's main script. Undefined for English, and for a language without a translation.
- */
-const mainScriptLoaderFor = (lang: string | null) => translatedScripts[`${lang}`.slice(0, 2).toLowerCase()];
+/** The function that loads a translation. Undefined for English, and for a language without a translation. */
+const languageLoaderFor = (lang: string | null) => languageFiles[`${lang}`.slice(0, 2).toLowerCase()];
 
 export class HighwaterPlayground extends Base {
   static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang', 'learn'];
@@ -76,8 +74,8 @@ export class HighwaterPlayground extends Base {
     if (before === now) return;
     if (name === 'controls') this.#mounted?.draw();
     else if (name !== 'lang') this.#mounted?.open();
-    else if (this.#isMountRequested && mainScriptLoaderFor(before) !== mainScriptLoaderFor(now)) {
-      // Each language has its own scripts, so the element starts again.
+    else if (this.#isMountRequested && languageLoaderFor(before) !== languageLoaderFor(now)) {
+      // The state holds texts in the old language, so the element starts again.
       this.#unmount();
       void this.#mount();
     }
@@ -175,15 +173,17 @@ export class HighwaterPlayground extends Base {
     if (this.link === null && this.matches(NEEDS_ENGINE)) requestEngineEarly();
     this.#notice?.remove();
     const timer = setTimeout(() => this.#showNotice('status', 'Loading the playground …'), LOADING_NOTICE_DELAY_MS);
-    const loadTranslated = mainScriptLoaderFor(this.lang);
-    const main = await (loadTranslated?.() ?? import('./mounted')).catch(() => null);
+    const loadLanguage = languageLoaderFor(this.lang);
+    const scripts = await Promise.all([import('./mounted'), loadLanguage?.()]).catch(() => null);
     clearTimeout(timer);
     this.#notice?.remove();
     // Meanwhile the element may have been removed, mounted by a later call, or switched to another language.
     const isStillWanted = this.#isMountRequested && this.isConnected && this.#mounted === null;
-    if (!isStillWanted || loadTranslated !== mainScriptLoaderFor(this.lang)) return;
-    if (main === null) return this.#showLoadFailure();
-    this.#mounted = new main.MountedPlayground(this, { reelFiles, prefetched, startedDownloads, opensFreePlay });
+    if (!isStillWanted || loadLanguage !== languageLoaderFor(this.lang)) return;
+    if (scripts === null) return this.#showLoadFailure();
+    const [main, translation] = scripts;
+    const entry = { reelFiles, prefetched, startedDownloads, opensFreePlay };
+    this.#mounted = new main.MountedPlayground(this, entry, translation?.default ?? null);
     for (const intent of this.#queuedIntents.splice(0)) this.#mounted.send(intent);
   }
 

@@ -12,10 +12,10 @@ import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
 import { compileEngine } from '../engine/wasm_modules';
 import { FREE_PLAY_REEL } from '../model/playback/free_play';
-import { language } from '../text/language';
+import { inLanguage, language } from '../text/language';
 import { loadMessages } from '../text/messages';
 import type { Problem } from '../text/problem';
-import { translatedEngine, withTranslatedFiles } from '../text/translation';
+import { translatedEngine, withTranslatedFiles, withTranslatedTitles } from '../text/translation';
 
 /** How long to wait for a reel or the cards. The page can do without them. */
 const OPTIONAL_FILE_TIMEOUT_MS = 5_000;
@@ -49,6 +49,7 @@ const loadEngine = loadOnce(async () => {
 });
 
 export class Loader {
+  readonly #language = language;
   readonly #reelFiles: ReelFiles;
   readonly #callbacks: LoaderCallbacks;
   #cards: StoryListing[] = [];
@@ -109,8 +110,10 @@ export class Loader {
 
   /** Rejects if the download fails; the next call tries again. */
   async loadStoryTexts(): Promise<void> {
-    const { shippedStories } = await withTimeout('the texts of the stories', import('../engine/story_texts'));
-    this.#allStories = shippedStories;
+    // The translations of the listings come with the engine's sentences.
+    const scripts = Promise.all([import('../engine/story_texts'), this.#language && loadMessages(this.#language)]);
+    const [{ shippedStories }] = await withTimeout('the texts of the stories', scripts);
+    this.#allStories = inLanguage(this.#language, () => withTranslatedTitles(shippedStories));
   }
 
   /** If the download fails, the first act waits for the engine like any other. */
@@ -123,10 +126,13 @@ export class Loader {
 
   /** The engine's answers cannot be shown without the message catalog, so both load together. */
   readonly #loadEngineAndMessages = loadOnce(async (): Promise<EngineHost> => {
-    const [host] = await Promise.all([loadEngine(), withTimeout("the engine's sentences", loadMessages())]);
+    const [host] = await Promise.all([
+      loadEngine(),
+      withTimeout("the engine's sentences", loadMessages(this.#language)),
+    ]);
     const loadedStories = () => [...this.#storiesFromReels.values()];
     const partialList = () => loadedStories().flatMap(({ listing, next }) => (next ? [listing, next] : [listing]));
-    const translated = language ? translatedEngine(host.engine) : host.engine;
+    const translated = this.#language ? translatedEngine(host.engine) : host.engine;
     const engine = withStories(translated, () => this.#allStories ?? loadedStories());
     return {
       ...host,

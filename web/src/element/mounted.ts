@@ -25,8 +25,8 @@ import style from '../panel/panel.css?inline';
 import { playground } from '../panel/playground';
 import { adoptStyle } from '../render/nodes';
 import { fitRemTo, sharedStyleSheet } from '../render/sheet';
-import { language } from '../text/language';
-import { documentTitle } from '../text/page';
+import { pageWords } from '../text/labels/page';
+import { inLanguage, type Language, setLanguage, setLanguageOnEvents, withLabels } from '../text/language';
 import { type Problem, partLoading, partMissing, problemText } from '../text/problem';
 import { tokens } from '../tokens/tokens';
 import { createAddressSync, type LinkedElement } from './address_sync';
@@ -61,6 +61,7 @@ export class MountedPlayground {
   readonly #host: LinkedElement;
   readonly #root: ShadowRoot;
   readonly #entry: EntryScript;
+  readonly #language: Language | null;
   readonly #loader: Loader;
   readonly #history: PageHistory;
   readonly #syncAddress: ReturnType<typeof createAddressSync>;
@@ -75,10 +76,12 @@ export class MountedPlayground {
   /** The number of the newest load. After each `await`, a load with an older number gives up. */
   #latestLoad = 0;
 
-  constructor(host: LinkedElement, entry: EntryScript) {
+  constructor(host: LinkedElement, entry: EntryScript, language: Language | null) {
     const { signal } = this.#listeners;
     this.#host = host;
     this.#entry = entry;
+    this.#language = language;
+    setLanguage(language);
     takeOverDownloads(entry.startedDownloads);
     this.#loader = new Loader(entry.reelFiles, entry.prefetched, {
       requestEngine: () => void this.#loadEngineForTakeover(),
@@ -106,7 +109,7 @@ export class MountedPlayground {
     // Only Highwater's own index.html has this attribute. There the whole document follows the language.
     if (language && host.matches('[data-free-play]')) {
       document.documentElement.lang = language.tag;
-      document.title = documentTitle;
+      document.title = pageWords.documentTitle;
     }
     this.open();
   }
@@ -135,6 +138,7 @@ export class MountedPlayground {
   }
 
   #addListeners(signal: AbortSignal): void {
+    setLanguageOnEvents(this.#root, this.#language, signal);
     followPageTheme(this.#root, signal);
     containKeys(this.#root, signal);
     listenForPastes(this.#host, (intent) => this.send(intent), signal);
@@ -159,7 +163,9 @@ export class MountedPlayground {
   // ── loading ──
 
   /** Opens what the element should show: work saved before a reload, else a link, else what its attributes name. */
-  readonly open = (): void => {
+  readonly open = (): void => inLanguage(this.#language, () => this.#open());
+
+  #open(): void {
     this.#history.isOpening = true;
     const { privateLink, clusterOpen } = this.#history.entryState;
     const link = this.#host.link ?? privateLink ?? null;
@@ -172,7 +178,7 @@ export class MountedPlayground {
     if (work !== null) void this.#restoreWork(work);
     else if (link !== null) void this.#openLink(link);
     else void this.#openFromAttributes();
-  };
+  }
 
   /**
    * Restores what the user had done before a reload. That is newer than the link in the address, and has the other
@@ -196,6 +202,7 @@ export class MountedPlayground {
     this.#showLoadingNote(partLoading('story'));
     const coursePage = this.#host.getAttribute('learn');
     const level = await loadLevel(coursePage);
+    setLanguage(this.#language);
     const isFreePlay = this.#entry.opensFreePlay(this.#host);
     const request = level ?? (isFreePlay ? { text: FREE_PLAY } : await loadOwnStory(this.#host));
     if (loadNumber !== this.#latestLoad) return;
@@ -234,13 +241,15 @@ export class MountedPlayground {
       if (isInAddress) this.#history.replaceLink(link);
       this.open();
     };
-    const script = import('../share/open');
+    const script = withLabels(import('../share/open'));
     const parser = await (this.store?.download('link', script, retry) ?? withTimeout('link', script).catch(() => null));
     if (loadNumber !== this.#latestLoad) return;
+    setLanguage(this.#language);
     if (parser === null) return this.#showDownloadError(partMissing('link'), retry);
 
     const story = await parser.shippedStoryIn(link);
     const reel = this.store === null && story?.hasActs === false ? await this.#loader.loadReel(story.name) : null;
+    setLanguage(this.#language);
     const openedOnReel = reel && (await parser.openLink(link, reel.engine));
     if (loadNumber !== this.#latestLoad) return;
     if (reel && openedOnReel && 'metadata' in openedOnReel && openedOnReel.metadata.name === story?.name) {
@@ -252,7 +261,9 @@ export class MountedPlayground {
     this.store?.awaitEngine();
     const engineHost = await this.#awaitEngine(loadNumber, story?.name, retry);
     if (engineHost === null) return;
+    setLanguage(this.#language);
     const opened = await parser.openLink(link, engineHost.engine);
+    setLanguage(this.#language);
     const level = 'text' in opened ? await loadLevel(this.#host.getAttribute('learn')) : null;
     if (loadNumber !== this.#latestLoad) return;
     const store = this.#ensureStore(engineHost);
@@ -289,6 +300,8 @@ export class MountedPlayground {
   }
 
   #ensureStore(engineHost: EngineHost): Store {
+    // A store keeps the language in which it is created.
+    setLanguage(this.#language);
     this.store ??= new Store(engineHost, this.draw, this.#reducedMotion.matches, this.#storage);
     return this.store;
   }
@@ -327,7 +340,9 @@ export class MountedPlayground {
     const prefetch = async () => {
       if (loadNumber === this.#latestLoad) await this.#loadEngineForTakeover();
       if (loadNumber !== this.#latestLoad) return;
+      setLanguage(this.#language);
       await Promise.all([fetchPanels(), this.#loadStoryList()]);
+      setLanguage(this.#language);
       if (this.#storage !== noStorage) lazyPanels?.offerLanguage(this.#root);
       // A failure is reported later, when a story's text is needed.
       await this.#loader.loadStoryTexts().catch(() => {});
@@ -343,7 +358,9 @@ export class MountedPlayground {
 
   // ── drawing ──
 
-  readonly draw = (): void => {
+  readonly draw = (): void => inLanguage(this.#language, () => this.#draw());
+
+  #draw(): void {
     const { store } = this;
     if (store === null) return;
     const before = this.#drawnState;
@@ -363,7 +380,7 @@ export class MountedPlayground {
     if (state.shownRun === null || this.store === null) return;
     this.#picture ??= mountPicture(this.#root, store, this.#canActOnStage);
     this.#picture.draw();
-  };
+  }
 
   readonly #sendFromPanel = (intent: Intent): void => {
     if (intent.kind === 'details' && this.#storage !== noStorage)
@@ -381,11 +398,13 @@ export class MountedPlayground {
 
   /** Shows the note below the fallback content (the element's children), unless a story is open already. */
   #showLoadingNote(text?: string): void {
+    setLanguage(this.#language);
     if (this.store === null) render(html`<slot></slot>${loadingNote(text)}`, this.#root);
   }
 
   /** The embedded story cannot be played: shows the fallback content and the error. */
   #showFallback(problem: Problem, retry: (() => void) | null = null): void {
+    setLanguage(this.#language);
     // `draw` has already dispatched a problem that is in the state.
     if (problem !== this.store?.state.problem) dispatchProblem(this.#host, problem);
     const { title, text } = problemText(problem);
@@ -396,6 +415,7 @@ export class MountedPlayground {
 
   /** Reports a failed download and offers another try. A run that is on screen stays. */
   #showDownloadError(problem: Problem, retry: () => void): void {
+    setLanguage(this.#language);
     if (this.store === null) {
       dispatchProblem(this.#host, problem);
       render(html`<div class="main">${problemBanner(problem, retry, null)}<slot></slot></div>`, this.#root);

@@ -2,9 +2,11 @@
 
 import { withTimeout } from '../engine/download';
 import type { StoryRequest } from '../model/store/story_opener';
-import { storyFileWords as words } from '../text/embedded';
 import { decodeText } from '../text/file_text';
+import { storyFileWords as words } from '../text/labels/story_file';
+import { rememberLanguage, withLabels } from '../text/language';
 import { partMissing, problemText } from '../text/problem';
+import { withTranslatedTitles } from '../text/translation';
 import { inlineStory } from './inline_story';
 
 /**
@@ -35,20 +37,23 @@ async function fetchStoryFile(src: string): Promise<{ text: string } | { problem
 async function fetchText(address: string): Promise<{ text: string } | { problem: string }> {
   try {
     const response = await fetch(address);
-    if (!response.ok) return { problem: words.httpError(response.url, response.status) };
+    if (!response.ok) return { problem: words.httpError({ address: response.url, status: response.status }) };
     const { text } = decodeText(new Uint8Array(await response.arrayBuffer()));
     // Development servers answer every unknown address with the site's own page.
-    return /^\s*</.test(text) ? { problem: words.foundWebPage(response.url) } : { text };
+    return /^\s*</.test(text) ? { problem: words.foundWebPage({ address: response.url }) } : { text };
   } catch {
-    return { problem: words.unreachable(address) };
+    return { problem: words.unreachable({ address }) };
   }
 }
 
 /** The story of a level of the course. Null without a name, or if the course has no story of this name. */
 export async function loadLevel(name: string | null) {
   if (!name) return null;
-  const course = await withTimeout('the course', import('../engine/course')).catch(() => null);
-  return course === null ? { problem: problemText(partMissing('course')).text } : course.storyOfLevel(name);
+  const restoreLanguage = rememberLanguage();
+  const course = await withTimeout('the course', withLabels(import('../engine/course'))).catch(() => null);
+  restoreLanguage();
+  if (course === null) return { problem: problemText(partMissing('course')).text };
+  return withTranslatedTitles(course.storyOfLevel(name));
 }
 
 /**

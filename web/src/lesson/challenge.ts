@@ -7,7 +7,7 @@ import type { Challenge, Verdict } from '../engine/view';
 import { letItRun, playFor, playToNextMoment } from '../model/playback/challenge_time';
 import type { Intent } from '../model/store/intent';
 import type { ShownRun } from '../model/store/state';
-import { challengeWords as words } from '../text/learn';
+import { challengeWords as words } from '../text/labels/challenge';
 import type { LessonContext } from './lesson_context';
 
 export class ChallengePlay {

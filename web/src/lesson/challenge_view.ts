@@ -8,9 +8,10 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Challenge, Verdict } from '../engine/view';
 import type { ShownRun } from '../model/store/state';
 import { withTerms } from '../panel/terms';
-import { challengeWords as words } from '../text/learn';
-import { pageWords } from '../text/page';
-import { formatDuration, formatSeconds } from '../text/quantity';
+import { challengeWords as words } from '../text/labels/challenge';
+import { pageWords } from '../text/labels/page';
+import { formatDuration } from '../text/phrases';
+import { formatSeconds } from '../text/quantity';
 import { type ChallengePlay, isDecided } from './challenge';
 
 const WAIT_BUTTON_MICROS = [100_000, 1_000_000, 10_000_000];
@@ -60,7 +61,7 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
     const stateName = html`<span class="unseen">${words.goalStates[state]} </span>`;
     return html`<li data-state=${state}><i aria-hidden="true"></i><span>${stateName}${text}</span></li>`;
   };
-  const score = `${words.solvedIn(moves)} ${comparedWithFewest(play.challenge, moves)}`.trim();
+  const score = `${words.solvedIn({ moves })} ${comparedWithFewest(play.challenge, moves)}`.trim();
   const solvedText = () => (play.isOwnWork ? score : words.solutionWasShown);
   const outcome = isSolved ? solvedText() : failed && words.failed;
   const news = isSolved ? 'solved' : 'failed';
@@ -83,7 +84,7 @@ function goalList(play: ChallengePlay, { parts: goalStates, moves, solvedAt, fai
 function comparedWithFewest({ fewest, isShortest }: Challenge, moves: number | null): string {
   if (fewest === null) return '';
   if (moves !== null && moves <= fewest) return isShortest && moves === fewest ? words.isFewest : '';
-  return isShortest ? words.fewest(fewest) : words.bestKnown(fewest);
+  return isShortest ? words.fewest({ moves: fewest }) : words.bestKnown({ moves: fewest });
 }
 
 function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
@@ -106,14 +107,14 @@ function moveButtons(play: ChallengePlay, verdict: Verdict): TemplateResult {
     <div>
       ${challenge.moves.map(moveButton)}${finishButton}
     </div>
-    <p class="quiet">${words.moveCount(verdict.moves)} ${comparedWithFewest(challenge, null)}</p>
+    <p class="quiet">${words.moveCount({ moves: verdict.moves })} ${comparedWithFewest(challenge, null)}</p>
   </div>`;
 }
 
 function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): TemplateResult {
   const { store } = play.context;
   const waitButton = (micros: number) =>
-    html`<button type="button" class="plain" aria-label=${words.waitFor(micros)}
+    html`<button type="button" class="plain" aria-label=${words.waitFor({ micros })}
       @click=${() => play.wait(micros)}>${formatDuration(micros)}</button>`;
   return html`<div class="challenge-time" role="group" aria-label=${words.time}>
     ${actionButton(words.oneStep, 'primary try', () => play.oneStep())}
@@ -123,7 +124,7 @@ function timeControls(play: ChallengePlay, { time, timeline }: ShownRun): Templa
         : actionButton(words.pause, 'primary', () => store.send({ kind: 'pause' }))
     }
     <div class="waits"><span aria-hidden="true">${words.wait}</span>${WAIT_BUTTON_MICROS.map(waitButton)}
-      <span class="elapsed">${words.elapsed(formatSeconds(time - timeline.begin.time))}</span></div>
+      <span class="elapsed">${words.elapsed({ seconds: formatSeconds(time - timeline.begin.time) })}</span></div>
   </div>`;
 }
 
@@ -161,7 +162,7 @@ function hintsAndHelp(play: ChallengePlay, { solvedAt }: Verdict): TemplateResul
 function solutionSteps({ solution, moves, ending }: Challenge): TemplateResult[] {
   const labelOf = (line: string) => {
     const [, count, unit] = /^run (\d+)(ms|s)$/.exec(line) ?? [];
-    if (count !== undefined) return words.waitFor(Number(count) * (unit === 's' ? 1_000_000 : 1_000));
+    if (count !== undefined) return words.waitFor({ micros: Number(count) * (unit === 's' ? 1_000_000 : 1_000) });
     return line === ending ? words.startTest : (moves.find((move) => move.line === line)?.label ?? line);
   };
   return solution.split('\n').flatMap((line) => (line === '' ? [] : html`<li>${labelOf(line)}</li>`));

@@ -10,8 +10,8 @@ import { button, closeButton, copyText } from '../panel/controls';
 import { Modal } from '../panel/modal';
 import { pageAddress } from '../share/address';
 import { pack, unpack } from '../share/packed';
-import { courseWords as words } from '../text/learn';
-import { copyLinkWords } from '../text/problem';
+import { copyLinkWords } from '../text/labels/copy_link';
+import { courseWords as words } from '../text/labels/course';
 import style from './learn.css?inline';
 
 /** The start of the URL fragment in a link that carries progress. */
@@ -54,7 +54,7 @@ export class CourseDialog extends Modal {
     if (typeof progressOrProblem === 'string') this.#notice = words.badLink[progressOrProblem];
     else {
       this.progress.add(progressOrProblem);
-      this.#notice = words.progressAdded(this.#countDone(this.levels) - doneBefore);
+      this.#notice = words.progressAdded({ count: this.#countDone(this.levels) - doneBefore });
     }
     this.#redraw();
   }
@@ -69,7 +69,8 @@ export class CourseDialog extends Modal {
     const link = this.#progressLink;
     const chapterItem = ({ title, summary, levels }: Chapter, index: number) => html`<li>
       <h3><span class="quiet">${index + 1}</span> ${title}</h3>
-      <p class="quiet">${summary} <span>${words.doneCount(this.#countDone(levels), levels.length)}</span></p>
+      <p class="quiet">${summary}
+        <span>${words.doneCount({ done: this.#countDone(levels), all: levels.length })}</span></p>
       ${this.levelList(levels)}
     </li>`;
     const notice = this.#notice && html`<p class="note">${this.#notice}</p>`;
@@ -80,7 +81,7 @@ export class CourseDialog extends Modal {
         ${
           nextLevel &&
           html`<button type="button" class="primary" autofocus
-            @click=${() => this.#openLevel(nextLevel)}>${nextLabel(nextLevel.title)}</button>`
+            @click=${() => this.#openLevel(nextLevel)}>${nextLabel({ title: nextLevel.title })}</button>`
         }
       </div>
       <div role="status">${notice}${this.storageNote(this.#redraw)}</div>
@@ -124,8 +125,9 @@ export class CourseDialog extends Modal {
     const verdicts = Object.values(answers); // For each answered question, whether the answer was right.
     // In a `search` level the learner chooses settings instead of making moves, so the solution's text is those
     // settings.
-    const solutionText = best && (kind === 'search' ? best.text : words.solvedIn(best.moves));
-    const scoreText = verdicts.length > 0 && words.predicted(verdicts.filter(Boolean).length, verdicts.length);
+    const solutionText = best && (kind === 'search' ? best.text : words.solvedIn({ moves: best.moves }));
+    const scoreText =
+      verdicts.length > 0 && words.predicted({ right: verdicts.filter(Boolean).length, all: verdicts.length });
     const onClick = (event: MouseEvent) => {
       // With a modifier key, the browser opens the address in another tab or window.
       if (event.ctrlKey || event.metaKey || event.shiftKey) return;

@@ -7,7 +7,7 @@ import type { Store } from '../model/store/store';
 import { asOptions, choiceField, inputValue, optionsFromLabels } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { readTextFiles } from '../text/file_text';
-import { lossWords as words } from '../text/find_loss';
+import { lossWords as words } from '../text/labels/loss';
 import style from './find_loss.css?inline';
 import { LossSearch } from './loss_search';
 

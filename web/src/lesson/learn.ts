@@ -11,7 +11,8 @@ import type { Store } from '../model/store/store';
 import { iconButton } from '../panel/controls';
 import { isTyping } from '../panel/keys';
 import { fnv1aHash } from '../share/hash';
-import { courseWords as words } from '../text/learn';
+import { courseWords as words } from '../text/labels/course';
+import { withTranslatedTitles } from '../text/translation';
 import { ChallengePlay } from './challenge';
 import { challengeView } from './challenge_view';
 import { CourseDialog, PROGRESS_LINK } from './course_dialog';
@@ -84,7 +85,7 @@ export class Learn {
     const course = await this.#store.download('course', import('../engine/course'), retry);
     if (this.#lifetime.signal.aborted) return;
     if (course === null) return this.#requestPage(null);
-    this.#course.chapters = course.chapters;
+    this.#course.chapters = withTranslatedTitles(course.chapters);
     this.update();
   }
 
@@ -104,7 +105,7 @@ export class Learn {
     if (page === null) this.#course.close();
     else if (level !== undefined) queueMicrotask(() => this.#openLevel(level));
     else {
-      this.#course.open(page === '' ? '' : words.unknownLevel(page));
+      this.#course.open(page === '' ? '' : words.unknownLevel({ name: page }));
       this.#handledPage = '';
       this.#importProgressLink();
       queueMicrotask(() => {
@@ -229,7 +230,11 @@ export class Learn {
     const chapter = level && course.chapters.find(({ levels }) => levels.includes(level));
     if (!level || !chapter) return nothing;
     const { title, levels } = chapter;
-    const label = words.levelNumber(course.chapters.indexOf(chapter) + 1, levels.indexOf(level) + 1, levels.length);
+    const label = words.levelNumber({
+      chapter: course.chapters.indexOf(chapter) + 1,
+      level: levels.indexOf(level) + 1,
+      levels: levels.length,
+    });
     // The outline fills the side column until the story has a question to show.
     const outline = html`<div class="outline"><h3>${title}</h3>${course.levelList(levels)}</div>`;
     return html`${this.#lesson instanceof Questions ? outline : nothing}${course.storageNote(this.#draw)}

@@ -6,7 +6,7 @@ import type { LossRequest } from '../engine/plan';
 import type { Store } from '../model/store/store';
 import { asOptions, choiceField } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
-import { levelWords as words } from '../text/find_loss';
+import { levelWords as words } from '../text/labels/level';
 import style from './find_loss.css?inline';
 import { LossSearch } from './loss_search';
 

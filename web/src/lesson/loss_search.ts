@@ -8,7 +8,7 @@ import type { LossReport, LossRequest } from '../engine/plan';
 import { InvalidInputError } from '../engine/worker_client';
 import type { Store } from '../model/store/store';
 import { button, collapsible } from '../panel/controls';
-import { lossWords as words } from '../text/find_loss';
+import { lossWords as words } from '../text/labels/loss';
 import { partLoading } from '../text/problem';
 
 type Dialog = { redraw(): void; close(): void };
@@ -50,7 +50,8 @@ export class LossSearch {
         this.dialog.redraw();
       }
     } catch (error) {
-      if (isCurrent()) this.#error = error instanceof InvalidInputError ? error.message : words.failed(String(error));
+      if (isCurrent())
+        this.#error = error instanceof InvalidInputError ? error.message : words.failed({ detail: String(error) });
     }
     if (isCurrent()) this.#stop();
     this.root.querySelector('dialog[open] .loss-result')?.scrollIntoView({ block: 'nearest' });
@@ -75,7 +76,8 @@ export class LossSearch {
   view(startLabel: string, start: () => void, noLossHeadline = words.notFound): TemplateResult {
     const { outcome, runs: runCount = 0 } = this.#report ?? {};
     const progress = outcome?.kind === 'searching' ? outcome : null;
-    const progressBar = html`<label>${progress ? words.progress(progress.faults, runCount) : partLoading('loss')}
+    const status = progress ? words.progress({ faults: progress.faults, runs: runCount }) : partLoading('loss');
+    const progressBar = html`<label>${status}
       <progress max=${progress?.total || 1} value=${progress?.done ?? 0}></progress></label>`;
     const [label, onClick] = this.#isRunning ? [words.stop, () => this.#stop()] : [startLabel, start];
     return html`<div class="loss-run">
@@ -90,7 +92,8 @@ export class LossSearch {
     const report = this.#report;
     if (this.#error !== null) return html`<p class="error">${this.#error}</p>`;
     if (request === null) return nothing;
-    if (report === null || report.outcome.kind === 'searching') return html`<p>${words.stopped(report?.runs ?? 0)}</p>`;
+    if (report === null || report.outcome.kind === 'searching')
+      return html`<p>${words.stopped({ runs: report?.runs ?? 0 })}</p>`;
     const { outcome, cases, runs: runCount, states: stateCount } = report;
     const notes = report.notes.map((note) => html`<p class="quiet">${note}</p>`);
     const assumptions = notes.length === 0 ? nothing : collapsible(words.assumptions, notes);
@@ -100,21 +103,23 @@ export class LossSearch {
         this.store.send({ kind: 'own-story', text: outcome.story, title: words.storyTitle });
       };
       const losingCase = cases[outcome.case];
-      return html`<h3 class="error">${words.lossFound(outcome.faults.length)}</h3>
+      return html`<h3 class="error">${words.lossFound({ count: outcome.faults.length })}</h3>
         <p>${losingCase && words.searchedSettings(losingCase)}.
-          ${cases.length > 1 ? words.weakestCombination(cases.length) : nothing}</p>
-        <ol>${outcome.faults.map((fault) => html`<li>${words.fault(fault)}</li>`)}</ol>
+          ${cases.length > 1 ? words.weakestCombination({ count: cases.length }) : nothing}</p>
+        <ol>${outcome.faults.map((fault) => html`<li>${words.faults(fault)[fault.kind]}</li>`)}</ol>
         ${button(words.play, playLoss, 'primary')}${assumptions}`;
     }
     const warning = (caseIndex: number) => {
       if (outcome.neverAcknowledged.includes(caseIndex)) return words.neverAcknowledged;
       return outcome.refusingWithOneDown.includes(caseIndex) ? words.refusesWrites : nothing;
     };
+    const kinds = request.allow.map((kind) => words.kinds[kind]);
+    const summary = words.searchSummary({ runs: runCount, states: stateCount, most: request.faults, kinds });
     return html`<h3>${noLossHeadline}</h3>
       ${cases.map(
         (settings, index) => html`<p>${words.searchedSettings(settings)}. <strong>${warning(index)}</strong></p>`,
       )}
-      <p class="quiet">${words.searchSummary(runCount, stateCount, request.faults, request.allow)} ${words.method}</p>
+      <p class="quiet">${summary} ${words.method}</p>
       <p class="quiet">${words.notTried}</p>${assumptions}`;
   }
 }

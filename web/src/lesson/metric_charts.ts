@@ -6,8 +6,8 @@ import type { ShownRun } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { button } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
+import { chartWords as words } from '../text/labels/chart';
 import { say } from '../text/messages';
-import { chartWords as words } from '../text/metrics';
 import { formatSeconds } from '../text/quantity';
 import style from './metric_charts.css?inline';
 
@@ -86,15 +86,16 @@ export class MetricCharts extends TabbedDialog<Tab> {
       this.#store.send({ kind: 'metrics', open: false });
       this.#store.send({ kind: 'go', position: peak.position });
     };
+    const value = changes.findLast((change) => change.time <= time)?.value ?? null;
     return html`<li>
       <div class="chart-head"><h3 title=${mbean}>${name}</h3>
-        <strong>${words.currentValue(changes.findLast((change) => change.time <= time)?.value ?? null)}</strong></div>
+        <strong>${words.currentValue({ value })}</strong></div>
       <p class="quiet">${say(meaning)}</p>
-      <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.description(changes)}>
+      <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${changes.map(words.change).join(', ')}>
         <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, xOf(time))} 0V1" />
       </svg>
       <div class="chart-axis"><span>0 s</span>
-        ${peak.value ? button(words.goToPeak(peak.value, peak.time), goToPeak, 'plain') : words.alwaysZero}
+        ${peak.value ? button(words.goToPeak(peak), goToPeak, 'plain') : words.alwaysZero}
         <span>${formatSeconds(end.time)} s</span></div>
     </li>`;
   }

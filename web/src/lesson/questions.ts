@@ -8,7 +8,7 @@ import type { Timeline } from '../engine/timeline';
 import type { Ask } from '../engine/view';
 import { previousStop } from '../model/playback/playback_plan';
 import type { ShownRun } from '../model/store/state';
-import { questionWords as words } from '../text/learn';
+import { questionWords as words } from '../text/labels/question';
 import type { LessonContext } from './lesson_context';
 
 export class Questions {
@@ -96,10 +96,12 @@ export class Questions {
     const isPast =
       isRevealed && shownRun.position > ask.reveal.position && previousStop(shownRun).position >= ask.reveal.position;
     const number = ask === undefined ? 1 : this.#questions.indexOf(ask) + 1;
+    const all = this.#questions.length;
+    const heading = all === 1 ? words.predict : words.numbered({ number, all });
     return html`<section class="lesson-card questions" part="lesson" data-phase=${phase} ?data-past=${isPast}
       aria-label=${words.predict}>
       <div class="question" ?hidden=${this.#questions.length === 0} data-news=${ask ? `${ask.id} ${phase}` : nothing}>
-        <h3>${this.#questions.length === 1 ? words.predict : words.numbered(number, this.#questions.length)}</h3>
+        <h3>${heading}</h3>
         <p class=${ask ? 'question-text' : 'quiet'} role="status">${ask?.question ?? words.beforeQuestion}</p>
         ${ask === undefined ? nothing : this.#answers(ask, isRevealed)}
       </div>

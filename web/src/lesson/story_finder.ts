@@ -9,7 +9,7 @@ import type { ListedStory } from '../engine/story_card';
 import type { Store } from '../model/store/store';
 import { closeButton, inputValue, preventingDefault } from '../panel/controls';
 import { Modal } from '../panel/modal';
-import { finderWords as words } from '../text/story_finder';
+import { finderWords as words } from '../text/labels/finder';
 import { storySearch } from './search';
 import style from './story_finder.css?inline';
 
@@ -47,7 +47,8 @@ export class StoryFinder extends Modal {
     if (query !== this.#query) this.element.scrollTop = 0;
     this.#query = query;
     const matches = this.#search(query);
-    const status = matches && (matches.length === 0 ? words.noMatch(query) : words.resultCount(matches.length));
+    const status =
+      matches && (matches.length === 0 ? words.noMatch({ query }) : words.resultCount({ count: matches.length }));
     this.show(html`<div class="stories-head">
         <h2 id="stories-title">${words.title}</h2>
         ${closeButton(() => dismiss(this.#store))}
@@ -71,7 +72,7 @@ export class StoryFinder extends Modal {
       <input type="search" aria-label=${words.search} placeholder=${words.placeholder} .value=${live(this.#query)}
         ?autofocus=${!isTouch}
         autocapitalize="off" spellcheck="false" @input=${(event: Event) => this.#showResults(inputValue(event))} />
-      <div role="group" aria-label=${words.examplesLabel}>${words.examples.map(exampleButton)}</div>
+      <div role="group" aria-label=${words.examplesLabel}>${Object.values(words.examples).map(exampleButton)}</div>
     </form>`;
   }
 
@@ -86,7 +87,10 @@ export class StoryFinder extends Modal {
     const card = (story: ListedStory) => {
       const { name, question, title, summary, picture, steps: captionCount, minutes = 1 } = story;
       const isCurrent = name === this.#store.state.story?.name;
-      const facts = [captionCount !== undefined && words.storyLength(captionCount, minutes), isCurrent && words.isOpen];
+      const facts = [
+        captionCount !== undefined && words.storyLength({ steps: captionCount, minutes }),
+        isCurrent && words.isOpen,
+      ];
       // `unsafeHTML` is safe here: the picture is SVG from our own build, and contains no text of any story.
       return html`<li><button type="button" class="story-card" data-story=${name} aria-current=${isCurrent}
         @click=${() => this.#openStory(story)}>

@@ -6,17 +6,16 @@ const CHINESE = /\p{Script=Han}+/gu;
 
 const withoutAccents = (text: string) => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
 
-/**
- * What replaces each filler word and synonym, and a pattern that finds them. Built once, since a page has one language.
- */
-let vocabulary: { replacements: Map<string, string>; pattern: RegExp } | undefined;
+/** By language, what replaces each filler word and synonym, and a pattern that finds them. */
+const vocabularies = new WeakMap<Language['search'], ReturnType<typeof buildVocabulary>>();
 
 /** Chinese has no spaces, so it is searched by overlapping pairs of characters: ABC becomes "AB BC". */
 const inPairs = (text: string) => [...text.slice(1)].map((_, i) => text.slice(i, i + 2)).join(' ') || text;
 
 /** Removes accents and filler words, replaces each synonym by the first of its group, and splits Chinese into pairs. */
 export function normaliseTranslated(text: string, words: Language['search']): string {
-  vocabulary ??= buildVocabulary(words);
+  const vocabulary = vocabularies.get(words) ?? buildVocabulary(words);
+  vocabularies.set(words, vocabulary);
   const { replacements, pattern } = vocabulary;
   return withoutAccents(text)
     .replace(pattern, (word) => ` ${replacements.get(word)} `)

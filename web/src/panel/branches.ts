@@ -6,9 +6,10 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import { branchWords as words } from '../text/branch';
+import { branchWords as words } from '../text/labels/branch';
+import { laneWords } from '../text/labels/lane';
 import { storyTitle } from '../text/page';
-import { laneWords, runName } from '../text/time_line';
+import { runName } from '../text/time_line';
 import type { OptionalTemplate } from './controls';
 import { icon } from './icon';
 
@@ -45,7 +46,8 @@ function branchList(state: State, send: Send): TemplateResult {
   const ofThisStory = branches.filter((branch) => isSameStory(branch.story, story));
   const ofOtherStories = branches.filter((branch) => !ofThisStory.includes(branch));
   return html`<details class="branches" part="branches">
-    <summary><span>${words.runCount(branches.length)} <strong>${current && runName(current)}</strong></span></summary>
+    <summary><span>${words.runCount({ count: branches.length })}
+      <strong>${current && runName(current)}</strong></span></summary>
     <ul>${[...ofThisStory, ...ofOtherStories].map((branch) => branchItem(branch, state, send))}</ul>
   </details>`;
 }
@@ -56,19 +58,21 @@ function branchItem(branch: Branch, state: State, send: Send): TemplateResult {
   const isCurrent = id === state.currentBranch;
   const parent = state.branches.find(({ id }) => id === forkPoint?.from);
   const parentName = parent === undefined ? laneWords.originalRun : runName(parent);
-  const originNote = forkPoint === null ? words.originalDescription : words.forkedFrom(parentName, forkPoint.time);
+  const originNote =
+    forkPoint === null ? words.originalDescription : words.forkedFrom({ from: parentName, time: forkPoint.time });
   const storyName = story?.title ? storyTitle(story.title) : words.ownStory;
-  const storyNote = isSameStory(story, state.story) ? '' : `${words.fromOtherStory(storyName)}, `;
+  const storyNote = isSameStory(story, state.story) ? '' : `${words.fromOtherStory({ title: storyName })}, `;
   const rename = (event: Event) => {
     const { value } = event.target as HTMLInputElement;
     send({ kind: 'rename-branch', branch: id, title: value === name ? (branch.title ?? '') : value });
   };
-  const goToButton = html`<button type="button" class="quiet-button" aria-label=${words.goToNamed(name)}
+  const goToButton = html`<button type="button" class="quiet-button" aria-label=${words.goToNamed({ name })}
     @click=${() => send({ kind: 'switch-branch', branch: id })}>${words.goTo}</button>`;
   return html`<li class=${isCurrent ? 'here' : ''}>
-    <span class="branch-words"><input class="branch-name" aria-label=${words.nameField(name)} .value=${name}
+    <span class="branch-words"><input class="branch-name" aria-label=${words.nameField({ name })} .value=${name}
       maxlength="80" size=${Math.max(MIN_NAME_FIELD_CHARACTERS, name.length)} @change=${rename} />
-      <span class="quiet">${storyNote}${originNote}${words.laterActs(branch.laterActCount)}</span></span>
+      <span class="quiet"
+        >${storyNote}${words.withLaterActs({ origin: originNote, acts: branch.laterActCount })}</span></span>
     ${isCurrent ? html`<span class="quiet">${words.isCurrent}</span>` : goToButton}
   </li>`;
 }

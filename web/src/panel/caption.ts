@@ -6,9 +6,10 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { actsAfterNextStop, actsUntilNextStop } from '../model/playback/playback_plan';
 import type { Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
+import { pageWords as words } from '../text/labels/page';
+import { playbackWords } from '../text/labels/playback';
 import { say } from '../text/messages';
-import { pageWords as words } from '../text/page';
-import { describeProcessAct, idleStopWords } from '../text/playback';
+import { describeProcessAct } from '../text/playback';
 import { button, type OptionalTemplate, type StateWithRun } from './controls';
 import { withTerms } from './terms';
 
@@ -38,10 +39,10 @@ export function nextButton(state: StateWithRun, send: Send): OptionalTemplate {
 
 function nextButtonLabel({ shownRun, story }: StateWithRun): string | null {
   if (shownRun.nextAction === 'story' && story?.level) return words.nextLevel;
-  if (shownRun.isFreePlay) return shownRun.suggestion && words.tryThis(say(shownRun.suggestion.words));
+  if (shownRun.isFreePlay) return shownRun.suggestion && words.tryThis({ what: say(shownRun.suggestion.words) });
   if (shownRun.nextAction !== 'step') return shownRun.nextAction === 'story' ? words.nextStory : words.playOn;
   const description = actsUntilNextStop(shownRun, shownRun.position).map(describeProcessAct).find(Boolean);
-  return description ? words.next(description) : words.nextStep;
+  return description ? words.next({ what: description }) : words.nextStep;
 }
 
 /** Resumes playback that a suggestion has paused, or skips to the story's first act on a process, such as a crash. */
@@ -54,14 +55,14 @@ function secondaryButton(shownRun: ShownRun, send: Send): OptionalTemplate {
   const act = actsAfterNextStop(shownRun, position).find(describeProcessAct);
   if (act === undefined || isFirstProcessActReached) return nothing;
   const skip = () => send({ kind: 'go', position: act.position, time: act.time });
-  return button(words.skipTo(describeProcessAct(act) ?? ''), skip, 'plain suggestion');
+  return button(words.skipTo({ what: describeProcessAct(act) ?? '' }), skip, 'plain suggestion');
 }
 
 /** Lists every change since the user's act. The caption reports only the most important one. */
 function changesPopover({ narration }: ShownRun): OptionalTemplate {
   if (!narration?.changes.length) return nothing;
   return html`<button type="button" class="plain suggestion"
-    popovertarget="changes">${words.changesButton(narration.changes.length)}</button>
+    popovertarget="changes">${words.changesButton({ count: narration.changes.length })}</button>
     <ol id="changes" class="changes" popover aria-label=${words.changesTitle}>
       ${narration.changes.map((change) => html`<li>${say(change)}</li>`)}
     </ol>`;
@@ -72,12 +73,12 @@ function idleStopNote({ idleNotice, lanesOpen }: State, send: Send): OptionalTem
   if (idleNotice === null) return nothing;
   const { next: timer, searchedMicros } = idleNotice;
   const isAtRunLimit = searchedMicros === null;
-  if (timer === null) return html`<p class="note">${idleStopWords.nothingScheduled}</p>`;
-  if (isAtRunLimit) return html`<p class="note">${idleStopWords.runLimitReached}</p>`;
-  if (!lanesOpen) return html`<p class="note stopped">${idleStopWords.clusterAtRest}</p>`;
+  if (timer === null) return html`<p class="note">${playbackWords.nothingScheduled}</p>`;
+  if (isAtRunLimit) return html`<p class="note">${playbackWords.runLimitReached}</p>`;
+  if (!lanesOpen) return html`<p class="note stopped">${playbackWords.clusterAtRest}</p>`;
   return html`<div class="note stopped">
-    <p>${idleStopWords.clusterAtRest}</p>
-    <p>${idleStopWords.nextTimer} <strong>${say(timer.due)}</strong>. <span class="quiet">${say(timer.effect)}</span>
-      ${button(idleStopWords.goToTimer, () => send({ kind: 'go-past-end', time: timer.time }))}</p>
+    <p>${playbackWords.clusterAtRest}</p>
+    <p>${playbackWords.nextTimer} <strong>${say(timer.due)}</strong>. <span class="quiet">${say(timer.effect)}</span>
+      ${button(playbackWords.goToTimer, () => send({ kind: 'go-past-end', time: timer.time }))}</p>
   </div>`;
 }

@@ -8,10 +8,12 @@ import { clientsOf, hasReassigned, type OpenConsole } from '../model/run/console
 import type { Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { topicsOf } from '../model/subjects/partition_name';
-import { type Tool, toolNames, toolOptions, consoleWords as words } from '../text/console';
+import { TOOLS, type Tool, toolOptions } from '../text/console';
+import { labelFor } from '../text/label_file';
+import { consoleWords as words } from '../text/labels/console';
+import { pageWords } from '../text/labels/page';
 import { say } from '../text/messages';
-import { pageWords } from '../text/page';
-import { asOptions, button, choiceButtons, closeButton, copyText, dropDown, optionsFromLabels } from './controls';
+import { asOptions, button, choiceButtons, closeButton, copyText, dropDown } from './controls';
 
 export function consolePanel({ shownRun, console: view }: State, send: Send): unknown {
   if (shownRun === null || view === null) return nothing;
@@ -48,9 +50,11 @@ function toolOutput(tool: Tool, outputs: readonly Printed[]): TemplateResult {
 
 function hint(tool: Tool, outputs: readonly Printed[]): string {
   const isEmpty = tool === 'ran' ? outputs.length === 0 : outputs.every(({ output }) => output === '');
-  if (isEmpty) return words.noOutputByTool[tool] ?? words.noOutput;
-  const omissions = outputs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.omittedLines(leftOut));
-  return [words.hintByTool[tool] ?? words.hint, ...omissions].join(' ');
+  if (isEmpty) return labelFor(words.noOutputByTool, tool) ?? words.noOutput;
+  const omissions = outputs
+    .filter(({ leftOut }) => leftOut > 0)
+    .map(({ leftOut }) => words.omittedLines({ lines: leftOut }));
+  return [labelFor(words.hintByTool, tool) ?? words.hint, ...omissions].join(' ');
 }
 
 /** These tools get a button each; the others are in a drop-down list. */
@@ -71,13 +75,15 @@ function toolBar(view: OpenConsole, { board, timeline, position }: ShownRun, sen
     producer: board.producers.length > 0,
     consumer: board.consumers.length > 0,
   };
-  const tools = optionsFromLabels(toolNames).filter(([tool]) => isAvailable[tool] ?? true);
+  const tools = TOOLS.filter((tool) => isAvailable[tool] ?? true).map(
+    (tool) => [tool, labelFor(words.tools, tool) ?? tool] as const,
+  );
   const choose = (tool: Tool | '') => changeView({ tool: tool || 'describe', option: '', client: null });
   const common = tools.filter(([tool]) => COMMON_TOOLS.includes(tool));
   const others = tools.filter(([tool]) => !COMMON_TOOLS.includes(tool));
   const topics = TOOLS_WITH_TOPIC.includes(view.tool) ? topicsOf(timeline.partitions) : [];
   const clients = clientsOf(board, view.tool);
-  const optionsOfTool = Object.entries(toolOptions[view.tool] ?? {});
+  const optionsOfTool = Object.entries(toolOptions(view.tool));
   return html`<div class="console-tools">
     ${choiceButtons(words.tool, common, [view.tool], choose)}
     ${dropDown(

@@ -5,7 +5,7 @@ import { ref } from 'lit/directives/ref.js';
 import { html, type nothing, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect, Send, Tab } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
-import { pageWords } from '../text/page';
+import { pageWords } from '../text/labels/page';
 import { type Icon, icon } from './icon';
 
 export type OptionalTemplate = TemplateResult | typeof nothing;

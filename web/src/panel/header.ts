@@ -6,7 +6,7 @@ import { initialConsole } from '../model/run/console';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { hasOverview, offersOverview } from '../model/subjects/picture';
-import { pageWords as words } from '../text/page';
+import { pageWords as words } from '../text/labels/page';
 import { button, layerCheckbox, toolsButtonOf } from './controls';
 import { lazyPanels } from './on_demand';
 

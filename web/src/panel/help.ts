@@ -4,8 +4,9 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isServedFromPackage, packageUrl } from '../engine/package_url';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import { allTerms, definitions, headingOf } from '../text/glossary';
-import { type KeyHelp, keyHelp, helpWords as words } from '../text/help';
+import { allTerms, definitionOf, headingOf } from '../text/glossary';
+import { type KeyHelp, keyHelp } from '../text/help';
+import { helpWords as words } from '../text/labels/help';
 import { leftOut } from '../text/left_out';
 import { closeButton, collapsible, setModal, whenChanged } from './controls';
 import { withCode } from './terms';
@@ -21,7 +22,7 @@ export function helpDialog({ helpOpen }: State, send: Send): TemplateResult {
 function helpContent(close: () => void): TemplateResult {
   const link = (file: string, text: string) =>
     html`<p><a href=${packageUrl(file)} target="_blank" rel="noopener">${text}</a></p>`;
-  const glossary = allTerms.map((term) => html`<dt>${headingOf(term)}</dt><dd>${definitions[term]}</dd>`);
+  const glossary = allTerms.map((term) => html`<dt>${headingOf(term)}</dt><dd>${definitionOf(term)}</dd>`);
   return html`<div class="help-head">
     <h2 id="help-title" tabindex="-1" autofocus>${words.title}</h2>${closeButton(close)}
   </div>
@@ -31,14 +32,14 @@ function helpContent(close: () => void): TemplateResult {
       isServedFromPackage ? [link('conformance.html', words.conformance), link('gallery.html', words.gallery)] : nothing
     }
     <h3>${words.globalKeys}</h3>
-    ${keyList(keyHelp.global)}
-    ${collapsible(words.stageKeys, keyList(keyHelp.stage))}
-    ${collapsible(words.timeBarKeys, keyList(keyHelp.timeBar))}
+    ${keyList(keyHelp().global)}
+    ${collapsible(words.stageKeys, keyList(keyHelp().stage))}
+    ${collapsible(words.timeBarKeys, keyList(keyHelp().timeBar))}
     ${collapsible(words.glossary, html`<dl class="terms">${glossary}</dl>`)}
     <h3>${words.leftOutTitle}</h3>
     <p>${words.leftOutIntroduction}</p>
     <details class="left-out">
-      <summary>${words.showLeftOut(leftOut.flatMap(({ points }) => points).length)}</summary>
+      <summary>${words.showLeftOut({ points: leftOut.flatMap(({ points }) => points).length })}</summary>
       ${leftOut.map(leftOutChapter)}
     </details>`;
 }

@@ -12,8 +12,10 @@ import { drawnLanes, VISIBLE_LANES } from '../model/run/lanes';
 import type { Send } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { remOf } from '../render/sheet';
-import { formatSeconds, idList } from '../text/quantity';
-import { describe, leaderLabel, runName, laneWords as words } from '../text/time_line';
+import { laneWords as words } from '../text/labels/lane';
+import { idList } from '../text/phrases';
+import { formatSeconds } from '../text/quantity';
+import { describe, leaderLabel, runName } from '../text/time_line';
 import { EPOCH_COLOUR_COUNT } from '../tokens/tokens';
 import { moveFocus, type StateWithRun } from './controls';
 import { type LaneMark, markRow, seekingToolbar } from './marks';
@@ -63,9 +65,9 @@ function computeLaneData(state: StateWithRun): LaneData {
     clients: clientEvents.map((event) => mark(event, event.sign, describe.clientEvent(event))),
     acts: [
       // The sign 'by-hand' is for the user's acts, 'told' for the story's, and 'finding' for a violated invariant.
-      ...actsAfterSetup.map((act) => mark(act, act.byHand ? 'by-hand' : 'told', describe.act(act))),
-      ...timeline.findings.map((violation) => mark(violation, 'finding', describe.violation(violation))),
-      ...forks(state).map(({ point, name }) => mark(point, 'fork', describe.fork(name, point.time))),
+      ...actsAfterSetup.map((act) => mark(act, act.byHand ? 'by-hand' : 'told', words.act(act))),
+      ...timeline.findings.map((violation) => mark(violation, 'finding', words.violation(violation))),
+      ...forks(state).map(({ point, name }) => mark(point, 'fork', words.fork({ name: name, time: point.time }))),
     ].sort((a, b) => a.x - b.x || a.position - b.position),
     otherPartitions: drawnLanes(laneRows).map(({ index, row }) => ({ ...partitionAt(index), row })),
     xOf,
@@ -98,7 +100,7 @@ export function lanes({ schedule, timeline, laneRows }: ShownRun, laneData: Lane
     row('leader', partitionName(partition), bands('leader', laneData, send)),
     row('isr', words.isr, bands('isr', laneData, send)),
     row('offsets', words.offsets, offsetChart(lane, xOf)),
-    row('clients', words.clients, markRow(clients, words.clientLane(partition), LANE_HEIGHTS.clients, send)),
+    row('clients', words.clients, markRow(clients, words.clientLane({ partition }), LANE_HEIGHTS.clients, send)),
   ];
   return html`<div class="lane-folds" aria-hidden="true">
     <svg width="100%" height="100%">${shortenedWaits(schedule)}</svg>
@@ -149,7 +151,7 @@ function bands(kind: 'leader' | 'isr', { lane, xOf, partition }: LaneData, send:
       <title>${description}</title>
     </svg>`;
   });
-  return seekingToolbar('bands', words.bandLane[kind](partition), states, nodes, send);
+  return seekingToolbar('bands', words.bandLane({ partition })[kind], states, nodes, send);
 }
 
 /** A step chart of the log end offset and the high watermark. */
@@ -182,7 +184,7 @@ function otherPartitionList(count: number, { otherPartitions, xOf }: LaneData, s
     ({ partition, row, lane }, i) =>
       html`<div class="lane other" data-lane="other" data-partition=${partition}
         .style=${`top: ${remOf(row * LANE_HEIGHTS.other)}`}>
-        <button type="button" class="lane-name" title=${partition} aria-label=${words.showInFull(partition)}
+        <button type="button" class="lane-name" title=${partition} aria-label=${words.showInFull({ partition })}
           tabindex=${i === 0 ? 0 : -1}
           @click=${() => send({ kind: 'open-partition', partition })}>${partitionName(partition)}</button>
         <svg class="lane-line" height=${remOf(LANE_HEIGHTS.other)} role="img"

@@ -3,12 +3,12 @@
 
 import { html, nothing, render } from 'lit/html.js';
 import { tryStorage } from '../model/saved/tab_storage';
+import { languageWords as words } from '../text/labels/language';
 import { language } from '../text/language';
-import { languageWords as words } from '../text/language_choice';
 import { translations } from '../text/languages';
 
 const LANGUAGE_STORAGE_KEY = 'highwater-language';
-const currentCode = language ? language.code : 'en';
+const currentCode = () => language?.code ?? 'en';
 
 const storedLanguage = () => tryStorage(() => localStorage.getItem(LANGUAGE_STORAGE_KEY));
 const storeLanguage = (code: string) => tryStorage(() => localStorage.setItem(LANGUAGE_STORAGE_KEY, code));
@@ -17,10 +17,10 @@ const storeLanguage = (code: string) => tryStorage(() => localStorage.setItem(LA
 export function languageChoice(): unknown {
   if (translations.length === 0) return nothing;
   const options = [{ code: 'en', name: 'English' }, ...translations].map(
-    ({ code, name }) => html`<option value=${code} lang=${code} ?selected=${code === currentCode}>${name}</option>`,
+    ({ code, name }) => html`<option value=${code} lang=${code} ?selected=${code === currentCode()}>${name}</option>`,
   );
   const onChange = ({ target }: Event) => switchTo((target as HTMLSelectElement).value);
-  return html`<div class="language-choice" ?data-translated=${currentCode !== 'en'}>
+  return html`<div class="language-choice" ?data-translated=${currentCode() !== 'en'}>
     <label>${words.label}
       <select @change=${onChange}>${options}</select></label>
     <p>${words.modelMade}</p>
@@ -34,9 +34,9 @@ export function offerLanguage(root: ShadowRoot): void {
   const offered = translations.find(({ code }) => code === best);
   if (offered === undefined || root.host.hasAttribute('lang')) return;
   if (storedLanguage() !== null) return;
-  storeLanguage(currentCode);
+  storeLanguage(currentCode());
   // Make no offer if the browser did not store the language, or the offer would come at every visit.
-  if (storedLanguage() !== currentCode) return;
+  if (storedLanguage() !== currentCode()) return;
   const note = Object.assign(document.createElement('aside'), { className: 'language-offer', lang: offered.code });
   root.append(note);
   render(

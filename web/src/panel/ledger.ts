@@ -11,7 +11,8 @@ import type { OpenLedger, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import type { Entity } from '../model/subjects/entity';
 import type { Term } from '../text/glossary';
-import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells, ledgerWords as words } from '../text/ledger';
+import { ledgerWords as words } from '../text/labels/ledger';
+import { type CopyPlace, copyPlace, type FateSign, fateSign, ledgerCells } from '../text/ledger';
 import { say } from '../text/messages';
 import { choiceButtons, closeButton, layerCheckbox, optionsFromLabels, toolsButtonOf } from './controls';
 import { costTables } from './ledger_costs';
@@ -115,7 +116,7 @@ function recordHistory(row: LedgerRow, { problems, steps }: History): TemplateRe
   const problem = ({ message, prevention: { title, remedies } }: Problem) =>
     html`<div class="verdict"><p>${withTerms(say(message), markedTerms)}</p><p class="kept-with">${say(title)}</p>
       ${remedies.length === 0 ? nothing : html`<ul class="remedies">${remedies.map(remedy)}</ul>`}</div>`;
-  return html`<div class="became" role="group" aria-label=${words.historyLabel(ledgerCells.name(row))}>
+  return html`<div class="became" role="group" aria-label=${words.historyLabel({ record: ledgerCells.name(row) })}>
     ${problems.map(problem)}
     <ol class="chain">${steps.map((step) => html`<li>${withTerms(say(step), markedTerms)}</li>`)}</ol>
   </div>`;

@@ -2,8 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Costs } from '../engine/view';
-import { costWords as words } from '../text/ledger';
-import { formatDuration, plural, withThousandsSeparators } from '../text/quantity';
+import { costWords as words } from '../text/labels/cost';
+import { formatDuration } from '../text/phrases';
+import { withThousandsSeparators } from '../text/quantity';
 import { collapsible } from './controls';
 
 export function costTables(costs: Costs): TemplateResult {
@@ -15,13 +16,14 @@ export function costTables(costs: Costs): TemplateResult {
   const byteRows = brokers.map((broker) => byteColumns.map((column) => broker[column]));
   const sizeRows = replicas.map(({ partition, broker, bytes, flushed }) => [partition, String(broker), bytes, flushed]);
   const noLatencies = html`<h4>${words.latencyTitle}</h4><p class="quiet">${words.noLatencies}</p>`;
-  const omitted = omittedCount === 0 ? nothing : html`<p class="quiet">+ ${plural(omittedCount, 'replica')}</p>`;
+  const omitted =
+    omittedCount === 0 ? nothing : html`<p class="quiet">${words.moreReplicas({ count: omittedCount })}</p>`;
   return html`<div class="costs">
     <div>
       ${
         latencies.length === 0
           ? noLatencies
-          : html`${table(words.latencyTitle, words.latencyColumns, latencyRows)}<p
+          : html`${table(words.latencyTitle, Object.values(words.latencyColumns), latencyRows)}<p
             class="quiet">${words.latencyNote}</p>`
       }
     </div>
@@ -31,7 +33,7 @@ export function costTables(costs: Costs): TemplateResult {
     ${
       replicas.length === 0
         ? nothing
-        : collapsible(words.replicaSizes, [table('', words.sizeColumns, sizeRows), omitted])
+        : collapsible(words.replicaSizes, [table('', Object.values(words.sizeColumns), sizeRows), omitted])
     }
   </div>`;
 }

@@ -1,8 +1,8 @@
 // The legend of the stage. Its samples are drawn with the stage's own CSS classes, which begin with `st-`.
 
 import { html, render, type TemplateResult } from 'lit/html.js';
-import { legendWords as words } from '../text/legend';
-import { stageText } from '../text/stage';
+import { legendWords as words } from '../text/labels/legend';
+import { stageWords } from '../text/labels/stage';
 import { optionsFromLabels } from './controls';
 import { icon } from './icon';
 
@@ -18,7 +18,7 @@ const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
   epoch: record('below', { epoch: 1 }),
   lost: record('above', { isLost: true }),
   flag: html`<span class="st-flag"></span>`,
-  fetch: html`<span class="st-fetch">${stageText.fetch(3)}</span>`,
+  fetch: html`<span class="st-fetch">${stageWords.fetch({ offset: 3 })}</span>`,
   ring: '◎',
   distance: html`<span class="st-span" data-span="behind"></span>`,
   gauge: '▰▰▱',

@@ -19,8 +19,11 @@ import {
   storyLineOf,
 } from '../model/subjects/menu';
 import { type MenuTarget, nodeOf } from '../model/subjects/target';
-import { entryLabel, nodeTitle, sectionTitle, menuWords as words } from '../text/menu';
-import { pageWords } from '../text/page';
+import { labelFor } from '../text/label_file';
+import { menuWords as words } from '../text/labels/menu';
+import { pageWords } from '../text/labels/page';
+import { connectionTitle, entryLabel, peerLabel, sectionTitle } from '../text/menu';
+import { nodeTitle } from '../text/phrases';
 import {
   asOptions,
   button,
@@ -99,8 +102,8 @@ function menuContent(state: State, shownRun: ShownRun, open: OpenMenu, send: Sen
 
 function menuTitle(target: MenuTarget, { sections: [firstSection] }: Menu): string {
   if (target.kind === 'cluster') return pageWords.cluster;
-  if (target.kind === 'connection') return words.connection(target.from, target.to);
-  if (target.kind === 'several') return words.joinProcessNames(target.nodes);
+  if (target.kind === 'connection') return connectionTitle(target.from, target.to);
+  if (target.kind === 'several') return nodeTitle(target.nodes);
   if (target.kind === 'group' || target.kind === 'rack') return sectionTitle(target.kind, target.name);
   if ('node' in target) return nodeTitle(target.node);
   return firstSection === undefined ? words.actions : nodeTitle(firstSection.subject.name);
@@ -116,9 +119,9 @@ function entryList(state: State, shownRun: ShownRun, { target, error }: OpenMenu
       return [...heading, ...matching.map((entry) => commandRow(entry, send))];
     });
   const rareRows = rows({ rare: true });
-  if (isServer(target)) rareRows.push(row(words.selectMore, { kind: 'select-more' }, send));
+  if (isServer(target)) rareRows.push(row(Object.values(words.selectMore), { kind: 'select-more' }, send));
   const connectionButton = (target: Menu['connections'][number]) =>
-    button(words.connectionWith(target.to), () => send({ kind: 'menu', target }), 'entry short');
+    button(peerLabel(target.to), () => send({ kind: 'menu', target }), 'entry short');
   const filter =
     target.kind === 'connection' && target.to !== null ? trafficFilter(state, target.from, target.to, send) : nothing;
   return html`${filter}
@@ -142,12 +145,14 @@ function row([label, help = '']: readonly string[], intent: Intent, send: Send, 
 function commandRow(entry: MenuEntry, send: Send): TemplateResult {
   const intent = intentOf(entry);
   const runsAtOnce = intent.kind === 'act';
-  const restriction = entry.applicableNodes.length === 0 ? '' : ` (${words.appliesOnlyTo(entry.applicableNodes)})`;
+  const restriction =
+    entry.applicableNodes.length === 0 ? '' : ` (${words.appliesOnlyTo({ nodes: entry.applicableNodes })})`;
   const label = `${entryLabel(entry)}${runsAtOnce ? '' : ' …'}${restriction}`;
-  const optionsButton = html`<button type="button" class="plain icon-button" aria-label=${words.optionsOf(entry.label)}
+  const optionsButton = html`<button type="button" class="plain icon-button"
+    aria-label=${words.optionsOf({ action: entry.label })}
     title=${words.options}
     @click=${() => send({ kind: 'menu-form', key: entry.key })}>${icon('options')}</button>`;
-  const help = words.electionHelp[entry.choice] ?? entry.command.summary;
+  const help = labelFor(words.electionHelp, entry.choice) ?? entry.command.summary;
   return row([label, help], intent, send, runsAtOnce && entry.fields.length > 0 ? optionsButton : nothing);
 }
 
@@ -180,7 +185,7 @@ function clusterAndGroupRows(shownRun: ShownRun, target: MenuTarget, send: Send)
   const { groups = [], controllers, quorum } = shownRun.board;
   const group = target.kind === 'group' ? groups.find(({ name }) => name === target.name) : groups.at(-1);
   const line = addMemberLines(shownRun, group);
-  const addMember = line === null ? nothing : row(words.addMember, { kind: 'act', line }, send);
+  const addMember = line === null ? nothing : row(Object.values(words.addMember), { kind: 'act', line }, send);
   if (target.kind === 'group') return addMember;
   const combined = quorum?.members.some(({ broker }) => broker !== null) ?? false;
   const current = words.quorum({ count: controllers.length, combined });
@@ -189,7 +194,7 @@ function clusterAndGroupRows(shownRun: ShownRun, target: MenuTarget, send: Send)
     if (chosen && label !== current) send({ kind: 'controllers', ...chosen });
   };
   const addProducer = row(
-    words.addTransactionalProducer,
+    Object.values(words.addTransactionalProducer),
     { kind: 'act', line: addTransactionalProducerLines(shownRun) },
     send,
   );
@@ -204,7 +209,7 @@ function trafficFilter({ formValues, trafficKinds }: State, from: string, to: st
   return html`<div class="ways">
     ${choiceButtons(
       words.direction,
-      Object.entries(words.directions(from, to)),
+      Object.entries(words.directions({ from: from, to: to })),
       [formValues[directionKey] ?? 'both'],
       setField(directionKey),
     )}
@@ -222,8 +227,8 @@ export function selectionBar({ shownRun, selected, alsoSelected, isAddingToSelec
   if (shownRun === null || selected === null) return nothing;
   const nodes = [selected, ...alsoSelected].flatMap((entity) => nodeOf(shownRun.board, entity) ?? []);
   const openMenu = (event: Event) => send({ kind: 'menu', target: { kind: 'several', nodes }, at: controlRect(event) });
-  return html`<div class="selection" part="selection" role="group" aria-label=${words.joinProcessNames(nodes)}>
-    <p role="status"><strong>${words.joinProcessNames(nodes)}</strong>
+  return html`<div class="selection" part="selection" role="group" aria-label=${nodeTitle(nodes)}>
+    <p role="status"><strong>${nodeTitle(nodes)}</strong>
       ${isAddingToSelection ? words.chooseMore : nothing}</p>
     ${
       alsoSelected.length === 0

@@ -13,7 +13,8 @@ import {
   runsWithoutForm,
   storyLineOf,
 } from '../model/subjects/menu';
-import { asSentence, fieldLabel, menuWords as words } from '../text/menu';
+import { menuWords as words } from '../text/labels/menu';
+import { asSentence, fieldLabel } from '../text/menu';
 import { asOptions, choiceButtons, collapsible, preventingDefault } from './controls';
 import { withCode } from './terms';
 import { valueField } from './value_field';

@@ -4,8 +4,10 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isLocalAddress } from '../engine/package_url';
 import type { Send } from '../model/store/intent';
-import { pageWords } from '../text/page';
-import { copyLinkWords, type Problem, problemText, recoveryLabels } from '../text/problem';
+import { copyLinkWords } from '../text/labels/copy_link';
+import { pageWords } from '../text/labels/page';
+import { problemWords } from '../text/labels/problem';
+import { type Problem, problemText } from '../text/problem';
 import { button, copyText, iconButton, type OptionalTemplate } from './controls';
 
 /** An error or notice with a button for recovery. `panicLink` is a link that reproduces a panic of the engine. */
@@ -18,7 +20,7 @@ export function problemBanner(
   const { title, text, recovery, isNotice } = problemText(problem);
   return html`<section class="trouble ${isNotice ? 'calm' : ''}" role=${isNotice ? 'status' : 'alert'}>
     <div><h2>${title}</h2><p>${text}</p>${panicLink === null ? nothing : panicLinkField(panicLink)}</div>
-    ${recovery === null ? nothing : button(recoveryLabels[recovery], onRecover, 'primary')}
+    ${recovery === null ? nothing : button(problemWords.recoveries[recovery], onRecover, 'primary')}
     ${onDismiss === null ? nothing : iconButton('close', pageWords.close, onDismiss, 'plain')}
   </section>`;
 }
@@ -53,10 +55,10 @@ export function embedFallback(problem: Problem, retry: (() => void) | null): Tem
       <summary>${pageWords.cannotPlayEmbed}</summary>
       <p role="alert">${title} ${text}</p>
     </details>
-    ${retry === null ? nothing : button(recoveryLabels['try-again'], retry)}`;
+    ${retry === null ? nothing : button(problemWords.recoveries['try-again'], retry)}`;
 }
 
-export function loadingNote(text = pageWords.loadingEngine()): TemplateResult {
+export function loadingNote(text = pageWords.loadingEngine({ acts: 0 })): TemplateResult {
   return html`<p class="loading" role="status">${text}</p>`;
 }
 
@@ -75,7 +77,7 @@ export function notKafkaBanner(rulesOff: readonly string[], isMinimal: boolean, 
   if (rulesOff.length === 0) return nothing;
   const openRules = () => send({ kind: 'edit', editing: { tab: 'rules', owner: null } });
   return html`<div class="not-kafka" part="not-kafka" role="status">
-    <p><strong>${pageWords.notKafka}</strong> ${pageWords.rulesOff(rulesOff)}</p>
+    <p><strong>${pageWords.notKafka}</strong> ${pageWords.rulesOff({ names: rulesOff })}</p>
     ${
       isMinimal
         ? nothing

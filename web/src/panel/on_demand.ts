@@ -3,7 +3,9 @@
 
 import { html, nothing } from 'lit/html.js';
 import { withTimeout } from '../engine/download';
-import { panelMissing, partLoading } from '../text/problem';
+import { problemWords } from '../text/labels/problem';
+import { hasOtherLabels, type Language, language, withLabels } from '../text/language';
+import { partLoading } from '../text/problem';
 
 /** Panels are drawn many times a second, so a failed download waits this long before a draw may start it again. */
 const RETRY_MS = 3_000;
@@ -12,24 +14,27 @@ const RETRY_MS = 3_000;
 export let lazyPanels: typeof import('./panels') | null = null;
 /** Dispatches `change` when the download succeeds, fails or may be retried. The page then draws again. */
 export const panelDownload = new EventTarget();
-let download: Promise<void> | null = null;
+/** By language, since each needs its own labels. */
+const downloads = new Map<Language | null, Promise<void>>();
 let hasDownloadFailed = false;
 
 const announceChange = () => void panelDownload.dispatchEvent(new Event('change'));
 
 /** Starts the download unless it has started already. Never rejects: after a failure, a later call tries again. */
 export function fetchPanels(): Promise<void> {
-  download ??= downloadPanels();
+  const download = downloads.get(language) ?? downloadPanels(language);
+  downloads.set(language, download);
   return download;
 }
 
-async function downloadPanels(): Promise<void> {
-  lazyPanels = await withTimeout('the panels', import('./panels')).catch(() => null);
-  hasDownloadFailed = lazyPanels === null;
+async function downloadPanels(wanted: Language | null): Promise<void> {
+  const script = await withTimeout('the panels', withLabels(import('./panels'))).catch(() => null);
+  lazyPanels ??= script;
+  hasDownloadFailed = script === null;
   announceChange();
   if (!hasDownloadFailed) return;
   setTimeout(() => {
-    download = null;
+    downloads.delete(wanted);
     announceChange();
   }, RETRY_MS);
 }
@@ -38,9 +43,9 @@ async function downloadPanels(): Promise<void> {
  * Draws one of those panels. If it is open before the script has loaded, this starts the download and draws a notice.
  */
 export function onDemand(isOpen: boolean, draw: (panels: typeof import('./panels')) => unknown): unknown {
-  if (lazyPanels !== null) return draw(lazyPanels);
+  if (lazyPanels !== null && hasOtherLabels()) return draw(lazyPanels);
   if (!isOpen) return nothing;
   void fetchPanels();
   return html`<p class="loading for-panel"
-    role="status">${hasDownloadFailed ? panelMissing : partLoading('panel')}</p>`;
+    role="status">${hasDownloadFailed ? problemWords.panelMissing : partLoading('panel')}</p>`;
 }

@@ -7,8 +7,9 @@ import { lastUserAct } from '../model/run/branch';
 import type { Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
 import { hasOverview, MAX_STAGE_BROKERS } from '../model/subjects/picture';
+import { pageWords } from '../text/labels/page';
 import { language } from '../text/language';
-import { pageWords, storyTitle } from '../text/page';
+import { storyTitle } from '../text/page';
 import { partLoading } from '../text/problem';
 import { caption } from './caption';
 import { button, closeButton, optionsFromLabels, type StateWithRun, tabList, whenChanged } from './controls';
@@ -35,7 +36,7 @@ export function playground(state: State, isMinimal: boolean, send: Send, openInF
   const showsCluster = !isMinimal && state.clusterOpen && !isClusterLoading && state.progressPercent === null;
   const isSelectingSeveral = state.alsoSelected.length > 0 || state.isAddingToSelection;
   return html`<section class="playground ${isMinimal ? 'bare' : ''}" lang=${language ? language.tag : 'en'}
-      aria-label=${pageWords.playgroundLabel(storyTitle(state.story?.title ?? ''))}
+      aria-label=${pageWords.playgroundLabel({ story: storyTitle(state.story?.title ?? '') })}
     @keydown=${(event: KeyboardEvent) => handleShortcut(event, state, send)}>
       ${isMinimal ? nothing : header(state, send)}
       <div class="cluster-page" ?hidden=${!showsCluster}></div>
@@ -68,7 +69,8 @@ function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
   // Without a run there is nothing behind the banner, so it cannot be dismissed.
   const dismiss = shownRun && (() => send({ kind: 'dismiss' }));
   const panicLink = problem?.kind === 'engine-stopped' ? state.linkToReproducePanic : null;
-  const loadingText = loadingPart === null ? pageWords.loadingEngine(state.queuedActCount) : partLoading(loadingPart);
+  const loadingText =
+    loadingPart === null ? pageWords.loadingEngine({ acts: state.queuedActCount }) : partLoading(loadingPart);
   const problemNotice =
     problem === null ? nothing : problemBanner(problem, () => send({ kind: 'recover' }), dismiss, panicLink);
   return html`${problemNotice}
@@ -84,7 +86,8 @@ function notices(state: State, isMinimal: boolean, send: Send): TemplateResult {
 function showAllBrokersButton(state: State, send: Send): unknown {
   const count = state.shownRun?.board.brokers.length ?? 0;
   if (count <= MAX_STAGE_BROKERS || hasOverview(state)) return nothing;
-  return html`<p>${button(pageWords.showAllBrokers(count), () => send({ kind: 'overview', isOn: true }), 'plain')}</p>`;
+  const showAll = () => send({ kind: 'overview', isOn: true });
+  return html`<p>${button(pageWords.showAllBrokers({ count }), showAll, 'plain')}</p>`;
 }
 
 /**

@@ -3,8 +3,8 @@
 
 import { html, nothing } from 'lit/html.js';
 import { partitionInView } from '../model/subjects/question';
-import { boardText } from '../text/board';
-import { positionWords as words } from '../text/page';
+import { boardWords } from '../text/labels/board';
+import { positionWords as words } from '../text/labels/position';
 import { type OptionalTemplate, type StateWithRun, tabVisibilityClass } from './controls';
 import { glossaryButton } from './terms';
 
@@ -16,7 +16,7 @@ export function positionsTable(state: StateWithRun): OptionalTemplate {
     const hasNotFetched = leaderKnows !== null && leaderKnows < 0;
     const isLeaderViewStale = role === 'follower' && leaderKnows !== logEndOffset;
     return html`<tr class=${role}>
-      <th scope="row">${boardText.broker(broker)} <span class="quiet">${boardText.tileRole[role]}</span></th>
+      <th scope="row">${boardWords.broker({ id: broker })} <span class="quiet">${boardWords.tileRole[role]}</span></th>
       <td>${logEndOffset}</td>
       <td class=${isLeaderViewStale ? 'behind' : ''}>${hasNotFetched ? words.notYetKnown : (leaderKnows ?? '–')}</td>
       <td>${highWatermark ?? '–'}</td>

@@ -5,7 +5,9 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/store/intent';
 import type { Draft } from '../model/subjects/draft';
 import { MAX_CHOICES, partitionNumbersOf, topicsOf } from '../model/subjects/partition_name';
-import { produceWords as words } from '../text/page';
+import { acksNames } from '../text/board';
+import { produceWords as words } from '../text/labels/produce';
+import { partitionHint } from '../text/page';
 import {
   asOptions,
   choiceButtons,
@@ -33,13 +35,13 @@ export function produceForm(state: StateWithRun, send: Send): TemplateResult {
   const moreOptions = html`${input('count', '1')}${input('rate', words.rateHint)}${input('size', words.sizeHint)}
     ${input('headers', words.headersHint)}<p class="quiet hint">${words.numberingHint}</p>`;
   return html`<section class=${className} part="produce" aria-labelledby="produce-title">
-    <h3 id="produce-title">${words.heading(draft.topic)}</h3>
+    <h3 id="produce-title">${words.heading({ topic: draft.topic })}</h3>
     <form @submit=${preventingDefault(() => send({ kind: 'produce' }))} autocomplete="off">
       ${topics.length > 1 ? html`<label class="field topic"><span>${words.topic}</span>${topicList}</label>` : nothing}
       ${input('key')}${input('value')}
       <div class="field acks"><span>${glossaryButton(words.acks, 'acks')}</span>
         ${choiceButtons(words.acks, asOptions(['0', '1', 'all'] as const), [draft.acks], (acks) => change({ acks }))}
-        <p class="quiet hint">${words.acksHint[draft.acks]}</p></div>
+        <p class="quiet hint">${words.acksHint[acksNames[draft.acks]]}</p></div>
       ${partitionField(state, change)}
       ${collapsible(words.moreOptions, moreOptions)}
       ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.reason}</p>`}
@@ -64,9 +66,7 @@ function partitionField({ shownRun, draft }: StateWithRun, change: ChangeDraft):
       ? textField('partition', isAuto ? '' : draft.partition, words.partitionByKey, choose)
       : html`<div class="field partition"><span aria-hidden="true">${words.partition}</span>
           ${choiceButtons(words.partition, options, [String(draft.partition)], choose)}</div>`;
-  const hint = isAuto
-    ? html`<p class="quiet hint">${words.partitionHint(draft.key, shownRun.keyPartition)}</p>`
-    : nothing;
+  const hint = isAuto ? html`<p class="quiet hint">${partitionHint(draft.key, shownRun.keyPartition)}</p>` : nothing;
   return html`${field}${hint}`;
 }
 

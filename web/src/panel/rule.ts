@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { EventRule, RuleListing } from '../engine/view';
 import type { ScreenRect, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import { ruleWords as words } from '../text/rule';
+import { ruleWords as words } from '../text/labels/rule';
 import { closeButton, placeNear, whenChanged } from './controls';
 
 /**
@@ -29,7 +29,7 @@ function ruleContent(rule: EventRule, { rules, shownRun }: State): TemplateResul
   const close = (event: Event) => (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
   const switchItem = ({ name, says: statement, without: effectWhenOff, since }: RuleListing) => {
     const offNote = shownRun?.board.rulesOff.includes(name) ? html` <strong>${words.isOff}</strong>` : nothing;
-    return html`<li><code>${name}</code> <span class="quiet">${words.since(since)}</span>
+    return html`<li><code>${name}</code> <span class="quiet">${words.since({ version: since })}</span>
       <p>${statement}
         ${effectWhenOff}${offNote}</p></li>`;
   };

@@ -1,7 +1,7 @@
 // Marks up running text: it underlines glossary terms, which open their definitions, and renders inline code.
 
 import { html, type TemplateResult } from 'lit/html.js';
-import { definitions, headingOf, markTerms, type Term } from '../text/glossary';
+import { definitionOf, headingOf, markTerms, type Term } from '../text/glossary';
 import { controlRect, placeNear } from './controls';
 
 /** Renders text between backticks as code. */
@@ -24,12 +24,12 @@ export function glossaryButton(label: string, term: Term): TemplateResult {
     event.preventDefault();
     const popover = ((event.target as Node).getRootNode() as ShadowRoot).getElementById('definition') as HTMLElement;
     (popover.querySelector('strong') as HTMLElement).textContent = headingOf(term);
-    (popover.querySelector('p') as HTMLElement).textContent = definitions[term];
+    (popover.querySelector('p') as HTMLElement).textContent = definitionOf(term);
     popover.showPopover();
     placeNear(popover, controlRect(event));
   };
   // A span, because a button cannot wrap across lines and would allow a line break before a following comma.
-  return html`<span class="term" role="button" tabindex="0" title=${definitions[term]} @click=${showDefinition}
+  return html`<span class="term" role="button" tabindex="0" title=${definitionOf(term)} @click=${showDefinition}
     @keydown=${showDefinition}>${label}</span>`;
 }
 

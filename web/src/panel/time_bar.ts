@@ -10,8 +10,10 @@ import type { Direction } from '../model/playback/playback';
 import { lastUserAct } from '../model/run/branch';
 import type { Intent, Send } from '../model/store/intent';
 import type { State } from '../model/store/state';
-import { pageWords, timeWords } from '../text/page';
-import { eventBurstNote, shortenedWaitNote } from '../text/playback';
+import { pageWords } from '../text/labels/page';
+import { playbackWords } from '../text/labels/playback';
+import { timeWords } from '../text/labels/time';
+import { eventBurstNote } from '../text/playback';
 import { formatSeconds } from '../text/quantity';
 import { nextButton } from './caption';
 import { button, iconButton, inputValue, type StateWithRun } from './controls';
@@ -82,7 +84,8 @@ function playbackControls({ shownRun, playing, lanesOpen, pace }: StateWithRun, 
     ${control('step', timeWords.step, { kind: 'step', by: 1 })}
     ${paceSelector(pace, send)}
     <output class="clock" aria-live="off">${formatSeconds(shownRun.time)} s<span
-      class="quiet"> ${timeWords.stepNumber(shownRun.position - shownRun.timeline.begin.position)}</span></output>`;
+      class="quiet"
+        > ${timeWords.stepNumber({ steps: shownRun.position - shownRun.timeline.begin.position })}</span></output>`;
 }
 
 /** Event pace gives each event time to be seen. Steady pace plays a fixed amount of model time per second. */
@@ -95,7 +98,8 @@ function paceSelector(pace: Pace, send: Send): TemplateResult {
   const currentFactor = pace.kind === 'event' ? pace.speed : pace.rate;
   const option = (kind: Pace['kind'], factor: number) =>
     html`<option value="${kind} ${factor}"
-      .selected=${pace.kind === kind && factor === currentFactor}>${timeWords.paceOption(kind, factor)}</option>`;
+      .selected=${pace.kind === kind && factor === currentFactor}
+        >${timeWords.paceOption({ kind, number: factor })}</option>`;
   return html`<label class="pace"><span class="unseen">${timeWords.pace}</span>
     <select @change=${choose}>
       <optgroup label=${timeWords.eventPace}>${EVENT_SPEEDS.map((speed) => option('event', speed))}</optgroup>
@@ -105,12 +109,15 @@ function paceSelector(pace: Pace, send: Send): TemplateResult {
 
 /** The note beside the time line: a shortened wait, a burst of similar events, or the number of the story's step. */
 function playbackNote({ skipNotice, playing, shownRun, pace }: StateWithRun): string {
-  if (skipNotice?.waitMicros != null) return shortenedWaitNote(skipNotice.waitMicros, playing === 'backwards');
+  if (skipNotice?.waitMicros != null)
+    return playbackWords.shortenedWait({ micros: skipNotice.waitMicros, isBackwards: playing === 'backwards' });
   if (skipNotice?.group != null) return eventBurstNote(skipNotice.group);
   if (shownRun.isFreePlay) return pace.kind === 'event' ? timeWords.slowMotionNote : '';
   const { captions } = shownRun.timeline;
   const storyStep = captions.findLastIndex(({ position }) => position <= shownRun.position) + 1;
-  return storyStep === 0 || shownRun.narration !== null ? '' : timeWords.stepOf(storyStep, captions.length);
+  return storyStep === 0 || shownRun.narration !== null
+    ? ''
+    : timeWords.stepOf({ step: storyStep, steps: captions.length });
 }
 
 function handleKey(event: KeyboardEvent, { playing, comparedBranch, lanesOpen }: State, send: Send): void {

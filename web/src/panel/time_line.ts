@@ -13,9 +13,10 @@ import { pointAt } from '../model/playback/schedule';
 import type { Send } from '../model/store/intent';
 import type { ShownRun } from '../model/store/state';
 import { styled } from '../render/styled';
-import { timeWords } from '../text/page';
+import { laneWords } from '../text/labels/lane';
+import { timeWords } from '../text/labels/time';
 import { formatSeconds } from '../text/quantity';
-import { hoverReadout, laneLegend, laneWords } from '../text/time_line';
+import { hoverReadout } from '../text/time_line';
 import { inputValue, type StateWithRun } from './controls';
 import { epochColourClass, intervalsOf, type LaneData, laneDataOf, lanes } from './lanes';
 import { MARK_SHAPES } from './marks';
@@ -161,6 +162,6 @@ function legend(): TemplateResult {
   return html`<button type="button" class="legend-button" popovertarget="legend">${laneWords.legend}</button>
     <div id="legend" class="legend" popover role="note" aria-label=${laneWords.legendTitle}>
       <strong>${laneWords.legendTitle}</strong>
-      <ul>${Object.entries(laneLegend).map(item)}</ul>
+      <ul>${Object.entries(laneWords.symbols).map(item)}</ul>
     </div>`;
 }

@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Field } from '../model/subjects/menu';
-import { menuWords } from '../text/menu';
+import { menuWords } from '../text/labels/menu';
 import { asOptions, choiceButtons, dropDown, inputValue } from './controls';
 
 export interface ValueField extends Pick<Field, 'choices' | 'presets' | 'fallback'> {

@@ -7,8 +7,9 @@ import type { Question } from '../engine/view';
 import type { Send } from '../model/store/intent';
 import { sameQuestion } from '../model/subjects/question';
 import type { Term } from '../text/glossary';
+import { pageWords } from '../text/labels/page';
+import { whyWords as words } from '../text/labels/why';
 import { say } from '../text/messages';
-import { pageWords, whyWords as words } from '../text/page';
 import { button, type OptionalTemplate, type StateWithRun, tabVisibilityClass, whenChanged } from './controls';
 import { withTerms } from './terms';
 
@@ -77,7 +78,7 @@ function causeList(chain: readonly Cause[], style: AnswerStyle): TemplateResult 
   if (!style.isLong || middle.length < 2) return html`<ol class="chain">${items(chain, style)}</ol>`;
   return html`<ol class="chain">${items(chain.slice(0, 1), style)}
     <li class="between"><details>
-      <summary>${words.stepsBetween(middle.length)}</summary><ol class="chain">
+      <summary>${words.stepsBetween({ count: middle.length })}</summary><ol class="chain">
         ${items(middle, forCollapsedText(style))}
       </ol>
     </details></li>
@@ -104,7 +105,7 @@ function causeItem({ message, branches }: Cause, isLast: boolean, style: AnswerS
       collapsed.length === 0
         ? nothing
         : html`<details class="between">
-          <summary>${words.moreBranches(collapsed.length)}</summary><ul class="branching">
+          <summary>${words.moreBranches({ count: collapsed.length })}</summary><ul class="branching">
             ${items(collapsed, forCollapsedText(style))}
           </ul>
         </details>`

@@ -3,8 +3,8 @@
 
 import type { Store } from '../model/store/store';
 import { menuTargetOf } from '../model/subjects/target';
-import { boardText } from '../text/board';
-import { nodeName } from '../text/quantity';
+import { boardWords } from '../text/labels/board';
+import { nodeName } from '../text/phrases';
 import { ignoreNextClick, isInteractive } from './interaction';
 import { createElement } from './nodes';
 
@@ -46,7 +46,11 @@ export function slowConnectionsByDragging(root: HTMLElement, store: Store, canAc
     note.hidden = drag.latency === 0;
     note.style.setProperty('--x', `${clientX}px`);
     note.style.setProperty('--y', `${clientY}px`);
-    note.textContent = boardText.addedLatency(nodeName(drag.from), nodeName(drag.to), drag.latency);
+    note.textContent = boardWords.addedLatency({
+      one: nodeName(drag.from),
+      other: nodeName(drag.to),
+      ms: drag.latency,
+    });
   });
   root.addEventListener('pointerup', () => {
     if (drag !== null && drag.latency > 0) {

@@ -20,8 +20,10 @@ import {
   tileLabel,
 } from '../scene/overview';
 import { rackDivider } from '../scene/stage/resources';
-import { boardText } from '../text/board';
-import { overviewText as text } from '../text/overview';
+import { tileSymbols } from '../text/board';
+import { boardWords } from '../text/labels/board';
+import { overviewWords as text } from '../text/labels/overview';
+import { overviewSummary, topicSummary } from '../text/overview';
 import { handleInput, type PictureIntents } from './input';
 import { adoptStyle, createElement, scaleOf } from './nodes';
 import style from './overview.css?inline';
@@ -133,7 +135,7 @@ export class OverviewView {
     }
     const content = html`${board.topics.length === 0 ? nothing : this.#topics(board, scene)}${this.#grid(scene)}
       <div class="ov-foot">${scene.partitionCount > pageSize ? this.#pager(scene) : nothing}
-        <details class="ov-legend"><summary>${text.legendSummary}</summary>${text.legend}</details></div>`;
+        <details class="ov-legend"><summary>${text.legendSummary}</summary>${text.legend(tileSymbols)}</details></div>`;
     this.#redraw(() => render(content, this.#content));
   }
 
@@ -143,7 +145,7 @@ export class OverviewView {
     const topicItem = (topic: TopicView) => html`<li>
       <span role="button" tabindex="-1" aria-pressed=${topic.name === this.#page.topic}
         .interaction=${{ onActivate: () => this.#setPage({ topic: topic.name, pageStart: 0 }) }}><b>${topic.name}</b>
-        ${text.topicSummary(topic)}</span>
+        ${topicSummary(topic)}</span>
       ${guard([topic.name, topic.health, this.#size], () => this.#healthMap(topic))}
     </li>`;
     return html`<div class="ov-finder">
@@ -152,7 +154,8 @@ export class OverviewView {
         <label><input type="checkbox"
           @change=${(event: Event) => this.#setPage({ unhealthyOnly: field(event).checked, pageStart: 0 })} />
           ${text.onlyTroubled}</label>
-        <span class="ov-counts" role="status">${text.summary(partitionCount, isSearching ? total : null, topics)}</span>
+        <span class="ov-counts"
+          role="status">${overviewSummary(partitionCount, isSearching ? total : null, topics)}</span>
       </div>
       <ul class="ov-topics" tabindex="0" ?hidden=${isSearching}>${topics.map(topicItem)}</ul>`;
   }
@@ -191,7 +194,7 @@ export class OverviewView {
         @click=${() => hasPage && this.#setPage({ pageStart: Math.max(0, newFirst) })}>${symbol}</button>`;
     };
     return html`<div class="ov-pager">${button(text.previous, '‹', pageStart - pageSize)}
-      ${text.pageRange(pageStart + 1, Math.min(total, pageStart + pageSize), total)}
+      ${text.pageRange({ first: pageStart + 1, last: Math.min(total, pageStart + pageSize), total })}
       ${button(text.next, '›', pageStart + pageSize)}</div>`;
   }
 
@@ -217,7 +220,7 @@ export class OverviewView {
         )}
       </div>
       <div class="ov-row" role="row">
-        <span role="columnheader"><span class="unseen">${boardText.brokers}</span></span>${columns.map(head)}
+        <span role="columnheader"><span class="unseen">${boardWords.brokers}</span></span>${columns.map(head)}
       </div>
       ${rows.map((row, index) => this.#row(row, rows[index - 1], columnEm))}
     </div>`;
@@ -229,9 +232,9 @@ export class OverviewView {
     const { send } = this.#intents;
     const { id, rack, leads } = broker;
     const entity = { kind: 'broker', id } as const;
-    const facts = stateLabel || text.leads(leads);
+    const facts = stateLabel || text.leads({ count: leads });
     const newRack = frame.board.racks?.find(({ name }) => name === rack && rack !== previous?.broker.rack);
-    const description = `${boardText.broker(id)}: ${facts}`;
+    const description = `${boardWords.broker({ id })}: ${facts}`;
     const rackRow = newRack
       ? html`<div role="row"><div role="gridcell">${divider(rackDivider(newRack), '', { frame, send })}</div></div>`
       : nothing;
@@ -239,7 +242,8 @@ export class OverviewView {
     <div class="ov-row" role="row" data-ov-broker=${id}>
       <span class="ov-broker" role="rowheader" tabindex="-1" aria-label=${description}
         aria-selected=${isSelected(frame, entity) || nothing} ?data-warns=${stateLabel !== ''}
-        .interaction=${{ entity, tooltip: description }}><b>${boardText.broker(id)}</b> <span>${facts}</span></span>
+        .interaction=${{ entity, tooltip: description }}><b>${boardWords.broker({ id })}</b>
+          <span>${facts}</span></span>
       ${tiles.map((placed) =>
         tile(placed.tile, `grid-column:${placed.column + FIRST_GRID_COLUMN}`, tileLabel(placed.tile, columnEm)),
       )}

@@ -3,8 +3,9 @@
 
 import type { Board, LinkState, LinkView, MessagePartView, MessageView } from '../engine/view';
 import { USUAL_DELAY_MICROS } from '../model/playback/free_play';
-import { boardText as text } from '../text/board';
-import { nodeName } from '../text/quantity';
+import { recordRange } from '../text/board';
+import { boardWords as text } from '../text/labels/board';
+import { nodeName } from '../text/phrases';
 import type { Frame } from './frame';
 import { pointAlong, type Route, roundPx } from './route';
 import type { Glyph } from './symbols';
@@ -66,16 +67,21 @@ export function glyphOf(message: MessageView, part: MessagePartView | null): Gly
 export function messageLabel({ kind, api }: MessageView, part: MessagePartView | null): string {
   const { error, records = 0, baseOffset = null, fetchOffset = null, highWatermark = null } = part ?? {};
   if (error) return error;
-  if (kind === 'produce') return text.recordCount(records);
-  if (kind === 'produce-answer') return text.acknowledgedRange(baseOffset, records);
-  if (kind === 'fetch' || kind === 'consumer-fetch') return text.fetchAt(fetchOffset);
+  if (kind === 'produce') return text.recordCount({ count: records });
+  if (kind === 'produce-answer') return text.acknowledgedRange(recordRange(baseOffset, records));
+  if (kind === 'fetch' || kind === 'consumer-fetch') return text.fetchAt({ offset: fetchOffset });
   if (kind !== 'fetch-answer' && kind !== 'consumer-fetch-answer') return api;
-  if (records > 0) return text.recordRange(baseOffset ?? 0, records);
-  return highWatermark === null ? text.nothingNew : text.highWatermark(highWatermark);
+  if (records > 0) return text.recordRange(recordRange(baseOffset ?? 0, records));
+  return highWatermark === null ? text.nothingNew : text.highWatermark({ offset: highWatermark });
 }
 
 export const describeMessage = (view: MessageView, part: MessagePartView | null): string =>
-  text.messageDescription(view.api, nodeName(view.from), nodeName(view.to), messageLabel(view, part));
+  text.messageDescription({
+    api: view.api,
+    from: nodeName(view.from),
+    to: nodeName(view.to),
+    what: messageLabel(view, part),
+  });
 
 /**
  * The connections (links) that are cut, slow or held (paused). The small delay that free play adds to every connection

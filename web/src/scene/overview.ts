@@ -3,8 +3,8 @@
 
 import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
 import type { Viewport } from '../engine/viewport';
-import { boardText } from '../text/board';
-import { overviewText as text } from '../text/overview';
+import { boardWords } from '../text/labels/board';
+import { overviewWords as text } from '../text/labels/overview';
 import { sum } from './geometry';
 import { brokerStateLabel } from './replica';
 import { brokersInOrder } from './stage/selection';
@@ -58,14 +58,14 @@ export function overviewScene(board: Board, page: OverviewPage): OverviewScene {
 }
 
 function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: PartitionView): string {
-  if (leader === null) return boardText.noLeader;
-  if (underMinIsr) return boardText.underMinIsr;
-  return underReplicated ? text.inSync(isr.length, assigned.length) : '';
+  if (leader === null) return boardWords.noLeader;
+  if (underMinIsr) return boardWords.underMinIsr;
+  return underReplicated ? text.inSync({ count: isr.length, of: assigned.length }) : '';
 }
 
 /** The longest text for a tile that fits its column. Widths are in em. */
 export function tileLabel({ symbol, logEndOffset, recordsBehind }: TileScene, columnWidth: number): string {
-  const lag = recordsBehind > 0 ? text.recordsBehind(recordsBehind) : '';
+  const lag = recordsBehind > 0 ? text.recordsBehind({ count: recordsBehind }) : '';
   const wordings = [[symbol, logEndOffset, lag && `(${lag})`], [symbol, lag || logEndOffset], [symbol || lag]];
   const charWidth = 0.6;
   const padding = 0.5;

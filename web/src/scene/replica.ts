@@ -1,7 +1,7 @@
 // Labels and colours for a replica and its broker, and a full description for screen readers.
 
 import type { Board, BrokerView, PartitionView, RecordView, ReplicaView } from '../engine/view';
-import { boardText as text } from '../text/board';
+import { boardWords as text } from '../text/labels/board';
 import { EPOCH_COLOUR_COUNT } from '../tokens/tokens';
 import type { Frame } from './frame';
 
@@ -20,10 +20,10 @@ export const epochColorOf = (epoch: number): number => Math.max(0, epoch) % EPOC
 export function roleLabel({ standing, leaderEpoch, logStartOffset, logEndOffset }: ReplicaView, broker: BrokerView) {
   return {
     leads: text.leader,
-    'believes-to-lead': text.believesToLead(leaderEpoch),
+    'believes-to-lead': text.believesToLead({ epoch: leaderEpoch }),
     unaware: text.notYetLeader,
     follows: text.follower,
-    'follows-in-other-epoch': text.followerInEpoch(leaderEpoch),
+    'follows-in-other-epoch': text.followerInEpoch({ epoch: leaderEpoch }),
     offline: broker.state === 'down' && logEndOffset > logStartOffset ? text.logOnDisk : text.offline,
   }[standing];
 }
@@ -50,15 +50,19 @@ export function brokerStateLabel({ state, fenced, slowDisk }: BrokerView): strin
 export function describeReplica(frame: Frame, partition: PartitionView, replica: ReplicaView, broker: BrokerView) {
   const { leaderEpoch, membership, divergesAt } = replica;
   const flags = (['adding', 'removing', 'preferred', 'inElr'] as const).filter((flag) => replica[flag]);
-  const states = [roleLabel(replica, broker), text.epoch(leaderEpoch), ...flags.map((flag) => text[flag])];
+  const name = text.replicaOn({ partition: partition.name, broker: broker.id });
+  const states = [roleLabel(replica, broker), text.epoch({ epoch: leaderEpoch }), ...flags.map((flag) => text[flag])];
   const followers = replica.role === 'leader' ? partition.replicas : [];
   const consumers = consumerPositionsOn(frame.board, partition, replica);
   return [
-    `${text.replicaOn(partition.name, broker.id)}: ${states.join(', ')}, ${text.membership[membership]}.`,
+    `${name}: ${states.join(', ')}, ${text.membership[membership]}.`,
     text.offsetsDescription(replica),
-    frame.diskLayer && text.flushedDescription(replica.flushed),
-    divergesAt !== null && text.divergenceDescription(divergesAt),
-    ...followers.map((peer) => peer.leaderKnows !== null && text.followerDescription(peer.broker, peer.leaderKnows)),
-    ...consumers.map(({ node, position }) => text.consumerDescription(node, position)),
+    frame.diskLayer && text.flushedDescription({ offset: replica.flushed }),
+    divergesAt !== null && text.divergenceDescription({ offset: divergesAt }),
+    ...followers.map(
+      (peer) =>
+        peer.leaderKnows !== null && text.followerDescription({ broker: peer.broker, offset: peer.leaderKnows }),
+    ),
+    ...consumers.map(({ node, position }) => text.consumerDescription({ node, position })),
   ].filter(Boolean);
 }

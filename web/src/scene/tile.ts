@@ -2,7 +2,8 @@
 // partitions consists of tiles. The main picture also uses them, for partitions whose logs it has no room to draw.
 
 import type { PartitionView, ReplicaView } from '../engine/view';
-import { boardText as text } from '../text/board';
+import { tileSymbols } from '../text/board';
+import { boardWords as text } from '../text/labels/board';
 import { epochColorOf } from './replica';
 
 export interface TileScene {
@@ -28,10 +29,10 @@ const LAG_LIMITS = [0, 2, 10, 100, Number.POSITIVE_INFINITY];
 const FILLED_SHARES = [1, 0.84, 0.66, 0.46, 0.26];
 
 function symbolOf({ membership: isrStatus, inElr, preferred }: ReplicaView, role: TileScene['role']): string {
-  if (role === 'leader' || role === 'believes') return text.tileSymbols[role];
-  if (isrStatus === 'joining') return text.tileSymbols.joining;
-  if (inElr) return text.tileSymbols.eligible;
-  return preferred ? text.tileSymbols.preferred : '';
+  if (role === 'leader' || role === 'believes') return tileSymbols[role];
+  if (isrStatus === 'joining') return tileSymbols.joining;
+  if (inElr) return tileSymbols.eligible;
+  return preferred ? tileSymbols.preferred : '';
 }
 
 export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene {
@@ -51,6 +52,6 @@ export function tileOf({ name }: PartitionView, replica: ReplicaView): TileScene
     symbol: symbolOf(replica, role),
     logEndOffset,
     recordsBehind: behind,
-    description: text.tileDescription(name, broker, trueFacts, logEndOffset, behind),
+    description: text.tileDescription({ partition: name, broker, marks: trueFacts, end: logEndOffset, behind }),
   };
 }

@@ -5,7 +5,8 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Store } from '../model/store/store';
 import { button, copyText } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
-import { pastedNamesWords, shareWords as words } from '../text/share';
+import { pastedNamesWords } from '../text/labels/pasted_names';
+import { shareWords as words } from '../text/labels/share';
 import { pageAddress } from './address';
 import style from './dialog.css?inline';
 import { embedTab, rememberedChoices } from './embed_tab';
@@ -137,7 +138,7 @@ export class ShareDialog {
         <span class="share-status" role="status">${this.#status}</span>
         ${
           tab === 'link' && text !== ''
-            ? html`<span class="quiet share-length">${words.characterCount(text.length)}</span>`
+            ? html`<span class="quiet share-length">${words.characterCount({ letters: text.length })}</span>`
             : nothing
         }
       </div>`;

@@ -1,8 +1,8 @@
 // Generates the code that embeds a run in another page: HTML, MDX, Markdown or an iframe. Each includes a still picture
 // as fallback.
 
+import { shareWords } from '../text/labels/share';
 import { language } from '../text/language';
-import { shareWords } from '../text/share';
 import { toBase64 } from './packed';
 import { escapeMarkup } from './picture/markup';
 

@@ -15,12 +15,12 @@ export async function writeLink(content: LinkContent): Promise<string> {
 
 /** Returns the link's content, or else the error message for the user. */
 export async function readLink(fragment: string): Promise<{ linked: LinkContent } | { trouble: ProblemText }> {
-  if (typeof DecompressionStream === 'undefined') return { trouble: linkProblems.cannotDecompress };
+  if (typeof DecompressionStream === 'undefined') return { trouble: linkProblems.cannotDecompress() };
   const [, version, packed] = fragment.match(/^\s*#?v(\d{1,6})\.(.*)$/is) ?? [];
-  if (packed === undefined || Number(version) < 1) return { trouble: linkProblems.damaged };
+  if (packed === undefined || Number(version) < 1) return { trouble: linkProblems.damaged() };
   if (Number(version) > NEWEST_VERSION) return { trouble: linkProblems.newerFormat(Number(version)) };
   const unpacked = await unpackPasted(packed);
-  if ('error' in unpacked) return { trouble: linkProblems[unpacked.error] };
+  if ('error' in unpacked) return { trouble: linkProblems[unpacked.error]() };
   const parsed = v1.parse(unpacked.text);
   return 'invalidKey' in parsed ? { trouble: linkProblems.invalidField(parsed.invalidKey) } : { linked: parsed };
 }

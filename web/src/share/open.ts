@@ -3,7 +3,7 @@
 
 import type { Engine } from '../engine/engine';
 import type { OpenedLink } from '../model/saved/link_content';
-import { pageWords } from '../text/page';
+import { pageWords } from '../text/labels/page';
 import type { ProblemText } from '../text/problem';
 import { linkDifferenceNotice, linkProblems } from '../text/share';
 import { readLink } from './link';

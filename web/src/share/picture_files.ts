@@ -5,7 +5,7 @@ import { withTimeout } from '../engine/download';
 import { inNextTask } from '../model/run/slices';
 import { button } from '../panel/controls';
 import { saveFile } from '../panel/download';
-import { pictureTabWords as words } from '../text/picture';
+import { pictureTabWords as words } from '../text/labels/picture_tab';
 
 type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) => Promise<void>) => Promise<Blob>;
 
@@ -44,7 +44,7 @@ export class PictureFiles {
 
   download(name: string, file: Blob): void {
     saveFile(name, file, file.type);
-    this.finish(words.saved(name, Math.ceil(file.size / 1000)));
+    this.finish(words.saved({ name, kilobytes: Math.ceil(file.size / 1000) }));
   }
 
   async save(name: string, encode: Encode): Promise<void> {

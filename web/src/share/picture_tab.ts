@@ -1,7 +1,7 @@
 // Share → Picture: the choice of a moment or an interval, its preview, and the buttons that save it.
 
 import { html, nothing } from 'lit/html.js';
-import { pictureTabWords as words } from '../text/picture';
+import { pictureTabWords as words } from '../text/labels/picture_tab';
 import type { Camera } from './picture/camera';
 import { captureAnimation, captureStoryboard, MAX_SECONDS } from './picture/interval';
 import type { Theme } from './picture/palette';
@@ -30,7 +30,7 @@ export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: C
   const { result: picture, error } = capture((camera) => renderPicture(shots(camera), theme));
   const animate = (camera: Camera) => captureAnimation(camera, interval(camera), speed);
   const { result: frames, error: gifError } = isInterval ? capture(animate) : {};
-  const gifNote = frames ? words.gifDuration(frames.seconds, MAX_SECONDS) : gifError;
+  const gifNote = frames ? words.gifDuration({ seconds: frames.seconds, most: MAX_SECONDS }) : gifError;
   const name = (shared.title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['highwater']).join('-');
   const saveSvg = picture && (() => files.download(`${name}.svg`, new Blob([picture.svg], { type: 'image/svg+xml' })));
   const savePng = picture && (() => files.save(`${name}.png`, ({ pngFile }) => pngFile(picture)));
@@ -40,9 +40,10 @@ export function pictureTab(shared: SharedRun, choices: PictureChoices, choose: C
   const button = (label: string, onClick?: () => unknown) =>
     html`<button type="button" class="quiet-button" ?disabled=${!onClick} aria-disabled=${files.isBusy}
       @click=${() => !files.isBusy && onClick?.()}>${label}</button>`;
-  const buttons = () => html`${button(words.download('SVG'), saveSvg)} ${button(words.download('PNG'), savePng)}
+  const buttons = () => html`${button(words.download({ format: 'SVG' }), saveSvg)}
+      ${button(words.download({ format: 'PNG' }), savePng)}
     ${button(
-      isInterval ? words.download('GIF') : words.downloadGif,
+      isInterval ? words.download({ format: 'GIF' }) : words.downloadGif,
       isInterval ? saveGif : () => choose({ isInterval: true }),
     )}
     ${files.progressBar()}`;

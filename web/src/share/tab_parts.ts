@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { button } from '../panel/controls';
-import { shareWords as words } from '../text/share';
+import { shareWords as words } from '../text/labels/share';
 import type { RunTimes } from './shared_run';
 
 export interface TabContent {

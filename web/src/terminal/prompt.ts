@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Candidate } from '../engine/view';
 import { button } from '../panel/controls';
-import { terminalWords as words } from '../text/terminal';
+import { terminalWords as words } from '../text/labels/terminal';
 import type { Terminal } from './terminal';
 
 const MAX_SUGGESTIONS = 30;

@@ -8,7 +8,7 @@ import type { ConsoleEditor } from '../engine/view';
 import { initialConsole } from '../model/run/console';
 import type { Store } from '../model/store/store';
 import { button, inputValue } from '../panel/controls';
-import { terminalWords as words } from '../text/terminal';
+import { terminalWords as words } from '../text/labels/terminal';
 import { createPrompt } from './prompt';
 import { Terminal } from './terminal';
 import { transcript } from './transcript';

@@ -8,7 +8,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ConsoleJob } from '../engine/view';
 import { explainedOutput } from '../panel/console';
 import { button } from '../panel/controls';
-import { terminalWords as words } from '../text/terminal';
+import { terminalWords as words } from '../text/labels/terminal';
 import type { Entry, Terminal } from './terminal';
 
 /** A longer output is shown without its first lines. Pipes and files get all lines. */
@@ -35,7 +35,7 @@ export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void):
   const jobItem = (job: ConsoleJob) => html`<div class="job">
     <p class="typed-head"><b>${job.command}</b></p>
     ${button(words.stop, () => stop(job))}
-    <div class="scrollback" role="group" tabindex="0" aria-label=${words.runningOutput(job.command)}>
+    <div class="scrollback" role="group" tabindex="0" aria-label=${words.runningOutput({ command: job.command })}>
       <div>
         ${entries.filter(({ id }) => id === job.entry).map((entry) => output(entry, null))}
         ${job.output === '' ? note(words.waitingForRecords) : lastLines(job.output, null)}
@@ -59,7 +59,7 @@ function lastLines(text: string, annotator: Terminal | null): TemplateResult {
   const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
   const shownText = [...lines.slice(-MAX_SHOWN_LINES), ''].join('\n');
   return html`<pre>${annotator === null ? shownText : explainedOutput(annotator.annotate(shownText))}</pre>
-    ${lines.length > MAX_SHOWN_LINES ? note(words.earlierLines(lines.length - MAX_SHOWN_LINES)) : nothing}`;
+    ${lines.length > MAX_SHOWN_LINES ? note(words.earlierLines({ count: lines.length - MAX_SHOWN_LINES })) : nothing}`;
 }
 
 function note(text: string): TemplateResult {

@@ -1,27 +1,13 @@
-// Labels for requests and responses on the stage, in everyday words. The inspector shows Kafka's names.
+// Chooses the labels for requests and responses on the stage.
 
 import type { MessageView } from '../engine/view';
+import { labelFor } from './label_file';
+import { apiWords as words } from './labels/api';
 
-/** By API name: [label of the request, label of its response]. An empty string means no label. */
-const labelsByApi: Readonly<Record<string, readonly [string, string]>> = {
-  AlterPartition: ['change the ISR', 'ISR changed'],
-  AlterPartitionReassignments: ['move the partition', 'accepted'],
-  ApiVersions: ['hello', 'hello'],
-  BeginQuorumEpoch: ['I lead', ''],
-  BrokerHeartbeat: ['heartbeat', ''],
-  BrokerRegistration: ['I have started', 'registered'],
-  EndQuorumEpoch: ['I step down', ''],
-  AllocateProducerIds: ['I need producer ids', 'producer ids'],
-  InitProducerId: ['I need a producer id', 'producer id'],
-  ListOffsets: ['which offset?', 'this offset'],
-  Metadata: ['who leads?', 'the leaders'],
-  OffsetForLeaderEpoch: ['where did my epoch end?', 'at this offset'],
-};
-
-/** An API that is not listed above is labelled with its name, split into words: ElectLeaders is "elect leaders". */
+/** An API without a label is labelled with its name, split into words: ElectLeaders is "elect leaders". */
 export function apiLabel(api: string, isResponse: boolean): string {
-  const [request, response] = labelsByApi[api] ?? [api.replace(/\B[A-Z]/g, ' $&').toLowerCase(), 'answer'];
-  return isResponse ? response : request;
+  if (isResponse) return labelFor(words.responses, api) ?? words.answer;
+  return labelFor(words.requests, api) ?? api.replace(/\B[A-Z]/g, ' $&').toLowerCase();
 }
 
 /** The error of a response: that of its first partition (`parts[0]`), or else that of the whole request. */

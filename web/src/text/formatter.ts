@@ -1,5 +1,5 @@
-// Formats the engine's messages with Fluent. crates/explain/src/catalog.rs does the same for the command line, and both
-// are tested against messages/examples.json. messages/en/format.ftl describes the functions.
+// Formats the engine's messages and the page's labels with Fluent. crates/explain/src/catalog.rs does the same for the
+// command line, and both are tested against messages/examples.json. messages/en/format.ftl describes the functions.
 
 import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue } from '@fluent/bundle';
 import type { Arg, Message } from '../engine/explain';
@@ -26,13 +26,16 @@ class List extends FluentType<string[]> {
   }
 }
 
+type Pattern = Parameters<FluentBundle['formatPattern']>[0];
+
 const numberOf = (value: FluentValue | undefined) => (value as FluentNumber).value;
 const itemsOf = (value: FluentValue | undefined) => (value as List).value;
 
-/**
- * `sources` are the Fluent files of one language. The returned function throws if a message or an argument is missing.
- */
-export function createFormatter(sources: readonly string[], locale = 'en'): (value: Arg) => string {
+/** The function that formats any argument of the engine. */
+export const createFormatter = (sources: readonly string[], locale = 'en') => createCatalog(sources, locale).textOf;
+
+/** `sources` are Fluent files of one language. Formatting throws if a message or an argument is missing. */
+export function createCatalog(sources: readonly string[], locale = 'en') {
   const bundle = new FluentBundle(locale, {
     useIsolating: false,
     // A long sentence may be wrapped in its file.
@@ -44,7 +47,8 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
       },
       CLOCK: ([micros]) => formatSeconds(numberOf(micros)),
       OFFSETS(values) {
-        const [first, count] = [numberOf(values[0]), numberOf(values[1])];
+        const first = numberOf(values[0]);
+        const count = numberOf(values[1]);
         return format({ id: 'format-offsets', args: { first, count, last: first + count - 1 } });
       },
       NODE: ([names]) => nodeNames(names, (name) => name),
@@ -58,7 +62,8 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
   for (const source of sources) bundle.addResource(new FluentResource(source));
 
   function joinWithAnd(items: string[]): string {
-    const [others, last = ''] = [items.slice(0, -1), items.at(-1)];
+    const others = items.slice(0, -1);
+    const last = items.at(-1) ?? '';
     return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
   }
 
@@ -77,11 +82,21 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
   }
 
   function format({ id, args = {} }: Message): string {
-    const pattern = bundle.getMessage(id)?.value;
-    if (pattern == null) throw new Error(`There is no message ${id}.`);
-    const values: Record<string, FluentValue> = {};
-    for (const [name, arg] of Object.entries(args)) values[name] = fluentValue(arg);
-    return bundle.formatPattern(pattern, values);
+    const { value } = partsOf(id, args);
+    if (value === null) throw new Error(`The message ${id} has only attributes.`);
+    return value;
+  }
+
+  /** The texts of a message's value and of its attributes. */
+  function partsOf(id: string, args: Record<string, Arg | undefined>) {
+    const message = bundle.getMessage(id);
+    if (message === undefined) throw new Error(`There is no message ${id}.`);
+    // Only the arguments that the message reads are converted, so a label can be given a whole view.
+    const values = new Proxy(args, { get: (_, name: string) => fluentValue(args[name] ?? null) });
+    const textOfPattern = (pattern: Pattern) => bundle.formatPattern(pattern, values as Record<string, FluentValue>);
+    const attributes: Record<string, string> = {};
+    for (const [name, pattern] of Object.entries(message.attributes)) attributes[name] = textOfPattern(pattern);
+    return { value: message.value === null ? null : textOfPattern(message.value), attributes };
   }
 
   function fluentValue(arg: Arg): FluentValue {
@@ -96,5 +111,5 @@ export function createFormatter(sources: readonly string[], locale = 'en'): (val
     return typeof arg === 'object' ? format(arg) : String(arg);
   }
 
-  return textOf;
+  return { textOf, partsOf, has: (id: string) => bundle.hasMessage(id) };
 }

@@ -1,31 +1,20 @@
-// Texts for consumer groups and transactions on the stage. A saved offset is what Kafka calls a committed offset.
+// Chooses the texts for consumer groups and transactions on the stage.
 
-import type { ConsumerView, GroupView, HolderView, MemberView, RecordNature, TransactionView } from '../engine/view';
-import { boardText } from './board';
-import { plural } from './quantity';
+import type { ConsumerView, GroupView, HolderView, MemberView, RecordNature } from '../engine/view';
+import { labelFor } from './label_file';
+import { boardWords } from './labels/board';
+import { groupWords as words } from './labels/group';
+import { transactionWords } from './labels/transaction';
 
-export const groupText = {
-  members: (count: number) => plural(count, 'member'),
-  name: (name: string) => `group ${name}`,
-  lag: ({ lag, offsets }: GroupView) =>
-    offsets.every(({ saved }) => saved === null) ? 'nothing saved' : `lag ${lag ?? 'unknown'}`,
-  epochLabel: ({ protocol, epoch }: GroupView) => `${protocol === 'classic' ? 'generation' : 'group epoch'} ${epoch}`,
-  whyLag: (name: string) => `Why? The lag of group ${name}`,
-  coordinator: ({ coordinator, loading }: GroupView) =>
-    coordinator === null ? 'no coordinator' : `broker ${coordinator} ${loading ? 'loads it' : 'coordinates'}`,
-  /** Empty for a stable group. */
-  state: ({ state }: GroupView) =>
-    state === null || state === 'Stable' ? '' : state === 'Empty' ? 'no members' : 'rebalancing',
-  inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
-  addMember: 'Add a member',
-  moreMembers: (count: number) => `+${count} more`,
-  /**
-   * These three label offsets in a log, as [long form, short form]. A pending offset was saved by an open transaction.
-   */
-  position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
-  saved: (offset: number, group: string) => [`${group} saved ${offset}`, `saved ${offset}`],
-  pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
-};
+export function groupLagLabel({ lag, offsets }: GroupView): string {
+  return offsets.every(({ saved }) => saved === null) ? words.nothingSaved : words.lag({ lag });
+}
+
+/** Empty for a stable group. */
+export function groupStateLabel({ state }: GroupView): string {
+  if (state === null || state === 'Stable') return '';
+  return state === 'Empty' ? words.noMembers : words.rebalancing;
+}
 
 /**
  * The lines on a member's box. `state` is undefined while it runs. It reads `partitions`; the coordinator thinks it
@@ -33,11 +22,11 @@ export const groupText = {
  */
 export function memberLines({ state, partitions }: ConsumerView, member: MemberView): string[] {
   const { listed: isKnownToCoordinator, owns, polling: isPolling } = member;
-  const ownershipLines = owns.length === 0 ? [] : [`holds ${partitionList(owns)}`];
-  if (state !== undefined) return [boardText.state[state], ...ownershipLines];
-  if (!isPolling) return ['does not poll', ...ownershipLines];
-  if (partitions.length === 0) return [isKnownToCoordinator ? 'has no partition' : 'not a member'];
-  return [`reads ${partitionList(partitions.map(({ partition }) => partition))}`];
+  const ownershipLines = owns.length === 0 ? [] : [words.holds({ partitions: partitionList(owns) })];
+  if (state !== undefined) return [boardWords.state[state], ...ownershipLines];
+  if (!isPolling) return [words.doesNotPoll, ...ownershipLines];
+  if (partitions.length === 0) return [isKnownToCoordinator ? words.hasNoPartition : words.notAMember];
+  return [words.reads({ partitions: partitionList(partitions.map(({ partition }) => partition)) })];
 }
 
 /** Abbreviates up to three partitions of one topic as "orders-0, 1, 2", and counts them otherwise. */
@@ -46,52 +35,24 @@ function partitionList(names: readonly string[]): string {
   const prefix = names[0]?.replace(/\d+$/, '') ?? '';
   const numbers = names.map((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : ''));
   const canAbbreviate = names.length <= 3 && numbers.every((number) => /^\d+$/.test(number));
-  return canAbbreviate ? prefix + numbers.join(', ') : plural(names.length, 'partition');
+  return canAbbreviate ? prefix + numbers.join(', ') : words.partitionCount({ count: names.length });
 }
 
-export const transactionText = {
-  state: {
-    initializing: 'initializing',
-    ready: 'no transaction',
-    'in-transaction': 'transaction open',
-    committing: 'committing',
-    aborting: 'aborting',
-    'abortable-error': 'must abort',
-    'fatal-error': 'fatal error',
-  } satisfies Record<NonNullable<TransactionView['state']>, string>,
-  buttons: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
-  buttonLabel: (verb: string, node: string) => `${verb}: transaction of ${node}`,
-  /** The label below a record's offset, in wordings from the longest to the shortest. */
-  cellLabels: {
-    open: ['open'],
-    committed: [],
-    aborted: [],
-    'commit-marker': ['commit', '✓'],
-    'abort-marker': ['abort', '✕'],
-  } satisfies Record<RecordNature, string[]>,
-  markerKeys: { '✓': '✓ commit marker', '✕': '✕ abort marker' } as Record<string, string>,
-  /** Names the producer whose open transaction holds back the last stable offset; longest wording first. */
-  lastStableLabels({ node, producerId, hanging }: HolderView): string[] {
-    const who = node ?? `producer ${producerId}`;
-    const holds = hanging ? `hanging, from ${who}` : `held by ${who}`;
-    return [`last stable offset: ${holds}`, `last stable: ${holds}`, holds];
-  },
-};
+/** The label below a record's offset, in wordings from the longest to the shortest. */
+export function transactionCellLabels(nature: RecordNature): string[] {
+  if (nature === 'commit-marker') return transactionWords.commitCell;
+  if (nature === 'abort-marker') return transactionWords.abortCell;
+  return nature === 'open' ? [transactionWords.openCell] : [];
+}
 
-/** Maps each word to itself: the build translates the values, while the keys stay as the engine writes them. */
-const recordKinds: Readonly<Record<string, string>> = {
-  empty: 'empty',
-  open: 'open',
-  commit: 'commit',
-  abort: 'abort',
-  done: 'done',
-  delete: 'delete',
-  group: 'group',
-};
+/** Names the producer whose open transaction holds back the last stable offset; longest wording first. */
+export function lastStableLabels({ node, producerId, hanging }: HolderView): string[] {
+  const who = node ?? transactionWords.producerId({ id: producerId });
+  return transactionWords.lastStableLabels({ who, isHanging: hanging });
+}
 
-/**
- * Translates the engine's summary of a coordinator's record, which is a word or, for a saved offset, such as `at 42`.
- */
+/** The label for the engine's summary of a coordinator's record: a word or, for a saved offset, such as `at 42`. */
 export function coordinatorRecordLabel(summary: string): string {
-  return summary.startsWith('at ') ? `at ${summary.slice(3)}` : (recordKinds[summary] ?? summary);
+  if (summary.startsWith('at ')) return words.savedAt({ offset: summary.slice(3) });
+  return labelFor(words.recordKinds, summary) ?? summary;
 }

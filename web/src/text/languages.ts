@@ -1,5 +1,5 @@
-// The translations that the page can switch to. tools/translations/build.mjs fills the list, except in the build
-// that packs everything into one script.
+// The translations that the page can switch to. tools/translations/build.mjs fills the list, except in the
+// build that packs everything into one script.
 
 /**
  * `offer` asks whether to switch to the language, and `accept` and `decline` answer. These and `name` are in that

@@ -1,18 +1,28 @@
-// Turns the engine's messages (an id with arguments) into text. The catalog of Fluent templates loads with the engine.
-// A reel's sentences are text already, so the page can draw before the catalog has loaded.
+// Turns the engine's messages (an id with arguments) into text. A language's sentences load with the engine. A reel's
+// sentences are text already, so the page can draw before that.
 
 import type { Arg } from '../engine/explain';
+import { createFormatter } from './formatter';
+import { type Language, language } from './language';
 
-let format: ((value: Arg) => string) | null = null;
+const formatters = new Map<Language | null, (value: Arg) => string>();
 
 /** Await this before showing anything from the engine. After a failure the next call tries again. */
-export async function loadMessages(): Promise<void> {
-  format ??= (await import('./catalog')).format;
+export async function loadMessages(wanted = language): Promise<void> {
+  if (!formatters.has(wanted)) formatters.set(wanted, await loadFormatter(wanted));
 }
 
-/** A message as text in the page's language. A string is returned as it is. */
+async function loadFormatter(wanted: Language | null) {
+  if (wanted === null) return (await import('./catalog')).format;
+  const { sentences, dictionary } = await wanted.loadSentences();
+  Object.assign(wanted.dictionary, dictionary);
+  return createFormatter([sentences], wanted.tag);
+}
+
+/** A message as text in the current language. A string is returned as it is. */
 export function say(sentence: Arg): string {
   if (typeof sentence === 'string') return sentence;
-  if (format === null) throw new Error('The engine answered before the message catalog had loaded.');
+  const format = formatters.get(language);
+  if (format === undefined) throw new Error('The engine answered before the message catalog had loaded.');
   return format(sentence);
 }

@@ -1,5 +1,6 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
+import { problemWords as words } from './labels/problem';
 import { withThousandsSeparators } from './quantity';
 
 export type Problem =
@@ -25,30 +26,10 @@ export interface ProblemText {
   isNotice?: boolean;
 }
 
-/** The parts of the page that are downloaded when they are needed. */
-const partNames = {
-  story: 'the story',
-  link: 'the link reader',
-  editor: 'the editor',
-  share: 'the Share dialog',
-  finder: 'the story finder',
-  course: 'the course',
-  metrics: 'the metric charts',
-  loss: 'the search for a lost record',
-  cluster: 'Your cluster',
-  planner: 'the planner',
-  console: 'the console',
-  comparison: 'the comparison',
-  internals: 'the layer of internals',
-  overview: 'the overview of partitions',
-  extension: 'the picture of controllers, groups and transactions',
-  resources: 'the picture of racks, bandwidth and disks',
-  panel: 'this panel',
-} as const;
+/** A part of the page that is downloaded when it is needed. */
+export type LazyPart = keyof typeof words.parts;
 
-export type LazyPart = keyof typeof partNames;
-
-export const partLoading = (part: LazyPart): string => `Loading ${partNames[part]} …`;
+export const partLoading = (part: LazyPart): string => words.partLoading({ part: words.parts[part] });
 
 /**
  * The problem that a part's script failed to load. Its kind is `link`, because embedding pages rely on that name in
@@ -56,78 +37,29 @@ export const partLoading = (part: LazyPart): string => `Loading ${partNames[part
  */
 export const partMissing = (part: LazyPart): Problem => ({
   kind: 'link',
-  words: {
-    title: 'A part of this page could not be loaded.',
-    text: `Missing: ${partNames[part]}. Your work is kept. Check the connection and try again.`,
-    recovery: 'try-again',
-  },
+  words: { ...words.partMissing({ part: words.parts[part] }), recovery: 'try-again' },
 });
-
-/** Shown in place of a panel that failed to load. */
-export const panelMissing =
-  'This part of the page could not be loaded. Your work is kept, and the page retries every few seconds.';
 
 export function problemText(problem: Problem): ProblemText {
   switch (problem.kind) {
     case 'link':
       return problem.words;
     case 'no-webassembly':
-      return {
-        title: 'This browser does not run WebAssembly.',
-        text: "The cluster is simulated by a WebAssembly module. Any recent browser runs it, unless its settings or this page's content security policy forbid it: the policy needs 'wasm-unsafe-eval'.",
-        recovery: null,
-      };
+      return { ...words.noWebAssembly, recovery: null };
     case 'engine-did-not-load':
-      return {
-        title: 'The engine could not be loaded.',
-        text: `Cause: ${problem.detail}. Check the connection and try again. If this is your page: serve highwater-playground.wasm and the other files beside the script, or with a bundler import 'highwater-playground/inline'.`,
-        recovery: 'try-again',
-      };
+      return { ...words.engineDidNotLoad(problem), recovery: 'try-again' };
     case 'story-unknown':
-      return {
-        title: `There is no story called ${problem.name}.`,
-        text: `Available stories: ${problem.names.join(', ')}.`,
-        recovery: 'first-story',
-      };
+      return { ...words.storyUnknown(problem), recovery: 'first-story' };
     case 'story-broken':
-      return {
-        title: 'This story cannot be played.',
-        text: problem.message,
-        recovery: 'first-story',
-      };
+      return { title: words.storyBroken, text: problem.message, recovery: 'first-story' };
     case 'opening-stopped':
-      return {
-        title: 'Stopped before the run was computed.',
-        text: 'A long story takes a few seconds.',
-        recovery: 'start-again',
-        isNotice: true,
-      };
-    case 'engine-stopped':
-      return {
-        title: `The engine stopped on an internal error at step ${withThousandsSeparators(problem.position)}.`,
-        text: `Your run was rebuilt up to step ${withThousandsSeparators(problem.rebuilt)}, with what you did before.`,
-        recovery: null,
-      };
+      return { ...words.openingStopped, recovery: 'start-again', isNotice: true };
+    case 'engine-stopped': {
+      const position = withThousandsSeparators(problem.position);
+      const rebuilt = withThousandsSeparators(problem.rebuilt);
+      return { ...words.engineStopped({ position, rebuilt }), recovery: null };
+    }
     case 'engine-stopped-for-good':
-      return {
-        title: 'The engine stopped on an internal error, and your run could not be rebuilt.',
-        text: 'The story itself can be played from its start.',
-        recovery: 'start-again',
-      };
+      return { ...words.engineStoppedForGood, recovery: 'start-again' };
   }
 }
-
-export const recoveryLabels = {
-  'try-again': 'Try again',
-  'first-story': 'Play the first story',
-  'start-again': 'Start again',
-  'play-anyway': 'Play it anyway',
-} as const;
-
-/** Texts beside a link that the user can copy. */
-export const copyLinkWords = {
-  reproducesPanic: 'This link reproduces it:',
-  copy: 'Copy link',
-  copied: 'Copied.',
-  notCopied: 'The link is selected. Copy it with the keyboard.',
-} as const;

@@ -1,17 +1,10 @@
-// Formats values for people: rounded durations, offset ranges, lists, and process names.
-
-/** 450 µs · 1.2 ms · 31.2 s · 4 min 12 s */
-export function formatDuration(micros: number): string {
-  const parts = durationParts(micros);
-  if (parts.unit !== 'minutes') return `${parts.value} ${symbols[parts.unit]}`;
-  return parts.seconds === 0 ? `${parts.minutes} min` : `${parts.minutes} min ${parts.seconds} s`;
-}
-
-const symbols = { microseconds: 'µs', milliseconds: 'ms', seconds: 's' };
+// Rounds and writes numbers in the ways that are the same in every language. `phrases.ts` has those with words.
 
 export function durationParts(
   micros: number,
-): { unit: keyof typeof symbols; value: string } | { unit: 'minutes'; minutes: number; seconds: number } {
+):
+  | { unit: 'microseconds' | 'milliseconds' | 'seconds'; value: string }
+  | { unit: 'minutes'; minutes: number; seconds: number } {
   const absoluteMicros = Math.abs(micros);
   if (absoluteMicros < 1000) return { unit: 'microseconds', value: String(Math.round(absoluteMicros)) };
   // The unit changes at 1 s and at 2 min. Both limits are slightly lower, to allow for rounding.
@@ -20,6 +13,12 @@ export function durationParts(
   const seconds = Math.round(absoluteMicros / 1_000_000);
   return { unit: 'minutes', minutes: Math.floor(seconds / 60), seconds: seconds % 60 };
 }
+
+/** From 2 s on, a duration is rounded to whole seconds. */
+export const roundedMicros = (micros: number): number => (micros < 2e6 ? micros : Math.round(micros / 1e6) * 1e6);
+
+/** Rounds a duration to whole seconds, and to at least one. */
+export const wholeSeconds = (micros: number): number => Math.max(1, Math.round(micros / 1e6)) * 1e6;
 
 /** At most three digits: one decimal below 100 (31.2), and a whole number from 100 on (450). */
 function roundedText(value: number): string {
@@ -32,32 +31,19 @@ export function formatSeconds(micros: number): string {
   return (micros / 1_000_000).toFixed(3);
 }
 
-export const withThousandsSeparators = (count: number): string => count.toLocaleString('en' as const);
+export const withThousandsSeparators = (count: number): string => count.toLocaleString('en');
 
-export function plural(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
+/** Bytes with three digits, in powers of ten: 500 KB, 1.25 MB. */
+export function formatBytes(bytes: number): string {
+  const rounded = Number(bytes.toPrecision(3));
+  // The power of 1000: 0 for bytes, up to 4 for terabytes.
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(1, rounded)) / 3));
+  return `${Number((rounded / 1000 ** power).toPrecision(3))} ${['B', 'KB', 'MB', 'GB', 'TB'][power]}`;
 }
 
-/** offset 42 · offsets 42–44 */
-export function offsetRange(base: number, count: number): string {
-  return count === 1 ? `offset ${base}` : `offsets ${base}–${base + count - 1}`;
-}
-
-/** Lists broker ids as "1, 2, 3", or "none" if there are none. */
-export function idList(ids: readonly number[]): string {
-  return ids.length === 0 ? 'none' : ids.join(', ');
-}
-
-/** b1 → broker 1, c1 → controller 1; a client keeps its name. */
-export function nodeName(node: string): string {
-  const [, letter, number] = node.match(/^([bc])(\d+)$/) ?? [];
-  if (letter === undefined) return node;
-  return `${letter === 'b' ? 'broker' : 'controller'} ${number}`;
-}
-
-/** one · one and two · one, two and three */
-export function joinWithAnd(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+/** A, B, C · A … D */
+export function abbreviatedList(names: readonly string[]): string {
+  return names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', ');
 }
 
 export function sentenceCase(text: string): string {

@@ -1,20 +1,4 @@
-// Texts of the dialog that finds a shipped story, and the word lists of its search.
-
-import { plural } from './quantity';
-
-export const finderWords = {
-  title: 'What do you want to know?',
-  search: 'Search stories',
-  placeholder: 'A question, a setting or an error',
-  examples: ['lost', 'duplicate', 'restart', 'slow', 'ISR'],
-  examplesLabel: 'Common searches',
-  otherGroup: 'More stories',
-  /** Marks the card of the story that is on screen. */
-  isOpen: 'open now',
-  storyLength: (steps: number, minutes: number) => `${plural(steps, 'step')} · ${minutes} min`,
-  resultCount: (count: number) => (count === 1 ? '1 story' : `${count} stories, the closest first`),
-  noMatch: (query: string) => `No story matches “${query}”. Here are all of them.`,
-} as const;
+// The word lists of the search for a shipped story.
 
 /** Words that the search ignores. It splits words at apostrophes, so `s` and `t` are the ends of "it's" and "can't". */
 export const fillerWords: ReadonlySet<string> = new Set(

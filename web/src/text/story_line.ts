@@ -19,7 +19,9 @@ export interface ProduceFields {
 }
 
 export function produceLine({ topic, key, value, acks, from, ...fields }: ProduceFields): string {
-  const [headers, count, rate] = [fields.headers.trim(), fields.count.trim(), fields.rate.trim()];
+  const headers = fields.headers.trim();
+  const count = fields.count.trim();
+  const rate = fields.rate.trim();
   const partition = String(fields.partition).trim();
   const isSeveral = count !== '' && count !== '1';
   const words = ['produce', topic, ...keyOptions(key, isSeveral)];

@@ -1,14 +1,11 @@
-// Translates the texts that reach the page in English: reels, story cards, the captions of shipped stories and the
-// engine's lists. Only translated builds contain this file. Stories run in English, so that links and highlights are
-// the same in every language. A caption is translated only if its id, headline and text match a shipped one, so users'
-// own text is left alone.
+// Translates the texts that reach the page in English: reels, story cards, the course, the captions of shipped stories
+// and the engine's lists. Stories run in English, so that links and highlights are the same in every language. A
+// caption is translated only if its id, headline and text match a shipped one, so users' own text is left alone.
 
 import type { Engine, Session } from '../engine/engine';
 import type { ReelFiles } from '../engine/reel_files';
 import type { Ask, Caption, Challenge, TimelinePart } from '../engine/view';
-
-/** Translations, by the `dictionaryKey` of their English text. */
-export type Dictionary = Readonly<Record<string, string>>;
+import { type Dictionary, language } from './language.ts';
 
 /**
  * The fields to translate: in the engine's lists of commands, settings and rules, in prediction questions, and in
@@ -28,15 +25,13 @@ export function dictionaryKey(scope: string, english: string): string {
   return (hash >>> 0).toString(36) + english.length.toString(36);
 }
 
-let engineDictionary: Dictionary = {};
-
-/**
- * Sets the translations of the engine's texts. The message catalog calls this as it loads, before the engine is first
- * used.
- */
-export function setEngineDictionary(dictionary: Dictionary): void {
-  engineDictionary = dictionary;
+/** A text in the current language, or unchanged if that has no translation of it. */
+export function translated(english: string, scope = ''): string {
+  return language?.dictionary[dictionaryKey(scope, english)] ?? english;
 }
+
+/** A copy of the stories' listings or of the course's chapters, with titles and summaries in the current language. */
+export const withTranslatedTitles = <T>(value: T): T => withTranslatedFields(value, ['title', 'summary', 'group'], '');
 
 /** A translated caption keeps its original in `english`. */
 type CaptionText = Pick<Caption, 'headline' | 'text'> & { english?: string };
@@ -80,6 +75,7 @@ export function translatedJson(text: string, dictionary: Dictionary): string {
 
 const patchedPrototypes = new WeakSet<object>();
 
+/** Wraps the engine so that its texts are in the language that is current at each call. */
 export function translatedEngine(engine: Engine): Engine {
   // A session is the engine's object for one run. Several methods create sessions, so their common prototype is
   // patched.
@@ -88,7 +84,7 @@ export function translatedEngine(engine: Engine): Engine {
     patchedPrototypes.add(prototype);
     translateResult<TimelinePart>(prototype, 'timeline', (part) => ({
       ...part,
-      captions: part.captions.map((caption) => translatedCaption(caption, engineDictionary)),
+      captions: part.captions.map((caption) => translatedCaption(caption, language?.dictionary ?? {})),
     }));
     translateResult<Ask[]>(prototype, 'predictionQuestions', (predictions) =>
       predictions.map((prediction) => withTranslatedFields(prediction, QUESTION_FIELDS, prediction.question)),
@@ -97,10 +93,10 @@ export function translatedEngine(engine: Engine): Engine {
       challenge ? withTranslatedFields(challenge, CHALLENGE_FIELDS, challenge.title) : challenge,
     );
   }
-  const translated = { ...engine };
+  const wrapped = { ...engine };
   for (const list of ['commands', 'configs', 'rules', 'eventRules'] as const)
-    translateResult(translated, list, (listings) => withTranslatedFields(listings, LISTING_FIELDS, ''));
-  return translated;
+    translateResult(wrapped, list, (listings) => withTranslatedFields(listings, LISTING_FIELDS, ''));
+  return wrapped;
 }
 
 /** Replaces a method by one that passes the result through `translate`. */
@@ -112,9 +108,9 @@ function translateResult<Result>(owner: object, method: string, translate: (resu
 }
 
 function withTranslatedFields<T>(value: T, fields: readonly string[], scope: string): T {
-  const translated = (text: string) => engineDictionary[dictionaryKey(scope, text)] ?? text;
+  if (language === null) return value;
   return JSON.parse(JSON.stringify(value), (name, field) => {
     if (!fields.includes(name) || field === null) return field;
-    return Array.isArray(field) ? field.map(translated) : translated(field);
+    return Array.isArray(field) ? field.map((text) => translated(text, scope)) : translated(field, scope);
   });
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { course as chapters } from '../../../tools/course.mjs';
-import { course, page, stories } from '../../../tools/translations/english.mjs';
+import { course, stories } from '../../../tools/translations/english.mjs';
 import { fluentEntries } from '../../../tools/translations/fluent.mjs';
 import { entriesOf, languages, messages, readJson } from '../../../tools/translations/languages.mjs';
 import { setViewport } from './chromium.mjs';
@@ -38,13 +38,13 @@ const wordsOf = (text) => text.toLowerCase().match(/[a-zà-ÿ]{3,}/g) ?? [];
 /** The words of a language's translations, and of the English texts that it lacks. */
 function vocabulary(code) {
   const entries = [
-    ...Object.entries({ page, stories, course }).flatMap(([name, texts]) =>
+    ...Object.entries({ stories, course }).flatMap(([name, texts]) =>
       entriesOf(name, texts(), readJson(`messages/${code}/${name}.json`)),
     ),
     ...fluentEntries(messages, code),
   ];
   const texts = entries.map(({ state, english, translation }) => (state === 'unused' ? '' : (translation ?? english)));
-  return new Set(wordsOf(texts.join('\n').replace(/^[\w-]+ =|\{\w+\}|\$\w+|\[[\w-]+\]|\w+\(/gm, ' ')));
+  return new Set(wordsOf(texts.join('\n').replace(/^[\w .-]+ =|\{\w+\}|\$\w+|\[[\w-]+\]|\w+\(/gm, ' ')));
 }
 
 /** Runs in the page: what the step on screen shows. */
@@ -139,7 +139,8 @@ async function stepsIn(code) {
   await provideChecks(page);
   await page.evaluate(`void (globalThis.lookAtStep = ${lookAtStep})`);
   const steps = new Map();
-  const nextLevel = translated(code, 'page', 'page.ts pageWords', 'Next level');
+  const nextLevel =
+    readFileSync(`messages/${code}/page/page.ftl`, 'utf8').match(/^nextLevel = (.*)/m)?.[1] ?? 'Next level';
   for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
     await setViewport(page, viewport);
     for (const name of storyNames) {
@@ -209,7 +210,7 @@ test("the browser's language is offered once; the choice and the work are kept; 
   await page.locator('.language-choice').waitFor({ state: 'attached' });
   assert.deepEqual([await languageOf(page), await page.locator('html').getAttribute('lang')], ['es', 'es']);
   assert.deepEqual(
-    scripts.filter((name) => !name.startsWith('es_')),
+    scripts.filter((name) => /^(zh_|messages$)/.test(name)),
     [],
   );
 

@@ -1,4 +1,4 @@
-// The tools that find texts, compare translations with them, and write translated source.
+// The tools that type the labels, and compare translations with the English.
 
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,42 +7,12 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fluentEntries, updateFluent } from '../../../tools/translations/fluent.mjs';
 import { entriesOf } from '../../../tools/translations/languages.mjs';
-import { pageTexts, translateSource } from '../../../tools/translations/page_texts.mjs';
-
-const source = `const plural = (count, word) => count + word;
-export const words = {
-  'a key': 'Close',
-  recovery: 'try-again',
-  pair: ['records' as const, 'Records'],
-  behind: (id, count) => (id === 'none' ? 'nobody' : \`broker \${id} lacks \${plural(count, 'record')}\`),
-  hint: 'Use {n} here',
-};`;
-
-test('texts are found, and identifiers are not', () => {
-  assert.deepEqual(
-    pageTexts('x.ts', source).map(({ english }) => english),
-    ['Close', 'Records', 'nobody', 'broker {id} lacks {count}', '{count} record | {count} records', 'Use {n} here'],
-  );
-});
-
-test('translated source reorders placeholders, keeps odd characters as text, and falls back to English', async () => {
-  const spanish = {
-    'broker {id} lacks {count}': 'faltan {count} en `$ {id}` \\',
-    '{count} record | {count} records': 'un registro | {count} registros',
-    'Use {n} here': 'Usa {n}',
-  };
-  const code = translateSource('x.ts', source, (_, english) => spanish[english]).replace(' as const', '');
-  const { words } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
-  assert.equal(words.behind(3, 1), 'faltan un registro en `$ 3` \\');
-  assert.equal(words.behind(3, 2), 'faltan 2 registros en `$ 3` \\');
-  assert.deepEqual([words.hint, words['a key'], words.behind('none')], ['Usa {n}', 'Close', 'nobody']);
-});
 
 test('a text whose English has changed is missing, and wrong placeholders are broken', () => {
   const texts = ['Close', 'Close it', 'offset {offset}', 'Open'].map((english) => ({ context: 'c', english }));
   const translations = { c: { Close: 'Cerrar', 'Shut it': 'Ciérralo', 'offset {offset}': 'offset {n}', Open: null } };
   assert.deepEqual(
-    entriesOf('page.json', texts, translations).map(({ state, translation }) => [state, translation]),
+    entriesOf('stories.json', texts, translations).map(({ state, translation }) => [state, translation]),
     [['current', 'Cerrar'], ...['missing', 'broken', 'missing', 'unused'].map((state) => [state, undefined])],
   );
 });

@@ -145,7 +145,7 @@ describe('an invalid link', () => {
     ['#v1234567890.AAAA', 'damaged'],
     [`#v1.${'A'.repeat(MAX_PACKED_LENGTH + 1)}`, 'tooLong'],
   ] as const)('%j is %s', async (fragment, kind) => {
-    expect(await readLink(fragment)).toEqual({ trouble: linkProblems[kind] });
+    expect(await readLink(fragment)).toEqual({ trouble: linkProblems[kind]() });
   });
 
   it('says so when a newer page has made it', async () => {
@@ -168,7 +168,7 @@ describe('an invalid link', () => {
       // A changed link may still be readable, since its last character has unused bits. Its content must then be the
       // same.
       if ('linked' in result) expect(result.linked).toEqual(minimalContent);
-      else expect([linkProblems.damaged, linkProblems.tooLong]).toContain(result.trouble);
+      else expect([linkProblems.damaged(), linkProblems.tooLong()]).toContainEqual(result.trouble);
     }
   });
 
@@ -176,7 +176,7 @@ describe('an invalid link', () => {
     const bomb = await pack(' '.repeat(40 * 1024 * 1024));
     expect(bomb.length).toBeLessThan(MAX_PACKED_LENGTH);
     expect(await unpack(bomb)).toEqual({ error: 'tooLong' });
-    expect(await readLink(`#v1.${bomb}`)).toEqual({ trouble: linkProblems.tooLong });
+    expect(await readLink(`#v1.${bomb}`)).toEqual({ trouble: linkProblems.tooLong() });
     expect(await unpack(await pack(' '.repeat(MAX_UNPACKED_BYTES)))).toEqual({ text: ' '.repeat(MAX_UNPACKED_BYTES) });
   });
 

@@ -1,7 +1,7 @@
 // Tests how the page writes durations and ranges of offsets.
 
 import { expect, test } from 'vitest';
-import { formatDuration, offsetRange } from '../../src/text/quantity';
+import { formatDuration, offsetRange } from '../../src/text/phrases';
 
 test.each([
   [0, '0 µs'],

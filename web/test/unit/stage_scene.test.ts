@@ -22,7 +22,7 @@ import { rolePieces } from '../../src/scene/stage/role';
 import { contentsOf, stageScene } from '../../src/scene/stage/scene';
 import { isRowAbove, partitionsOnStage } from '../../src/scene/stage/selection';
 import { remainingShare } from '../../src/scene/timer';
-import { formatBytes } from '../../src/text/resources';
+import { formatBytes } from '../../src/text/quantity';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 

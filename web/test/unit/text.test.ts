@@ -3,11 +3,11 @@
 
 import { describe, expect, it } from 'vitest';
 import inspectorSource from '../../../crates/explain/src/inspector/partition.rs?raw';
-import { allTerms, definitions, findTerm, markTerms } from '../../src/text/glossary';
+import { allTerms, definitionOf, findTerm, markTerms } from '../../src/text/glossary';
 import { leftOut } from '../../src/text/left_out';
 import { storyTitle } from '../../src/text/page';
+import { formatDuration, offsetRange } from '../../src/text/phrases';
 import { problemText } from '../../src/text/problem';
-import { formatDuration, offsetRange } from '../../src/text/quantity';
 import { produceLine } from '../../src/text/story_line';
 
 const sources: Record<string, string> = import.meta.glob('../../src/{text,panel}/*.ts', {
@@ -15,7 +15,7 @@ const sources: Record<string, string> = import.meta.glob('../../src/{text,panel}
   import: 'default',
   eager: true,
 });
-const messages: Record<string, string> = import.meta.glob('../../../messages/en/*.ftl', {
+const messages: Record<string, string> = import.meta.glob('../../../messages/en/**/*.ftl', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -70,7 +70,8 @@ describe('glossary terms', () => {
 
   it('have one definition each, one or two sentences long', () => {
     expect(new Set(allTerms.map((term) => term.toLowerCase())).size).toBe(allTerms.length);
-    for (const [term, definition] of Object.entries(definitions)) {
+    for (const term of allTerms) {
+      const definition = definitionOf(term);
       expect(findTerm(term)).toBe(term);
       expect(definition, term).toMatch(/\.$/);
       expect(definition.length, term).toBeLessThan(200);
@@ -106,7 +107,8 @@ describe('glossary terms', () => {
     // Only string literals count, since users do not see identifiers.
     const texts = otherSources.flatMap(([, source]) => source.match(/'[^'\n]*'|`[^`]*`/g) ?? []);
     // Users also see the Fluent messages, without comments and ids, and the field names that the inspector shows.
-    texts.push(...Object.values(messages).flatMap((source) => source.replace(/^#.*|^[\w-]+ =/gm, '').split('\n')));
+    const otherMessages = Object.entries(messages).filter(([file]) => !file.endsWith('/glossary.ftl'));
+    texts.push(...otherMessages.flatMap(([, source]) => source.replace(/^#.*|^[\w .-]+ =/gm, '').split('\n')));
     texts.push(...(inspectorSource.match(/(?<=field\(&")[^"]+/g) ?? []));
     const found = new Set(texts.flatMap((text) => markTerms(text).flatMap(({ term }) => term ?? [])));
     expect(allTerms.filter((term) => !found.has(term))).toEqual([]);

@@ -32,6 +32,12 @@ fn read_all(folder: &Path) -> Vec<String> {
         .collect()
 }
 
+/// The Fluent files of the engine. Those in the folder `page` are the labels of the page, which has its own checks.
+fn engine_messages() -> Vec<String> {
+    let paths = fs::read_dir(repository("messages/en")).unwrap().map(|entry| entry.unwrap().path());
+    paths.filter(|path| path.is_file()).map(|path| fs::read_to_string(path).unwrap()).collect()
+}
+
 /// The variables and the other messages that a Fluent message refers to. The methods collect them from its syntax tree.
 #[derive(Default)]
 struct Needs {
@@ -154,7 +160,7 @@ fn every_message_exists_is_used_and_gets_its_arguments() {
     for source in read_all(&repository("crates/explain/src")) {
         find_calls(source.parse().unwrap(), &mut calls);
     }
-    let catalog = parse_catalog(&read_all(&repository("messages/en")));
+    let catalog = parse_catalog(&engine_messages());
     assert_eq!(problems(&catalog, &calls), [""; 0]);
 
     let embedded = Catalog::english();

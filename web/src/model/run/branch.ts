@@ -3,7 +3,7 @@
 
 import type { Timeline } from '../../engine/timeline';
 import type { ActView, Place } from '../../engine/view';
-import { pageWords } from '../../text/page';
+import { changedStoryTitle } from '../../text/page';
 
 /** Describes a story, without its text. */
 export interface StoryMetadata {
@@ -73,5 +73,5 @@ export function isWorthKeeping(
  */
 export function metadataOfChangedStory(story: StoryMetadata | null): StoryMetadata {
   if (story !== null && story.name === null) return { ...story };
-  return { name: null, title: pageWords.changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };
+  return { name: null, title: changedStoryTitle(story?.title ?? ''), summary: story?.summary ?? '' };
 }

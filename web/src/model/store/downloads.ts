@@ -1,6 +1,7 @@
 // Tells the user about downloads: a slow one gets a notice, and a failed one a message with *Try again*.
 
 import { withTimeout } from '../../engine/download';
+import { inLanguage, setLanguage, withLabels } from '../../text/language';
 import { type LazyPart, partMissing } from '../../text/problem';
 import type { Presenter } from './presenter';
 
@@ -13,7 +14,9 @@ export type Download = <T>(part: LazyPart, pending: Promise<T>, retry: () => voi
 export function downloadWithNotices(presenter: Presenter): Download {
   return async (part, pending, retry) => {
     const noticeTimer = setTimeout(() => !presenter.isClosed && presenter.set({ loadingPart: part }), NOTICE_DELAY_MS);
-    const loaded = await withTimeout(part, pending).catch(() => null);
+    const script = inLanguage(presenter.language, () => withLabels(pending));
+    const loaded = await withTimeout(part, script).catch(() => null);
+    setLanguage(presenter.language);
     clearTimeout(noticeTimer);
     if (presenter.isClosed) return null;
     const { loadingPart, problem } = presenter.state;

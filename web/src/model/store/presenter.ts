@@ -7,6 +7,7 @@ import type { EngineHost } from '../../engine/engine';
 import { captionAtPosition } from '../../engine/timeline';
 import type { Board, Place, StoryListing } from '../../engine/view';
 import { emptyViewport, type Viewport } from '../../engine/viewport';
+import { inLanguage, language } from '../../text/language';
 import { spokenMoment } from '../../text/playback';
 import type { Problem } from '../../text/problem';
 import { captionAt, focusAt, hasManyPartitions, userActSinceCaption } from '../playback/grouping';
@@ -55,6 +56,9 @@ export class Presenter {
   viewport: Viewport = { ...emptyViewport, records: 16, paginationThreshold: 40, maxFields: 8 };
   isClosed = false;
 
+  /** The language of the element, in which the state's texts are worded. */
+  readonly language = language;
+
   constructor(
     public host: EngineHost,
     private readonly redraw: (state: State) => void,
@@ -77,7 +81,7 @@ export class Presenter {
   batch<T>(work: () => T): T {
     this.#batchDepth += 1;
     try {
-      return work();
+      return inLanguage(this.language, work);
     } finally {
       this.#batchDepth -= 1;
       if (this.#batchDepth === 0 && this.#needsRedraw) this.set({});

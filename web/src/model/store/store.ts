@@ -11,6 +11,7 @@ import type { Engine, EngineHost } from '../../engine/engine';
 import type { Suggestion } from '../../engine/explain';
 import type { Place, StoryError } from '../../engine/view';
 import type { Viewport } from '../../engine/viewport';
+import { inLanguage, type Language } from '../../text/language';
 import type { Problem, ProblemText } from '../../text/problem';
 import type { Comparison } from '../playback/comparison';
 import { FREE_PLAY } from '../playback/free_play';
@@ -82,6 +83,10 @@ export class Store {
 
   get state(): State {
     return this.#presenter.state;
+  }
+
+  get language(): Language | null {
+    return this.#presenter.language;
   }
 
   get engine(): Engine {
@@ -206,6 +211,10 @@ export class Store {
   }
 
   send(intent: Intent): void {
+    inLanguage(this.language, () => this.#send(intent));
+  }
+
+  #send(intent: Intent): void {
     if (this.comparison?.handle(intent) || this.intercept?.(intent)) return;
     const { problem } = this.state;
     const retry = intent.kind === 'recover' && problem !== null && this.#presenter.retries.get(problem);

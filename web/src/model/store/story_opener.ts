@@ -3,7 +3,7 @@
 // position with its model time.
 
 import type { Place } from '../../engine/view';
-import { pageWords } from '../../text/page';
+import { pageWords } from '../../text/labels/page';
 import { FREE_PLAY, isFreePlay } from '../playback/free_play';
 import type { StoryMetadata } from '../run/branch';
 import { openingPlace } from '../run/opening_place';

@@ -10,8 +10,9 @@ import { isInternal } from '../../model/subjects/partition_name';
 import type { ClientScene, ClientsScene } from '../../scene/stage/clients';
 import type { ListedRecord, RecordLine } from '../../scene/stage/record_list';
 import type { StageScene } from '../../scene/stage/scene';
-import { boardText } from '../../text/board';
-import { stageText as text } from '../../text/stage';
+import { acksNames } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
 import { styled } from '../styled';
 import { type RenderContext, rectStyle } from './parts';
 
@@ -52,7 +53,7 @@ function sendForm(form: SendScene, partition: string, hasSeveralPartitions: bool
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)}
       @change=${() => send({ kind: 'draft', change: { acks } })} />
-    <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
+    <b>${text.acks[acksNames[acks]]}</b> <span>${boardWords.acks({ acks })}</span>
   </label>`;
   // There is no response to lose with acks=0 or without a leader.
   const expectsResponse =
@@ -60,7 +61,7 @@ function sendForm(form: SendScene, partition: string, hasSeveralPartitions: bool
   const sendAndLoseResponse = () => expectsResponse && send({ kind: 'send-record', partition, losesAnswer: true });
   // `data-live` makes the form prominent in free play (see clients.css). It is unrelated to Lit's `live`.
   return html`<div class="st-sender" ?data-live=${frame.isFreePlay} ${styled(rectStyle(form.rect))}>
-    <span class="st-sender-name">${hasSeveralPartitions ? text.producerTo(partition) : text.producer}</span>
+    <span class="st-sender-name">${hasSeveralPartitions ? text.producerTo({ partition }) : text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ kind: 'send-record', partition })}>${text.send}</button>
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!form.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}

@@ -9,27 +9,27 @@ import type { Intent, Send } from '../../model/store/intent';
 import { isInternal } from '../../model/subjects/partition_name';
 import type { ArrowScene } from '../../scene/stage/arrows';
 import type { StageScene } from '../../scene/stage/scene';
-import { linkVerbs, stageText as text } from '../../text/stage';
+import { stageWords as text } from '../../text/labels/stage';
 import { styled } from '../styled';
 import { type RenderContext, rectStyle } from './parts';
 
 export function topicControls({ layout, headings }: StageScene, { frame, send }: RenderContext): unknown {
   const topic = headings.find(({ partition }) => !isInternal(partition.name))?.partition.topic;
   if (layout.topicBar === null || topic === undefined) return nothing;
-  return html`<div class="st-topic" role="group" aria-label=${text.topic(topic)} ${styled(rectStyle(layout.topicBar))}>
+  return html`<div class="st-topic" role="group" aria-label=${text.topic({ name: topic })}
+    ${styled(rectStyle(layout.topicBar))}>
     ${topicSteppers(frame.board, topic).map((setting) => stepper(setting, send))}
   </div>`;
 }
 
 /** A button at its limit stays focusable, so that the keyboard does not lose its place. */
 function stepper({ name, value, decrease, increase }: Stepper, send: Send): TemplateResult {
-  const labels = text.steppers[name];
   const button = (symbol: string, label: string, intent: Intent | null) =>
     html`<button type="button" aria-label=${label} title=${label} aria-disabled=${intent === null}
       @click=${() => intent && send(intent)}>${symbol}</button>`;
   return html`<div class="st-stepper">
-    ${button('−', labels.less, decrease)}<span><b>${value}</b>
-      <i>${labels.unit(value)}</i></span>${button('+', labels.more, increase)}
+    ${button('−', text.stepperLess[name], decrease)}<span><b>${value}</b>
+      <i>${text.stepperUnits({ count: value })[name]}</i></span>${button('+', text.stepperMore[name], increase)}
   </div>`;
 }
 
@@ -44,8 +44,8 @@ export function linkControls({ arrows }: StageScene, { send }: RenderContext): u
     const storyLines = connectionLines(`${follower.broker.node}-${leader.broker.node}`);
     const button = (verb: keyof typeof storyLines) =>
       html`<button type="button" data-link-verb=${verb}
-        aria-label=${text.linkVerbOn(linkVerbs[verb], follower.broker.id, leader.broker.id)}
-        @click=${() => send({ kind: 'act', line: storyLines[verb] })}>${linkVerbs[verb]}</button>`;
+        aria-label=${text.linkVerbOn({ verb: text.linkVerbs[verb], from: follower.broker.id, to: leader.broker.id })}
+        @click=${() => send({ kind: 'act', line: storyLines[verb] })}>${text.linkVerbs[verb]}</button>`;
     const slowButton = linkFault === 'cut' ? nothing : button(linkFault === 'slow' ? 'heal' : 'slow');
     return html`<span class="st-link-controls" ${styled(rectStyle(controlsRect))}>
       ${slowButton}${button(linkFault === 'cut' ? 'heal' : 'cut')}

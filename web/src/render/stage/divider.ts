@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Divider } from '../../scene/stage/resources';
-import { resourceText as text } from '../../text/resources';
+import { resourceWords as text } from '../../text/labels/resource';
 import { styled } from '../styled';
 import type { RenderContext } from './parts';
 

@@ -6,7 +6,7 @@ import { isSelected } from '../../scene/frame';
 import { roundPx } from '../../scene/route';
 import * as internals from '../../scene/stage/internals';
 import type { StageScene } from '../../scene/stage/scene';
-import { internalsText as text } from '../../text/internals';
+import { internalsWords as text } from '../../text/labels/internals';
 import { styled } from '../styled';
 import { type RenderContext, rectStyle, type StageBuilder } from './parts';
 import { recycled } from './recycled';

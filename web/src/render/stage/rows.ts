@@ -13,8 +13,9 @@ import type { CellName, PanelScene } from '../../scene/stage/replica';
 import { rolePieces } from '../../scene/stage/role';
 import { type HeadingScene, noTopicLabel, type RowScene, type StageScene } from '../../scene/stage/scene';
 import type { SpanScene } from '../../scene/stage/spans';
-import { boardText } from '../../text/board';
-import { stageText as text } from '../../text/stage';
+import { recordFacts } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
 import { styled } from '../styled';
 import { type RenderContext, rectStyle } from './parts';
 import { recordNodes } from './record_nodes';
@@ -27,7 +28,7 @@ export function rows({ headings, rows, hiddenPartitions }: StageScene, context: 
   const heads = headings.map((head) => heading(head, head === headings.at(-1) ? hiddenPartitions : null, context));
   const byBroker = ({ broker }: RowScene) => broker.id;
   return html`<div role="grid" aria-label=${text.stage}>
-    <div role="row"><span role="columnheader" class="unseen">${boardText.brokers}</span>${heads}</div>
+    <div role="row"><span role="columnheader" class="unseen">${boardWords.brokers}</span>${heads}</div>
     ${repeat(rows, byBroker, (rowScene) => row(rowScene, context))}
   </div>`;
 }
@@ -46,8 +47,9 @@ function heading(scene: HeadingScene, hidden: StageScene['hiddenPartitions'], { 
 
 function moreButton({ next, count }: NonNullable<StageScene['hiddenPartitions']>, send: RenderContext['send']) {
   const open = () => send({ kind: 'open-partition', partition: next });
-  return html`<button type="button" class="st-more" title=${text.showPartition(next)}
-    @click=${open}>${text.morePartitions(count)}<span class="unseen"> ${text.showPartition(next)}</span></button>`;
+  return html`<button type="button" class="st-more" title=${text.showPartition({ name: next })}
+    @click=${open}>${text.morePartitions({ count })}<span
+      class="unseen"> ${text.showPartition({ name: next })}</span></button>`;
 }
 
 function row(scene: RowScene, context: RenderContext): TemplateResult {
@@ -55,7 +57,8 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
   const entity: Entity = { kind: 'broker', id: broker.id };
   const verb = commandButton(command, broker.node, context);
   const menuButton = html`<button type="button" class="st-others" aria-haspopup="dialog"
-    aria-label=${text.others(broker.node)} title=${text.others(broker.node)} .interaction=${{ entity }}>…</button>`;
+    aria-label=${text.others({ node: broker.node })} title=${text.others({ node: broker.node })}
+      .interaction=${{ entity }}>…</button>`;
   const emptyCell = (column: number, label: string) =>
     html`<div class="st-empty" role="gridcell"
       ${styled(rectStyle(panels[column] as Rect, card))}><span>${label}</span></div>`;
@@ -65,7 +68,7 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
       ${styled(rectStyle(header, card))}>
       <span class="st-who" role="button" tabindex="-1" aria-haspopup=${command === null ? nothing : 'dialog'}
         .interaction=${{ entity }}>
-        <span class="st-name">${boardText.broker(broker.id)}</span>
+        <span class="st-name">${boardWords.broker({ id: broker.id })}</span>
         <span class="st-state ${scene.hidesState ? 'unseen' : ''}" title=${stateLabel}>${stateLabel}</span>
       </span>
       <span class="st-verbs">${verb}${command === 'crash' ? menuButton : nothing}</span>
@@ -73,7 +76,7 @@ function row(scene: RowScene, context: RenderContext): TemplateResult {
     ${repeat(
       replicas,
       (replica, column) => replica?.partition.name ?? column,
-      (replica, column) => (replica === null ? emptyCell(column, boardText.noReplica) : panel(replica, card)),
+      (replica, column) => (replica === null ? emptyCell(column, boardWords.noReplica) : panel(replica, card)),
     )}
     ${tiles.map((placed) =>
       tile(placed.tile, rectStyle(placed.rect, card), placed.lines.join('\n'), { isFolded: true }),
@@ -89,7 +92,7 @@ export const elapsed = ({ elapsed }: StageScene): unknown =>
 export function commandButton(command: RowScene['command'], node: string, { send }: RenderContext): unknown {
   if (command === null) return nothing;
   return html`<button type="button" class="st-verb" data-verb=${command}
-    aria-label=${text.verbOn(text.verbs[command], node)}
+    aria-label=${text.verbOn({ verb: text.verbs[command], node })}
     @click=${() => send({ kind: 'act', line: `${command} ${node}` })}>${text.verbs[command]}</button>`;
 }
 
@@ -108,7 +111,7 @@ function panel(scene: PanelScene, card: Rect): TemplateResult {
   const sizes = `--h:${grid.cellHeight}px;--top:${roundPx(grid.cellsTop)}px;--digits:${roundPx(grid.fontSize)}px`;
   const record = (cell: PanelScene['records'][number]) => {
     const { view, offset, epochColor, state, isDoomed, kindLabel } = cell;
-    const facts = boardText.recordFacts(view);
+    const facts = recordFacts(view);
     const entity: Entity = { kind: 'record', ...location, offset };
     return html`<span class="st-record hw-record-stop epoch-${epochColor}" role="button" tabindex="-1"
       aria-label=${`${facts.join(', ')}, ${text.shownAs} ${cell.name} ${offset}`} data-state=${state}

@@ -4,8 +4,8 @@
 
 import type { LinkState } from '../../engine/view';
 import type { Entity } from '../../model/subjects/entity';
-import { boardText } from '../../text/board';
-import { stageText as text } from '../../text/stage';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
 import { bottom, clamp, middle, overlaps, type Point, type Rect, rectAround, right } from '../geometry';
 import { faultyLinks, linkState } from '../message';
 import { pointAlong, type Route, roundedRoute, segmentBoxes } from '../route';
@@ -65,7 +65,7 @@ export function arrowsOf(scene: BaseScene): ArrowScene[] {
     if (fetch === null || leader === undefined || leader === follower || leader.replica.role === 'offline') return [];
     const from = follower.broker;
     const to = leader.broker;
-    const label = text.fetch(fetch.offset);
+    const label = text.fetch({ offset: fetch.offset });
     const routes = arrowRoutes(scene, follower, leader, fetch.offset);
     return {
       ...routes,
@@ -78,7 +78,7 @@ export function arrowsOf(scene: BaseScene): ArrowScene[] {
       faultSymbol: faultSymbolOf(routes, follower.em),
       linkFault: linkState({ links: faultyLinks(frame) }, to.node, from.node, 'fetch'),
       entity: { kind: 'connection', from: from.node, to: to.node },
-      description: `${label}: ${boardText.connection(boardText.broker(from.id), boardText.broker(to.id))}`,
+      description: `${label}: ${boardWords.connection({ one: boardWords.broker(from), other: boardWords.broker(to) })}`,
     };
   });
 }

@@ -4,9 +4,9 @@
 
 import type { ConsumerView, ProducerView, RawClientView, SentRecordView } from '../../engine/view';
 import { FREE_PLAY_PRODUCERS } from '../../model/playback/free_play';
-import { boardText } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
 import { language } from '../../text/language';
-import { stageText as text } from '../../text/stage';
 import { englishTextOf } from '../../text/translation';
 import type { Frame } from '../frame';
 import { bottom, clamp, middle, type Point, type Rect, right, sum } from '../geometry';
@@ -243,8 +243,8 @@ export const sentSinceBegin = ({ told = [] }: Pick<ProducerView, 'told'>) =>
 function producerOf({ node, acks, latency, told = [] }: ProducerView): Client {
   const records = lists.sentRecords(told);
   const newest = records.findLast(({ isDone }) => isDone);
-  if (newest && latency !== undefined) newest.label = text.took(newest.label, latency);
-  return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records };
+  if (newest && latency !== undefined) newest.label = text.took({ result: newest.label, micros: latency });
+  return { kind: 'producer', node, name: node, lines: [boardWords.acks({ acks })], records };
 }
 
 /**
@@ -271,7 +271,8 @@ function rawProducerOf(client: RawClientView, { frame, layout }: ClientsContext)
   const lastAct = sent.at(-1)?.act;
   const firstSequence = layout.shape === 'wide' && isCaptionAbout(frame, 'sequences') && optionOf('sequence', lastAct);
   const lastBatch = firstSequence ? records.slice(-Number(optionOf('count', lastAct) ?? 1)) : [];
-  for (const [index, record] of lastBatch.entries()) record.label += ` ${text.sequence(Number(firstSequence) + index)}`;
+  for (const [index, record] of lastBatch.entries())
+    record.label += ` ${text.sequence({ number: Number(firstSequence) + index })}`;
   return records.length === 0 ? [] : [{ kind: 'producer', node: client.node, name: client.node, lines: [], records }];
 }
 
@@ -283,9 +284,9 @@ function consumerOf(consumer: ConsumerView, { frame, partitionNames }: ClientsCo
   const savedOffsets = isCaptionAbout(frame, 'saved-offsets') ? partitions.flatMap(({ saved }) => saved ?? []) : [];
   const lines = [
     records.length === 0 && node !== text.consumer ? text.consumer : '',
-    source && isCaptionAbout(frame, 'racks') ? text.readsFrom(source) : '',
-    frame.isFreePlay ? '' : text.readsNext(partitions.flatMap(({ position }) => position ?? [])),
-    ...savedOffsets.map(boardText.savedOffset),
+    source && isCaptionAbout(frame, 'racks') ? text.readsFrom({ broker: source }) : '',
+    frame.isFreePlay ? '' : text.readsNext({ positions: partitions.flatMap(({ position }) => position ?? []) }),
+    ...savedOffsets.map((offset) => boardWords.savedOffset({ offset })),
     records.length > 0 ? text.hasRead : '',
   ];
   return { kind: 'consumer', node, sourceBroker: `b${source}`, name: node, lines: lines.filter(Boolean), records };
@@ -298,7 +299,7 @@ function controllersOf({ frame, layout }: ClientsContext): Client[] {
   const altersIsr = messages.some(({ kind }) => kind.startsWith('alter-partition')) && !messages.some(isProduceRefusal);
   const isWanted = frame.idleMessages || isCaptionAbout(frame, 'controller') || altersIsr;
   return (quorum === undefined ? controllers : []).flatMap(({ node, state }) => {
-    const lines = state === 'running' ? [] : [boardText.state[state]];
+    const lines = state === 'running' ? [] : [boardWords.state[state]];
     const isShown = (isWanted && layout.shape !== 'narrow') || state !== 'running' || frame.focus.includes(node);
     return isShown ? { kind: 'controller', node, name: text.controller, lines } : [];
   });

@@ -3,7 +3,7 @@
 // the cells. `em` is the font size; all results are in px.
 
 import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
-import { stageText } from '../../text/stage';
+import { stageWords } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { clamp, type Rect, right } from '../geometry';
 import { MONO_CHAR_WIDTH } from '../text_width';
@@ -112,7 +112,7 @@ export function gridOf({ name, replicas }: PartitionView, panel: Rect, layout: S
   const isInline = cellHeight < TWO_LINES_HEIGHT;
 
   const fetchLabelWidth =
-    labelWidth(stageText.fetch(endOffset), em, { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
+    labelWidth(stageWords.fetch({ offset: endOffset }), em, { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
   const paddingAndWaitLabelWidth = (panel.width > PANEL_WIDTH.withWaitLabel * em ? 6.65 : 1.55) * em;
   const logWidth = panel.width - fetchLabelWidth - paddingAndWaitLabelWidth;
   const charWidth = MONO_CHAR_WIDTH * smallEm;

@@ -5,12 +5,15 @@
 
 import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
 import { type Entity, sameEntity } from '../../model/subjects/entity';
-import { boardText } from '../../text/board';
-import { groupText, transactionText } from '../../text/group_stage';
-import { internalsText as text } from '../../text/internals';
-import { nodeName } from '../../text/quantity';
-import { controllerRoleLabel, quorumText } from '../../text/quorum_stage';
-import { stageText } from '../../text/stage';
+import { groupLagLabel, groupStateLabel } from '../../text/group_stage';
+import { boardWords } from '../../text/labels/board';
+import { groupWords } from '../../text/labels/group';
+import { internalsWords as text } from '../../text/labels/internals';
+import { quorumWords } from '../../text/labels/quorum';
+import { stageWords } from '../../text/labels/stage';
+import { transactionWords } from '../../text/labels/transaction';
+import { nodeName } from '../../text/phrases';
+import { controllerRoleLabel } from '../../text/quorum_stage';
 import { bottom, type Rect } from '../geometry';
 import { describeMessage, faultyLinks, messageLabel } from '../message';
 import { BAND_HEIGHT } from './layout';
@@ -54,7 +57,10 @@ export function withInternals<Scene extends StageScene>(scene: Scene): Scene {
   const rows = scene.rows.map((row) => {
     const { state, metadataBehind } = row.broker;
     const isBehind = state !== 'down' && metadataBehind > 0;
-    return { ...row, stateLabel: joinDetails(row.stateLabel, isBehind && text.metadataBehind(metadataBehind)) };
+    return {
+      ...row,
+      stateLabel: joinDetails(row.stateLabel, isBehind && text.metadataBehind({ count: metadataBehind })),
+    };
   });
   const messages = scene.messages.map((message) => {
     const { view, part, recordLabels, label } = message;
@@ -69,25 +75,30 @@ export function bandOf(panel: PanelScene): BandScene {
   const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
   const lateness = behindSince === null ? 0 : frame.board.time - behindSince;
   const awaitedIds = partition.replicas.flatMap(({ counts: isAwaited, broker }) => (isAwaited ? broker : []));
-  const leaderText = replica.standing === 'leads' ? text.highWatermarkWaitsFor(awaitedIds.sort((a, b) => a - b)) : '';
+  const leaderText =
+    replica.standing === 'leads' ? text.highWatermarkWaitsFor({ ids: awaitedIds.sort((a, b) => a - b) }) : '';
   // `leaderKnows` is a follower's log end offset as its leader knows it: -1 before the first fetch, and null on a
   // leader.
   const hasLeaderHeard = leaderKnows !== null && leaderKnows >= 0;
-  const knownText = hasLeaderHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
-  const followerText = joinDetails(knownText, lateness >= MIN_LATENESS_MICROS && text.followerLag(lateness));
+  const knownText = hasLeaderHeard ? stageWords.leaderKnows({ offset: leaderKnows }) : text.notHeardYet;
+  const followerText = joinDetails(
+    knownText,
+    lateness >= MIN_LATENESS_MICROS && text.followerLag({ micros: lateness }),
+  );
   return {
     panel,
     rect: { ...panel.rect, y: bottom(panel.rect), height: BAND_HEIGHT * em },
     leaderKnowledge: leaderKnows === null ? leaderText : followerText,
-    description: leaderKnows === null ? leaderText : text.leaderKnowledge(replica.broker, leaderKnows),
+    description:
+      leaderKnows === null ? leaderText : text.leaderKnowledge({ follower: replica.broker, offset: leaderKnows }),
     knownOffsetX: hasLeaderHeard ? grid.xOf(leaderKnows) - panel.rect.x : null,
     offsets: joinDetails(
-      text.logEnd(replica.logEndOffset),
-      highWatermark !== null && boardText.highWatermark(highWatermark),
-      lastStableOffset !== null && lastStableOffset !== highWatermark && text.lastStable(lastStableOffset),
-      boardText.epoch(replica.leaderEpoch),
-      logStartOffset > 0 && text.logStart(logStartOffset),
-      replica.preferred && boardText.preferred,
+      text.logEnd({ offset: replica.logEndOffset }),
+      highWatermark !== null && boardWords.highWatermark({ offset: highWatermark }),
+      lastStableOffset !== null && lastStableOffset !== highWatermark && text.lastStable({ offset: lastStableOffset }),
+      boardWords.epoch({ epoch: replica.leaderEpoch }),
+      logStartOffset > 0 && text.logStart({ offset: logStartOffset }),
+      replica.preferred && boardWords.preferred,
     ),
   };
 }
@@ -102,14 +113,14 @@ export function stateEntriesOf({ headings, frame }: StageScene): ListEntry[] {
       const { node, active, state } = controller;
       const member = quorum?.members.find((member) => member.node === node);
       const role = quorum && member && controllerRoleLabel(controller, member, quorum);
-      const details = role ?? joinDetails(active && text.active, boardText.state[state]);
+      const details = role ?? joinDetails(active && text.active, boardWords.state[state]);
       return entry({ kind: 'controller', node }, nodeName(node), details);
     }),
     ...producers.map(producerEntry),
     ...consumers.map(consumerEntry),
     ...groups.map(groupEntry),
     ...faultyLinks(frame).map(({ from, to, state, purpose }) => {
-      const fault = text.connectionState(nodeName(from), nodeName(to), state);
+      const fault = text.connectionState({ from: nodeName(from), to: nodeName(to), state });
       return entry({ kind: 'connection', from, to }, joinDetails(fault, purpose));
     }),
   ];
@@ -118,12 +129,12 @@ export function stateEntriesOf({ headings, frame }: StageScene): ListEntry[] {
 function partitionEntry(partition: PartitionView): ListEntry {
   const { name, leader, leaderEpoch, isr, elr, minInsyncReplicas, underMinIsr, underReplicated } = partition;
   const details = joinDetails(
-    leader === null && boardText.noLeader,
-    boardText.epoch(leaderEpoch),
-    boardText.isr(isr),
-    elr.length > 0 && text.elr(elr),
-    text.minInsync(minInsyncReplicas),
-    underMinIsr ? boardText.underMinIsr : underReplicated && boardText.underReplicated,
+    leader === null && boardWords.noLeader,
+    boardWords.epoch({ epoch: leaderEpoch }),
+    boardWords.isr({ isr }),
+    elr.length > 0 && text.elr({ ids: elr }),
+    text.minInsync({ count: minInsyncReplicas }),
+    underMinIsr ? boardWords.underMinIsr : underReplicated && boardWords.underReplicated,
   );
   return entry({ kind: 'partition', name }, name, details);
 }
@@ -133,10 +144,10 @@ function metadataEntry({ brokers, controllers, quorum }: Board): ListEntry {
   const running = brokers.filter(({ state }) => state !== 'down');
   const behind = running.filter(({ metadataBehind }) => metadataBehind > 0);
   const details = joinDetails(
-    quorum && quorumText.state(quorum),
-    active && text.metadataOffset(active.metadataOffset),
+    quorum && quorumWords.state(quorum),
+    active && text.metadataOffset({ offset: active.metadataOffset }),
     active && running.length > 0 && behind.length === 0 && text.everyBrokerHasMetadata,
-    ...behind.map(({ id, metadataBehind }) => text.brokerBehind(id, metadataBehind)),
+    ...behind.map(({ id, metadataBehind }) => text.brokerBehind({ id, count: metadataBehind })),
   );
   return entry(null, text.metadata, details);
 }
@@ -146,24 +157,26 @@ function producerEntry(producer: ProducerView): ListEntry {
   // With acks=0 no broker answers; the producer only counts what it has sent.
   const counts = (['sent', 'waiting', 'inFlight', 'acknowledged', 'failed'] as const)
     .filter((count) => producer[count] > 0 && (count !== 'acknowledged' || acks !== '0'))
-    .map((count) => text[count](producer[count]));
-  const states = [state && boardText.state[state], transaction?.state && transactionText.state[transaction.state]];
-  return entry({ kind: 'producer', node }, node, joinDetails(boardText.acks(acks), ...states, ...counts));
+    .map((count) => text[count]({ count: producer[count] }));
+  const states = [state && boardWords.state[state], transaction?.state && transactionWords.state[transaction.state]];
+  return entry({ kind: 'producer', node }, node, joinDetails(boardWords.acks({ acks }), ...states, ...counts));
 }
 
 function consumerEntry({ node, state, partitions }: ConsumerView): ListEntry {
   const partitionDetails = partitions.map(({ partition, position, saved, lag }) => {
-    const committed = saved !== null && boardText.savedOffset(saved);
-    const facts = [text.position(position), committed, lag !== null && text.lag(lag)];
+    const committed = saved !== null && boardWords.savedOffset({ offset: saved });
+    const facts = [text.position({ offset: position }), committed, lag !== null && text.lag({ lag })];
     return `${partition}: ${facts.filter(Boolean).join(', ')}`;
   });
-  return entry({ kind: 'consumer', node }, node, joinDetails(state && boardText.state[state], ...partitionDetails));
+  return entry({ kind: 'consumer', node }, node, joinDetails(state && boardWords.state[state], ...partitionDetails));
 }
 
 function groupEntry(group: GroupView): ListEntry {
-  const members = groupText.members(group.members.filter(({ listed: isRegistered }) => isRegistered).length);
-  const details = joinDetails(groupText.state(group) || members, groupText.lag(group), groupText.coordinator(group));
-  return entry({ kind: 'group', name: group.name }, groupText.name(group.name), details);
+  const members = groupWords.members({
+    count: group.members.filter(({ listed: isRegistered }) => isRegistered).length,
+  });
+  const details = joinDetails(groupStateLabel(group) || members, groupLagLabel(group), groupWords.coordinator(group));
+  return entry({ kind: 'group', name: group.name }, groupWords.name({ name: group.name }), details);
 }
 
 /**
@@ -178,15 +191,20 @@ export function messageEntriesOf({ headings, frame: { board, idleMessages, selec
     const part = partOnStage(message.parts) ?? null;
     const isHidden = (message.idle && !idleMessages) || (message.parts.length > 0 && part === null);
     if (isHidden && !sameEntity(selected, entity)) return [];
-    return [entry(entity, describeMessage(message, part), message.held ? boardText.held : '')];
+    return [entry(entity, describeMessage(message, part), message.held ? boardWords.held : '')];
   });
   const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): ListEntry[] => {
     const part = partOnStage(parts);
     if (part === undefined) return [];
-    const name = boardText.parkedDescription(nodeName(from), broker, boardText.parkedRequest(kind, part.offset));
-    return [entry({ kind: 'parked', key }, name + text.waitedFor(board.time - since))];
+    const name = boardWords.parkedDescription({
+      from: nodeName(from),
+      broker,
+      what: boardWords.parkedRequest({ kind, offset: part.offset }),
+    });
+    const micros = board.time - since;
+    return [entry({ kind: 'parked', key }, micros < 1000 ? name : text.waitedFor({ request: name, micros }))];
   });
   const all = [...messages, ...parked];
   const omittedCount = all.length - MAX_LISTED;
-  return omittedCount > 0 ? [...all.slice(0, MAX_LISTED), entry(null, '', text.more(omittedCount))] : all;
+  return omittedCount > 0 ? [...all.slice(0, MAX_LISTED), entry(null, '', text.more({ count: omittedCount }))] : all;
 }

@@ -5,8 +5,8 @@
 
 import type { MessagePartView, MessageView } from '../../engine/view';
 import { apiLabel, responseError } from '../../text/api';
-import { boardText } from '../../text/board';
-import { stageText as text } from '../../text/stage';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
 import type { Frame } from '../frame';
 import { middle, right } from '../geometry';
 import { endpointsOf, type Flight, glyphOf, isProduceRefusal, isResponse, positionAt } from '../message';
@@ -192,13 +192,13 @@ function controlMessage(scene: BaseScene, message: MessageView): MessageScene[] 
   const drawn = messageScene(scene, message, message.parts[0] ?? null, null, route);
   const label = idle ? '' : (error ?? apiLabel(api, isResponse(message)));
   if (error !== null) return [{ ...drawn, glyph: 'error', label }];
-  return [{ ...drawn, label: label && message.held && isResponse(message) ? `${label} · ${boardText.held}` : label }];
+  return [{ ...drawn, label: label && message.held && isResponse(message) ? `${label} · ${boardWords.held}` : label }];
 }
 
 function heldLabel(message: MessageView): string {
   if (message.outdated) return text.oldAnswerHeld;
   if (isResponse(message)) return text.answerHeld;
-  return message.kind === 'fetch' ? text.fetchHeld : boardText.held;
+  return message.kind === 'fetch' ? text.fetchHeld : boardWords.held;
 }
 
 /**

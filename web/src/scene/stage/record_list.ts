@@ -4,8 +4,8 @@
 // mark after that.
 
 import type { ConsumerView, RecordMark, SentRecordView } from '../../engine/view';
-import { boardText } from '../../text/board';
-import { stageText as text } from '../../text/stage';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
 import { sum } from '../geometry';
 import { epochColorOf } from '../replica';
 import { fillLines, textWidth } from '../text_width';
@@ -45,7 +45,7 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
   return oldestFirst.map((record): ListedRecord => {
     const { name, epoch, result, error, mark } = record;
     const acks = acksOf?.(record);
-    const label = resultLabel(record) + (acks ? ` (${boardText.acks(acks)})` : '');
+    const label = resultLabel(record) + (acks ? ` (${boardWords.acks({ acks })})` : '');
     const isWarning = mark !== null || result === 'failed';
     const isDone = result === 'written';
     return { name, epochColor: epoch === null ? null : epochColorOf(epoch), mark, label, error, isWarning, isDone };
@@ -53,7 +53,7 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
 }
 
 function resultLabel({ result, mark, attempts }: SentRecordView): string {
-  if (mark === null) return text.told[result] + (result === 'written' && attempts > 1 ? text.onTry(attempts) : '');
+  if (mark === null) return result === 'written' && attempts > 1 ? text.writtenOnTry({ attempts }) : text.told[result];
   // A lost record reads "written, but lost". After "failed" the loss is no surprise, so the "but" is dropped.
   return `${text.told[result]}, ${mark === 'lost' && result === 'failed' ? text.lost : text.toldMark[mark]}`;
 }

@@ -6,8 +6,8 @@
 
 import type { PartitionView, RecordView } from '../../engine/view';
 import { TRUNCATED_VISIBLE_MICROS } from '../../model/run/recent_events';
-import { offsetRange } from '../../text/quantity';
-import { stageText as text } from '../../text/stage';
+import { stageWords as text } from '../../text/labels/stage';
+import { offsetRange } from '../../text/phrases';
 import { right } from '../geometry';
 import { describeReplica, epochColorOf, type RecordState, recordState } from '../replica';
 import { MONO_CHAR_WIDTH } from '../text_width';
@@ -106,7 +106,9 @@ export function panelScene(placed: PlacedReplica): PanelScene {
   const details = [
     ...spans.flatMap(({ label, labelX }) => (labelX === null ? label : [])),
     ...roleDetailsOf(placed).filter((detail) => !arrowCrossesDetail || detail !== text.membership.in),
-    ...(highWatermark !== null && (isFlagUnlabelled || isCaptionAboutFlag) ? [text.flagAt(highWatermark)] : []),
+    ...(highWatermark !== null && (isFlagUnlabelled || isCaptionAboutFlag)
+      ? [text.flagAt({ offset: highWatermark })]
+      : []),
     ...(grid.hasNotes ? [] : notes.map(({ label }) => label)),
   ];
   const shownNotes = grid.hasNotes ? (sequenceNotes(placed, records, hasTextBelow) ?? notes) : [];
@@ -170,18 +172,18 @@ function logNote(placed: PlacedReplica, highWatermarkX: number | null): Note | n
   const { frame, partition, replica, grid } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
   if (logEndOffset <= grid.firstOffset && replica.records.length > 0)
-    return noteAt(placed, [text.endsOutOfSight(logEndOffset)], grid.xOf(0));
+    return noteAt(placed, [text.endsOutOfSight({ offset: logEndOffset })], grid.xOf(0));
   if (replica.role === 'leader' && highWatermark !== null) {
     const lagging = partition.replicas.filter((peer) => peer.role === 'follower' && peer.logEndOffset < highWatermark);
     const wouldHideArrow = lagging.some(({ broker }) => isRowAbove(frame.board, replica.broker, broker));
-    const wordings = isStoryAboutFlag(placed) ? [text.flagAt(highWatermark)] : text.flag;
+    const wordings = isStoryAboutFlag(placed) ? [text.flagAt({ offset: highWatermark })] : text.flag;
     const note = highWatermarkX === null ? null : noteAt(placed, wordings, highWatermarkX);
     return note?.endsAtX && grid.hasNotes && !wouldHideArrow ? note : null;
   }
   // `leaderKnows` is the follower's log end offset as the leader knows it, or -1 before its first fetch.
   const isOutdated = leaderKnows !== null && leaderKnows >= 0 && leaderKnows !== logEndOffset;
   if (!isOutdated || frame.isFreePlay || frame.internals) return null;
-  return noteAt(placed, [text.leaderKnows(leaderKnows)], grid.xOf(leaderKnows));
+  return noteAt(placed, [text.leaderKnows({ offset: leaderKnows })], grid.xOf(leaderKnows));
 }
 
 /** While a caption is about sequence numbers, they replace the notes. A follower's warning or lag takes priority. */
@@ -190,7 +192,7 @@ function sequenceNotes({ frame, replica, grid }: PlacedReplica, records: readonl
   return records.flatMap(({ offset, sequence }) =>
     sequence === undefined
       ? []
-      : { label: text.sequence(sequence), x: grid.xOf(offset), endsAtX: false, isWarning: false },
+      : { label: text.sequence({ number: sequence }), x: grid.xOf(offset), endsAtX: false, isWarning: false },
   );
 }
 

@@ -3,10 +3,11 @@
 // broker's row. A panel is the box of one replica's log, and `em` is the font size in px.
 
 import type { BacklogView, BandwidthView, BrokerView, Question, RackView, SplitView } from '../../engine/view';
-import { boardText } from '../../text/board';
-import { nodeName } from '../../text/quantity';
-import { formatBytes, resourceText as text } from '../../text/resources';
-import { stageText } from '../../text/stage';
+import { boardWords } from '../../text/labels/board';
+import { resourceWords as text } from '../../text/labels/resource';
+import { stageWords } from '../../text/labels/stage';
+import { nodeName } from '../../text/phrases';
+import { formatBytes, roundedMicros, wholeSeconds } from '../../text/quantity';
 import type { Frame } from '../frame';
 import { bottom, clamp, freeStretches, type Rect } from '../geometry';
 import { LABEL_SAFETY, labelWidth, type StageContents } from './layout';
@@ -85,7 +86,7 @@ function rowsBelowSplit(split: SplitView, brokers: BrokerView[]): number[] {
 }
 
 export function rackDivider({ name, state, isolated, controls }: RackView): Divider {
-  const title = boardText.rack(name);
+  const title = boardWords.rack({ rack: name });
   const states = [text.rackState[state], isolated && text.isolated].filter(Boolean);
   return { rack: name, title, state: states.join(', '), controls, description: [title, ...states].join(', ') };
 }
@@ -93,7 +94,7 @@ export function rackDivider({ name, state, isolated, controls }: RackView): Divi
 function splitDivider({ sides, heal }: SplitView): Divider {
   const [firstSide = '', secondSide = ''] = sides.map((side) => side.map(nodeName).join(', '));
   const state = sides.map((side) => side.join(' ')).join(' | ');
-  const description = text.splitDescription(firstSide, secondSide);
+  const description = text.splitDescription({ one: firstSide, other: secondSide });
   return { title: text.split, state, controls: [{ command: 'heal', line: heal }], description };
 }
 
@@ -102,14 +103,17 @@ function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, ban
   const { time } = frame.board;
   const gauges = [] as Gauge[];
   if (recovery) {
-    const wordings = text.recovery(recovery.bytesLeft, recovery.endsAt - time);
+    const wordings = text.recovery({
+      bytes: formatBytes(recovery.bytesLeft),
+      micros: wholeSeconds(recovery.endsAt - time),
+    });
     gauges.push({ wordings, shares: [1 - recovery.bytesLeft / recovery.bytes], color: 'warning' });
   }
   const partitions = partitionViews(frame, partitionsOnStage(frame));
   for (const { name: partition, replicas } of partitions) {
     const { backlog, logBytes = 0 } = replicas.find((replica) => replica.broker === broker) ?? {};
     if (!backlog || state === 'down') continue;
-    const behind = (partitions.length > 1 ? `${partition}: ` : '') + text.behind(backlog.bytes);
+    const behind = (partitions.length > 1 ? `${partition}: ` : '') + text.behind({ bytes: formatBytes(backlog.bytes) });
     const wordings = [...outlookWordings(backlog, time).map((outlook) => `${behind}, ${outlook}`), behind];
     const color = backlog.outlook === 'not-catching-up' ? 'error' : 'warning';
     const question = { kind: 'backlog', partition, broker } as const;
@@ -117,13 +121,15 @@ function gaugesOf(frame: Frame, { id: broker, state, recovery, halted, disk, ban
   }
   if (disk) {
     const share = Math.min(1, disk.used / disk.capacity);
-    const wordings = (halted ? text.halted : text.disk)(text.usage(disk.used, disk.capacity));
+    const usage = text.usage({ used: formatBytes(disk.used), capacity: formatBytes(disk.capacity) });
+    const wordings = halted ? text.halted({ usage }) : [text.disk({ usage })];
     const color = share >= DISK_WARNING_SHARE ? 'warning' : 'accent';
     gauges.push({ wordings, shares: [share], color: halted ? 'error' : color, question: { kind: 'disk', broker } });
   }
   if (state === 'down') return gauges;
   const rates = [throttle?.leader, throttle?.follower].filter((rate) => typeof rate === 'number');
-  if (rates.length > 0) gauges.push({ wordings: text.throttle(Math.min(...rates)), shares: [], color: 'accent' });
+  if (rates.length > 0)
+    gauges.push({ wordings: text.throttle({ rate: formatBytes(Math.min(...rates)) }), shares: [], color: 'accent' });
   return bandwidth && !recovery ? [...gauges, bandwidthGauge(bandwidth)] : gauges;
 }
 
@@ -135,9 +141,12 @@ function outlookWordings({ outlook, rate, writeRate, endsAt, throttled, bottlene
   // A throttle limits a long average, so a few bursts can be faster. Their rate would seem to contradict the throttle's
   // gauge, so a burst gets only a wording without rates: the last of `notCatchingUp`, or `copiesInBursts`.
   const isBurst = throttled && rate > (bottleneck?.limit ?? rate);
-  if (outlook === 'not-catching-up') return text.notCatchingUp(rate, writeRate).slice(isBurst ? -1 : 0);
+  if (outlook === 'not-catching-up')
+    return text.notCatchingUp({ rate: formatBytes(rate), writes: formatBytes(writeRate) }).slice(isBurst ? -1 : 0);
   if (endsAt === null) return [];
-  return isBurst ? [stageText.copiesInBursts(endsAt - time)] : text.catchingUp(rate, endsAt - time);
+  return isBurst
+    ? [stageWords.copiesInBursts({ micros: roundedMicros(endsAt - time) })]
+    : text.catchingUp({ rate: formatBytes(rate), micros: wholeSeconds(endsAt - time) });
 }
 
 /** Shows the busiest of a broker's limited resources. */
@@ -148,8 +157,14 @@ function bandwidthGauge(bandwidth: BandwidthView): Gauge {
   });
   const load = ({ clients, copying }: (typeof limited)[number]) => clients + copying;
   const { kind, limit, clients, copying } = limited.reduce((a, b) => (load(b) > load(a) ? b : a));
-  const inUse = text.inUse(text.resources[kind], limit, Math.round(100 * copying), Math.round(100 * clients));
-  const idle = text.idle(text.resources[kind === 'disk' ? kind : 'both'], limit);
+  const percents = { replication: Math.round(100 * copying), clients: Math.round(100 * clients) };
+  const inUse = text.inUse({
+    name: text.resources[kind],
+    limit: formatBytes(limit),
+    ...percents,
+    used: percents.replication + percents.clients,
+  });
+  const idle = [text.idle({ name: text.resources[kind === 'disk' ? kind : 'both'], limit: formatBytes(limit) })];
   return { wordings: clients + copying > 0 ? inUse : idle, shares: [clients, copying], color: 'accent' };
 }
 
@@ -182,7 +197,7 @@ function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxe
     const rect = { x, y: strip.y + Math.floor(index / columns) * height, width, height };
     const label = gauge.wordings.find((wording) => fits(wording, width)) ?? gauge.wordings.at(-1) ?? '';
     const place = freeStretches(rect, arrowBoxes).find((stretch) => fits(label, stretch.width)) ?? rect;
-    const description = `${boardText.broker(broker.id)}: ${gauge.wordings[0]}`;
+    const description = `${boardWords.broker({ id: broker.id })}: ${gauge.wordings[0]}`;
     return { ...gauge, broker: broker.id, rect, label, indent: place.x - x, description };
   });
 }
@@ -191,7 +206,7 @@ function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxe
 function withRecordSize(panel: PanelScene | null): PanelScene | null {
   const [size, ...otherSizes] = new Set(panel?.records.map(({ view }) => view.size));
   if (panel === null || size === undefined || otherSizes.length > 0) return panel;
-  const details = [...splitRoleDetails(panel.roleDetails), text.sizeOfEach(formatBytes(size))];
+  const details = [...splitRoleDetails(panel.roleDetails), text.sizeOfEach({ size: formatBytes(size) })];
   return { ...panel, roleDetails: fitRoleDetails(panel, details) };
 }
 

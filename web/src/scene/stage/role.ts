@@ -3,8 +3,10 @@
 // controller lists it as leader. `replica.standing` compares the replica's own idea of its role with the controller's.
 // `em` is the font size in px.
 
-import { boardText } from '../../text/board';
-import { stageText as text } from '../../text/stage';
+import { labelFor } from '../../text/label_file';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
+import { roundedMicros } from '../../text/quantity';
 import { clamp, freeStretches, type Point, type Rect } from '../geometry';
 import { roleLabel } from '../replica';
 import type { PlacedReplica } from './grid';
@@ -26,14 +28,15 @@ const PADDING = 0.6;
 /** Text widths are estimates, so they are enlarged by these factors. */
 export const SAFETY_FACTOR = { role: 1.15, line: 1.05 };
 
-/** The words for the replica's role. If they do not fit, the part after their comma is dropped. */
+/** The words for the replica's role, or its short form if they do not fit. */
 export function roleOf({ replica, broker, rect, em }: PlacedReplica): string {
   if (replica.standing === 'leads') return text.leader;
   if (replica.standing === 'offline' && replica.named) return broker.state === 'down' ? text.stillNamed : text.named;
   const hasMissedEpoch = replica.standing === 'believes-to-lead' && replica.named;
-  const role = hasMissedEpoch ? text.leaderInOldEpoch(replica.leaderEpoch) : roleLabel(replica, broker);
+  const role = hasMissedEpoch ? text.leaderInOldEpoch({ epoch: replica.leaderEpoch }) : roleLabel(replica, broker);
   const neededWidth = labelWidth(role, em, { bold: true }) * SAFETY_FACTOR.role + (MARGIN + PADDING) * em;
-  return neededWidth < rect.width ? role : role.replace(/,.*/, '');
+  if (neededWidth < rect.width) return role;
+  return hasMissedEpoch ? text.shortRoles.leaderInOldEpoch : (labelFor(text.shortRoles, replica.standing) ?? role);
 }
 
 function membershipDetails({ partition, replica, broker: { fenced } }: PlacedReplica): string[] {
@@ -60,7 +63,7 @@ function disagreementDetails({ frame, partition, replica }: PlacedReplica): (str
   const diverges = replica.divergesAt !== null || !leader.epochs.some(({ epoch }) => epoch === lastEpoch);
   const isIgnored = replica.membership === 'in' && replica.behind > 0 && !replica.counts;
   return [
-    diverges && isCaptionAbout(frame, 'epochs') && text.lastEpoch(lastEpoch),
+    diverges && isCaptionAbout(frame, 'epochs') && text.lastEpoch({ epoch: lastEpoch }),
     isIgnored && frame.board.rulesOff.length > 0 && text.notAwaited,
   ];
 }
@@ -71,18 +74,20 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
   const linkToLeader = frame.board.links.find(({ from, to }) => from === broker.node && to === `b${partition.leader}`);
   const agreesWithController = replica.standing === 'leads' || replica.standing === 'follows';
   return [
-    replica.adding && boardText.adding,
-    replica.removing && boardText.removing,
+    replica.adding && boardWords.adding,
+    replica.removing && boardWords.removing,
     ...membershipDetails(placed),
     partition.leader === null && partition.lastKnownElr.includes(broker.id) && text.ledLast,
     partition.leader === null && partition.lastKnownElr.length > 0 && !replica.inElr && text.notEligible,
-    agreesWithController && isCaptionAbout(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
+    agreesWithController && isCaptionAbout(frame, 'epochs') && boardWords.epoch({ epoch: replica.leaderEpoch }),
     ...disagreementDetails(placed),
-    replica.preferred && isCaptionAbout(frame, 'preferred') && boardText.preferred,
-    (frame.diskLayer || isCaptionAbout(frame, 'disks')) && boardText.flushedOffset(replica.flushed),
-    broker.slowDisk > 0 && text.writeDelay(broker.slowDisk),
-    !frame.isFreePlay && linkToLeader?.delay !== undefined && text.linkDelay(linkToLeader.delay),
-    replica.logStartOffset > 0 && text.logStart(replica.logStartOffset),
+    replica.preferred && isCaptionAbout(frame, 'preferred') && boardWords.preferred,
+    (frame.diskLayer || isCaptionAbout(frame, 'disks')) && boardWords.flushedOffset({ offset: replica.flushed }),
+    broker.slowDisk > 0 && text.writeDelay({ micros: roundedMicros(broker.slowDisk) }),
+    !frame.isFreePlay &&
+      linkToLeader?.delay !== undefined &&
+      text.linkDelay({ micros: roundedMicros(linkToLeader.delay) }),
+    replica.logStartOffset > 0 && text.logStart({ offset: replica.logStartOffset }),
   ].filter((detail) => detail !== false);
 }
 

@@ -6,9 +6,11 @@
 import { captionStop } from '../../engine/timeline';
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
 import { MAX_STAGE_BROKERS } from '../../model/subjects/picture';
-import { boardText } from '../../text/board';
-import { formatDuration, nodeName } from '../../text/quantity';
-import { stageText as text } from '../../text/stage';
+import { shortPartitionName } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
+import { formatDuration, nodeName } from '../../text/phrases';
+import { roundedMicros } from '../../text/quantity';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import { brokerStateLabel } from '../replica';
@@ -122,7 +124,7 @@ export function composeStage<T extends ClientsScene>(
       if (replica === undefined) return [];
       const otherTopic = partition.topic === partitions[0]?.topic ? null : partition.topic;
       const tile = tileOf(partition, replica);
-      const name = boardText.shortPartitionName(otherTopic, partition.partition);
+      const name = shortPartitionName(otherTopic, partition.partition);
       const lines = [name, tile.role === 'follower' ? '' : tile.symbol, `${tile.logEndOffset}`];
       return { tile, rect: place.slimColumns[column] as Rect, lines };
     });
@@ -162,7 +164,7 @@ function elapsedOf({ timeline, caption, board }: Frame, { shape, body, em }: Sta
   if (shape !== 'wide' || index < 1) return null;
   const micros = (pauses[index]?.time ?? 0) - (pauses[index - 1]?.time ?? 0);
   const rect = { x: 0, y: 0, width: body.x - em, height: 2 * em };
-  return micros < MIN_ELAPSED_MICROS ? null : { rect, label: text.later(micros) };
+  return micros < MIN_ELAPSED_MICROS ? null : { rect, label: text.later({ micros: roundedMicros(micros) }) };
 }
 
 /** A partition's heading has its name and a label such as "ISR: brokers 1, 2 · too few". */
@@ -171,12 +173,12 @@ function headingOf({ frame, layout }: BaseScene, partition: PartitionView, colum
   const { em } = layout;
   const { leader, isr, underMinIsr, effectiveMinInsyncReplicas: minIsr } = partition;
   const isWarning = leader === null || underMinIsr;
-  const requirement = captionMentions(frame, 'min.insync.replicas') ? text.needs(minIsr) : '';
+  const requirement = captionMentions(frame, 'min.insync.replicas') ? text.needs({ needed: minIsr }) : '';
   // The label has a long, a medium and a short form, each with its own remark. An empty ISR always gets the medium one.
-  const [long, medium, short] = text.isr(isr.toSorted((a, b) => a - b));
-  const remarks = underMinIsr ? text.tooFew(minIsr) : [requirement, requirement, ''];
+  const [long, medium, short] = text.isr({ ids: isr.toSorted((a, b) => a - b) });
+  const remarks = underMinIsr ? text.tooFew({ needed: minIsr }) : [requirement, requirement, ''];
   const wordings = [long, medium, short].map((members, index) => {
-    const remark = leader === null ? boardText.noLeader : remarks[index];
+    const remark = leader === null ? boardWords.noLeader : remarks[index];
     return [isr.length === 0 ? medium : members, remark].filter(Boolean).join(' · ');
   });
   const padding = (hiddenCount > 0 ? HEADING_PADDING_WITH_BUTTON : HEADING_PADDING) * em;

@@ -3,7 +3,8 @@
 // size in px.
 
 import type { RecordView } from '../../engine/view';
-import { stageText as text } from '../../text/stage';
+import { stageWords as text } from '../../text/labels/stage';
+import { abbreviatedList } from '../../text/quantity';
 import { right } from '../geometry';
 import { consumerPositionsOn } from '../replica';
 import type { PlacedReplica } from './grid';
@@ -39,7 +40,7 @@ const ROLE_AND_LABEL_HEIGHT = 3.1;
 const FLAG_WIDTH = 0.27;
 
 /** The runs of consecutive records that are lost, duplicated or reordered. */
-function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof text.span): OffsetRange[] {
+function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof ReturnType<typeof text.span>): OffsetRange[] {
   const records = kind === 'lost' ? (partition.lost ?? []) : replica.records.filter(({ mark }) => mark === kind);
   const runs: Pick<RecordView, 'name' | 'offset'>[][] = [];
   for (const record of records) {
@@ -50,9 +51,16 @@ function faultyRanges({ partition, replica }: PlacedReplica, kind: keyof typeof 
   return runs.map((run) => {
     const names = [...new Set(run.map(({ name = '' }) => name))];
     const from = run[0]?.offset ?? 0;
-    const label = text.span[kind](names);
+    const label = text.span({ names: abbreviatedList(names) })[kind];
     const isReused = kind === 'lost' && from < replica.logEndOffset;
-    if (isReused) return { kind: 'reused', label: text.reused(names, from), shortLabel: label, from, to: from };
+    if (isReused)
+      return {
+        kind: 'reused',
+        label: text.reused({ names: abbreviatedList(names), offset: from }),
+        shortLabel: label,
+        from,
+        to: from,
+      };
     return { kind, label, from, to: (run.at(-1)?.offset ?? 0) + 1 };
   });
 }
@@ -71,10 +79,20 @@ function rangesOf(placed: PlacedReplica): OffsetRange[] {
   // space.
   if (slowest && highWatermark !== null && slowest.position < highWatermark && replica.holder === undefined) {
     const { node, position } = slowest;
-    ranges.push({ kind: 'lag', label: text.lag(node, highWatermark - position), from: position, to: highWatermark });
+    ranges.push({
+      kind: 'lag',
+      label: text.lag({ node, records: highWatermark - position }),
+      from: position,
+      to: highWatermark,
+    });
   }
   if (behind > 0 && replica.divergesAt === null && replica.role !== 'offline')
-    ranges.push({ kind: 'behind', label: text.behind(behind), from: logEndOffset, to: logEndOffset + behind });
+    ranges.push({
+      kind: 'behind',
+      label: text.behind({ records: behind }),
+      from: logEndOffset,
+      to: logEndOffset + behind,
+    });
   return ranges;
 }
 

@@ -3,15 +3,17 @@
 // the ISR. A panel is the box of one replica's log, and a cell the box of one record. `em` is the font size in px.
 
 import type { Entity } from '../../model/subjects/entity';
-import { boardText } from '../../text/board';
-import { nodeName } from '../../text/quantity';
-import { stageText as text } from '../../text/stage';
+import { boardWords } from '../../text/labels/board';
+import { stageWords as text } from '../../text/labels/stage';
+import { nodeName } from '../../text/phrases';
 import { bottom, middle, overlaps, type Point, type Rect, right } from '../geometry';
 import { lagCountdown, sessionCountdown } from '../timer';
 import { type BaseScene, cellRect } from './base_scene';
 import { labelWidth } from './layout';
 import type { PanelScene } from './replica';
 import { SAFETY_FACTOR } from './role';
+
+type Countdown = 'session' | 'lagTime' | 'seconds';
 
 /** A ring that empties between the times `since` and `until`. */
 export interface WaitScene extends Point {
@@ -21,7 +23,10 @@ export interface WaitScene extends Point {
   radius: number;
   since: number;
   until: number;
+  /** For a timer, its widest label. */
   label: string;
+  /** The message that labels a timer with the seconds that are left. */
+  countdown?: Countdown;
   description: string;
 }
 
@@ -35,21 +40,23 @@ const FETCH_RADIUS_RANGE = 0.26;
 const CORNER_INSET = 3.8;
 /** In em: the gap that a timer in a corner needs between role and arrows. */
 const MIN_GAP_BEFORE_ARROWS = 3.4;
-const WIDEST_SECONDS = '00 s';
+const WIDEST_SECONDS = { seconds: '00' };
 
 export const waitsOf = (scene: BaseScene, arrowBoxes: readonly Rect[]): WaitScene[] =>
   scene.panels.flatMap((panel) => [...parkedRingsIn(scene, panel, arrowBoxes), ...timerRingIn(scene, panel)]);
 
 /** A timer's label ends with the seconds that are left at this time. */
-export function waitLabel({ kind, label, until }: Pick<WaitScene, 'kind' | 'label' | 'until'>, time: number): string {
-  if (label === text.lagTime && time >= until) return text.lagTimeOver;
-  return kind === 'timer' ? `${label} ${text.seconds(until - time)}` : label;
+export function waitLabel(wait: Pick<WaitScene, 'countdown' | 'label' | 'until'>, time: number): string {
+  const { countdown, label, until } = wait;
+  if (countdown === undefined) return label;
+  if (countdown === 'lagTime' && time >= until) return text.lagTimeOver;
+  return text[countdown]({ seconds: Math.max(0, Math.ceil((until - time) / 1e6)) });
 }
 
 /** The box around each timer's ring and label. */
 export const timerBoxes = (waits: readonly WaitScene[], em: number): Rect[] =>
   waits.flatMap(({ kind, x, y, radius, label }) => {
-    const width = 2 * radius + em + labelWidth(`${label} ${WIDEST_SECONDS}`, em);
+    const width = 2 * radius + em + labelWidth(label, em);
     return kind === 'timer' ? { x: x - radius, y: y - radius, width, height: 2 * radius } : [];
   });
 
@@ -82,8 +89,12 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
   return requests.map((request): WaitScene => {
     const { key, since, until, from, kind, offset } = request;
     const cell = cellRect(panel, offset);
-    const parkedText = boardText.parkedDescription(nodeName(from), broker.id, boardText.parkedRequest(kind, offset));
-    const description = `${parkedText}, ${boardText.timeLeft(until - board.time)}`;
+    const parkedText = boardWords.parkedDescription({
+      from: nodeName(from),
+      broker: broker.id,
+      what: boardWords.parkedRequest({ kind, offset }),
+    });
+    const description = `${parkedText}, ${boardWords.timeLeft({ micros: until - board.time })}`;
     const entity = { kind: 'parked', key } as const;
     const wait = { key: `${key}|${partition.name}`, entity, since, until, description };
     if (kind === 'produce') {
@@ -98,7 +109,7 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
       return { ...wait, kind, x: cell.x - 0.3 * em, y, radius: 0.4 * em, label };
     }
     const index = fetches.indexOf(request);
-    const label = text.fetchesWait(fetches.length);
+    const label = text.fetchesWait({ count: fetches.length });
     const radius = cell.height * (OUTER_FETCH_RADIUS - (FETCH_RADIUS_RANGE * index) / Math.max(2, fetches.length));
     const hasLabel = index === 0 && isRightFree && fitsAt(label, right(cell), panel);
     return { ...wait, kind: 'fetch', ...middle(cell), radius, label: hasLabel ? label : '' };
@@ -112,31 +123,35 @@ function parkedRingsIn({ frame, layout }: BaseScene, panel: PanelScene, arrowBox
 function timerRingIn({ frame: { board }, panels }: BaseScene, panel: PanelScene): WaitScene[] {
   const { broker, replica, partition } = panel;
   const session = sessionCountdown(board, broker);
-  const countdown = session ?? lagCountdown(board, replica);
-  if (countdown === null || (session && panels.find((peer) => peer.broker === broker) !== panel)) return [];
-  const label = session ? text.session : text.lagTime;
+  const times = session ?? lagCountdown(board, replica);
+  if (times === null || (session && panels.find((peer) => peer.broker === broker) !== panel)) return [];
+  const countdown = session ? 'session' : 'lagTime';
   const entity = { kind: 'replica', partition: partition.name, broker: broker.id } as const;
-  const description =
-    `${boardText.broker(broker.id)}: ` + `${waitLabel({ kind: 'timer', label, ...countdown }, board.time)}`;
+  const timeLeft = waitLabel({ countdown, label: '', ...times }, board.time);
+  const description = `${boardWords.broker({ id: broker.id })}: ${timeLeft}`;
   const key = `timer|${broker.node}|${partition.name}`;
-  return [{ key, kind: 'timer', entity, description, ...countdown, ...placeTimer(panel, label) }];
+  return [{ key, kind: 'timer', entity, description, ...times, ...placeTimer(panel, countdown) }];
 }
 
 /** Tries the places for a timer in turn: with its label after the log or after the role, then without it. */
-function placeTimer(panel: PanelScene, label: string): Pick<WaitScene, 'x' | 'y' | 'radius' | 'label'> {
+function placeTimer(
+  panel: PanelScene,
+  countdown: Countdown,
+): Pick<WaitScene, 'x' | 'y' | 'radius' | 'label' | 'countdown'> {
   const { replica, grid, rect, em } = panel;
   const cell = cellRect(panel, replica.logEndOffset);
-  const widestLabel = `${label} ${WIDEST_SECONDS}`;
+  const withWords = { countdown, label: text[countdown](WIDEST_SECONDS) };
+  const bare = { countdown: 'seconds', label: text.seconds(WIDEST_SECONDS) } as const;
   // The timer follows an offline replica's truncated records, or else `detourX`, where the arrows pass.
   const logEndX = replica.role === 'offline' ? cell.x + panel.truncatedRecords.length * cell.width : grid.detourX;
   const afterLog = { x: logEndX + 1.7 * em, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) };
-  if (fitsAt(widestLabel, afterLog.x + em, panel)) return { ...afterLog, label };
+  if (fitsAt(withWords.label, afterLog.x + em, panel)) return { ...afterLog, ...withWords };
   const roleWidth = labelWidth(panel.role + panel.roleDetails, em) * SAFETY_FACTOR.role;
   const afterRole = { x: rect.x + roleWidth + 2 * em, y: rect.y + em, radius: 0.5 * em };
-  if (afterRole.x + labelWidth(widestLabel, em) + em < cell.x) return { ...afterRole, label };
-  if (fitsAt(WIDEST_SECONDS, afterLog.x + em, panel)) return { ...afterLog, label: '' };
+  if (afterRole.x + labelWidth(withWords.label, em) + em < cell.x) return { ...afterRole, ...withWords };
+  if (fitsAt(bare.label, afterLog.x + em, panel)) return { ...afterLog, ...bare };
   // The last choice is a corner left of where arrows pass: the upper one, or the lower one if the role is in the way.
   const fitsBeforeArrows = replica.role === 'follower' && grid.detourX > afterRole.x + MIN_GAP_BEFORE_ARROWS * em;
   const x = (fitsBeforeArrows ? grid.detourX : right(rect)) - CORNER_INSET * em;
-  return { ...afterRole, x, y: x > afterRole.x + 0.4 * em ? afterRole.y : bottom(rect) - em, label: '' };
+  return { ...afterRole, x, y: x > afterRole.x + 0.4 * em ? afterRole.y : bottom(rect) - em, ...bare };
 }

@@ -6,8 +6,8 @@ import { emptyViewport } from '../../engine/viewport';
 import { type Comparison, placeAtTime } from '../../model/playback/comparison';
 import type { ShownRun, State } from '../../model/store/state';
 import { frameOf } from '../../scene/frame';
+import { pictureWords } from '../../text/labels/picture';
 import { say } from '../../text/messages';
-import { pictureWords } from '../../text/picture';
 import { type Camera, frameWithRecords } from './camera';
 
 export function comparisonCamera(comparison: Comparison, pageState: State, storyTitle: string): Camera {
@@ -20,7 +20,11 @@ export function comparisonCamera(comparison: Comparison, pageState: State, story
     const sideAtTime = () =>
       comparison.shownRunAt(sides.indexOf(side), time, side.viewport, state.shownRun as ShownRun);
     const frame = { ...frameWithRecords(side, () => frameOf(state, sideAtTime())), animates };
-    const label = { headline: say(side.label), text: pictureWords.outcome(say(side.outcome)), isWarning: side.harmed };
+    const label = {
+      headline: say(side.label),
+      text: pictureWords.outcome({ outcome: say(side.outcome) }),
+      isWarning: side.harmed,
+    };
     return { frame, hasOverview: false, label };
   };
   return {

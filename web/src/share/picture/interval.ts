@@ -3,8 +3,8 @@
 // real playing time.
 
 import { pointAt, wallMsAt } from '../../model/playback/schedule';
-import { pictureLimits } from '../../text/picture';
-import { shortenedWaitNote } from '../../text/playback';
+import { pictureLimitWords } from '../../text/labels/picture_limit';
+import { playbackWords } from '../../text/labels/playback';
 import type { Camera, Interval } from './camera';
 import type { Shot } from './picture';
 
@@ -19,7 +19,7 @@ export type AnimationFrames = ReturnType<typeof captureAnimation>;
 
 export function captureStoryboard(camera: Camera, interval: Interval): Shot[] {
   const places = camera.stills(interval, MAX_STILLS);
-  if (places.length > MAX_STILLS) throw new RangeError(pictureLimits.tooManyCaptions(MAX_STILLS));
+  if (places.length > MAX_STILLS) throw new RangeError(pictureLimitWords.tooManyCaptions({ most: MAX_STILLS }));
   return places.map((place) => camera.shot(place));
 }
 
@@ -30,7 +30,7 @@ export function captureAnimation(camera: Camera, { from, to }: Interval, speed: 
   const durationMs = Math.max(0, wallMsAt(schedule, to, 'leaving') - startMs) / speed;
   const count = Math.ceil(durationMs / FRAME_MS) + 1;
   const seconds = Math.ceil((count * FRAME_MS + LAST_FRAME_MS) / 1000);
-  if (seconds > MAX_SECONDS) throw new RangeError(pictureLimits.gifTooLong(seconds, MAX_SECONDS));
+  if (seconds > MAX_SECONDS) throw new RangeError(pictureLimitWords.gifTooLong({ seconds, most: MAX_SECONDS }));
   const shotAt = (index: number): Shot => {
     const point = pointAt(schedule, startMs + index * FRAME_MS * speed);
     if (point === undefined || index === count - 1) return camera.shot(to);
@@ -40,7 +40,11 @@ export function captureAnimation(camera: Camera, { from, to }: Interval, speed: 
     if (segment.mode !== 'skip') return shot;
     const panes = shot.panes.map((pane) => ({ ...pane, frame: { ...pane.frame, skipsWait: true } }));
     const isBackwards = false;
-    return { ...shot, panes, note: shortenedWaitNote(segment.to.time - segment.from.time, isBackwards) };
+    return {
+      ...shot,
+      panes,
+      note: playbackWords.shortenedWait({ micros: segment.to.time - segment.from.time, isBackwards }),
+    };
   };
   return { seconds, count, shotAt };
 }

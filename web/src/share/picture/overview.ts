@@ -7,8 +7,8 @@ import { emptyViewport } from '../../engine/viewport';
 import { middle, type Rect } from '../../scene/geometry';
 import { healthMapPaths, overviewScene, tileLabel } from '../../scene/overview';
 import type { TileScene } from '../../scene/tile';
-import { boardText } from '../../text/board';
-import { overviewText } from '../../text/overview';
+import { boardWords } from '../../text/labels/board';
+import { topicSummary } from '../../text/overview';
 import { inset, type Pen, translation } from './pen';
 
 /** Sizes in px. */
@@ -31,7 +31,7 @@ export function drawHealthMaps(pen: Pen, { topics }: Board, width: number): numb
     const paths = healthMapPaths(topic, cellsPerLine, MAP_CELL);
     const { w: healthy, u: underReplicated, m: underMinIsr, n: leaderless } = paths;
     pen.text(topic.name, rowPart(0, y, width / 2), TOPIC_STYLE);
-    pen.text(overviewText.topicSummary(topic), rowPart(width / 2, y, width / 2), { anchor: 'end', size: FONT_SIZE });
+    pen.text(topicSummary(topic), rowPart(width / 2, y, width / 2), { anchor: 'end', size: FONT_SIZE });
     const transform = translation({ x: 0, y: y + ROW_HEIGHT });
     const degraded = underReplicated + underMinIsr;
     pen.path(healthy, { fill: 'epoch-0', opacity: 0.3 }, { transform });
@@ -58,7 +58,7 @@ export function drawTileGrid(pen: Pen, board: Board, width: number): number {
   }
   let y = 2 * ROW_HEIGHT;
   for (const { broker, stateLabel, tiles } of rows) {
-    const name = `${boardText.broker(broker.id)} ${stateLabel}`.trim();
+    const name = `${boardWords.broker({ id: broker.id })} ${stateLabel}`.trim();
     pen.text(name, rowPart(0, y, NAMES_WIDTH), { size: FONT_SIZE, colour: stateLabel ? 'warning' : 'ink' });
     for (const { column, tile } of tiles)
       drawTile(pen, tile, cell(column, y), [tileLabel(tile, columnWidth / FONT_SIZE)]);

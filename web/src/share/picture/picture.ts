@@ -3,7 +3,7 @@
 // Lengths are in px.
 
 import type { Frame } from '../../scene/frame';
-import { pictureWords } from '../../text/picture';
+import { pictureWords } from '../../text/labels/picture';
 import { element } from './markup';
 import { drawHealthMaps, drawTileGrid } from './overview';
 import { fontFamily, type Theme } from './palette';
@@ -59,7 +59,10 @@ export function renderPicture(shots: readonly Shot[], theme: Theme, sizes = comm
     if (index > 0) pen.box({ x: 0, y, width, height: 1 }, 'square', { fill: 'wire' });
     return pen.group(translation({ x: MARGIN, y: y + MARGIN }), () => drawShot(pen, shot, sizes));
   });
-  const title = pictureWords.title(storyTitle, panes[0]?.frame.time ?? 0, caption?.headline ?? null);
+  const moment = { story: storyTitle, time: panes[0]?.frame.time ?? 0 };
+  const title = caption
+    ? pictureWords.titleWithHeadline({ ...moment, headline: caption.headline })
+    : pictureWords.title(moment);
   const metadata = [element('title', {}, title), element('desc', {}, sentences.filter(Boolean).join(' '))];
   const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${width} ${height}`, width, height, role: 'img' };
   const { markup } = element('svg', { ...root, 'font-family': fontFamily('font') }, ...metadata, ...pen.shapes);
@@ -76,12 +79,18 @@ function drawShot(pen: Pen, { storyTitle, caption, panes, note = '' }: Shot, siz
     const x = column * (paneWidth + PANE_GAP);
     pen.group(translation({ x, y: sizes.caption }), () => drawPaneHeader(pen, pane, paneWidth));
     const aboutStage = pen.group(translation({ x, y: stageTop }), () => drawStage(pen, frame, paneWidth, sizes.stage));
-    const clusterSize = pictureWords.clusterSize(frame.board.partitionCount, frame.board.brokers.length);
+    const clusterSize = pictureWords.clusterSize({
+      partitions: frame.board.partitionCount,
+      brokers: frame.board.brokers.length,
+    });
     return [label?.headline, label?.text, hasOverview && clusterSize, ...aboutStage];
   });
   const footer = { x: 0, y: stageTop + sizes.stage, width, height: FOOTER_HEIGHT };
   const title = truncate(storyTitle, MAX_TITLE_SHARE * width, FONT_SIZES.footer);
-  pen.text(pictureWords.footer(title, panes[0]?.frame.time ?? 0), footer, { anchor: 'end', size: FONT_SIZES.footer });
+  pen.text(pictureWords.footer({ story: title, time: panes[0]?.frame.time ?? 0 }), footer, {
+    anchor: 'end',
+    size: FONT_SIZES.footer,
+  });
   pen.text(note, footer, { colour: 'accent' });
   return [caption?.headline, caption?.text, ...paneSentences];
 }

@@ -2,7 +2,7 @@
 // their own rasteriser.
 
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
-import { pictureLimits } from '../../text/picture';
+import { pictureLimitWords } from '../../text/labels/picture_limit';
 import { EPOCH_COLOUR_COUNT } from '../../tokens/tokens';
 import { type AnimationFrames, FRAME_MS, LAST_FRAME_MS } from './interval';
 import { hexColour, rgbOf, type Theme } from './palette';
@@ -17,7 +17,8 @@ const MAX_GIF_PIXELS = 4e6;
 const CAPTURE_SHARE = 0.1;
 
 function checkSize({ width, height }: Picture, maxPixels: number): void {
-  if (width * height > maxPixels) throw new RangeError(pictureLimits.tooManyPixels(width, height, maxPixels / 1e6));
+  if (width * height > maxPixels)
+    throw new RangeError(pictureLimitWords.tooManyPixels({ width, height, millions: maxPixels / 1e6 }));
 }
 
 /** Twice the size of the SVG, for dense screens, unless that is too large. */

@@ -9,7 +9,7 @@ import { cellRect } from '../../scene/stage/base_scene';
 import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replica';
 import { rolePieces } from '../../scene/stage/role';
 import { type HeadingScene, noTopicLabel, type RowScene } from '../../scene/stage/scene';
-import { boardText } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
 import { DOOMED_RECORD, DOWN_CARD, drawFlag, drawHatching, drawProcessLabel, FLAG_RISE, recordStyle } from './figures';
 import { drawTile } from './overview';
 import { HIGHLIGHT, inset, LINE_HEIGHT, type Pen, rotation, TEXT_HEIGHT, type TextLine } from './pen';
@@ -43,12 +43,16 @@ export function drawRow(pen: Pen, row: RowScene): void {
   const fittingLines = Math.floor((header.height - LINE_HEIGHT * pen.em - pen.gap) / (LINE_HEIGHT * pen.small));
   const maxLines = Math.max(1, Math.min(MAX_STATE_LINES, fittingLines));
   const stateLines = wrapLines(stateLabel, header.width - pen.em, pen.small, {}, maxLines);
-  const process = { name: { text: boardText.broker(broker.id) }, isRunning: broker.state === 'running', isHighlighted };
+  const process = {
+    name: { text: boardWords.broker({ id: broker.id }) },
+    isRunning: broker.state === 'running',
+    isHighlighted,
+  };
   drawProcessLabel(pen, header, process, ...stateLines.map((text) => ({ text, colour: 'warning' })));
   for (const [column, rect] of panels.entries()) {
     const panel = replicas[column];
     if (panel) drawLog(pen, panel);
-    else pen.text(replicas.length > 0 ? boardText.noReplica : noTopicLabel(broker), rect, { anchor: 'middle' });
+    else pen.text(replicas.length > 0 ? boardWords.noReplica : noTopicLabel(broker), rect, { anchor: 'middle' });
   }
   for (const { tile, rect, lines } of tiles) drawTile(pen, tile, rect, lines);
 }

@@ -9,7 +9,7 @@ import { extendedContents, extendedScene } from '../../scene/stage/extended/scen
 import { heightsFor, type StageContents, stageLayout } from '../../scene/stage/layout';
 import { type ResourceScene, resourcesOf, withResourceSpace, withResources } from '../../scene/stage/resources';
 import { contentsOf, stageScene } from '../../scene/stage/scene';
-import { boardText } from '../../text/board';
+import { boardWords } from '../../text/labels/board';
 import { drawClient, drawController } from './clients';
 import { drawDivider, drawGauge, drawGroup, drawMarks, drawQuorum } from './extended';
 import { Pen } from './pen';
@@ -89,7 +89,9 @@ export function drawStage(picturePen: Pen, pageFrame: Frame, width: number, heig
 
 function describeStage({ rows, headings, dividers, gauges }: ResourceScene): string[] {
   return [
-    ...rows.flatMap(({ broker, stateLabel }) => (stateLabel ? `${boardText.broker(broker.id)}: ${stateLabel}.` : [])),
+    ...rows.flatMap(({ broker, stateLabel }) =>
+      stateLabel ? `${boardWords.broker({ id: broker.id })}: ${stateLabel}.` : [],
+    ),
     ...headings.flatMap(({ partition, isrLabel }, column) => [
       `${partition.name}: ${isrLabel}.`,
       ...rows.flatMap(({ replicas }) => replicas[column]?.description ?? []),

@@ -9,7 +9,8 @@ import { isSelected } from '../../../scene/frame';
 import type { GroupScene } from '../../../scene/stage/extended/groups';
 import type { MarkScene } from '../../../scene/stage/extended/marks';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
-import { groupText, transactionText } from '../../../text/group_stage';
+import { groupWords } from '../../../text/labels/group';
+import { transactionWords } from '../../../text/labels/transaction';
 import { styled } from '../../styled';
 import { type RenderContext, rectStyle } from '../parts';
 import { why } from './quorum';
@@ -23,7 +24,7 @@ export function groups(scene: ExtendedScene, context: RenderContext): unknown {
         <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing}
           ?data-selected=${isSelected(frame, entity)} .interaction=${{ entity }}>${title}</b>
         <span class="st-lag">${lag}
-          ${question === undefined ? nothing : why(question, groupText.whyLag(name), context)}</span>
+          ${question === undefined ? nothing : why(question, groupWords.whyLag({ name }), context)}</span>
         <span class="st-group-status"
           ?data-warns=${isWarning}>${status.map((line) => html`<span>${line}</span> `)}</span>
       </div>
@@ -31,7 +32,7 @@ export function groups(scene: ExtendedScene, context: RenderContext): unknown {
         addButton === null
           ? nothing
           : html`<button type="button" class="st-add" ${styled(rectStyle(addButton.rect, card))}
-            @click=${() => send({ kind: 'act', line: addButton.lines })}>${groupText.addMember}</button>`
+            @click=${() => send({ kind: 'act', line: addButton.lines })}>${groupWords.addMember}</button>`
       }
     </div>`;
   };
@@ -51,8 +52,9 @@ export function transactionButtons({ buttons }: ExtendedScene, { send }: RenderC
   return buttons.map(
     ({ node, verbs, rect }) =>
       html`<div class="st-buttons" ${styled(rectStyle(rect))}>${verbs.map((verb) => {
-        const label = transactionText.buttons[verb];
-        return html`<button type="button" class="st-verb" aria-label=${transactionText.buttonLabel(label, node)}
+        const label = transactionWords.buttons[verb];
+        return html`<button type="button" class="st-verb"
+          aria-label=${transactionWords.buttonLabel({ verb: label, node })}
           @click=${() => send({ kind: 'act', line: `transaction ${verb} ${node}` })}>${label}</button>`;
       })}</div>`,
   );

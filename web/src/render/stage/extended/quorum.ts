@@ -9,8 +9,8 @@ import { isSelected } from '../../../scene/frame';
 import { right } from '../../../scene/geometry';
 import type { BatchScene, VoterScene } from '../../../scene/stage/extended/quorum';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
-import { quorumText as text } from '../../../text/quorum_stage';
-import { stageText } from '../../../text/stage';
+import { quorumWords as text } from '../../../text/labels/quorum';
+import { stageWords } from '../../../text/labels/stage';
 import { styled } from '../../styled';
 import { type RenderContext, rectStyle } from '../parts';
 import { commandButton } from '../rows';
@@ -20,7 +20,7 @@ const HIGH_WATERMARK_GAP_PX = 2;
 
 export const why = (question: Question, label: string, { send }: RenderContext) =>
   html`<button type="button" class="st-why" aria-label=${label}
-    @click=${() => send({ kind: 'ask', question })}>${stageText.why}</button>`;
+    @click=${() => send({ kind: 'ask', question })}>${stageWords.why}</button>`;
 
 export function quorum({ quorum, quorumArrows, layout }: ExtendedScene, context: RenderContext): unknown {
   if (quorum === null) return nothing;

@@ -2,8 +2,8 @@
 // transactional producer. `em` is the font size in px, and `body` the area of the brokers' rows.
 
 import type { Board, TransactionView } from '../../../engine/view';
-import { boardText } from '../../../text/board';
-import { transactionText as text } from '../../../text/group_stage';
+import { boardWords } from '../../../text/labels/board';
+import { transactionWords as text } from '../../../text/labels/transaction';
 import { bottom, type Rect } from '../../geometry';
 import { type Client, type ClientsContext, type ClientsScene, clientsScene } from '../clients';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
@@ -62,7 +62,7 @@ function withState({ producers, consumers }: Board, client: Client): Client {
   const producer = producers.find(({ node }) => node === client.node);
   const consumer = consumers.find(({ node }) => node === client.node);
   const state = (producer ?? consumer)?.state;
-  if (state !== undefined) return { ...client, lines: [boardText.state[state]], variant: 'down' };
+  if (state !== undefined) return { ...client, lines: [boardWords.state[state]], variant: 'down' };
   if (consumer?.isolation === 'read_committed')
     return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
   const transaction = producer?.transaction;

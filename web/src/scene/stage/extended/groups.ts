@@ -3,7 +3,8 @@
 
 import type { Board, GroupView, Question } from '../../../engine/view';
 import { addMemberLines } from '../../../model/new_clients';
-import { memberLines, groupText as text } from '../../../text/group_stage';
+import { groupLagLabel, groupStateLabel, memberLines } from '../../../text/group_stage';
+import { groupWords as text } from '../../../text/labels/group';
 import type { Frame } from '../../frame';
 import { bottom, clamp, type Rect, right } from '../../geometry';
 import type { ClientScene } from '../clients';
@@ -61,15 +62,16 @@ export function groupScenes(frame: Frame, { body, em, quorumWidth, width, shape 
     y = bottom(places.card) + GAP * em;
     const hiddenMemberCount = group.members.length - places.members.length;
     const epoch = isAnyCaptionAbout(frame, 'generation') ? text.epochLabel(group) : '';
-    const detail = text.state(group) || (hiddenMemberCount > 0 ? text.moreMembers(hiddenMemberCount) : epoch);
+    const detail =
+      groupStateLabel(group) || (hiddenMemberCount > 0 ? text.moreMembers({ count: hiddenMemberCount }) : epoch);
     return {
       ...places,
       group,
-      title: text.name(group.name),
-      lag: text.lag(group),
+      title: text.name({ name: group.name }),
+      lag: groupLagLabel(group),
       question: frame.canAct ? lagQuestion(group) : undefined,
       status: [text.coordinator(group), detail].filter(Boolean),
-      isWarning: group.coordinator === null || text.state(group) !== '',
+      isWarning: group.coordinator === null || groupStateLabel(group) !== '',
     };
   });
 }

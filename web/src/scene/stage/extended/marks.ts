@@ -3,8 +3,9 @@
 // stable offset.
 
 import type { Question } from '../../../engine/view';
-import { groupText, transactionText } from '../../../text/group_stage';
-import { stageText } from '../../../text/stage';
+import { lastStableLabels } from '../../../text/group_stage';
+import { groupWords } from '../../../text/labels/group';
+import { stageWords } from '../../../text/labels/stage';
 import { bottom, clamp, type Rect, right } from '../../geometry';
 import { consumerPositionsOn } from '../../replica';
 import { cellRect } from '../base_scene';
@@ -50,7 +51,7 @@ const EDGE_GAP_PX = 4;
 function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCount: number): MarkRequest[] {
   const positions = consumerPositionsOn(board, partition, replica).map(({ node, position: offset }): MarkRequest => {
     const question = { kind: 'consumer', node } as const;
-    return { key: node, kind: 'position', offset, question, wordings: groupText.position(node, offset) };
+    return { key: node, kind: 'position', offset, question, wordings: groupWords.position({ node, offset }) };
   });
   const groups = partition.leader === replica.broker ? (board.groups ?? []) : [];
   const saved = groups.flatMap(({ name, offsets }) => {
@@ -58,7 +59,9 @@ function marksBelow({ frame: { board }, partition, replica }: PanelScene, lineCo
     const question: Question = { kind: 'lag', group: name, partition: partition.name };
     return (['saved', 'pending'] as const).flatMap((kind): MarkRequest[] => {
       const offset = committed?.[kind] ?? null;
-      return offset === null ? [] : [{ key: name, kind, offset, question, wordings: groupText[kind](offset, name) }];
+      return offset === null
+        ? []
+        : [{ key: name, kind, offset, question, wordings: groupWords[kind]({ offset, group: name }) }];
     });
   });
   const isMember = ({ key }: MarkRequest) => groups.some(({ members }) => members.some(({ node }) => node === key));
@@ -84,7 +87,7 @@ function placesFor({ key, kind, question, offset, wordings }: MarkRequest, panel
       const wantedX = side === 'left' ? cell.x + STEM_PX / 2 - width : cell.x - STEM_PX / 2;
       const x = clamp(wantedX, panel.rect.x + EDGE_GAP_PX, right(panel.rect) - width - EDGE_GAP_PX);
       const rect = { x, y, width, height };
-      const description = groupText.inPartition(label, partition.name);
+      const description = groupWords.inPartition({ words: label, partition: partition.name });
       return { key: `${kind}|${key}|${partition.name}`, kind, question, label, description, rect, stem };
     });
   const left = kind === 'stable' ? [] : placesOn('left');
@@ -128,7 +131,7 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
     const question: Question = { kind: 'last-stable-offset', partition: partition.name };
     const yAbove = cells.y - lineHeight - GAP_ABOVE_CELLS * smallEm;
     const ys = yAbove > panel.rect.y + lineHeight ? [yAbove, ...lineYs] : lineYs;
-    const wordings = transactionText.lastStableLabels(blockingProducer);
+    const wordings = lastStableLabels(blockingProducer);
     place({ key: '', kind: 'stable', offset, wordings, question }, ys);
   }
 
@@ -140,12 +143,12 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
   const roleDetails = fitRoleDetails(panel, [
     ...unplaced,
     ...displaced.flatMap(({ isWarning, label }) => (isWarning ? label : [])),
-    ...(isWatermarkLabelDisplaced ? [stageText.flagAt(highWatermark)] : []),
-    ...splitRoleDetails(panel.roleDetails).filter((detail) => detail !== stageText.lastStable),
+    ...(isWatermarkLabelDisplaced ? [stageWords.flagAt({ offset: highWatermark })] : []),
+    ...splitRoleDetails(panel.roleDetails).filter((detail) => detail !== stageWords.lastStable),
   ]);
   // A follower's own last stable offset matters only to those who read from it.
   const lastStableX = isLeader || below.length > 0 ? panel.lastStableX : null;
-  const notes = marks.length > 0 ? [] : panel.notes.filter(({ label }) => isLeader || label !== stageText.lastStable);
+  const notes = marks.length > 0 ? [] : panel.notes.filter(({ label }) => isLeader || label !== stageWords.lastStable);
   const obstacles = [...panel.obstacles, ...marks.flatMap(({ rect, stem }) => [rect, stem ?? rect])];
   return { marks, panel: { ...panel, lastStableX, notes, roleDetails, obstacles } };
 }

@@ -4,9 +4,10 @@
 // the brokers' rows.
 
 import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
-import { boardText } from '../../../text/board';
-import { nodeName } from '../../../text/quantity';
-import { controllerRoleLabel, quorumText as text } from '../../../text/quorum_stage';
+import { boardWords } from '../../../text/labels/board';
+import { quorumWords as text } from '../../../text/labels/quorum';
+import { nodeName } from '../../../text/phrases';
+import { batchDescription, cellLines, controllerRoleLabel } from '../../../text/quorum_stage';
 import type { Frame } from '../../frame';
 import { bottom, clamp, type Rect, right } from '../../geometry';
 import { linkState } from '../../message';
@@ -151,11 +152,13 @@ function voterScene(scene: StageScene, member: QuorumMemberView, card: Rect, pla
   const batches = placement === 'collapsed' ? [] : placeCells(board, member, log, em);
 
   const role = controllerRoleLabel(controller, member, quorum);
-  const epoch = boardText.epoch(member.epoch);
+  const epoch = boardWords.epoch({ epoch: member.epoch });
   const cutOff = cutOffLabel(board, node);
   const isStuck = isStuckWithUncommitted(board, member);
   const fullRole = shape === 'narrow' ? role : `${role} · ${cutOff !== '' && !hasNote ? text.isolated : epoch}`;
-  const logLabel = isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset);
+  const logLabel = isStuck
+    ? text.uncommitted({ count: member.uncommitted })
+    : text.logEnd({ offset: controller.metadataOffset });
   const label = [cutOff, logLabel].filter(Boolean).join(' · ');
   const note = { label, isWarning: isStuck || cutOff !== '', rect: { ...log, y: bottom(log), height: 1.5 * em } };
   const newestBatches = batches.slice(-2).map(({ description }) => description);
@@ -199,7 +202,7 @@ function cutOffLabel(board: Board, node: string): string {
   const isolated = isolatedControllers(board);
   if (isolated.includes(node)) return text.isolated;
   const peers = unreachablePeers(board, node).filter((peer) => !isolated.includes(peer));
-  return peers.length === 0 ? '' : text.cutOff(peers);
+  return peers.length === 0 ? '' : text.cutOff({ names: peers.map(nodeName) });
 }
 
 /** A member of a working quorum always has a record or two in progress, which is no reason to warn. */
@@ -215,16 +218,16 @@ function isStuckWithUncommitted({ quorum, controllers }: Board, { node, follows,
 function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect'>[] {
   const cells = member.batches.map((batch) => ({
     index: batch.index,
-    lines: text.cellLines(batch),
+    lines: cellLines(batch),
     epochColor: quorumEpochColor(batch.epoch),
     state: recordState(batch),
     isDoomed: batch.diverges,
-    description: text.batchDescription(batch),
+    description: batchDescription(batch),
   }));
   const last = cells.at(-1);
   if (last?.state !== 'below' || !isStuckWithUncommitted(board, member)) return cells;
   const lines = [text.emptyBatch, `× ${member.uncommitted}`];
-  const description = text.uncommitted(member.uncommitted);
+  const description = text.uncommitted({ count: member.uncommitted });
   return [...cells, { ...last, index: last.index + 1, state: 'above', lines, description }];
 }
 

@@ -2,8 +2,10 @@
 // only brokers and clients. A panel is the box of one replica's log, and a mark is a label that points at an offset,
 // such as a consumer's position.
 
+import type { RecordNature } from '../../../engine/view';
 import { isInternal } from '../../../model/subjects/partition_name';
-import { coordinatorRecordLabel, transactionText } from '../../../text/group_stage';
+import { coordinatorRecordLabel, transactionCellLabels } from '../../../text/group_stage';
+import { transactionWords } from '../../../text/labels/transaction';
 import type { Frame } from '../../frame';
 import { right } from '../../geometry';
 import type { ArrowLine } from '../arrows';
@@ -78,14 +80,21 @@ function withKindLabels(panel: PanelScene): PanelScene {
     const { nature, gist } = record.view;
     const hasHeight = grid.cellHeight > (record.name === '' ? 2.5 : 4) * smallFontSize(em);
     const gistWordings = gist ? coordinatorRecordLabel(gist) : [];
-    const wordings = [gistWordings, nature ? transactionText.cellLabels[nature] : []].flat();
+    const wordings = [gistWordings, nature ? transactionCellLabels(nature) : []].flat();
     const kindLabel = wordings.find((word) => hasHeight && labelWidth(word, em) < grid.cellWidth - CELL_PADDING_PX);
     return { ...record, kindLabel };
   });
   // A marker's shortest label is a tick or a cross. A key to the newest one follows the replica's role, space
   // permitting.
-  const keys = records.flatMap(({ kindLabel = '' }) => transactionText.markerKeys[kindLabel] ?? []);
+  const keys = records.flatMap(({ view, kindLabel }) => markerKey(view.nature, kindLabel));
   return { ...panel, records, roleDetails: [panel.roleDetails, ...keys.slice(-1)].join(' · ') };
+}
+
+/** The explanation of a marker whose cell has space only for its shortest label. */
+function markerKey(nature: RecordNature | null | undefined, label: string | undefined): string[] {
+  if (nature !== 'commit-marker' && nature !== 'abort-marker') return [];
+  const key = nature === 'commit-marker' ? transactionWords.commitKey : transactionWords.abortKey;
+  return label === transactionCellLabels(nature).at(-1) ? [key] : [];
 }
 
 export function extendedScene(frame: Frame, layout: StageLayout): ExtendedScene {

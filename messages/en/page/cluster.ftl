@@ -1,0 +1,112 @@
+### The "Your cluster" page, where users paste the output of Kafka's tools and ask what a fault would do. The answers
+### themselves are worded by the planner, the Rust code that tries each question on a model of the pasted cluster.
+
+name = Your cluster
+headline = Bring your cluster, and ask what would happen.
+subtitle = May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?
+
+# Introduces a shell script that users run against their real cluster.
+scriptIntroduction = This script collects what the answers need. It changes nothing in your cluster.
+pasteLabel = Paste or drop cluster.txt, or just the output of kafka-topics --describe
+addLabel = Your paste is too long to edit here. What you put in this field is added to it.
+placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
+otherFormats = Also read, alone or mixed: kafka-consumer-groups --describe, kcat -L, reassignment JSON,
+    server.properties, topic configs, quorum status, log sizes, and log lines about the ISR.
+privacyNote = What you paste stays in this browser.
+readPaste = Read it
+openFile = Open a file
+tryExample = Try an example
+buildByClicking = Build one by clicking
+fromStage = Use the cluster on the stage
+back = Back to the answers
+busy = Trying it on a copy of your cluster…
+tooLarge = That is more than { $mebibytes } MiB. Highwater reads at most 64 MiB of text.
+failed = That did not work ({ $detail }). Your text is still here; try again.
+clusterReplaced = This replaced your previous cluster.
+
+# Follows `clusterReplaced`: merges the new paste into the previous cluster.
+addInstead = Add it to that one instead
+changePaste = Change the paste
+editCluster = Edit the cluster
+undo = Undo
+share = Share
+play = Play it on the stage
+openOnStage = Open on the stage
+questions = Questions
+health = Health
+weakSpots = Weak spots
+rollingRestart = Plan all restarts
+reassignment = Reassignment
+controllers = Controllers
+controllerStates =
+    .active = ★ active
+    .standby = standby
+    .down = down
+    .unknown = may be down
+rackFails = Rack { $rack } fails
+faults =
+    .stop = Restart
+    .crash = Crash
+    .gone = Gone for good
+
+# Replaces the buttons Restart and Crash for a broker that is not running.
+start = Start
+whatIf = What if?
+broker = Broker { $id }
+rack = rack { $name }
+
+# The label, for screen readers, of a button that belongs to one broker.
+brokerButtonLabel = { $action } (broker { $id })
+
+# Buttons that correct the planner's guess about a broker. "Late" means running, but out of the ISR.
+markLate = Mark as late
+markDown = Mark as down
+markCaughtUp = Mark caught up
+replicaCaughtUp = { $role }: { $partition } on broker { $id }. Press when it has caught up.
+gridLabel = Replicas by broker and partition, as they are now
+ifRestarted = If restarted now
+filter = Find a topic
+partitionsShown = { $shown } of { $all } partitions, affected ones first
+showMore = Show more
+lateHint = A late copy stays behind until you press it to say that it has caught up.
+
+# Buttons for the values 1, 2 and 3 complete the sentence.
+minIsrMissing = min.insync.replicas is not in the text. Yours is
+whatWasRead = What was read
+
+# The kinds of notes about the paste that are shown as warnings.
+noteWarnings =
+    .Guessed = guessed
+    .Missing = missing
+    .Conflict = in conflict
+    .Not-understood = not understood
+whatToDo = What to do
+nothingToDo = Nothing to do
+noSteps = No steps to offer
+
+# Ends a shortened list of partitions, and refers to the file that the button `saveAsText` downloads.
+restInSavedText = … The saved text names all.
+morePartitions = and { $count } more
+copy = Copy
+copied = Copied
+
+# Shown in place of `copied` if the text could only be selected, not copied.
+selected = Selected
+saveAsText = Save as text
+lagName = Lag
+lagGroup = Group
+lagTable = Offsets of group { $group }
+lagColumns =
+    .partition = Partition
+    .saved = Saved offset
+    .end = Log end
+    .lag = Lag
+    .member = Member
+rateLabels =
+    .bandwidth = Bandwidth of a broker
+    .writeRate = Writes to all topics
+    .throttle = Throttle
+rateExamples =
+    .bandwidth = e.g. 1 Gbit/s
+    .writeRate = e.g. 20 MB/s
+    .throttle = e.g. 50 MB/s

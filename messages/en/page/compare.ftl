@@ -1,0 +1,23 @@
+### The What-if panel, which compares two runs. Their outcomes and first difference are worded by the engine.
+
+heading = What if one thing had been different?
+introduction = The same acts are played again at the same times, beside the run that you have just seen.
+currentSetting = This run: { $setting }
+settings =
+    .acks = What the producer waits for
+    .min-insync-replicas = Copies that must be in sync
+    .copies = Copies of each partition
+    .enable-idempotence = Retries are recognised (idempotence)
+    .unclean-leader-election-enable = An out-of-sync copy may lead (unclean election)
+switchOffRule = Switch off one of Kafka’s rules
+switchOn = Switch on: { $rule }
+originalRun = As it ran
+changedRun = With one change
+chooseOtherChange = { $setting }: choose another change
+outcomePrefix = In the end:
+notesHeading = In the changed run
+partitionSelector = Partition on both stages
+timeSlider = Place in both runs
+next = Next
+seconds = { $clock } s
+firstDifference = First difference

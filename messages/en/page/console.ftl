@@ -1,0 +1,74 @@
+### Labels of the console, which shows the output of Kafka's tools. The engine supplies the explanations of output
+### fields.
+
+tool = Tool
+otherTool = Other tools
+moreTools = More …
+topic = Topic
+everyTopic = all topics
+client = Client
+option = Option
+copy = Copy
+copied = Copied.
+notCopied = The browser does not let this page copy. The text is selected: copy it with the keyboard.
+hint = This output is live. Select a field to see what it means.
+hintByTool =
+    .producer = What kafka-console-producer would print for this producer: only retries and failures.
+    .consumer = What kafka-console-consumer would print for this consumer.
+    .ran = Every administrative command of this run, with its output.
+noOutputByTool =
+    .describe = No output: no partition or topic matches.
+    .get-offsets = No output: no partition has such an offset.
+    .producer = No output: no record has failed or been retried.
+    .consumer = No output: no record has been read yet.
+    .ran = Nobody has run a command yet. Type one below, or use a menu: elect a leader, move a partition, create a
+        topic.
+noOutput = No output.
+waiting = waiting for the response …
+omittedLines = { $lines ->
+    [1] One earlier line is omitted.
+   *[other] { $lines } earlier lines are omitted.
+}
+output = Output
+close = Close the console
+
+# By the story command that prints the output. In `typed` the user types commands; `ran` lists those of the run.
+tools =
+    .describe = Topics
+    .get-offsets = Offsets
+    .groups-describe = Groups
+    .typed = Terminal
+    .describe-quorum = Quorum
+    .kafka-transactions-list = Transactions
+    .consumer = Console consumer
+    .producer = Console producer
+    .reassign-list = Running reassignments
+    .reassign-verify = Verify the reassignment
+    .reassign-generate = Propose a reassignment
+    .ran = Admin commands so far
+topicOptions =
+    .all = all partitions
+    .underReplicated = under-replicated
+    .unavailable = without a leader
+    .underMinIsr = under min ISR
+    .atMinIsr = at min ISR
+    .withOverrides = topics with overrides
+    .notInternal = no internal topics
+offsetOptions =
+    .latest = latest
+    .earliest = earliest
+    .maxTimestamp = max-timestamp
+    .earliestLocal = earliest-local
+    .latestTiered = latest-tiered
+groupOptions =
+    .offsets = offsets
+    .members = members
+    .state = state
+quorumOptions =
+    .status = status
+    .replication = replication
+consumerOptions =
+    .values = values
+    .keys = keys and values
+    .offsets = with offsets
+    .all = all fields

@@ -1,0 +1,13 @@
+### The level of the course in which the user's settings must withstand the search for a lost record.
+
+title = Settings that hold
+tabs =
+    .level = Your settings
+task = Choose settings for three brokers. The search then tries to lose an acknowledged record with up to three faults:
+    any network cuts, and one lost disk. Writes must also go on while any one broker is down.
+copies = Copies
+startSearch = Try to break them
+refusesWrites = Not yet. Nothing was lost, but these settings refuse writes while one broker is down.
+solved = Solved. The search found no loss, and writes go on with one broker down.
+closingRemark = With two copies in sync at every acknowledgement, one lost disk leaves one that may lead. With crashes
+    as well, three faults break these settings too: try it under Tools, “Can my settings lose a record?”.

@@ -1,0 +1,64 @@
+### The dialog "Can my settings lose a record?", which searches for faults that lose a record.
+
+title = Can my settings lose a record?
+tabs =
+    .stage = The cluster on the stage
+    .paste = My own settings
+introduction = Highwater tries faults on copies of the cluster, and looks for the fewest that lose an acknowledged
+    record.
+pasteLabel = Broker, topic and producer properties, or the output of Kafka’s tools. The text stays in this browser.
+openFile = Open files
+acks = The producer’s acks
+asConfigured = As configured
+allowedFaults = Faults that may happen
+kinds =
+    .isolate = Network cut
+    .crash = Crash
+    .power-loss = Power loss
+    .lose-disk = Lost disk
+maxFaults = Faults at most
+search = Search
+stop = Stop
+progress = { $faults ->
+    [1] Trying { $faults } fault. Runs so far: { $runs }.
+   *[other] Trying { $faults } faults. Runs so far: { $runs }.
+}
+stopped = { $runs ->
+    [1] Stopped after { $runs } run. The search is incomplete, so it has no answer.
+   *[other] Stopped after { $runs } runs. The search is incomplete, so it has no answer.
+}
+failed = The search could not be loaded or has failed: { $detail }
+lossFound = { $count ->
+    [1] An acknowledged record is lost with { $count } fault.
+   *[other] An acknowledged record is lost with { $count } faults.
+}
+weakestCombination = Of { $count } combinations of settings, none loses a record with fewer faults.
+play = Play it
+storyTitle = A lost record
+notFound = No loss was found. That is not a proof.
+searchedSettings = { $copies ->
+    [1] { $topic }: { $copies } copy, { $settings }
+   *[other] { $topic }: { $copies } copies, { $settings }
+}
+neverAcknowledged = No run got its record acknowledged, so there was nothing to lose.
+refusesWrites = With one broker down, writes are refused.
+searchSummary = Tried: { $runs ->
+    [1] { $runs } run
+   *[other] { $runs } runs
+} with up to { $most ->
+    [1] { $most } fault
+   *[other] { $most } faults
+} ({ AND($kinds) }), which reached { $states ->
+    [1] { $states } different state
+   *[other] { $states } different states
+}.
+method = Each run sends one record. Faults strike the brokers that hold a copy, in any order, before the send or after
+    its acknowledgement. The cluster reacts to each, and brokers come back in any order.
+notTried = Not tried: faults at other moments, single cut links, faults of clients or separate controllers, and other
+    latencies.
+assumptions = What was assumed
+faults =
+    .isolate = Broker { $broker } is cut off
+    .crash = Broker { $broker } crashes
+    .power-loss = Broker { $broker } loses power
+    .lose-disk = Broker { $broker } loses its disk

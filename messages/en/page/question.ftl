@@ -1,0 +1,12 @@
+### The questions in which the learner predicts an outcome.
+
+predict = Predict
+numbered = Predict: question { $number } of { $all }
+beforeQuestion = The story stops before an outcome and asks what you expect.
+chooseHint = Choose one, or go on without.
+watchHint = Go on, and the run will show it.
+right = The run shows that you were right.
+wrong = The run went another way.
+unanswered = This is what the run showed.
+rightAnswerPrefix = What happened:
+ownAnswerPrefix = Your answer:

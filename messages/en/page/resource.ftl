@@ -1,0 +1,41 @@
+### Racks, network splits, bandwidth and disk space on the stage. Sizes and rates arrive as text, such as "1.25 MB".
+
+rackState =
+    .up = { "" }
+    .partly-down = partly down
+    .down = down
+isolated = cut off
+controls =
+    .crash = Crash
+    .start = Start
+    .isolate = Cut off
+    .heal = Heal
+moreActions = More actions
+split = split
+splitDescription = Network split between { $one } and { $other }
+resources =
+    .networkIn = network in
+    .networkOut = network out
+    .disk = disk speed
+    .both = bandwidth
+
+# `name` is one of `resources`. `replication`, `clients` and `used` are % of `limit`.
+idle = { $name } { $limit }/s, idle
+inUse = { $name } { $limit }/s: replication { $replication } %, clients { $clients } %
+    .short = { $name } { $limit }/s: { $used } % used
+throttle = replication throttled to { $rate }/s
+    .short = throttle { $rate }/s
+disk = disk { $usage }
+halted = halted, disk full: { $usage }
+    .short = halted: disk full
+usage = { $used } of { $capacity }
+recovery = recovering its log: { $bytes } to read, { DURATION($micros) } left
+    .short = recovering, { DURATION($micros) } left
+sameFetch = same fetch
+sizeOfEach = { $size } each
+behind = { $bytes } behind
+catchingUp = copies { $rate }/s, { DURATION($micros) } left
+    .short = { $rate }/s, { DURATION($micros) } left
+notCatchingUp = not catching up: copies { $rate }/s, writes add { $writes }/s
+    .short = copies { $rate }/s, writes { $writes }/s
+    .shorter = not catching up

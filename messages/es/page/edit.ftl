@@ -1,0 +1,5 @@
+title = Cambiar la ejecución
+tabs =
+    .settings = Ajustes
+    .rules = Reglas de Kafka
+    .story = Texto

@@ -1,0 +1,3 @@
+label = Idioma
+modelMade = Las traducciones las hizo un modelo. Para corregir o añadir una, consulta docs/translations.md en el código
+    fuente.

@@ -1,0 +1,16 @@
+extent = Qué mostrar
+moment = Este momento
+interval = Un intervalo
+dark = Fondo oscuro
+speed = Velocidad del GIF
+gifDuration = El GIF dura { $seconds } s; el límite es { $most } s. SVG y PNG muestran una imagen por cada explicación.
+intervalReversed = El intervalo termina antes de empezar.
+download = Descargar { $format }
+downloadGif = GIF animado …
+loading = Cargando el codificador …
+encoding = Creando el archivo
+stop = Detener
+stopped = Detenido.
+saved = Descargado { $name }, { $kilobytes } KB.
+encoderNotLoaded = No se pudo cargar el codificador. Inténtalo de nuevo.
+failed = El navegador no pudo dibujar la imagen. SVG funciona sin eso.

@@ -1,0 +1,4 @@
+title = Posiciones
+replica = Réplica
+leaderKnows = el líder sabe
+notYetKnown = aún no

@@ -1,0 +1,51 @@
+parts =
+    .story = la historia
+    .link = el lector de enlaces
+    .editor = el editor
+    .share = el diálogo Compartir
+    .finder = el buscador de historias
+    .course = el curso
+    .metrics = los gráficos de métricas
+    .loss = la búsqueda de un registro perdido
+    .cluster = Tu clúster
+    .planner = el planificador
+    .console = la consola
+    .comparison = la comparación
+    .internals = la capa Interior
+    .overview = la vista general de particiones
+    .extension = la vista de controladores, grupos y transacciones
+    .resources = el dibujo de racks, ancho de banda y discos
+    .panel = este panel
+partLoading = Cargando { $part }…
+partMissing =
+    .title = No se pudo cargar una parte de esta página.
+    .text = Falta: { $part }. Tu trabajo se conserva. Revisa la conexión y vuelve a intentarlo.
+panelMissing = No se pudo cargar esta parte de la página. Tu trabajo se conserva, y la página reintenta cada pocos
+    segundos.
+noWebAssembly =
+    .title = Este navegador no ejecuta WebAssembly.
+    .text = El clúster lo simula un módulo WebAssembly. Cualquier navegador reciente lo ejecuta, salvo que lo prohíban
+        sus ajustes o la política de seguridad de contenido de esta página: la política necesita 'wasm-unsafe-eval'.
+engineDidNotLoad =
+    .title = No se pudo cargar el motor.
+    .text = Causa: { $detail }. Revisa la conexión y vuelve a intentarlo. Si la página es tuya: sirve
+        highwater-playground.wasm y los demás archivos junto al script o, con un bundler, importa
+        'highwater-playground/inline'.
+storyUnknown =
+    .title = No hay ninguna historia llamada { $name }.
+    .text = Historias disponibles: { $names }.
+storyBroken = Esta historia no se puede reproducir.
+openingStopped =
+    .title = Se detuvo antes de calcular la ejecución.
+    .text = Una historia larga tarda unos segundos.
+engineStopped =
+    .title = El motor se detuvo por un error interno en el paso { $position }.
+    .text = Tu ejecución se reconstruyó hasta el paso { $rebuilt }, con lo que hiciste antes.
+engineStoppedForGood =
+    .title = El motor se detuvo por un error interno y no se pudo reconstruir tu ejecución.
+    .text = La historia sí puede reproducirse desde el inicio.
+recoveries =
+    .try-again = Reintentar
+    .first-story = Ver la primera historia
+    .start-again = Empezar de nuevo
+    .play-anyway = Reproducir igualmente

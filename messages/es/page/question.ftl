@@ -1,0 +1,10 @@
+predict = Predice
+numbered = Predice: pregunta { $number } de { $all }
+beforeQuestion = La historia se detiene antes de un resultado y pregunta qué esperas.
+chooseHint = Elige una, o sigue sin elegir.
+watchHint = Sigue, y la ejecución lo mostrará.
+right = La ejecución muestra que acertaste.
+wrong = La ejecución fue por otro camino.
+unanswered = Esto es lo que mostró la ejecución.
+rightAnswerPrefix = Lo que pasó:
+ownAnswerPrefix = Tu respuesta:

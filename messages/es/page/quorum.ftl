@@ -1,0 +1,85 @@
+controllers = controladores
+log = log de metadatos
+state = { $state ->
+    [active] deciden { $majority } de { $voters }
+    [electing] habrá elección
+   *[no-majority] sin mayoría
+}
+whyState = ¿Por qué? El estado de los controladores
+batchDescription = { $state ->
+    [diverges] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; se truncará
+    [committed] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; confirmado
+    [uncommitted] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; no se sabe si está confirmado
+   *[other] { OFFSETS($offset, $records) }, época { $epoch }: { $change }
+}
+emptyBatch = vacío
+logEnd = log hasta { $offset }
+uncommitted = { $count ->
+    [1] { $count } registro sin confirmar
+   *[other] { $count } registros sin confirmar
+}
+cutOff = aislado de { $names }
+isolated = aislado
+firstLine = { $change ->
+    [elected] nuevo
+    [voters] votan
+    [registered] { $subject }
+    [unregistered] { $subject }
+    [fenced] { $subject }
+    [unfenced] { $subject }
+    [stopping] { $subject }
+    [topic] topic
+    [deleted] borrar
+    [leader] { $subject }
+    [isr] al día
+    [replicas] asignar
+    [config] ajuste
+   *[producer-ids] ids de
+}
+secondLine = { $change ->
+    [elected] líder
+    [voters] { $subject }
+    [registered] inicia
+    [unregistered] de baja
+    [fenced] fuera
+    [unfenced] listo
+    [stopping] se apaga
+    [topic] { $subject }
+    [deleted] { $subject }
+    [leader] lidera
+    [isr] { $subject }
+    [replicas] { $subject }
+    [config] cambia
+   *[producer-ids] product.
+}
+change = { $change ->
+    [elected] { $subject } lidera el quórum
+    [voters] los votantes son { $subject }
+    [registered] { $subject } se registra
+    [unregistered] { $subject } se da de baja
+    [fenced] { $subject } queda excluido
+    [unfenced] { $subject } queda readmitido
+    [stopping] { $subject } está en apagado controlado
+    [topic] se crea el topic { $subject }
+    [deleted] se borra el topic { $subject }
+    [leader] el líder de una partición es { $subject }
+    [isr] el ISR de una partición es { $subject }
+    [replicas] se asignan las réplicas de { $subject }
+    [config] cambia un ajuste
+   *[producer-ids] { $subject } recibe un bloque de ids de productor
+}
+role = { $role ->
+    [leader] { $isActive ->
+        [true] ★ activo
+       *[false] ☆ hace de líder
+    }
+    [follower] sigue
+    [observer] observa
+    [prospective] busca votos
+    [candidate] { $votes } de { $majority } votos
+    [resigned] renunció
+   *[unattached] { $hasVoted ->
+        [true] ya votó
+       *[false] sin líder
+    }
+}

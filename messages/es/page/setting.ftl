@@ -1,0 +1,53 @@
+search = Buscar ajustes
+noMatch = Ningún ajuste coincide.
+scopes =
+    .all = Todos
+    .topic = Topic
+    .broker = Broker
+    .controller = Controlador
+    .producer = Productor
+    .consumer = Consumidor
+scopeSelector = Mostrar los ajustes de
+ownerSelector =
+    .topic = Qué topic
+    .broker = Qué broker
+    .controller = Qué controlador
+    .producer = Qué productor
+    .consumer = Qué consumidor
+noOwner =
+    .topic = No hay ningún topic.
+    .broker = No hay ningún broker.
+    .controller = No hay ningún controlador.
+    .producer = No hay ningún productor.
+    .consumer = No hay ningún consumidor.
+moreSettings =
+    .topic = { $count } ajustes más de topic
+    .broker = { $count } ajustes más de broker
+    .controller = { $count } ajustes más de controlador
+    .producer = { $count } ajustes más de productor
+    .consumer = { $count } ajustes más de consumidor
+dynamicNote = Los cambios se aplican al clúster en marcha.
+staticNote = Se lee al arrancar, así que un cambio repite la historia.
+isSet = fijado
+brokersDiffer = Los brokers difieren: { $values }.
+defaultIs = Por defecto { $value }
+apply = Aplicar
+applyAndRerun = Aplicar y repetir
+applyFromHere = Aplicar desde aquí
+applyFromHereHint = Solo el modelo puede hacerlo. Kafka necesitaría un reinicio o un cliente nuevo.
+resetToDefault = Restablecer
+applied = { $name } vale ahora { $value }.
+pending = El cambio va camino del controlador y se aplicará cuando siga la ejecución.
+wasRerun = { $isChecked ->
+    [true] La historia se repitió con el nuevo { $name }. La ejecución anterior queda como rama.
+   *[false] La historia se repitió con el nuevo { $name }, sin sus líneas expect, que ya no se cumplen. La ejecución
+        anterior queda como rama.
+}
+rerunWithoutActs = Repetir sin mis acciones
+openInEditor = Abrir en el editor
+emptyByDefault = Vacío por defecto
+wasReset = { $name } volvió a su valor por defecto.
+atLeast = al menos { $least }
+range = de { $least } a { $most }
+clusterDefault = valor del clúster
+allBrokers = todos los brokers

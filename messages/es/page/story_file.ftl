@@ -1,0 +1,6 @@
+httpError = { $address }: el servidor respondió { $status }. Comprueba que el sitio publica el archivo de la historia en
+    esa dirección.
+foundWebPage = { $address }: hay una página web en vez de una historia. Comprueba que el sitio publica el archivo de la
+    historia en esa dirección.
+unreachable = { $address }: no se pudo obtener el archivo. Comprueba la dirección y la conexión; otro origen tiene que
+    permitirlo (CORS).

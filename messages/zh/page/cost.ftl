@@ -1,0 +1,26 @@
+latencyTitle = 从 send() 到收到响应
+latencyColumns =
+    .acks = acks
+    .records = 记录数
+    .shortest = 最短
+    .median = 中位数
+    .longest = 最长
+latencyNote = 自故事开始起统计。acks=0 时，记录一发出就算完成。
+noLatencies = 故事开始以来还没有记录得到确认。
+bytesTitle = 记录批次（字节）
+byteColumns =
+    .broker = Broker
+    .onDisk = 已存储
+    .flushed = 已刷盘
+    .fromProducers = 生产
+    .fromLeaders = 复制流入
+    .toFollowers = 复制流出
+    .toConsumers = 消费
+bytesNote = “已存储”和“已刷盘”是当前大小，其他各列自故事开始起累计。不含协议开销。
+replicaSizes = 各副本的大小
+sizeColumns =
+    .partition = 分区
+    .broker = Broker
+    .bytes = 字节
+    .flushed = 已刷盘
+moreReplicas = + { $count } 个副本

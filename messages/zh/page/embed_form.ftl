@@ -1,0 +1,12 @@
+format = 格式
+formats =
+    .html = HTML
+    .mdx = MDX
+    .markdown = Markdown 代码块
+    .iframe = iframe
+folder = 你的站点在哪里提供这些文件？
+copyFiles = 把它们放进站点：npx highwater-playground copy FOLDER
+otherOrigin = 其他站点的页面只有在本服务器允许（CORS）时才能加载它们。iframe 不需要这种许可。
+onlyLocal = 这个地址只在你的电脑上有效。读者需要你站点上的地址，例如 /highwater/。
+minimalControls = 只带时间栏
+withScript = 包含 script 标签

@@ -1,0 +1,16 @@
+extent = 显示内容
+moment = 此刻
+interval = 一个区间
+dark = 深色背景
+speed = GIF 的速度
+gifDuration = GIF 播放 { $seconds } s，上限是 { $most } s。SVG 和 PNG 为每条解说显示一张图。
+intervalReversed = 区间的终点早于起点。
+download = 下载 { $format }
+downloadGif = GIF 动图 …
+loading = 正在加载编码器 …
+encoding = 正在生成文件
+stop = 停止
+stopped = 已停止。
+saved = 已下载 { $name }，{ $kilobytes } KB。
+encoderNotLoaded = 无法加载编码器。请重试。
+failed = 浏览器无法绘制图片。SVG 不需要这一步。

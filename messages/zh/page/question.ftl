@@ -1,0 +1,10 @@
+predict = 预测
+numbered = 预测：第 { $number } / { $all } 题
+beforeQuestion = 故事会在结果出现前停下，问你预计会怎样。
+chooseHint = 选一个，或者直接继续。
+watchHint = 继续，运行会给出答案。
+right = 运行表明你猜对了。
+wrong = 运行的结果不同。
+unanswered = 这是运行给出的结果。
+rightAnswerPrefix = 实际结果：
+ownAnswerPrefix = 你的答案：

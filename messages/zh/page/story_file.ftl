@@ -1,0 +1,3 @@
+httpError = { $address }：服务器返回 { $status }。请检查站点是否在该地址发布了故事文件。
+foundWebPage = { $address }：得到的是网页，不是故事。请检查站点是否在该地址发布了故事文件。
+unreachable = { $address }：无法获取文件。请检查地址和网络连接；跨源访问需要对方允许（CORS）。

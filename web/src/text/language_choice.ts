@@ -1,6 +1,0 @@
-// Texts around the choice of a language.
-
-export const languageWords = {
-  label: 'Language',
-  modelMade: 'Translations are model-made. To correct or add one, see docs/translations.md in the source.',
-} as const;
