@@ -1,6 +1,6 @@
 // @ts-check
 // `npm run dev`: Vite's server on the sources, with the quick engine. The page reloads when a source changes, and the
-// engine is rebuilt first if the change was to Rust, a story or a message.
+// engine is rebuilt first if the change was to Rust, a story or one of its sentences.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,7 +8,8 @@ import { join, relative } from 'node:path';
 import { root, Stop, script } from './command.mjs';
 import { setup } from './setup.mjs';
 
-const ENGINE_SOURCE = /^(crates|messages)\/.*\.(rs|toml|story|json|ftl)$|^web\/src\/.*\.story$/;
+/** The reels hold the engine's sentences. Labels and translations need only the plugin `translations`. */
+const ENGINE_SOURCE = /^(crates\/.*|messages\/en\/\w+)\.(rs|toml|story|json|ftl)$|^web\/src\/.*\.story$/;
 
 /** Each runs in a process of its own, because Node cannot import the engine's glue a second time. */
 const ENGINE_STEPS = [['tools/build.mjs', '--quick', '--engine-only'], ['tools/reels/update.mjs']];

@@ -24,6 +24,7 @@ export async function reels(engineFolder) {
     '../../crates/scenario/stories.json',
     '../../web/src/model/free_play.story',
     '../../web/src/text/formatter.ts',
+    '../../web/src/text/functions.ts',
   ].map((file) => readFileSync(join(here, file)));
   const hash = [module, JSON.stringify(shippedStories()), ...inputs, ...sources]
     .reduce((sum, part) => sum.update(part), createHash('sha256'))

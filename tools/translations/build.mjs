@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { dictionaryFile } from '../../web/src/text/translation.ts';
 import { root } from '../command.mjs';
 import { recordedReels, reels } from '../reels/reels.mjs';
-import { LABEL_FILES, writeLabelModules } from './label_modules.mjs';
+import { writeLabelModules } from './label_modules.mjs';
 import { dictionariesOfReels, exportsOf, languageScripts, translationOf } from './language_files.mjs';
 import { languages, messages } from './languages.mjs';
 
@@ -50,7 +50,7 @@ export function translations() {
       watcher.on('all', (_, file) => {
         if (!file.startsWith(messages)) return;
         try {
-          if (file.startsWith(join(root, LABEL_FILES))) writeLabelModules();
+          writeLabelModules();
         } catch (error) {
           config.logger.error(error.message);
         }

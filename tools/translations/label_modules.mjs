@@ -1,40 +1,44 @@
 // @ts-check
-// Makes a typed module in web/src/text/labels from each file of messages/en/page.
+// Compiles each file of messages/en/page, and format.ftl, to a typed module in web/src/text/labels.
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { FluentResource } from '@fluent/bundle';
 import { root, Stop } from '../command.mjs';
+import { compileLabels } from './compile_labels.mjs';
 
-export const LABEL_FILES = 'messages/en/page';
 export const LABEL_MODULES = 'web/src/text/labels';
 
-/** By function of messages/en/format.ftl, the type of the variables that it is given. @type {Record<string, string>} */
-const ARGUMENT_TYPES = {
-  DURATION: 'number',
-  CLOCK: 'number',
-  OFFSETS: 'number',
-  NODE: 'string | readonly string[]',
-  CAPITAL_NODE: 'string | readonly string[]',
-  CAPITALIZE: 'string',
-  COUNT: 'readonly (number | string)[]',
-  AND: 'readonly (number | string)[]',
-  JOIN: 'readonly (number | string)[]',
-};
+/** The words of Fluent's functions. They cannot use `text`, which needs them. */
+const FILES_OF_FUNCTIONS = ['format.ftl', 'page/node.ftl'];
 
-/** The names of the files of labels, without `.ftl`. */
-export const labelFileNames = () => readdirSync(join(root, LABEL_FILES)).map((file) => basename(file, '.ftl'));
+/** By the name of each module, the path of its Fluent file within a language's folder. */
+export function labelFiles() {
+  const files = readdirSync(join(root, 'messages/en/page')).filter((file) => file.endsWith('.ftl'));
+  return new Map([...files.map((file) => `page/${file}`), 'format.ftl'].map((path) => [basename(path, '.ftl'), path]));
+}
 
 /** `event_log` is exported as `eventLogWords`. @param {string} name */
-export const exportName = (name) => `${name.replace(/_(.)/g, (_, letter) => letter.toUpperCase())}Words`;
+export const exportName = (name) => `${name.replace(/[_-](.)/g, (_, letter) => letter.toUpperCase())}Words`;
 
-/** @param {string} name */
-export const readLabelFile = (name) => readFileSync(join(root, LABEL_FILES, `${name}.ftl`), 'utf8');
+/** @param {string} path */
+export const readEnglish = (path) => readFileSync(join(root, 'messages/en', path), 'utf8');
+
+/** The code of a file's labels in English, or else in the language whose source is `translation`. */
+export function compiledFile(/** @type {string} */ path, /** @type {string | undefined} */ translation = undefined) {
+  const english = readEnglish(path);
+  const tag = FILES_OF_FUNCTIONS.includes(path) ? '' : 'text';
+  try {
+    return translation === undefined ? compileLabels(english, { tag }) : compileLabels(translation, { tag, english });
+  } catch (error) {
+    const place = translation === undefined ? `messages/en/${path}` : `A translation of ${path}`;
+    throw new Stop(`${place}: ${/** @type {Error} */ (error).message}`);
+  }
+}
 
 /** The paths of the modules that differ from what their Fluent files give, each with its new text or null. */
 export function outdatedModules() {
   const folder = join(root, LABEL_MODULES);
-  const wanted = new Map(labelFileNames().map((name) => [`${name}.ts`, moduleOf(name, readLabelFile(name))]));
+  const wanted = new Map([...labelFiles()].map(([name, path]) => [`${name}.ts`, moduleOf(name, path)]));
   const present = existsSync(folder) ? readdirSync(folder) : [];
   return [...new Set([...present, ...wanted.keys()])]
     .filter((file) => !present.includes(file) || readFileSync(join(folder, file), 'utf8') !== wanted.get(file))
@@ -49,69 +53,17 @@ export function writeLabelModules() {
   }
 }
 
-/** @param {string} name @param {string} source */
-export function moduleOf(name, source) {
-  const messages = parse(`${LABEL_FILES}/${name}.ftl`, source);
-  const members = messages.map((message) => ({ id: message.id, ...typeOf(message, messages) }));
-  const functions = members.filter(({ variables }) => variables.length > 0);
-  const lines = members.map(({ id, variables, result }) => {
-    const parameters = variables.length > 0 ? `(args: { ${variables.join('; ')} }) => ` : '';
-    return `  readonly ${key(id)}: ${parameters}${result};\n`;
-  });
-  const types = lines.join('').includes(': Value') ? ', type Value' : '';
-  return `// Written by \`npm run labels\` from ${LABEL_FILES}/${name}.ftl.
-
-import english from '../../../../${LABEL_FILES}/${name}.ftl?raw';
-import { labelFile${types} } from '../label_file';
-
-export const ${exportName(name)} = labelFile<{
-${lines.join('')}}>('${name}', english, [
-${functions.map(({ id }) => `  '${id}',\n`).join('')}]);
-`;
-}
-
-/** @typedef {FluentResource['body'][number]} Message */
-
-/** Fluent skips a message with a syntax error, and keeps the first of two with one id. Here both are errors. */
-function parse(/** @type {string} */ file, /** @type {string} */ source) {
-  const messages = new FluentResource(source).body;
-  const ids = source.match(/^[a-zA-Z][\w-]*(?= *=)/gm) ?? [];
-  const broken = ids.find((id) => !messages.some((message) => message.id === id));
-  if (broken !== undefined) throw new Stop(`${file}: Fluent cannot parse the message ${broken}`);
-  const repeated = ids.find((id, index) => ids.indexOf(id) !== index);
-  if (repeated !== undefined) throw new Stop(`${file}: there are two messages with the id ${repeated}`);
-  return messages;
-}
-
-/** @param {string} id */
-const key = (id) => (id.includes('-') ? `'${id}'` : id);
-
-/** @param {Message} message @param {Message[]} messages Those of its file, to which it may refer. */
-function typeOf(message, messages) {
-  const attributes = Object.keys(message.attributes);
-  const variables = [...variablesOf(message, messages)].map(([name, type]) => `${key(name)}: ${type}`);
-  if (message.value === null) return { variables, result: `Record<'${attributes.join("' | '")}', string>` };
-  if (attributes.length === 0) return { variables, result: 'string' };
-  return { variables, result: `[${'string, '.repeat(attributes.length)}string]` };
-}
-
-/** The type of each variable. @param {Message} message @param {Message[]} messages */
-function variablesOf(message, messages) {
-  /** @type {Map<string, string>} */
-  const types = new Map();
-  /** @type {Set<string>} */
-  const nullable = new Set();
-  /** @param {any} node A part of Fluent's syntax tree. @param {string} [type] */
-  const visit = (node, type) => {
-    if (node === null || typeof node !== 'object') return;
-    if (node.type === 'var' && (type !== undefined || !types.has(node.name))) types.set(node.name, type ?? 'Value');
-    if (node.type === 'mesg') visit(messages.find(({ id }) => id === node.name) ?? null);
-    if (node.type === 'select' && node.variants.some((/** @type {any} */ { key }) => key.value === 'none'))
-      nullable.add(node.selector.name);
-    if (node.type === 'func') for (const argument of node.args) visit(argument, ARGUMENT_TYPES[node.name]);
-    else for (const child of Object.values(node)) visit(child);
-  };
-  visit(message);
-  for (const [name, type] of types) if (nullable.has(name) && type !== 'Value') types.set(name, `${type} | null`);
-  return types;
+/** @param {string} name @param {string} path */
+function moduleOf(name, path) {
+  const code = compiledFile(path);
+  const uses = (/** @type {Record<string, RegExp>} */ names) =>
+    Object.keys(names).filter((key) => names[key].test(code));
+  const fromLabelFile = ['labelFile', ...uses({ selects: /selects\(/, 'type Value': /: Value\b/ })];
+  const fromPhrases = uses({ functions: /functions\.[A-Z]/, text: /text`/ });
+  return [
+    `// Written by \`npm run labels\` from messages/en/${path}.\n`,
+    `import { ${fromLabelFile.join(', ')} } from '../label_file';`,
+    ...(fromPhrases.length > 0 ? [`import { ${fromPhrases.join(', ')} } from '../phrases';`] : []),
+    `\nexport const ${exportName(name)} = labelFile('${name}', ${code});\n`,
+  ].join('\n');
 }

@@ -1,4 +1,4 @@
-// The files that the page loads for a translation: three scripts that hold only data, and a dictionary for each reel.
+// The files that the page loads for a translation: three scripts that hold only texts, and a dictionary for each reel.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -12,7 +12,11 @@ import { messagesOfReels } from '../reels/reels.mjs';
 import { shippedStories } from '../shipped_stories.mjs';
 import * as english from './english.mjs';
 import { fluentEntries } from './fluent.mjs';
+import { compiledFile, labelFiles } from './label_modules.mjs';
 import { entriesOf, messages, readJson } from './languages.mjs';
+
+const LABEL_IMPORTS = `import { selects } from '/web/src/text/label_file.ts';
+  import { functions, text } from '/web/src/text/phrases.ts';`;
 
 /** All that is current in a language's folder. A Fluent message that it lacks is there in English. */
 export function translationOf(language) {
@@ -46,9 +50,8 @@ export function languageScripts({ language, stories, lists, fluent, sentences },
   const { code, tag, terms, otherSenses, search } = language;
   const first = labelsOfFirstPicture();
   const labels = (areFirst) => {
-    const files = [...fluent].filter(([file]) => file.startsWith('page/'));
-    const named = files.map(([file, source]) => [basename(file, '.ftl'), source]);
-    return Object.fromEntries(named.filter(([name]) => first.has(name) === areFirst));
+    const files = [...labelFiles()].filter(([name]) => first.has(name) === areFirst);
+    return `{ ${files.map(([name, path]) => `'${name}': ${compiledFile(path, fluent.get(path))}`).join(', ')} }`;
   };
   const textsOf = (value) => {
     const strings = stringsIn(JSON.stringify(value));
@@ -57,24 +60,16 @@ export function languageScripts({ language, stories, lists, fluent, sentences },
   const moments = lists.filter(({ context }) => context === 'moments');
   const captions = stories.filter(({ scope }) => scope !== '');
   const listings = textsOf(shippedStories().map(({ listing }) => listing));
-  const format = fluent.get('format.ftl');
-  const data = {
-    code,
-    tag,
-    terms,
-    otherSenses,
-    search,
-    format,
-    labels: labels(true),
-    dictionary: dictionaryOf(moments),
-  };
+  const data = { code, tag, terms, otherSenses, search, dictionary: dictionaryOf(moments) };
   return {
-    first: `export default {
+    first: `${LABEL_IMPORTS} export default {
       ...${JSON.stringify(data)},
+      labels: ${labels(true)},
       loadOtherLabels: () => import('${idOf('labels')}'),
       loadSentences: () => import('${idOf('messages')}'),
     };`,
-    labels: exportsOf({ labels: labels(false), dictionary: dictionaryOf(textsOf(course())) }),
+    labels: `${LABEL_IMPORTS} export const labels = ${labels(false)};
+      ${exportsOf({ dictionary: dictionaryOf(textsOf(course())) })}`,
     messages: exportsOf({ sentences, dictionary: dictionaryOf([...captions, ...listings, ...lists]) }),
   };
 }

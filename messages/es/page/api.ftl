@@ -1,3 +1,4 @@
+# en: 78b64d74
 requests =
     .AlterPartition = cambia el ISR
     .AlterPartitionReassignments = mueve la partición
@@ -11,6 +12,7 @@ requests =
     .ListOffsets = ¿qué offset?
     .Metadata = ¿quién lidera?
     .OffsetForLeaderEpoch = ¿dónde acabó mi época?
+# en: f2e65117
 responses =
     .AlterPartition = ISR cambiado
     .AlterPartitionReassignments = aceptado
@@ -24,4 +26,5 @@ responses =
     .ListOffsets = este offset
     .Metadata = los líderes
     .OffsetForLeaderEpoch = en este offset
+# en: 681cabb3
 answer = respuesta

@@ -1,91 +1,159 @@
+# en: 2ed33d1d
 name = Tu clúster
+# en: b22e5de5
 headline = Trae tu clúster y pregunta qué pasaría.
+# en: 18d938a2
 subtitle = ¿Puedo reiniciar este broker ahora? ¿Y si falla un rack? ¿Terminará esta reasignación? ¿Por qué no baja mi
     lag?
+# en: 92a0817e
 scriptIntroduction = Este script reúne lo necesario para responder. No cambia nada en tu clúster.
+# en: 09756391
 pasteLabel = Pega o suelta cluster.txt, o solo la salida de kafka-topics --describe
+# en: 3f7348d1
 addLabel = Lo que pegaste es demasiado largo para editarlo aquí. Lo que pongas en este campo se le añade.
+# en: 307641b7
 placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
+# en: d53a75d0
 otherFormats = También se leen, solos o mezclados: kafka-consumer-groups --describe, kcat -L, JSON de reasignación,
     server.properties, configuración de topics, estado del quórum, tamaños de logs y líneas de log sobre el ISR.
+# en: 4e67f7eb
 privacyNote = Lo que pegues se queda en este navegador.
+# en: 561f449c
 readPaste = Leer
+# en: 6eb76eb3
 openFile = Abrir archivo
+# en: 991562d0
 tryExample = Probar un ejemplo
+# en: 55a547fd
 buildByClicking = Crear uno con clics
+# en: c6e5878c
 fromStage = Usar el clúster del escenario
+# en: 84b1295d
 back = Volver a las respuestas
+# en: 9fff30a1
 busy = Probando en una copia de tu clúster…
+# en: 900720fc
 tooLarge = Son más de { $mebibytes } MiB. Highwater lee como máximo 64 MiB de texto.
+# en: 27ff9600
 failed = No funcionó ({ $detail }). Tu texto sigue aquí; inténtalo de nuevo.
+# en: 5384fe8d
 clusterReplaced = Esto reemplazó tu clúster anterior.
+# en: 93f15de3
 addInstead = Mejor añadirlo a aquel
+# en: 321a9aa2
 changePaste = Cambiar el texto
+# en: dc9e0789
 editCluster = Editar el clúster
+# en: d15e8f13
 undo = Deshacer
+# en: 3ac8c9c6
 share = Compartir
+# en: 58574adb
 play = Verlo en el escenario
+# en: a0ed3202
 openOnStage = Abrir en el escenario
+# en: 78b8b9d1
 questions = Preguntas
+# en: ba320188
 health = Salud
+# en: 9cfb217a
 weakSpots = Puntos débiles
+# en: 77688312
 rollingRestart = Planear reinicios
+# en: d6a84693
 reassignment = Reasignación
+# en: 716e260b
 controllers = Controladores
+# en: cb7b3abe
 controllerStates =
     .active = ★ activo
     .standby = reserva
     .down = caído
     .unknown = quizá caído
+# en: 8ab5da5e
 rackFails = Falla el rack { $rack }
+# en: f6ed5a3d
 faults =
     .stop = Reinicio
     .crash = Caída
     .gone = Pérdida total
+# en: 3f8c8be3
 start = Iniciar
+# en: 496676cf
 whatIf = ¿Y si…?
+# en: 3dce5203
 broker = Broker { $id }
+# en: e4029160
 rack = rack { $name }
+# en: b7bd9ab8
 brokerButtonLabel = { $action } (broker { $id })
+# en: 0b51f253
 markLate = Marcar atrasado
+# en: 9a1b91b0
 markDown = Marcar caído
+# en: 0612af36
 markCaughtUp = Marcar al día
+# en: c0ff3463
 replicaCaughtUp = { $role }: { $partition } en el broker { $id }. Pulsa cuando se haya puesto al día.
+# en: cc255c2a
 gridLabel = Réplicas por broker y partición, tal como están ahora
+# en: 0d4b1f02
 ifRestarted = Si se reinicia ya
+# en: d059dfb4
 filter = Buscar un topic
+# en: 4160aba7
 partitionsShown = { $shown } de { $all } particiones, primero las afectadas
+# en: b4f5c4dc
 showMore = Ver más
+# en: 3cc2840f
 lateHint = Una copia atrasada sigue así hasta que la pulses para indicar que se puso al día.
+# en: a479cbca
 minIsrMissing = min.insync.replicas no está en el texto. El tuyo es
+# en: 8595832d
 whatWasRead = Qué se leyó
+# en: 089393e2
 noteWarnings =
     .Guessed = supuesto
     .Missing = falta
     .Conflict = en conflicto
     .Not-understood = no se entiende
+# en: fc08a12e
 whatToDo = Qué hacer
+# en: 831bf538
 nothingToDo = Nada que hacer
+# en: 79ec25e7
 noSteps = Sin pasos que proponer
+# en: 6f8fa554
 restInSavedText = … El texto guardado los nombra todos.
+# en: 57bed72d
 morePartitions = y { $count } más
+# en: 0cf1f1f2
 copy = Copiar
+# en: 5038accc
 copied = Copiado
+# en: 32850611
 selected = Seleccionado
+# en: c25419fc
 saveAsText = Guardar como texto
+# en: 1148ce18
 lagName = Lag
+# en: 05bb10c8
 lagGroup = Grupo
+# en: 8d6d63da
 lagTable = Offsets del grupo { $group }
+# en: c5695790
 lagColumns =
     .partition = Partición
     .saved = Offset guardado
     .end = Fin del log
     .lag = Lag
     .member = Miembro
+# en: a4f65886
 rateLabels =
     .bandwidth = Ancho de banda por broker
     .writeRate = Escrituras en todos los topics
     .throttle = Límite de velocidad
+# en: 0b95be8b
 rateExamples =
     .bandwidth = p. ej. 1 Gbit/s
     .writeRate = e.g. 20 MB/s

@@ -1,21 +1,37 @@
+# en: 7dd2683d
 heading = ¿Y si una cosa hubiera sido distinta?
+# en: 3db8642d
 introduction = Las mismas acciones se repiten en los mismos instantes, junto a la ejecución que acabas de ver.
+# en: 645271a1
 currentSetting = Esta ejecución: { $setting }
+# en: ea7086c1
 settings =
     .acks = A qué espera el productor
     .min-insync-replicas = Copias que deben estar al día
     .copies = Copias de cada partición
     .enable-idempotence = Se reconocen los reintentos (idempotencia)
     .unclean-leader-election-enable = Una copia atrasada puede liderar (elección no limpia)
+# en: 7257efb1
 switchOffRule = Desactivar una regla de Kafka
+# en: 89dea4ae
 switchOn = Activar: { $rule }
+# en: 768cb1f3
 originalRun = Tal como fue
+# en: 4ca76cec
 changedRun = Con un cambio
+# en: 3771c620
 chooseOtherChange = { $setting }: elegir otro cambio
+# en: 716ba9d3
 outcomePrefix = Al final:
+# en: a00e25a2
 notesHeading = En la ejecución cambiada
+# en: a1663261
 partitionSelector = Partición en ambos escenarios
+# en: 63c2c1c2
 timeSlider = Lugar en ambas ejecuciones
+# en: 6348b03b
 next = Siguiente
+# en: 8c569fbe
 seconds = { $clock } s
+# en: 07ca9d14
 firstDifference = Primera diferencia

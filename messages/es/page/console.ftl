@@ -1,18 +1,31 @@
+# en: 3e7a0ff7
 tool = Herramienta
+# en: a8ddbb4d
 otherTool = Otras herramientas
+# en: 581d1f89
 moreTools = Más…
+# en: 20104213
 topic = Topic
+# en: 0ee92641
 everyTopic = todos los topics
+# en: 2a20045d
 client = Cliente
+# en: 9dd14c41
 option = Opción
+# en: 0cf1f1f2
 copy = Copiar
+# en: b1f54f3d
 copied = Copiado.
+# en: 32967c60
 notCopied = El navegador no deja copiar a esta página. El texto está seleccionado: cópialo con el teclado.
+# en: 9eaa85f2
 hint = Esta salida se actualiza en vivo. Selecciona un campo para ver qué significa.
+# en: dd2f7ddb
 hintByTool =
     .producer = Lo que kafka-console-producer imprimiría para este productor: solo reintentos y fallos.
     .consumer = Lo que kafka-console-consumer imprimiría para este consumidor.
     .ran = Todos los comandos de administración de esta ejecución, con su salida.
+# en: 38fc59ab
 noOutputByTool =
     .describe = Sin salida: no coincide ninguna partición ni topic.
     .get-offsets = Sin salida: ninguna partición tiene ese offset.
@@ -20,14 +33,20 @@ noOutputByTool =
     .consumer = Sin salida: aún no se ha leído ningún registro.
     .ran = Nadie ha ejecutado aún un comando. Escribe uno abajo o usa un menú: elige un líder, mueve una partición, crea
         un topic.
+# en: f73b8259
 noOutput = Sin salida.
+# en: 7699199a
 waiting = esperando la respuesta…
+# en: d56a9e42
 omittedLines = { $lines ->
     [1] Se omite una línea anterior.
    *[other] Se omiten { $lines } líneas anteriores.
 }
+# en: 217202c7
 output = Salida
+# en: e85e8b4a
 close = Cerrar la consola
+# en: 47eb73a9
 tools =
     .describe = Topics
     .get-offsets = Offsets
@@ -41,6 +60,7 @@ tools =
     .reassign-verify = Verificar la reasignación
     .reassign-generate = Proponer una reasignación
     .ran = Comandos de administración
+# en: e0d383f2
 topicOptions =
     .all = todas las particiones
     .underReplicated = subreplicadas
@@ -49,19 +69,23 @@ topicOptions =
     .atMinIsr = en el ISR mín.
     .withOverrides = topics con ajustes propios
     .notInternal = sin topics internos
+# en: c80e23b1
 offsetOptions =
     .latest = latest
     .earliest = earliest
     .maxTimestamp = max-timestamp
     .earliestLocal = earliest-local
     .latestTiered = latest-tiered
+# en: eedb1b99
 groupOptions =
     .offsets = offsets
     .members = miembros
     .state = estado
+# en: 09281f13
 quorumOptions =
     .status = estado
     .replication = replicación
+# en: 14721f81
 consumerOptions =
     .values = valores
     .keys = claves y valores

@@ -1,3 +1,4 @@
+# en: 75b8cc50
 requests =
     .FindCoordinator = ¿quién coordina?
     .JoinGroup = me uno
@@ -12,6 +13,7 @@ requests =
     .AddOffsetsToTxn = añade el grupo
     .EndTxn = fin de transacción
     .WriteTxnMarkers = pon el marcador
+# en: b39995c9
 responses =
     .FindCoordinator = este broker
     .JoinGroup = unido
@@ -26,14 +28,19 @@ responses =
     .AddOffsetsToTxn = añadido
     .EndTxn = decidido
     .WriteTxnMarkers = marcador escrito
+# en: d7b52c11
 vote = { $isPreVote ->
     [true] ¿votarías por mí?
    *[false] vota por mí
 }
+# en: 2a802c65
 voteAnswer = { $isGranted ->
     [true] sí
    *[false] no
 }
+# en: cd387ab7
 fetch = fetch { $offset }
+# en: 214c2238
 diverging = trunca tu log
+# en: 78ad166e
 metadata = metadatos

@@ -1,31 +1,49 @@
+# en: 6b9268f5
 isr = ISR
+# en: 33eff620
 offsets = HW / LEO
+# en: 55bbc417
 clients = clientes
+# en: 477d7605
 acts = acciones
+# en: 9bb23156
 actsAndViolations = acciones, avisos
+# en: ce19b527
 legend = Símbolos
+# en: 82323bf3
 legendTitle = Qué muestran los carriles
+# en: 4ff914dc
 bandLane =
     .leader = Quién lidera { $partition }
     .isr = Quién está en el ISR de { $partition }
+# en: ee1ae8f1
 clientLane = Qué hicieron y qué recibieron los clientes en { $partition }
+# en: ce18236b
 originalRun = original
+# en: 235f569e
 actLane = Acciones, ramas e invariantes violados
+# en: d5890ee3
 otherPartitions = Otras particiones
+# en: ec413355
 showInFull = Mostrar { $partition } completa
+# en: 663ab935
 leaderBand = { $leader ->
     [none] sin líder, época { $epoch }
    *[other] broker { $leader }, época { $epoch }
 }
+# en: 666201c2
 interval = { $to ->
     [none] desde { CLOCK($from) } s en adelante
    *[other] desde { CLOCK($from) } s hasta { CLOCK($to) } s
 }
+# en: f56d5451
 leaderDescription = { $hasLeader ->
     [true] { $band }, lidera { $interval }.
    *[false] { $band } { $interval }.
 }
+# en: d98b0e4a
 isrDescription = ISR { $isr }, { $interval }.
+# en: 96ce203e
 clientEvents =
     .sent = { $records ->
         [0] Un productor envió registros
@@ -48,30 +66,40 @@ clientEvents =
         [1] Un consumidor leyó { $records } registro
        *[other] Un consumidor leyó { $records } registros
     }
+# en: 06862936
 clientMark = { $count ->
     [1] { $event }, { CLOCK($time) } s.
    *[other] { $event }, { $count } veces a partir de aquí, { CLOCK($time) } s.
 }
+# en: 984d01ac
 act = { $byHand ->
     [true] Tu comando a los { CLOCK($time) } s: { $line }
    *[false] Comando de la historia a los { CLOCK($time) } s: { $line }
 }
+# en: 2831a8b6
 violation = { $invariant } no se cumple en { $partition }: { $statement }, { CLOCK($time) } s.
+# en: 06b3b9f6
 fork = La ejecución «{ $name }» se separa a los { CLOCK($time) } s.
+# en: 75a3f45f
 ledBy = { $leader ->
     [none] { $partition }, liderada por nadie
    *[other] { $partition }, liderada por el broker { $leader }
 }
+# en: c39d830e
 thenLedBy = { $leader ->
     [none] { $earlier }, desde { CLOCK($time) } s por nadie
    *[other] { $earlier }, desde { CLOCK($time) } s por el broker { $leader }
 }
+# en: ca83717e
 moreChanges = { $count ->
     [1] { $earlier }, y { $count } cambio más
    *[other] { $earlier }, y { $count } cambios más
 }
+# en: 88328ed7
 noOffsets = Sin offsets.
+# en: a2550d56
 offsetsDescription = High watermark de { $firstHw } a { $lastHw }, offset final de { $firstEnd } a { $lastEnd }.
+# en: 3284a4f1
 symbols =
     .leader = quién lidera, en el color de su época de líder
     .nobody = sin líder

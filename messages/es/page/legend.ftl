@@ -1,4 +1,6 @@
+# en: 25347b30
 title = Leyenda
+# en: ed452664
 meanings =
     .safe = El registro C en el offset 2. Su nombre es su clave o una letra. Relleno: este broker sabe que está a salvo.
     .unsafe = Hueco: guardado aquí, pero no se sabe si está a salvo.

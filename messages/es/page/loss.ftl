@@ -1,45 +1,69 @@
+# en: 2db8166c
 title = ¿Pueden mis ajustes perder un registro?
+# en: 0e8b30c4
 tabs =
     .stage = El clúster del escenario
     .paste = Mis ajustes
+# en: 11f610ba
 introduction = Highwater prueba fallos en copias del clúster, y busca el menor número que pierde un registro con ack.
+# en: 7460a09b
 pasteLabel = Propiedades de broker, topic y productor, o la salida de las herramientas de Kafka. El texto se queda en
     este navegador.
+# en: ef7e89a3
 openFile = Abrir archivos
+# en: a50741f5
 acks = acks del productor
+# en: 7d761d7d
 asConfigured = El configurado
+# en: de06a55d
 allowedFaults = Fallos que pueden ocurrir
+# en: c5ca8cfc
 kinds =
     .isolate = Corte de red
     .crash = Caída
     .power-loss = Corte de luz
     .lose-disk = Disco perdido
+# en: b752c1af
 maxFaults = Máximo de fallos
+# en: 2d003201
 search = Buscar
+# en: f4a1cabd
 stop = Detener
+# en: 3154305e
 progress = { $faults ->
     [1] Probando con { $faults } fallo. Ejecuciones hasta ahora: { $runs }.
    *[other] Probando con { $faults } fallos. Ejecuciones hasta ahora: { $runs }.
 }
+# en: 52852f9d
 stopped = { $runs ->
     [1] Detenida tras { $runs } ejecución. La búsqueda está incompleta, así que no tiene respuesta.
    *[other] Detenida tras { $runs } ejecuciones. La búsqueda está incompleta, así que no tiene respuesta.
 }
+# en: eda76d0d
 failed = La búsqueda no se pudo cargar o ha fallado: { $detail }
+# en: c66d678a
 lossFound = { $count ->
     [1] Un registro con ack se pierde con { $count } fallo.
    *[other] Un registro con ack se pierde con { $count } fallos.
 }
+# en: 7bde8185
 weakestCombination = De { $count } combinaciones de ajustes, ninguna pierde un registro con menos fallos.
+# en: 82bad72e
 play = Reproducirlo
+# en: 6ac2f00a
 storyTitle = Un registro perdido
+# en: 874adbd9
 notFound = No se encontró ninguna pérdida. Eso no es una demostración.
+# en: 0afaf598
 searchedSettings = { $copies ->
     [1] { $topic }: { $copies } copia, { $settings }
    *[other] { $topic }: { $copies } copias, { $settings }
 }
+# en: 85e4ae4a
 neverAcknowledged = En ninguna ejecución recibió el ack el registro, así que no había nada que perder.
+# en: df0af780
 refusesWrites = Con un broker caído, se rechazan las escrituras.
+# en: ab40e302
 searchSummary = Probado: { $runs ->
     [1] { $runs } ejecución
    *[other] { $runs } ejecuciones
@@ -50,11 +74,15 @@ searchSummary = Probado: { $runs ->
     [1] { $states } estado distinto
    *[other] { $states } estados distintos
 }.
+# en: a8a5765b
 method = Cada ejecución envía un registro. Los fallos afectan a los brokers que tienen una copia, en cualquier orden,
     antes del envío o después de su ack. El clúster reacciona a cada uno, y los brokers vuelven en cualquier orden.
+# en: 2b990f79
 notTried = No probado: fallos en otros momentos, cortes de un solo enlace, fallos de clientes o de controladores
     separados, y otras latencias.
+# en: 08dc823c
 assumptions = Qué se supuso
+# en: 089607cb
 faults =
     .isolate = El broker { $broker } queda incomunicado
     .crash = El broker { $broker } cae

@@ -1,16 +1,24 @@
+# en: 4f324594
 shortenedWait = { $isBackwards ->
     [true] espera acortada: { DURATION($micros) } antes
    *[false] espera acortada: { DURATION($micros) } después
 }
+# en: b7c1a20c
 eventBurst = { $micros ->
     [0] { $count } × { $event }
    *[other] { $count } × { $event }, en { DURATION($micros) }
 }
+# en: 9838865f
 nothingScheduled = Reproducción detenida: no queda nada programado. Inicia un proceso o produce un registro.
+# en: 75b75922
 runLimitReached = Reproducción detenida: una ejecución se limita a una hora de tiempo simulado o un millón de pasos.
+# en: c4e490b0
 clusterAtRest = El clúster está en reposo. Reproducir muestra sus latidos y sus fetches vacíos.
+# en: f1980b4d
 nextTimer = Próximo temporizador:
+# en: 2c75788b
 goToTimer = Ir allí
+# en: ffdfb23f
 processActs =
     .crash = tumbar { $processes }
     .stop = detener { $processes }
@@ -21,5 +29,7 @@ processActs =
     .roll = reiniciar { $processes }
     .power-loss = corte de luz en { $processes }
     .lose-disk = perder el disco de { $processes }
+# en: 994915cb
 processCount = { $count } procesos
+# en: 20d48ea7
 controllers = controladores { AND($ids) }

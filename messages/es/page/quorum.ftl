@@ -1,25 +1,36 @@
+# en: c9113c86
 controllers = controladores
+# en: dfcd028f
 log = log de metadatos
+# en: 693fcf1d
 state = { $state ->
     [active] deciden { $majority } de { $voters }
     [electing] habrá elección
    *[no-majority] sin mayoría
 }
+# en: c78e446b
 whyState = ¿Por qué? El estado de los controladores
+# en: 2726832e
 batchDescription = { $state ->
     [diverges] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; se truncará
     [committed] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; confirmado
     [uncommitted] { OFFSETS($offset, $records) }, época { $epoch }: { $change }; no se sabe si está confirmado
    *[other] { OFFSETS($offset, $records) }, época { $epoch }: { $change }
 }
+# en: 941c6059
 emptyBatch = vacío
+# en: c3ca75a8
 logEnd = log hasta { $offset }
+# en: 5ead60e8
 uncommitted = { $count ->
     [1] { $count } registro sin confirmar
    *[other] { $count } registros sin confirmar
 }
+# en: b661195e
 cutOff = aislado de { $names }
+# en: 87126acd
 isolated = aislado
+# en: 44b5f54b
 firstLine = { $change ->
     [elected] nuevo
     [voters] votan
@@ -36,6 +47,7 @@ firstLine = { $change ->
     [config] ajuste
    *[producer-ids] ids de
 }
+# en: a69abf00
 secondLine = { $change ->
     [elected] líder
     [voters] { $subject }
@@ -52,6 +64,7 @@ secondLine = { $change ->
     [config] cambia
    *[producer-ids] product.
 }
+# en: 1802a995
 change = { $change ->
     [elected] { $subject } lidera el quórum
     [voters] los votantes son { $subject }
@@ -68,6 +81,7 @@ change = { $change ->
     [config] cambia un ajuste
    *[producer-ids] { $subject } recibe un bloque de ids de productor
 }
+# en: 1c8ec5c7
 role = { $role ->
     [leader] { $isActive ->
         [true] ★ activo

@@ -1,37 +1,56 @@
+# en: 2ea1cbe9
 rackState =
     .up = { "" }
     .partly-down = caída parcial
     .down = caído
+# en: 87126acd
 isolated = aislado
+# en: 9d217b04
 controls =
     .crash = Matar
     .start = Iniciar
     .isolate = Aislar
     .heal = Reparar
+# en: 4161df93
 moreActions = Más acciones
+# en: 36885341
 split = división
+# en: f8256e74
 splitDescription = Red dividida entre { $one } y { $other }
+# en: 0795d3eb
 resources =
     .networkIn = entrada
     .networkOut = salida
     .disk = vel. disco
     .both = red y disco
+# en: ac2969dd
 idle = { $name } { $limit }/s, libre
+# en: 1cb4bb1e
 inUse = { $name } { $limit }/s: replicación { $replication } %, clientes { $clients } %
     .short = { $name } { $limit }/s: uso { $used } %
+# en: 5b5797cd
 throttle = replicación limitada a { $rate }/s
     .short = límite { $rate }/s
+# en: 31d3a796
 disk = disco { $usage }
+# en: 1d30db2e
 halted = parado, disco lleno: { $usage }
     .short = parado: disco lleno
+# en: 42e7be58
 usage = { $used } de { $capacity }
+# en: 231b4856
 recovery = recupera su log: { $bytes } por leer, faltan { DURATION($micros) }
     .short = recupera, faltan { DURATION($micros) }
+# en: 99622274
 sameFetch = mismo fetch
+# en: c4c07f9a
 sizeOfEach = { $size } cada uno
+# en: 74fdfaed
 behind = faltan { $bytes }
+# en: ff8661c5
 catchingUp = copia { $rate }/s, quedan { DURATION($micros) }
     .short = { $rate }/s, aún { DURATION($micros) }
+# en: 1d409516
 notCatchingUp = no alcanza: copia { $rate }/s, se escriben { $writes }/s
     .short = copia { $rate }/s, entran { $writes }/s
     .shorter = no alcanza

@@ -1,8 +1,14 @@
+# en: d53ed31d
 stage = El clúster: una fila por broker, una columna por partición
+# en: 6c8ea80b
 noTopic = sin topic
+# en: 28e914b1
 filesStay = si hay archivos, siguen en disco
+# en: dc4530fd
 morePartitions = +{ $count }
+# en: ee6e85c4
 showPartition = Mostrar { $name }
+# en: a8a8108d
 isr = { COUNT($ids) ->
     [0] al día (ISR): nadie
     [1] al día (ISR): broker { $ids }
@@ -14,106 +20,172 @@ isr = { COUNT($ids) ->
        *[other] ISR: brokers { $ids }
     }
     .shorter = ISR: b{ JOIN($ids, separator: " b") }
+# en: 7c8e9c2d
 tooFew = pocas, necesita { $needed } copias
     .short = pocas
     .shorter = pocas
+# en: 225d33e2
 needs = necesita { $needed }
+# en: dc07e63a
 later = { DURATION($micros) } después
+# en: a70bffa6
 verbs =
     .crash = Matar
     .start = Iniciar
     .resume = Seguir
+# en: 8416f794
 verbOn = { $verb }: { NODE($node) }
+# en: 8ec7ea0c
 others = Detener, pausar, cortar la luz y más: { NODE($node) }
+# en: 415c2927
 linkVerbOn = { $verb }: del broker { $from } al broker { $to }
+# en: e7e1d6d3
 topic = Topic { $name }
+# en: 3abf77da
 links =
     .cut = aislado de
     .held = retenido con
     .slow = lento con
     .cutOneWay = sin ruta a
+# en: 3cb77f76
 linksBriefly =
     .cut = sin red
     .held = retenido
     .slow = red lenta
+# en: 9c7652fe
 leader = ★ líder
+# en: d95d596a
 stillNamed = aún figura de líder
+# en: 6ab41fac
 named = nombrado líder
+# en: 27ba7439
 leaderInOldEpoch = ★ líder, aún en época { $epoch }
+# en: 17e9e154
 down = caído
+# en: e641aab6
 downBy =
     .stopped = caído: parado
     .crashed = caído: falló
     .power-lost = caído: apagón
     .disk-lost = caído: sin disco
     .halted = caído
+# en: df69d93a
 membership =
     .in = al día
     .out = no al día
     .joining = entra al ISR
     .leaving = sale del ISR
+# en: 9d668735
 joined = entró en el ISR
+# en: f76beb3d
 leaderUnaware = el líder no lo sabe
+# en: 0d77d7f9
 beingWritten = escribiéndose
+# en: 2ddaab82
 stillInIsr = aún en el ISR
+# en: 3929aeb6
 notAwaited = el líder no lo espera
+# en: 4144a49d
 lastEpoch = el log acaba en la época { $epoch }
+# en: c5fe9988
 eligible = elegible (ELR)
+# en: ef658ecd
 notEligible = no elegible
+# en: 12ab9b27
 ledLast = último líder
+# en: 8faebd30
 writeDelay = { DURATION($micros) } por escritura
+# en: b19f8a47
 linkDelay = enlace +{ DURATION($micros) }
+# en: 35b37672
 logStart = borrado antes de { $offset }
+# en: bf8abfe0
 copiesInBursts = copia a ráfagas, quedan { DURATION($micros) }
+# en: 659349ee
 flag = seguro hasta aquí: high watermark
     .short = seguro: high watermark
     .shorter = high watermark
+# en: 8dcbcb3f
 flagAt = high watermark { $offset }
+# en: 91122134
 endsOutOfSight = ← su log acaba en { $offset }
+# en: a2f7a846
 leaderKnows = el líder sabe { $offset }
+# en: 37089ef8
 sequence = #{ $number }
+# en: 389c10ab
 lastStable = últ. offset estable
+# en: a71dfd61
 shownAs = se muestra como
+# en: b1edb2ee
 onlyHere = solo aquí
+# en: deb07b45
 lost = perdido
+# en: 6ac5d013
 diverges = se truncará
+# en: 602012f4
 differs = difiere
+# en: 896511d8
 truncated = truncado
+# en: d2355f5f
 span =
     .lost = { $names } perd.
     .duplicate = { $names } 2 veces
     .reordered = { $names } en desorden
+# en: 25eea1ec
 reused = { $names } perd., offset { $offset } reusado
+# en: d63af5f7
 lag = { $node } lag { $records }
+# en: aa071839
 behind = { $records ->
     [1] { $records } registro atrás
    *[other] { $records } registros atrás
 }
+# en: cd387ab7
 fetch = fetch { $offset }
+# en: 5e61e6f0
 fetchesWait = { $count ->
     [1] 1 fetch espera
    *[other] { $count } fetch esperan
 }
+# en: 2c17bd64
 fetchHeld = fetch retenido
+# en: 5e0b4183
 answerHeld = respuesta retenida
+# en: 5b1838fc
 oldAnswerHeld = respuesta vieja retenida
+# en: 4bb5da60
 refused = rechazado
+# en: f6f66d73
 ackWaits = ack espera
+# en: c0cddd24
 session = sesión acaba en { $seconds } s
+# en: a8157b9c
 lagTime = límite de lag en { $seconds } s
+# en: 441202b9
 lagTimeOver = supera el límite de lag
+# en: f7ee0fde
 controller = controlador
+# en: 5d27de75
 producer = productor
+# en: 1389df18
 producerTo = productor → { $partition }
+# en: 6a1f4be0
 consumer = consumidor
+# en: 0792fe2c
 readsFrom = del broker { $broker }
+# en: 2d3702e9
 readsNext = { COUNT($positions) ->
     [0] { "" }
    *[other] próx. offset { $positions }
 }
+# en: f6fe4441
 took = { $result } en { DURATION($micros) }
+# en: 3bd5ce25
 wasTold = recibió
+# en: 6cfb0ab6
 hasRead = ha leído
+# en: c52c81d5
 told =
     .waiting = espera
     .retrying = reintenta
@@ -121,28 +193,38 @@ told =
     .sent = enviado
     .failed = ✕ falló
     .unknown = sin resp.
+# en: 7659d1cd
 failedEarlier = ✕ falló antes
+# en: 28c370a8
 toldMark =
     .lost = y perdido
     .duplicate = 2 veces
     .reordered = en desorden
     .stored = y guardado
     .missed = { "" }
+# en: 67e694a7
 readMark =
     .lost = ya perdido
     .duplicate = otra vez
     .reordered = en desorden
     .missed = nunca visto
     .stored = { "" }
+# en: b4a87ab3
 send = Enviar registro
+# en: d3ce3ac5
 loseAnswer = Perder respuesta
+# en: 2f298c15
 loseAnswerHint = Envía un registro y pierde la respuesta del líder en el camino de vuelta
+# en: ce6eb227
 waitFor = y esperar a
+# en: 7f4688aa
 acks =
     .none = nadie
     .leader = su líder
     .all = todo el ISR
+# en: e0de8a3e
 why = ¿Causa?
+# en: 9a560c9e
 stepperUnits =
     .partitions = { $count ->
         [1] partición
@@ -153,22 +235,28 @@ stepperUnits =
        *[other] copias
     }
     .minIsr = mínimo al día
+# en: d71f63e2
 stepperLess =
     .partitions = Menos particiones (empieza de nuevo)
     .copies = Menos copias
     .minIsr = Bajar min.insync.replicas
+# en: ff0fb92f
 stepperMore =
     .partitions = Más particiones
     .copies = Más copias
     .minIsr = Subir min.insync.replicas
+# en: 2bf9fb67
 seconds = { $seconds } s
+# en: 6533d03a
 shortRoles =
     .leaderInOldEpoch = ★ líder
     .believes-to-lead = cree liderar
     .unaware = elegido sin saberlo
     .follows-in-other-epoch = seguidor
     .offline = offline
+# en: 4063bc39
 writtenOnTry = ✓ escrito (intento { $attempts })
+# en: 187f2d08
 linkVerbs =
     .slow = frena
     .cut = corta

@@ -1,19 +1,35 @@
+# en: 4445aab9
 timeBar = Tiempo
+# en: 400aee43
 start = Al inicio
+# en: 73f26e91
 back = Atrás
+# en: 4365f61b
 stepBack = Paso atrás
+# en: 228ce276
 playBackwards = Reproducir hacia atrás
+# en: 1f6e1d68
 play = Reproducir
+# en: 4e542e6f
 pause = Pausa
+# en: 3f997ecf
 step = Paso
+# en: 58b1206b
 pace = Ritmo
+# en: fb69880b
 eventPace = por evento
+# en: bb2b929e
 steadyPace = ritmo fijo
+# en: 79b76a28
 paceOption = { $kind ->
     [event] por evento { $number }×
    *[other] { $number } s por segundo
 }
+# en: 29bb3f9e
 scrubber = Punto de la ejecución
+# en: 70084afe
 stepNumber = paso { $steps }
+# en: 92665303
 stepOf = { $step } de { $steps }
+# en: d61028e0
 slowMotionNote = red ralentizada a cámara lenta

@@ -1,3 +1,4 @@
+# en: 60118743
 state =
     .initializing = iniciando
     .ready = sin transacción
@@ -6,11 +7,14 @@ state =
     .aborting = abortando
     .abortable-error = debe abortar
     .fatal-error = error fatal
+# en: 2fa91d48
 buttons =
     .begin = Abrir
     .commit = Commit
     .abort = Abortar
+# en: 48ea831a
 buttonLabel = { $verb }: transacción de { $node }
+# en: a1320c60
 lastStableLabels = { $isHanging ->
     [true] último offset estable: colgada, de { $who }
    *[false] último offset estable: lo frena { $who }
@@ -23,11 +27,17 @@ lastStableLabels = { $isHanging ->
         [true] colgada, de { $who }
        *[false] lo frena { $who }
     }
+# en: 5be4b436
 openCell = abierta
+# en: b85624ba
 commitCell = commit
     .short = ✓
+# en: 4fd54ea7
 abortCell = abort
     .short = ✕
+# en: 2360ffb4
 commitKey = ✓ marcador de commit
+# en: b3361491
 abortKey = ✕ marcador de aborto
+# en: 4c1d33cc
 producerId = productor { $id }

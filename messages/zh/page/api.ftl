@@ -1,3 +1,4 @@
+# en: 78b64d74
 requests =
     .AlterPartition = 变更 ISR
     .AlterPartitionReassignments = 迁移分区
@@ -11,6 +12,7 @@ requests =
     .ListOffsets = 哪个偏移量？
     .Metadata = 谁是 Leader？
     .OffsetForLeaderEpoch = 我的 epoch 止于何处？
+# en: f2e65117
 responses =
     .AlterPartition = ISR 已变更
     .AlterPartitionReassignments = 已接受
@@ -24,4 +26,5 @@ responses =
     .ListOffsets = 这个偏移量
     .Metadata = 各 Leader
     .OffsetForLeaderEpoch = 止于此偏移量
+# en: 681cabb3
 answer = 响应

@@ -1,38 +1,66 @@
+# en: 19b30701
 goal = 目标
+# en: c48634a2
 goalStates =
     .holds = 已满足：
     .open = 尚未满足：
     .broken = 已违反：
+# en: f2ee518a
 moves = 你的操作
+# en: cee5d697
 moveCount = { $moves ->
     [0] 还没有走。
     [1] 已走 1 步。
    *[other] 已走 { $moves } 步。
 }
+# en: 86c5b29d
 solvedIn = { $moves ->
     [1] 用 1 步完成。
    *[other] 用 { $moves } 步完成。
 }
+# en: 916ea57c
 fewest = { $moves } 步就能做到。
+# en: 925367c9
 bestKnown = 已知最好成绩是 { $moves } 步。
+# en: 99f639fe
 isFewest = 搜索没有找到更短的办法。
+# en: 91f95a59
 solutionWasShown = 目标已达成。演示的解法不计入成绩：重新开始，自己来解。
+# en: 24e0baaf
 failed = 这次尝试已无法达成目标。撤销一步，或重新开始。
+# en: cfb26f31
 time = 时间
+# en: 14790aee
 timeIsPaused = 在你让它流逝之前，时间是静止的。
+# en: 1c1e89fa
 nothingHappens = 接下来一分钟只有心跳和空闲拉取。走一步，或者等待。
+# en: 4d81ecca
 atRest = 集群已平静下来，目标尚未达成。再走一步，或撤销一步。
+# en: 3649c03c
 moveUnavailable = 这一步已用完，或者现在不能走。Broker 关闭或启动需要几秒钟。
+# en: 6bbea6aa
 oneStep = 单步
+# en: 484c7fc9
 letItRun = 让时间流逝
+# en: 1732991d
 pause = 停住时间
+# en: cfc58872
 wait = 等待
+# en: 804bf536
 waitFor = 等待 { DURATION($micros) }
+# en: e2561402
 elapsed = { $seconds } s
+# en: 610d5e55
 startTest = 接受检验
+# en: 19c5aa71
 testIsRunning = 检验还没有结束。让时间继续，直到出现结论。
+# en: 1e9d2717
 hint = 给我提示
+# en: ae98775f
 anotherHint = 再给一个提示
+# en: c524c3e8
 showSolution = 演示一种解法
+# en: eeb10425
 replayOwnSolution = 重放我的解法
+# en: 0deac7c2
 solution = 一种解法

@@ -1,89 +1,157 @@
+# en: 2ed33d1d
 name = 你的集群
+# en: b22e5de5
 headline = 带上你的集群，问问会发生什么。
+# en: 18d938a2
 subtitle = 现在能重启这个 Broker 吗？一个机架故障会怎样？这次重分配能完成吗？滞后为什么降不下来？
+# en: 92a0817e
 scriptIntroduction = 这个脚本收集回答所需的信息，不会改动你的集群。
+# en: 09756391
 pasteLabel = 粘贴或拖入 cluster.txt，也可以只粘贴 kafka-topics --describe 的输出
+# en: 3f7348d1
 addLabel = 粘贴的内容太长，无法在此编辑。在此输入的内容会追加到它后面。
+# en: 307641b7
 placeholder = Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2
+# en: d53a75d0
 otherFormats = 还能读取（单独或混合均可）：kafka-consumer-groups --describe、kcat -L、重分配 JSON、server.properties、主题配置、仲裁组状态、日志大小，以及有关 ISR 的日志行。
+# en: 4e67f7eb
 privacyNote = 粘贴的内容只留在这个浏览器里。
+# en: 561f449c
 readPaste = 读取
+# en: 6eb76eb3
 openFile = 打开文件
+# en: 991562d0
 tryExample = 试试示例
+# en: 55a547fd
 buildByClicking = 点选搭建
+# en: c6e5878c
 fromStage = 使用舞台上的集群
+# en: 84b1295d
 back = 返回解答
+# en: 9fff30a1
 busy = 正在集群的模拟副本上试验…
+# en: 900720fc
 tooLarge = 内容超过 { $mebibytes } MiB。Highwater 最多读取 64 MiB 文本。
+# en: 27ff9600
 failed = 没有成功（{ $detail }）。你的文本还在，请重试。
+# en: 5384fe8d
 clusterReplaced = 已替换你之前的集群。
+# en: 93f15de3
 addInstead = 改为并入之前的集群
+# en: 321a9aa2
 changePaste = 修改粘贴内容
+# en: dc9e0789
 editCluster = 编辑集群
+# en: d15e8f13
 undo = 撤销
+# en: 3ac8c9c6
 share = 分享
+# en: 58574adb
 play = 在舞台上播放
+# en: a0ed3202
 openOnStage = 在舞台上打开
+# en: 78b8b9d1
 questions = 问题
+# en: ba320188
 health = 健康
+# en: 9cfb217a
 weakSpots = 薄弱点
+# en: 77688312
 rollingRestart = 规划全部重启
+# en: d6a84693
 reassignment = 重分配
+# en: 716e260b
 controllers = 控制器
+# en: cb7b3abe
 controllerStates =
     .active = ★ 活跃
     .standby = 备用
     .down = 宕机
     .unknown = 可能宕机
+# en: 8ab5da5e
 rackFails = 机架 { $rack } 故障
+# en: f6ed5a3d
 faults =
     .stop = 重启
     .crash = 崩溃
     .gone = 永久下线
+# en: 3f8c8be3
 start = 启动
+# en: 496676cf
 whatIf = 会怎样？
+# en: 3dce5203
 broker = Broker { $id }
+# en: e4029160
 rack = 机架 { $name }
+# en: b7bd9ab8
 brokerButtonLabel = { $action }（Broker { $id }）
+# en: 0b51f253
 markLate = 标为落后
+# en: 9a1b91b0
 markDown = 标为宕机
+# en: 0612af36
 markCaughtUp = 标为已追上
+# en: c0ff3463
 replicaCaughtUp = { $role }：Broker { $id } 上的 { $partition }。追上后请按此处。
+# en: cc255c2a
 gridLabel = 按 Broker 和分区列出的副本现状
+# en: 0d4b1f02
 ifRestarted = 若现在重启
+# en: d059dfb4
 filter = 查找主题
+# en: 4160aba7
 partitionsShown = 共 { $all } 个分区，显示 { $shown } 个，受影响的在前
+# en: b4f5c4dc
 showMore = 显示更多
+# en: 3cc2840f
 lateHint = 落后的副本会一直落后，直到你按下它，表示它已追上。
+# en: a479cbca
 minIsrMissing = 文本中没有 min.insync.replicas。你的设置是
+# en: 8595832d
 whatWasRead = 读到的内容
+# en: 089393e2
 noteWarnings =
     .Guessed = 推测
     .Missing = 缺失
     .Conflict = 冲突
     .Not-understood = 无法识别
+# en: fc08a12e
 whatToDo = 该怎么做
+# en: 831bf538
 nothingToDo = 无需操作
+# en: 79ec25e7
 noSteps = 没有可建议的步骤
+# en: 6f8fa554
 restInSavedText = … 保存的文本中有完整列表。
+# en: 57bed72d
 morePartitions = 另有 { $count } 个
+# en: 0cf1f1f2
 copy = 复制
+# en: 5038accc
 copied = 已复制
+# en: 32850611
 selected = 已选中
+# en: c25419fc
 saveAsText = 存为文本
+# en: 1148ce18
 lagName = 滞后
+# en: 05bb10c8
 lagGroup = 消费组
+# en: 8d6d63da
 lagTable = 消费组 { $group } 的偏移量
+# en: c5695790
 lagColumns =
     .partition = 分区
     .saved = 已存偏移量
     .end = 日志末端
     .lag = 滞后
     .member = 成员
+# en: a4f65886
 rateLabels =
     .bandwidth = 单个 Broker 的带宽
     .writeRate = 所有主题的写入量
     .throttle = 限流
+# en: 0b95be8b
 rateExamples =
     .bandwidth = 例如 1 Gbit/s
     .writeRate = e.g. 20 MB/s

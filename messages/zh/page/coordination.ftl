@@ -1,3 +1,4 @@
+# en: 75b8cc50
 requests =
     .FindCoordinator = 谁是协调器？
     .JoinGroup = 加入
@@ -12,6 +13,7 @@ requests =
     .AddOffsetsToTxn = 加入消费组
     .EndTxn = 结束事务
     .WriteTxnMarkers = 写入标记
+# en: b39995c9
 responses =
     .FindCoordinator = 这个 Broker
     .JoinGroup = 已加入
@@ -26,14 +28,19 @@ responses =
     .AddOffsetsToTxn = 已加入
     .EndTxn = 已决定
     .WriteTxnMarkers = 标记已写入
+# en: d7b52c11
 vote = { $isPreVote ->
     [true] 你会投我吗？
    *[false] 请投我
 }
+# en: 2a802c65
 voteAnswer = { $isGranted ->
     [true] 同意
    *[false] 拒绝
 }
+# en: cd387ab7
 fetch = 拉取 { $offset }
+# en: 214c2238
 diverging = 请截断日志
+# en: 78ad166e
 metadata = 元数据

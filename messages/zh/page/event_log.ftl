@@ -1,5 +1,10 @@
+# en: 57209d67
 title = 发生了什么
+# en: 0aed3ca5
 empty = 还没有事件。故事从这里开始。
+# en: 0fc80665
 goToEvent = 跳到这一时刻（开始后的秒数）
+# en: 3f525d14
 showRule = 背后的规则
+# en: 418131f1
 whyRefused = 为什么被拒绝？

@@ -1,31 +1,49 @@
+# en: 6b9268f5
 isr = ISR
+# en: 33eff620
 offsets = HW / LEO
+# en: 55bbc417
 clients = 客户端
+# en: 477d7605
 acts = 操作
+# en: 9bb23156
 actsAndViolations = 操作、告警
+# en: ce19b527
 legend = 轨道图例
+# en: 82323bf3
 legendTitle = 各轨道显示的内容
+# en: 4ff914dc
 bandLane =
     .leader = 谁是 { $partition } 的 Leader
     .isr = 谁在 { $partition } 的 ISR 中
+# en: ee1ae8f1
 clientLane = 客户端在 { $partition } 上的操作和得到的答复
+# en: ce18236b
 originalRun = 原始
+# en: 235f569e
 actLane = 操作、分支和被违反的不变式
+# en: d5890ee3
 otherPartitions = 其他分区
+# en: ec413355
 showInFull = 完整显示 { $partition }
+# en: 663ab935
 leaderBand = { $leader ->
     [none] 无 Leader，epoch { $epoch }
    *[other] Broker { $leader }，epoch { $epoch }
 }
+# en: 666201c2
 interval = { $to ->
     [none] 从 { CLOCK($from) } s 起
    *[other] 从 { CLOCK($from) } s 到 { CLOCK($to) } s
 }
+# en: f56d5451
 leaderDescription = { $hasLeader ->
     [true] { $band }，担任 Leader { $interval }.
    *[false] { $band } { $interval }.
 }
+# en: d98b0e4a
 isrDescription = ISR { $isr }, { $interval }.
+# en: 96ce203e
 clientEvents =
     .sent = { $records ->
         [0] 生产者发送了 记录
@@ -45,27 +63,37 @@ clientEvents =
         [0] 消费者读取了 记录
        *[other] 消费者读取了 { $records } 条记录
     }
+# en: 06862936
 clientMark = { $count ->
     [1] { $event }, { CLOCK($time) } s.
    *[other] { $event }，从这里起共 { $count } 次, { CLOCK($time) } s.
 }
+# en: 984d01ac
 act = { $byHand ->
     [true] { CLOCK($time) } s 时你的命令：{ $line }
    *[false] { CLOCK($time) } s 时故事的命令：{ $line }
 }
+# en: 2831a8b6
 violation = { $invariant } 在 { $partition } 中不成立：{ $statement }，{ CLOCK($time) } s。
+# en: 06b3b9f6
 fork = 运行“{ $name }”在 { CLOCK($time) } s 分出。
+# en: 75a3f45f
 ledBy = { $leader ->
     [none] { $partition }，Leader：无
    *[other] { $partition }，Leader：Broker { $leader }
 }
+# en: c39d830e
 thenLedBy = { $leader ->
     [none] { $earlier }，{ CLOCK($time) } s 起：无
    *[other] { $earlier }，{ CLOCK($time) } s 起：Broker { $leader }
 }
+# en: ca83717e
 moreChanges = { $earlier }，另有 { $count } 次变更
+# en: 88328ed7
 noOffsets = 没有偏移量。
+# en: a2550d56
 offsetsDescription = 高水位从 { $firstHw } 到 { $lastHw }，日志末端偏移量从 { $firstEnd } 到 { $lastEnd }。
+# en: 3284a4f1
 symbols =
     .leader = 谁是 Leader，颜色表示其 Leader epoch
     .nobody = 无 Leader

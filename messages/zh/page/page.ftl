@@ -1,70 +1,125 @@
+# en: 547ebde8
 documentTitle = Highwater：Apache Kafka 如何维护分区的副本
+# en: 60ab43a8
 name = Highwater
+# en: 9219d40d
 playgroundLabel = Highwater：{ $story }
+# en: 34e220bc
 close = 关闭
+# en: 23c4e485
 navigation = 主导航
+# en: 76aabc50
 freePlay = 自由探索
+# en: a587b8e2
 learn = 学习
+# en: 306267da
 stories = 故事
+# en: 238e2a36
 yourCluster = 你的集群
+# en: 3ac8c9c6
 share = 分享
+# en: 515676d7
 tools = 工具
+# en: 95e406be
 produce = 生产
+# en: 8ec7f9bb
 cluster = 集群
+# en: 17b00bba
 clusterActions = 对集群的操作
+# en: 1da93c95
 settings = 设置
+# en: a23a76c3
 console = 控制台
+# en: 0d3ce7e7
 ledger = 台账
+# en: 0adaffef
 whatIf = 如果……？
+# en: 78e7bce7
 metrics = 指标
+# en: d932eec3
 findLoss = 我的设置会丢记录吗？
+# en: 18219263
 storyText = 故事文本
+# en: 73a44295
 help = 帮助
+# en: f190d7d2
 layers = 舞台上还显示
+# en: 5f11a6f5
 idleMessages = 心跳和空闲拉取
+# en: 47dd52bd
 diskLayer = 已刷盘的部分
+# en: 0bb4e43d
 loadingEngine = { $acts ->
     [0] 正在加载引擎…
     [1] 正在加载引擎… 你的操作正在等待。
    *[other] 正在加载引擎… { $acts } 个操作正在等待。
 }
+# en: bf690923
 computingRun = 正在计算运行…
+# en: b759b890
 stopComputing = 停止
+# en: d5abff57
 cannotPlayEmbed = 无法播放此示例
+# en: c3e15d8b
 notKafka = 这已经不是 Kafka 了。
+# en: c7fc48a7
 rulesOff = { COUNT($names) ->
     [1] 规则 { $names } 已关闭。
    *[other] 已关闭的规则：{ $names }。
 }
+# en: 9ea14fe1
 openRules = 规则
+# en: 84a4472c
 changedStoryTitle = { $title }（已修改）
+# en: 365903bc
 untitled = 一个模拟的 Kafka 集群。
+# en: e1bd82bd
 nextStep = 下一步
+# en: dea422a1
 next = 下一步：{ $what }
+# en: 380016c8
 skipTo = 跳到：{ $what }
+# en: 780bc763
 tryThis = 试试：{ $what }
+# en: 68dd19dd
 nextStory = 下个故事
+# en: 3b5e4c1f
 nextLevel = 下一关
+# en: c96086dd
 playOn = 继续
+# en: cc79e865
 letItCopy = 让它复制
+# en: eeb4bcc8
 changesButton = 变化（{ $count }）
+# en: abe178cc
 changesTitle = 你操作之后的变化，最重要的在前
+# en: ac5a1388
 showAllBrokers = 已省略没有副本的 Broker。显示全部 { $count } 个
+# en: bed2082a
 viewSwitches =
     .overview = 所有分区
     .internals = 内部细节
+# en: 7c1709de
 viewSwitchHints =
     .overview = 每个 Broker 上的每个副本，从中选择舞台显示的内容
     .internals = Leader 所知的各 Follower 进度、元数据滞后，以及每条消息
+# en: c4849fcb
 startOver = 重新开始
+# en: d15e8f13
 undo = 撤销
+# en: 51c55a07
 details = 详情
+# en: 21125aa2
 closeDetails = 关闭详情
+# en: df560c7c
 openInFull = 完整打开
+# en: 53baffd7
 sidePanel = 说明和操作
+# en: 947e9e87
 tabs =
     .happened = 事件
     .why = 原因
     .inspector = 检查器
     .produce = 生产
+# en: 90df3310
 changedUntitledStory = 一个故事（已修改）

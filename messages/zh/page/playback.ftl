@@ -1,16 +1,24 @@
+# en: 4f324594
 shortenedWait = { $isBackwards ->
     [true] 等待已缩短：{ DURATION($micros) } 之前
    *[false] 等待已缩短：{ DURATION($micros) } 之后
 }
+# en: b7c1a20c
 eventBurst = { $micros ->
     [0] { $count } × { $event }
    *[other] { $count } × { $event }，{ DURATION($micros) } 内
 }
+# en: 9838865f
 nothingScheduled = 播放已停止：没有待发生的事了。请启动一个进程，或生产一条记录。
+# en: 75b75922
 runLimitReached = 播放已停止：一次运行最多一小时模拟时间或一百万步。
+# en: c4e490b0
 clusterAtRest = 集群已平静下来。点“播放”可观看它的心跳和空闲拉取。
+# en: f1980b4d
 nextTimer = 下一个定时器：
+# en: 2c75788b
 goToTimer = 前往
+# en: ffdfb23f
 processActs =
     .crash = 强杀 { $processes }
     .stop = 停止 { $processes }
@@ -21,5 +29,7 @@ processActs =
     .roll = 重启 { $processes }
     .power-loss = 断电： { $processes }
     .lose-disk = 磁盘丢失： { $processes }
+# en: 994915cb
 processCount = { $count } 个进程
+# en: 20d48ea7
 controllers = 控制器 { AND($ids) }

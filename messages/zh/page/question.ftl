@@ -1,10 +1,20 @@
+# en: c0ccf5d2
 predict = 预测
+# en: 3e690478
 numbered = 预测：第 { $number } / { $all } 题
+# en: b0507cea
 beforeQuestion = 故事会在结果出现前停下，问你预计会怎样。
+# en: 82b0124f
 chooseHint = 选一个，或者直接继续。
+# en: a30c9757
 watchHint = 继续，运行会给出答案。
+# en: 3c18d532
 right = 运行表明你猜对了。
+# en: 6f7af021
 wrong = 运行的结果不同。
+# en: 68d0a269
 unanswered = 这是运行给出的结果。
+# en: caf4a7ef
 rightAnswerPrefix = 实际结果：
+# en: eb8c2b67
 ownAnswerPrefix = 你的答案：

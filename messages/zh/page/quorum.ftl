@@ -1,22 +1,33 @@
+# en: c9113c86
 controllers = 控制器
+# en: dfcd028f
 log = 元数据日志
+# en: 693fcf1d
 state = { $state ->
     [active] 需 { $majority }/{ $voters } 同意
     [electing] 即将选举
    *[no-majority] 无多数派
 }
+# en: c78e446b
 whyState = 为什么？控制器的状态
+# en: 2726832e
 batchDescription = { $state ->
     [diverges] { OFFSETS($offset, $records) }，epoch { $epoch }：{ $change }；将被截断
     [committed] { OFFSETS($offset, $records) }，epoch { $epoch }：{ $change }；已提交
     [uncommitted] { OFFSETS($offset, $records) }，epoch { $epoch }：{ $change }；不知是否已提交
    *[other] { OFFSETS($offset, $records) }，epoch { $epoch }：{ $change }
 }
+# en: 941c6059
 emptyBatch = 空
+# en: c3ca75a8
 logEnd = 日志止于 { $offset }
+# en: 5ead60e8
 uncommitted = { $count } 条记录未提交
+# en: b661195e
 cutOff = 与 { $names } 断开
+# en: 87126acd
 isolated = 失联
+# en: 44b5f54b
 firstLine = { $change ->
     [elected] 新
     [voters] 投票者
@@ -33,6 +44,7 @@ firstLine = { $change ->
     [config] 设置
    *[producer-ids] 生产者
 }
+# en: a69abf00
 secondLine = { $change ->
     [elected] Leader
     [voters] { $subject }
@@ -49,6 +61,7 @@ secondLine = { $change ->
     [config] 已变更
    *[producer-ids] ID
 }
+# en: 1802a995
 change = { $change ->
     [elected] { $subject } 成为仲裁组的 Leader
     [voters] 投票者为 { $subject }
@@ -65,6 +78,7 @@ change = { $change ->
     [config] 一项设置变更
    *[producer-ids] { $subject } 得到一段生产者 ID
 }
+# en: 1c8ec5c7
 role = { $role ->
     [leader] { $isActive ->
         [true] ★ 活跃

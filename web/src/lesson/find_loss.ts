@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { FaultKind, LossSource } from '../engine/plan';
 import type { Store } from '../model/store/store';
-import { asOptions, choiceField, inputValue, optionsFromLabels } from '../panel/controls';
+import { asOptions, choiceField, inputValue } from '../panel/controls';
 import { TabbedDialog } from '../panel/modal';
 import { readTextFiles } from '../text/file_text';
 import { lossWords as words } from '../text/labels/loss';
@@ -14,7 +14,7 @@ import { LossSearch } from './loss_search';
 // Exported here so that the course's level about this search arrives in the same download.
 export { openLossLevel } from './loss_level';
 
-const FAULT_KINDS = optionsFromLabels(words.kinds).map(([kind]) => kind);
+const FAULT_KINDS: FaultKind[] = ['isolate', 'crash', 'power-loss', 'lose-disk'];
 const EXAMPLE_PASTE = 'default.replication.factor=3\nmin.insync.replicas=2\nacks=all';
 
 interface Form {

@@ -12,7 +12,7 @@ const record = (state: 'below' | 'above', { epoch = 0, isLost = false } = {}) =>
     ?data-doomed=${isLost}><b>C</b><small>2</small></span>`;
 
 /** The sample that stands beside each explanation of `words.meanings`. `flag` is the symbol of the high watermark. */
-const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
+const samples = (): Record<keyof typeof words.meanings, unknown> => ({
   safe: record('below'),
   unsafe: record('above'),
   epoch: record('below', { epoch: 1 }),
@@ -24,14 +24,16 @@ const SAMPLES: Record<keyof typeof words.meanings, unknown> = {
   gauge: '▰▰▱',
   split: '╍╍╍',
   earlier: '…',
-};
+});
 
 /**
  * The popover has content only while it is open, so that a query for the stage's CSS classes does not find its samples.
  */
 function fillPopover({ target, newState }: ToggleEvent): void {
   const entries = newState === 'open' ? optionsFromLabels(words.meanings) : [];
-  const rows = entries.map(([name, meaning]) => html`<dt aria-hidden="true">${SAMPLES[name]}</dt><dd>${meaning}</dd>`);
+  const rows = entries.map(
+    ([name, meaning]) => html`<dt aria-hidden="true">${samples()[name]}</dt><dd>${meaning}</dd>`,
+  );
   render(rows, target as HTMLElement);
 }
 

@@ -1,49 +1,21 @@
-// Turns a Fluent file of messages/en/page into an object of labels, which follow the current language. `npm run labels`
-// writes one typed module for each file into `labels`. docs/translations.md shows how each form of message is read.
+// What the modules in `labels` are made with. `npm run labels` compiles each from a Fluent file of messages/en/page.
 
-import englishFormat from '../../../messages/en/format.ftl?raw';
-import type { Arg } from '../engine/explain';
-import { createCatalog } from './formatter';
-import { type Language, language } from './language';
+import { language, oncePerLanguage } from './language';
 
 /** The value of a variable. A list prints as "1, 2, 3", and null selects the variant `[none]`. */
 export type Value = null | boolean | number | string | readonly (number | string)[];
 
-/** `withVariables` are the ids of the messages that become functions. */
-export function labelFile<Labels extends object>(name: string, english: string, withVariables: string[]): Labels {
-  const open = (format: string, source: string, locale?: string) => {
-    return { catalog: createCatalog([format, source], locale), labels: new Map<string, unknown>() };
-  };
-  // Only a language whose source has arrived is remembered. Until then the labels are English.
-  const translations = new WeakMap<Language, ReturnType<typeof open>>();
-  let inEnglish: ReturnType<typeof open> | undefined;
-  function inCurrentLanguage() {
-    const source = language?.labels[name];
-    if (language === null || source === undefined) {
-      inEnglish ??= open(englishFormat, english);
-      return inEnglish;
-    }
-    const translation = translations.get(language) ?? open(language.format, source, language.tag);
-    translations.set(language, translation);
-    return translation;
-  }
-  return new Proxy({} as Labels, {
-    get(_, id: string) {
-      const { catalog, labels } = inCurrentLanguage();
-      if (!labels.has(id) && catalog.has(id)) {
-        const format = (args = {}) => formatLabel(catalog.partsOf(id, args as Record<string, Arg>));
-        labels.set(id, withVariables.includes(id) ? format : format());
-      }
-      return labels.get(id);
-    },
-  });
+/** The labels of a file, which follow the current language. They are English until a translation of it has arrived. */
+export function labelFile<Labels extends object>(name: string, english: Labels): Readonly<Labels> {
+  return new Proxy(english, { get: (_, id) => Reflect.get(language?.labels[name] ?? english, id) });
 }
 
-/** A text; its wordings from the longest to the shortest; or a group of texts. */
-function formatLabel({ value, attributes }: { value: string | null; attributes: Record<string, string> }) {
-  if (value === null) return attributes;
-  const shorterWordings = Object.values(attributes);
-  return shorterWordings.length === 0 ? value : [value, ...shorterWordings];
+const pluralRules = oncePerLanguage(() => new Intl.PluralRules(language?.tag ?? 'en'));
+
+/** Whether a value selects the variant of this name. A number selects its plural category, such as `one`. */
+export function selects(value: Value, name: string): boolean {
+  const isPlural = typeof value === 'number' && name !== 'none';
+  return (isPlural ? pluralRules().select(value) : String(value ?? 'none')) === name;
 }
 
 /** A group's text for a name that may have none. In its id, a hyphen stands for the name's dots and spaces. */

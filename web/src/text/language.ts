@@ -16,13 +16,11 @@ export interface Language {
   terms: Readonly<Record<string, readonly string[]>>;
   otherSenses: Readonly<Record<string, string>>;
   search: { fillerWords: string; synonyms: readonly string[] };
-  /** Its `format.ftl`. */
-  format: string;
-  /** The Fluent source of each file of labels. This and `dictionary` grow as its other scripts arrive. */
-  labels: Record<string, string>;
+  /** Each file of labels, compiled. This and `dictionary` grow as its other scripts arrive. */
+  labels: Record<string, object>;
   dictionary: Dictionary;
   /** What the scripts that load on demand need. */
-  loadOtherLabels(): Promise<{ labels: Record<string, string>; dictionary: Dictionary }>;
+  loadOtherLabels(): Promise<{ labels: Record<string, object>; dictionary: Dictionary }>;
   /** What the engine's answers need. */
   loadSentences(): Promise<{ sentences: string; dictionary: Dictionary }>;
 }

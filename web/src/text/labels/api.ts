@@ -1,11 +1,35 @@
 // Written by `npm run labels` from messages/en/page/api.ftl.
 
-import english from '../../../../messages/en/page/api.ftl?raw';
 import { labelFile } from '../label_file';
 
-export const apiWords = labelFile<{
-  readonly requests: Record<'AlterPartition' | 'AlterPartitionReassignments' | 'ApiVersions' | 'BeginQuorumEpoch' | 'BrokerHeartbeat' | 'BrokerRegistration' | 'EndQuorumEpoch' | 'AllocateProducerIds' | 'InitProducerId' | 'ListOffsets' | 'Metadata' | 'OffsetForLeaderEpoch', string>;
-  readonly responses: Record<'AlterPartition' | 'AlterPartitionReassignments' | 'ApiVersions' | 'BeginQuorumEpoch' | 'BrokerHeartbeat' | 'BrokerRegistration' | 'EndQuorumEpoch' | 'AllocateProducerIds' | 'InitProducerId' | 'ListOffsets' | 'Metadata' | 'OffsetForLeaderEpoch', string>;
-  readonly answer: string;
-}>('api', english, [
-]);
+export const apiWords = labelFile('api', {
+  requests: {
+    AlterPartition: "change the ISR",
+    AlterPartitionReassignments: "move the partition",
+    ApiVersions: "hello",
+    BeginQuorumEpoch: "I lead",
+    BrokerHeartbeat: "heartbeat",
+    BrokerRegistration: "I have started",
+    EndQuorumEpoch: "I step down",
+    AllocateProducerIds: "I need producer ids",
+    InitProducerId: "I need a producer id",
+    ListOffsets: "which offset?",
+    Metadata: "who leads?",
+    OffsetForLeaderEpoch: "where did my epoch end?",
+  },
+  responses: {
+    AlterPartition: "ISR changed",
+    AlterPartitionReassignments: "accepted",
+    ApiVersions: "hello",
+    BeginQuorumEpoch: "",
+    BrokerHeartbeat: "",
+    BrokerRegistration: "registered",
+    EndQuorumEpoch: "",
+    AllocateProducerIds: "producer ids",
+    InitProducerId: "producer id",
+    ListOffsets: "this offset",
+    Metadata: "the leaders",
+    OffsetForLeaderEpoch: "at this offset",
+  },
+  answer: "answer",
+});

@@ -1,97 +1,86 @@
 // Written by `npm run labels` from messages/en/page/board.ftl.
 
-import english from '../../../../messages/en/page/board.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const boardWords = labelFile<{
-  readonly broker: (args: { id: Value }) => string;
-  readonly rack: (args: { rack: Value }) => string;
-  readonly state: Record<'starting' | 'running' | 'fenced' | 'stopping' | 'paused' | 'down', string>;
-  readonly slowDisk: string;
-  readonly epoch: (args: { epoch: Value }) => string;
-  readonly isr: (args: { isr: readonly (number | string)[] }) => string;
-  readonly noLeader: string;
-  readonly underReplicated: string;
-  readonly underMinIsr: string;
-  readonly leader: string;
-  readonly believesToLead: (args: { epoch: Value }) => string;
-  readonly notYetLeader: string;
-  readonly follower: string;
-  readonly followerInEpoch: (args: { epoch: Value }) => string;
-  readonly logOnDisk: string;
-  readonly offline: string;
-  readonly noReplica: string;
-  readonly membership: Record<'in' | 'out' | 'joining' | 'leaving', string>;
-  readonly preferred: string;
-  readonly inElr: string;
-  readonly adding: string;
-  readonly removing: string;
-  readonly highWatermark: (args: { offset: Value }) => string;
-  readonly savedOffset: (args: { offset: Value }) => string;
-  readonly flushedOffset: (args: { offset: Value }) => string;
-  readonly tileRole: Record<'leader' | 'believes' | 'follower' | 'offline', string>;
-  readonly tileDescription: (args: { behind: Value; partition: Value; broker: Value; marks: Value; end: Value }) => string;
-  readonly brokers: string;
-  readonly replicaOn: (args: { partition: Value; broker: Value }) => string;
-  readonly offsetsDescription: (args: { highWatermark: Value; logStartOffset: Value; logEndOffset: Value }) => string;
-  readonly flushedDescription: (args: { offset: Value }) => string;
-  readonly divergenceDescription: (args: { offset: Value }) => string;
-  readonly followerDescription: (args: { offset: Value; broker: Value }) => string;
-  readonly consumerDescription: (args: { node: Value; position: Value }) => string;
-  readonly acks: (args: { acks: Value }) => string;
-  readonly fetchAt: (args: { offset: Value }) => string;
-  readonly recordCount: (args: { count: Value }) => string;
-  readonly recordRange: (args: { count: Value; first: Value; last: Value }) => string;
-  readonly nothingNew: string;
-  readonly acknowledgedRange: (args: { first: Value; count: Value; last: Value }) => string;
-  readonly held: string;
-  readonly addedLatency: (args: { one: Value; other: Value; ms: Value }) => string;
-  readonly connection: (args: { one: Value; other: Value }) => string;
-  readonly parkedRequest: (args: { kind: Value; offset: Value }) => string;
-  readonly timeLeft: (args: { micros: number }) => string;
-  readonly parkedDescription: (args: { broker: Value; from: Value; what: Value }) => string;
-  readonly messageDescription: (args: { api: Value; from: Value; to: Value; what: Value }) => string;
-  readonly recordPlace: (args: { offset: Value; epoch: Value }) => string;
-  readonly recordName: (args: { name: Value }) => string;
-  readonly transactionRoles: Record<'open' | 'committed' | 'aborted' | 'commit-marker' | 'abort-marker', string>;
-  readonly noKey: string;
-  readonly key: (args: { key: Value }) => string;
-  readonly noValue: string;
-  readonly value: (args: { value: Value }) => string;
-  readonly fromProducer: (args: { producer: Value }) => string;
-  readonly committed: (args: { isCommitted: Value }) => string;
-}>('board', english, [
-  'broker',
-  'rack',
-  'epoch',
-  'isr',
-  'believesToLead',
-  'followerInEpoch',
-  'highWatermark',
-  'savedOffset',
-  'flushedOffset',
-  'tileDescription',
-  'replicaOn',
-  'offsetsDescription',
-  'flushedDescription',
-  'divergenceDescription',
-  'followerDescription',
-  'consumerDescription',
-  'acks',
-  'fetchAt',
-  'recordCount',
-  'recordRange',
-  'acknowledgedRange',
-  'addedLatency',
-  'connection',
-  'parkedRequest',
-  'timeLeft',
-  'parkedDescription',
-  'messageDescription',
-  'recordPlace',
-  'recordName',
-  'key',
-  'value',
-  'fromProducer',
-  'committed',
-]);
+export const boardWords = labelFile('board', {
+  broker: ($: { id: Value }) => (text`broker ${$.id}`),
+  rack: ($: { rack: Value }) => (text`rack ${$.rack}`),
+  state: {
+    starting: "starting",
+    running: "",
+    fenced: "fenced",
+    stopping: "shutting down",
+    paused: "paused",
+    down: "down",
+  },
+  slowDisk: "slow disk",
+  epoch: ($: { epoch: Value }) => (text`epoch ${$.epoch}`),
+  isr: ($: { isr: readonly (number | string)[] }) => ((functions.COUNT($.isr) === 0 ? "ISR empty" : text`ISR ${$.isr}`)),
+  noLeader: "no leader",
+  underReplicated: "under-replicated",
+  underMinIsr: "under min ISR",
+  leader: "leader",
+  believesToLead: ($: { epoch: Value }) => (text`believes it leads, epoch ${$.epoch}`),
+  notYetLeader: "elected, not told yet",
+  follower: "follower",
+  followerInEpoch: ($: { epoch: Value }) => (text`follower, epoch ${$.epoch}`),
+  logOnDisk: "offline, log kept",
+  offline: "offline",
+  noReplica: "no replica",
+  membership: {
+    in: "in ISR",
+    out: "out of ISR",
+    joining: "joining ISR",
+    leaving: "leaving ISR",
+  },
+  preferred: "preferred",
+  inElr: "ELR",
+  adding: "being added",
+  removing: "being removed",
+  highWatermark: ($: { offset: Value }) => (text`HW ${$.offset}`),
+  savedOffset: ($: { offset: Value }) => (text`saved ${$.offset}`),
+  flushedOffset: ($: { offset: Value }) => (text`${$.offset} flushed`),
+  tileRole: {
+    leader: "leader",
+    believes: "believes it leads",
+    follower: "follower",
+    offline: "offline",
+  },
+  tileDescription: ($: { behind: Value; partition: Value; broker: Value; marks: Value; end: Value }) => (($.behind === 0 ? text`${$.partition} on broker ${$.broker}: ${$.marks}, log end offset ${$.end}` : text`${$.partition} on broker ${$.broker}: ${$.marks}, log end offset ${$.end}, ${$.behind} behind`)),
+  brokers: "brokers",
+  replicaOn: ($: { partition: Value; broker: Value }) => (text`${$.partition} on broker ${$.broker}`),
+  offsetsDescription: ($: { highWatermark: Value; logStartOffset: Value; logEndOffset: Value }) => ((selects($.highWatermark, 'none') ? text`Log start offset ${$.logStartOffset}, high watermark not known, log end offset ${$.logEndOffset}.` : text`Log start offset ${$.logStartOffset}, high watermark ${$.highWatermark}, log end offset ${$.logEndOffset}.`)),
+  flushedDescription: ($: { offset: Value }) => (text`Flushed to disk below ${$.offset}.`),
+  divergenceDescription: ($: { offset: Value }) => (text`From ${$.offset} on its log is not the leader's.`),
+  followerDescription: ($: { offset: Value; broker: Value }) => (($.offset === -1 ? text`It has not heard from broker ${$.broker} in this epoch.` : text`It knows that broker ${$.broker} is at ${$.offset}.`)),
+  consumerDescription: ($: { node: Value; position: Value }) => (text`Consumer ${$.node} is at ${$.position}.`),
+  acks: ($: { acks: Value }) => (text`acks=${$.acks}`),
+  fetchAt: ($: { offset: Value }) => ((selects($.offset, 'none') ? "fetch" : text`fetch at ${$.offset}`)),
+  recordCount: ($: { count: Value }) => (($.count === 1 ? text`${$.count} record` : text`${$.count} records`)),
+  recordRange: ($: { count: Value; first: Value; last: Value }) => (($.count === 1 ? text`record ${$.first}` : text`records ${$.first}–${$.last}`)),
+  nothingNew: "nothing new",
+  acknowledgedRange: ($: { first: Value; count: Value; last: Value }) => ((selects($.first, 'none') ? "acknowledged" : ($.count === 1 ? text`acknowledged ${$.first}` : text`acknowledged ${$.first}–${$.last}`))),
+  held: "held",
+  addedLatency: ($: { one: Value; other: Value; ms: Value }) => (text`${$.one} to ${$.other} and back: each message ${$.ms} ms longer`),
+  connection: ($: { one: Value; other: Value }) => (text`Connection of ${$.one} and ${$.other}`),
+  parkedRequest: ($: { kind: Value; offset: Value }) => ((selects($.kind, 'produce') ? text`waits for HW ${$.offset}` : text`fetch at ${$.offset} waits`)),
+  timeLeft: ($: { micros: number }) => (text`at most ${functions.DURATION($.micros)} more`),
+  parkedDescription: ($: { broker: Value; from: Value; what: Value }) => (text`Parked on broker ${$.broker}, from ${$.from}: ${$.what}`),
+  messageDescription: ($: { api: Value; from: Value; to: Value; what: Value }) => (text`${$.api} from ${$.from} to ${$.to}: ${$.what}`),
+  recordPlace: ($: { offset: Value; epoch: Value }) => (text`Offset ${$.offset}, epoch ${$.epoch}`),
+  recordName: ($: { name: Value }) => (text`record ${$.name}`),
+  transactionRoles: {
+    open: "in an open transaction",
+    committed: "in a committed transaction",
+    aborted: "in an aborted transaction",
+    'commit-marker': "a commit marker",
+    'abort-marker': "an abort marker",
+  },
+  noKey: "no key",
+  key: ($: { key: Value }) => (text`key ${$.key}`),
+  noValue: "no value",
+  value: ($: { value: Value }) => (text`value ${$.value}`),
+  fromProducer: ($: { producer: Value }) => (text`from ${$.producer}`),
+  committed: ($: { isCommitted: Value }) => ((selects($.isCommitted, 'true') ? "below the high watermark" : "not below the high watermark")),
+});

@@ -1,28 +1,21 @@
 // Written by `npm run labels` from messages/en/page/branch.ftl.
 
-import english from '../../../../messages/en/page/branch.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const branchWords = labelFile<{
-  readonly runCount: (args: { count: Value }) => string;
-  readonly ownStory: string;
-  readonly originalDescription: string;
-  readonly forkedFrom: (args: { from: Value; time: number }) => string;
-  readonly fromOtherStory: (args: { title: Value }) => string;
-  readonly nameField: (args: { name: Value }) => string;
-  readonly isCurrent: string;
-  readonly goTo: string;
-  readonly goToNamed: (args: { name: Value }) => string;
-  readonly compare: string;
-  readonly compareTitle: string;
-  readonly undo: string;
-  readonly redo: string;
-  readonly withLaterActs: (args: { acts: Value; origin: Value }) => string;
-}>('branch', english, [
-  'runCount',
-  'forkedFrom',
-  'fromOtherStory',
-  'nameField',
-  'goToNamed',
-  'withLaterActs',
-]);
+export const branchWords = labelFile('branch', {
+  runCount: ($: { count: Value }) => (($.count === 1 ? text`${$.count} run. Showing:` : text`${$.count} runs. Showing:`)),
+  ownStory: "A story of this page",
+  originalDescription: "the story without your actions",
+  forkedFrom: ($: { from: Value; time: number }) => (text`branches from “${$.from}” at ${functions.CLOCK($.time)} s`),
+  fromOtherStory: ($: { title: Value }) => (text`from another story: ${$.title}`),
+  nameField: ($: { name: Value }) => (text`Name of the run “${$.name}”`),
+  isCurrent: "on screen",
+  goTo: "Go to it",
+  goToNamed: ($: { name: Value }) => (text`Go to “${$.name}” at the same time`),
+  compare: "Compare with",
+  compareTitle: "Switches between the two runs at the same time. Key: \\ in the time bar",
+  undo: "Undo",
+  redo: "Redo",
+  withLaterActs: ($: { acts: Value; origin: Value }) => (($.acts === 0 ? text`${$.origin}` : $.acts === 1 ? text`${$.origin}, then ${$.acts} more action` : text`${$.origin}, then ${$.acts} more actions`)),
+});

@@ -1,29 +1,24 @@
 // Written by `npm run labels` from messages/en/page/builder.ftl.
 
-import english from '../../../../messages/en/page/builder.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const builderWords = labelFile<{
-  readonly brokers: string;
-  readonly topics: string;
-  readonly id: string;
-  readonly rack: string;
-  readonly name: string;
-  readonly partitions: string;
-  readonly copies: string;
-  readonly minIsr: string;
-  readonly moreTopics: (args: { count: Value }) => string;
-  readonly addBroker: string;
-  readonly addTopic: string;
-  readonly remove: (args: { what: Value }) => string;
-  readonly fieldLabel: (args: { field: Value; what: Value }) => string;
-  readonly idTaken: string;
-  readonly quorumSize: (args: { combined: Value; count: Value }) => string;
-  readonly asPasted: string;
-  readonly done: string;
-}>('builder', english, [
-  'moreTopics',
-  'remove',
-  'fieldLabel',
-  'quorumSize',
-]);
+export const builderWords = labelFile('builder', {
+  brokers: "Brokers",
+  topics: "Topics",
+  id: "Id",
+  rack: "Rack",
+  name: "Name",
+  partitions: "Partitions",
+  copies: "Copies",
+  minIsr: "Min ISR",
+  moreTopics: ($: { count: Value }) => (text`${$.count} more topics are not listed here.`),
+  addBroker: "Add a broker",
+  addTopic: "Add a topic",
+  remove: ($: { what: Value }) => (text`Remove ${$.what}`),
+  fieldLabel: ($: { field: Value; what: Value }) => (text`${$.field} of ${$.what}`),
+  idTaken: "Another broker has this id.",
+  quorumSize: ($: { combined: Value; count: Value }) => ((selects($.combined, 'true') ? ($.count === 1 ? text`${$.count} controller inside the brokers` : text`${$.count} controllers inside the brokers`) : ($.count === 1 ? text`${$.count} controller` : text`${$.count} controllers`))),
+  asPasted: "as pasted, or one that never fails",
+  done: "Done",
+});

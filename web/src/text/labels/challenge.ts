@@ -1,42 +1,39 @@
 // Written by `npm run labels` from messages/en/page/challenge.ftl.
 
-import english from '../../../../messages/en/page/challenge.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const challengeWords = labelFile<{
-  readonly goal: string;
-  readonly goalStates: Record<'holds' | 'open' | 'broken', string>;
-  readonly moves: string;
-  readonly moveCount: (args: { moves: Value }) => string;
-  readonly solvedIn: (args: { moves: Value }) => string;
-  readonly fewest: (args: { moves: Value }) => string;
-  readonly bestKnown: (args: { moves: Value }) => string;
-  readonly isFewest: string;
-  readonly solutionWasShown: string;
-  readonly failed: string;
-  readonly time: string;
-  readonly timeIsPaused: string;
-  readonly nothingHappens: string;
-  readonly atRest: string;
-  readonly moveUnavailable: string;
-  readonly oneStep: string;
-  readonly letItRun: string;
-  readonly pause: string;
-  readonly wait: string;
-  readonly waitFor: (args: { micros: number }) => string;
-  readonly elapsed: (args: { seconds: Value }) => string;
-  readonly startTest: string;
-  readonly testIsRunning: string;
-  readonly hint: string;
-  readonly anotherHint: string;
-  readonly showSolution: string;
-  readonly replayOwnSolution: string;
-  readonly solution: string;
-}>('challenge', english, [
-  'moveCount',
-  'solvedIn',
-  'fewest',
-  'bestKnown',
-  'waitFor',
-  'elapsed',
-]);
+export const challengeWords = labelFile('challenge', {
+  goal: "Goal",
+  goalStates: {
+    holds: "Holds now:",
+    open: "Not yet:",
+    broken: "Broken:",
+  },
+  moves: "Your moves",
+  moveCount: ($: { moves: Value }) => (($.moves === 0 ? "No move yet." : $.moves === 1 ? "1 move so far." : text`${$.moves} moves so far.`)),
+  solvedIn: ($: { moves: Value }) => (($.moves === 1 ? "Solved in 1 move." : text`Solved in ${$.moves} moves.`)),
+  fewest: ($: { moves: Value }) => (text`It can be done in ${$.moves}.`),
+  bestKnown: ($: { moves: Value }) => (text`The best known is ${$.moves}.`),
+  isFewest: "A search found no shorter way.",
+  solutionWasShown: "The goal is reached. A solution that was shown does not count: start over to solve it yourself.",
+  failed: "This try can no longer reach the goal. Undo a move, or start over.",
+  time: "Time",
+  timeIsPaused: "Time stands still until you let it run.",
+  nothingHappens: "Only heartbeats and idle fetches happen in the next minute. Make a move, or wait.",
+  atRest: "The cluster has come to rest, and the goal is not reached. Make a move, or undo one.",
+  moveUnavailable: "That move is used up, or not possible now. A broker takes some seconds to shut down or to start.",
+  oneStep: "One step",
+  letItRun: "Let it run",
+  pause: "Stop time",
+  wait: "Wait",
+  waitFor: ($: { micros: number }) => (text`Wait ${functions.DURATION($.micros)}`),
+  elapsed: ($: { seconds: Value }) => (text`at ${$.seconds} s`),
+  startTest: "Put it to the test",
+  testIsRunning: "The test is not over yet. Let time run until the verdict appears.",
+  hint: "Give me a hint",
+  anotherHint: "Another hint",
+  showSolution: "Show me a solution",
+  replayOwnSolution: "Replay my solution",
+  solution: "A solution",
+});

@@ -1,86 +1,103 @@
 // Written by `npm run labels` from messages/en/page/cluster.ftl.
 
-import english from '../../../../messages/en/page/cluster.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const clusterWords = labelFile<{
-  readonly name: string;
-  readonly headline: string;
-  readonly subtitle: string;
-  readonly scriptIntroduction: string;
-  readonly pasteLabel: string;
-  readonly addLabel: string;
-  readonly placeholder: string;
-  readonly otherFormats: string;
-  readonly privacyNote: string;
-  readonly readPaste: string;
-  readonly openFile: string;
-  readonly tryExample: string;
-  readonly buildByClicking: string;
-  readonly fromStage: string;
-  readonly back: string;
-  readonly busy: string;
-  readonly tooLarge: (args: { mebibytes: Value }) => string;
-  readonly failed: (args: { detail: Value }) => string;
-  readonly clusterReplaced: string;
-  readonly addInstead: string;
-  readonly changePaste: string;
-  readonly editCluster: string;
-  readonly undo: string;
-  readonly share: string;
-  readonly play: string;
-  readonly openOnStage: string;
-  readonly questions: string;
-  readonly health: string;
-  readonly weakSpots: string;
-  readonly rollingRestart: string;
-  readonly reassignment: string;
-  readonly controllers: string;
-  readonly controllerStates: Record<'active' | 'standby' | 'down' | 'unknown', string>;
-  readonly rackFails: (args: { rack: Value }) => string;
-  readonly faults: Record<'stop' | 'crash' | 'gone', string>;
-  readonly start: string;
-  readonly whatIf: string;
-  readonly broker: (args: { id: Value }) => string;
-  readonly rack: (args: { name: Value }) => string;
-  readonly brokerButtonLabel: (args: { action: Value; id: Value }) => string;
-  readonly markLate: string;
-  readonly markDown: string;
-  readonly markCaughtUp: string;
-  readonly replicaCaughtUp: (args: { role: Value; partition: Value; id: Value }) => string;
-  readonly gridLabel: string;
-  readonly ifRestarted: string;
-  readonly filter: string;
-  readonly partitionsShown: (args: { shown: Value; all: Value }) => string;
-  readonly showMore: string;
-  readonly lateHint: string;
-  readonly minIsrMissing: string;
-  readonly whatWasRead: string;
-  readonly noteWarnings: Record<'Guessed' | 'Missing' | 'Conflict' | 'Not-understood', string>;
-  readonly whatToDo: string;
-  readonly nothingToDo: string;
-  readonly noSteps: string;
-  readonly restInSavedText: string;
-  readonly morePartitions: (args: { count: Value }) => string;
-  readonly copy: string;
-  readonly copied: string;
-  readonly selected: string;
-  readonly saveAsText: string;
-  readonly lagName: string;
-  readonly lagGroup: string;
-  readonly lagTable: (args: { group: Value }) => string;
-  readonly lagColumns: Record<'partition' | 'saved' | 'end' | 'lag' | 'member', string>;
-  readonly rateLabels: Record<'bandwidth' | 'writeRate' | 'throttle', string>;
-  readonly rateExamples: Record<'bandwidth' | 'writeRate' | 'throttle', string>;
-}>('cluster', english, [
-  'tooLarge',
-  'failed',
-  'rackFails',
-  'broker',
-  'rack',
-  'brokerButtonLabel',
-  'replicaCaughtUp',
-  'partitionsShown',
-  'morePartitions',
-  'lagTable',
-]);
+export const clusterWords = labelFile('cluster', {
+  name: "Your cluster",
+  headline: "Bring your cluster, and ask what would happen.",
+  subtitle: "May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?",
+  scriptIntroduction: "This script collects what the answers need. It changes nothing in your cluster.",
+  pasteLabel: "Paste or drop cluster.txt, or just the output of kafka-topics --describe",
+  addLabel: "Your paste is too long to edit here. What you put in this field is added to it.",
+  placeholder: "Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2",
+  otherFormats: "Also read, alone or mixed: kafka-consumer-groups --describe, kcat -L, reassignment JSON, server.properties, topic configs, quorum status, log sizes, and log lines about the ISR.",
+  privacyNote: "What you paste stays in this browser.",
+  readPaste: "Read it",
+  openFile: "Open a file",
+  tryExample: "Try an example",
+  buildByClicking: "Build one by clicking",
+  fromStage: "Use the cluster on the stage",
+  back: "Back to the answers",
+  busy: "Trying it on a copy of your cluster…",
+  tooLarge: ($: { mebibytes: Value }) => (text`That is more than ${$.mebibytes} MiB. Highwater reads at most 64 MiB of text.`),
+  failed: ($: { detail: Value }) => (text`That did not work (${$.detail}). Your text is still here; try again.`),
+  clusterReplaced: "This replaced your previous cluster.",
+  addInstead: "Add it to that one instead",
+  changePaste: "Change the paste",
+  editCluster: "Edit the cluster",
+  undo: "Undo",
+  share: "Share",
+  play: "Play it on the stage",
+  openOnStage: "Open on the stage",
+  questions: "Questions",
+  health: "Health",
+  weakSpots: "Weak spots",
+  rollingRestart: "Plan all restarts",
+  reassignment: "Reassignment",
+  controllers: "Controllers",
+  controllerStates: {
+    active: "★ active",
+    standby: "standby",
+    down: "down",
+    unknown: "may be down",
+  },
+  rackFails: ($: { rack: Value }) => (text`Rack ${$.rack} fails`),
+  faults: {
+    stop: "Restart",
+    crash: "Crash",
+    gone: "Gone for good",
+  },
+  start: "Start",
+  whatIf: "What if?",
+  broker: ($: { id: Value }) => (text`Broker ${$.id}`),
+  rack: ($: { name: Value }) => (text`rack ${$.name}`),
+  brokerButtonLabel: ($: { action: Value; id: Value }) => (text`${$.action} (broker ${$.id})`),
+  markLate: "Mark as late",
+  markDown: "Mark as down",
+  markCaughtUp: "Mark caught up",
+  replicaCaughtUp: ($: { role: Value; partition: Value; id: Value }) => (text`${$.role}: ${$.partition} on broker ${$.id}. Press when it has caught up.`),
+  gridLabel: "Replicas by broker and partition, as they are now",
+  ifRestarted: "If restarted now",
+  filter: "Find a topic",
+  partitionsShown: ($: { shown: Value; all: Value }) => (text`${$.shown} of ${$.all} partitions, affected ones first`),
+  showMore: "Show more",
+  lateHint: "A late copy stays behind until you press it to say that it has caught up.",
+  minIsrMissing: "min.insync.replicas is not in the text. Yours is",
+  whatWasRead: "What was read",
+  noteWarnings: {
+    Guessed: "guessed",
+    Missing: "missing",
+    Conflict: "in conflict",
+    'Not-understood': "not understood",
+  },
+  whatToDo: "What to do",
+  nothingToDo: "Nothing to do",
+  noSteps: "No steps to offer",
+  restInSavedText: "… The saved text names all.",
+  morePartitions: ($: { count: Value }) => (text`and ${$.count} more`),
+  copy: "Copy",
+  copied: "Copied",
+  selected: "Selected",
+  saveAsText: "Save as text",
+  lagName: "Lag",
+  lagGroup: "Group",
+  lagTable: ($: { group: Value }) => (text`Offsets of group ${$.group}`),
+  lagColumns: {
+    partition: "Partition",
+    saved: "Saved offset",
+    end: "Log end",
+    lag: "Lag",
+    member: "Member",
+  },
+  rateLabels: {
+    bandwidth: "Bandwidth of a broker",
+    writeRate: "Writes to all topics",
+    throttle: "Throttle",
+  },
+  rateExamples: {
+    bandwidth: "e.g. 1 Gbit/s",
+    writeRate: "e.g. 20 MB/s",
+    throttle: "e.g. 50 MB/s",
+  },
+});

@@ -1,28 +1,29 @@
 // Written by `npm run labels` from messages/en/page/compare.ftl.
 
-import english from '../../../../messages/en/page/compare.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const compareWords = labelFile<{
-  readonly heading: string;
-  readonly introduction: string;
-  readonly currentSetting: (args: { setting: Value }) => string;
-  readonly settings: Record<'acks' | 'min-insync-replicas' | 'copies' | 'enable-idempotence' | 'unclean-leader-election-enable', string>;
-  readonly switchOffRule: string;
-  readonly switchOn: (args: { rule: Value }) => string;
-  readonly originalRun: string;
-  readonly changedRun: string;
-  readonly chooseOtherChange: (args: { setting: Value }) => string;
-  readonly outcomePrefix: string;
-  readonly notesHeading: string;
-  readonly partitionSelector: string;
-  readonly timeSlider: string;
-  readonly next: string;
-  readonly seconds: (args: { clock: Value }) => string;
-  readonly firstDifference: string;
-}>('compare', english, [
-  'currentSetting',
-  'switchOn',
-  'chooseOtherChange',
-  'seconds',
-]);
+export const compareWords = labelFile('compare', {
+  heading: "What if one thing had been different?",
+  introduction: "The same acts are played again at the same times, beside the run that you have just seen.",
+  currentSetting: ($: { setting: Value }) => (text`This run: ${$.setting}`),
+  settings: {
+    acks: "What the producer waits for",
+    'min-insync-replicas': "Copies that must be in sync",
+    copies: "Copies of each partition",
+    'enable-idempotence': "Retries are recognised (idempotence)",
+    'unclean-leader-election-enable': "An out-of-sync copy may lead (unclean election)",
+  },
+  switchOffRule: "Switch off one of Kafka’s rules",
+  switchOn: ($: { rule: Value }) => (text`Switch on: ${$.rule}`),
+  originalRun: "As it ran",
+  changedRun: "With one change",
+  chooseOtherChange: ($: { setting: Value }) => (text`${$.setting}: choose another change`),
+  outcomePrefix: "In the end:",
+  notesHeading: "In the changed run",
+  partitionSelector: "Partition on both stages",
+  timeSlider: "Place in both runs",
+  next: "Next",
+  seconds: ($: { clock: Value }) => (text`${$.clock} s`),
+  firstDifference: "First difference",
+});

@@ -1,33 +1,80 @@
 // Written by `npm run labels` from messages/en/page/console.ftl.
 
-import english from '../../../../messages/en/page/console.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const consoleWords = labelFile<{
-  readonly tool: string;
-  readonly otherTool: string;
-  readonly moreTools: string;
-  readonly topic: string;
-  readonly everyTopic: string;
-  readonly client: string;
-  readonly option: string;
-  readonly copy: string;
-  readonly copied: string;
-  readonly notCopied: string;
-  readonly hint: string;
-  readonly hintByTool: Record<'producer' | 'consumer' | 'ran', string>;
-  readonly noOutputByTool: Record<'describe' | 'get-offsets' | 'producer' | 'consumer' | 'ran', string>;
-  readonly noOutput: string;
-  readonly waiting: string;
-  readonly omittedLines: (args: { lines: Value }) => string;
-  readonly output: string;
-  readonly close: string;
-  readonly tools: Record<'describe' | 'get-offsets' | 'groups-describe' | 'typed' | 'describe-quorum' | 'kafka-transactions-list' | 'consumer' | 'producer' | 'reassign-list' | 'reassign-verify' | 'reassign-generate' | 'ran', string>;
-  readonly topicOptions: Record<'all' | 'underReplicated' | 'unavailable' | 'underMinIsr' | 'atMinIsr' | 'withOverrides' | 'notInternal', string>;
-  readonly offsetOptions: Record<'latest' | 'earliest' | 'maxTimestamp' | 'earliestLocal' | 'latestTiered', string>;
-  readonly groupOptions: Record<'offsets' | 'members' | 'state', string>;
-  readonly quorumOptions: Record<'status' | 'replication', string>;
-  readonly consumerOptions: Record<'values' | 'keys' | 'offsets' | 'all', string>;
-}>('console', english, [
-  'omittedLines',
-]);
+export const consoleWords = labelFile('console', {
+  tool: "Tool",
+  otherTool: "Other tools",
+  moreTools: "More …",
+  topic: "Topic",
+  everyTopic: "all topics",
+  client: "Client",
+  option: "Option",
+  copy: "Copy",
+  copied: "Copied.",
+  notCopied: "The browser does not let this page copy. The text is selected: copy it with the keyboard.",
+  hint: "This output is live. Select a field to see what it means.",
+  hintByTool: {
+    producer: "What kafka-console-producer would print for this producer: only retries and failures.",
+    consumer: "What kafka-console-consumer would print for this consumer.",
+    ran: "Every administrative command of this run, with its output.",
+  },
+  noOutputByTool: {
+    describe: "No output: no partition or topic matches.",
+    'get-offsets': "No output: no partition has such an offset.",
+    producer: "No output: no record has failed or been retried.",
+    consumer: "No output: no record has been read yet.",
+    ran: "Nobody has run a command yet. Type one below, or use a menu: elect a leader, move a partition, create a topic.",
+  },
+  noOutput: "No output.",
+  waiting: "waiting for the response …",
+  omittedLines: ($: { lines: Value }) => (($.lines === 1 ? "One earlier line is omitted." : text`${$.lines} earlier lines are omitted.`)),
+  output: "Output",
+  close: "Close the console",
+  tools: {
+    describe: "Topics",
+    'get-offsets': "Offsets",
+    'groups-describe': "Groups",
+    typed: "Terminal",
+    'describe-quorum': "Quorum",
+    'kafka-transactions-list': "Transactions",
+    consumer: "Console consumer",
+    producer: "Console producer",
+    'reassign-list': "Running reassignments",
+    'reassign-verify': "Verify the reassignment",
+    'reassign-generate': "Propose a reassignment",
+    ran: "Admin commands so far",
+  },
+  topicOptions: {
+    all: "all partitions",
+    underReplicated: "under-replicated",
+    unavailable: "without a leader",
+    underMinIsr: "under min ISR",
+    atMinIsr: "at min ISR",
+    withOverrides: "topics with overrides",
+    notInternal: "no internal topics",
+  },
+  offsetOptions: {
+    latest: "latest",
+    earliest: "earliest",
+    maxTimestamp: "max-timestamp",
+    earliestLocal: "earliest-local",
+    latestTiered: "latest-tiered",
+  },
+  groupOptions: {
+    offsets: "offsets",
+    members: "members",
+    state: "state",
+  },
+  quorumOptions: {
+    status: "status",
+    replication: "replication",
+  },
+  consumerOptions: {
+    values: "values",
+    keys: "keys and values",
+    offsets: "with offsets",
+    all: "all fields",
+  },
+});

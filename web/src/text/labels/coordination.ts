@@ -1,18 +1,42 @@
 // Written by `npm run labels` from messages/en/page/coordination.ftl.
 
-import english from '../../../../messages/en/page/coordination.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const coordinationWords = labelFile<{
-  readonly requests: Record<'FindCoordinator' | 'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'ConsumerGroupHeartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'OffsetFetch' | 'TxnOffsetCommit' | 'AddPartitionsToTxn' | 'AddOffsetsToTxn' | 'EndTxn' | 'WriteTxnMarkers', string>;
-  readonly responses: Record<'FindCoordinator' | 'JoinGroup' | 'SyncGroup' | 'Heartbeat' | 'ConsumerGroupHeartbeat' | 'LeaveGroup' | 'OffsetCommit' | 'OffsetFetch' | 'TxnOffsetCommit' | 'AddPartitionsToTxn' | 'AddOffsetsToTxn' | 'EndTxn' | 'WriteTxnMarkers', string>;
-  readonly vote: (args: { isPreVote: Value }) => string;
-  readonly voteAnswer: (args: { isGranted: Value }) => string;
-  readonly fetch: (args: { offset: Value }) => string;
-  readonly diverging: string;
-  readonly metadata: string;
-}>('coordination', english, [
-  'vote',
-  'voteAnswer',
-  'fetch',
-]);
+export const coordinationWords = labelFile('coordination', {
+  requests: {
+    FindCoordinator: "who coordinates?",
+    JoinGroup: "join",
+    SyncGroup: "my partitions?",
+    Heartbeat: "heartbeat",
+    ConsumerGroupHeartbeat: "heartbeat",
+    LeaveGroup: "leave",
+    OffsetCommit: "save my offsets",
+    OffsetFetch: "what is saved?",
+    TxnOffsetCommit: "offsets",
+    AddPartitionsToTxn: "add to the transaction",
+    AddOffsetsToTxn: "add the group",
+    EndTxn: "end the transaction",
+    WriteTxnMarkers: "write the marker",
+  },
+  responses: {
+    FindCoordinator: "this broker",
+    JoinGroup: "joined",
+    SyncGroup: "assignment",
+    Heartbeat: "",
+    ConsumerGroupHeartbeat: "assignment",
+    LeaveGroup: "left",
+    OffsetCommit: "offsets saved",
+    OffsetFetch: "saved offsets",
+    TxnOffsetCommit: "pending",
+    AddPartitionsToTxn: "added",
+    AddOffsetsToTxn: "added",
+    EndTxn: "decided",
+    WriteTxnMarkers: "marker written",
+  },
+  vote: ($: { isPreVote: Value }) => ((selects($.isPreVote, 'true') ? "would you vote for me?" : "vote for me")),
+  voteAnswer: ($: { isGranted: Value }) => ((selects($.isGranted, 'true') ? "yes" : "no")),
+  fetch: ($: { offset: Value }) => (text`fetch ${$.offset}`),
+  diverging: "cut your log",
+  metadata: "metadata",
+});

@@ -1,12 +1,10 @@
 // Written by `npm run labels` from messages/en/page/copy_link.ftl.
 
-import english from '../../../../messages/en/page/copy_link.ftl?raw';
 import { labelFile } from '../label_file';
 
-export const copyLinkWords = labelFile<{
-  readonly reproducesPanic: string;
-  readonly copy: string;
-  readonly copied: string;
-  readonly notCopied: string;
-}>('copy_link', english, [
-]);
+export const copyLinkWords = labelFile('copy_link', {
+  reproducesPanic: "This link reproduces it:",
+  copy: "Copy link",
+  copied: "Copied.",
+  notCopied: "The link is selected. Copy it with the keyboard.",
+});

@@ -1,19 +1,36 @@
 // Written by `npm run labels` from messages/en/page/cost.ftl.
 
-import english from '../../../../messages/en/page/cost.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const costWords = labelFile<{
-  readonly latencyTitle: string;
-  readonly latencyColumns: Record<'acks' | 'records' | 'shortest' | 'median' | 'longest', string>;
-  readonly latencyNote: string;
-  readonly noLatencies: string;
-  readonly bytesTitle: string;
-  readonly byteColumns: Record<'broker' | 'onDisk' | 'flushed' | 'fromProducers' | 'fromLeaders' | 'toFollowers' | 'toConsumers', string>;
-  readonly bytesNote: string;
-  readonly replicaSizes: string;
-  readonly sizeColumns: Record<'partition' | 'broker' | 'bytes' | 'flushed', string>;
-  readonly moreReplicas: (args: { count: Value }) => string;
-}>('cost', english, [
-  'moreReplicas',
-]);
+export const costWords = labelFile('cost', {
+  latencyTitle: "From send() to the answer",
+  latencyColumns: {
+    acks: "acks",
+    records: "records",
+    shortest: "shortest",
+    median: "median",
+    longest: "longest",
+  },
+  latencyNote: "Since the story began. With acks=0 a record counts as done once it is sent.",
+  noLatencies: "No record has been acknowledged since the story began.",
+  bytesTitle: "Record batches, in bytes",
+  byteColumns: {
+    broker: "broker",
+    onDisk: "stored",
+    flushed: "flushed",
+    fromProducers: "produced",
+    fromLeaders: "copied in",
+    toFollowers: "copied out",
+    toConsumers: "consumed",
+  },
+  bytesNote: "Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is not included.",
+  replicaSizes: "Size of each replica",
+  sizeColumns: {
+    partition: "partition",
+    broker: "broker",
+    bytes: "bytes",
+    flushed: "flushed",
+  },
+  moreReplicas: ($: { count: Value }) => (($.count === 1 ? text`+ ${$.count} replica` : text`+ ${$.count} replicas`)),
+});

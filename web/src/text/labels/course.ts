@@ -1,39 +1,41 @@
 // Written by `npm run labels` from messages/en/page/course.ftl.
 
-import english from '../../../../messages/en/page/course.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const courseWords = labelFile<{
-  readonly title: string;
-  readonly introduction: string;
-  readonly start: (args: { title: Value }) => string;
-  readonly resume: (args: { title: Value }) => string;
-  readonly doneCount: (args: { done: Value; all: Value }) => string;
-  readonly kinds: Record<'story' | 'challenge' | 'search', string>;
-  readonly predict: string;
-  readonly isDone: string;
-  readonly solvedIn: (args: { moves: Value }) => string;
-  readonly predicted: (args: { right: Value; all: Value }) => string;
-  readonly levelNumber: (args: { chapter: Value; level: Value; levels: Value }) => string;
-  readonly levels: string;
-  readonly previous: string;
-  readonly skip: string;
-  readonly unknownLevel: (args: { name: Value }) => string;
-  readonly storedLocally: string;
-  readonly notStored: string;
-  readonly moveProgress: string;
-  readonly linkLabel: string;
-  readonly progressAdded: (args: { count: Value }) => string;
-  readonly badLink: Record<'damaged' | 'newer', string>;
-  readonly storageProblems: Record<'damaged' | 'newer' | 'refused', string>;
-  readonly backUp: string;
-}>('course', english, [
-  'start',
-  'resume',
-  'doneCount',
-  'solvedIn',
-  'predicted',
-  'levelNumber',
-  'unknownLevel',
-  'progressAdded',
-]);
+export const courseWords = labelFile('course', {
+  title: "Learn how Kafka keeps a record",
+  introduction: "Watch a story and predict its outcome. Then try it yourself. Every level is open.",
+  start: ($: { title: Value }) => (text`Start: ${$.title}`),
+  resume: ($: { title: Value }) => (text`Continue: ${$.title}`),
+  doneCount: ($: { done: Value; all: Value }) => (text`${$.done} of ${$.all} done`),
+  kinds: {
+    story: "Story",
+    challenge: "Challenge",
+    search: "Your settings against the search",
+  },
+  predict: "Watch and predict",
+  isDone: "Done",
+  solvedIn: ($: { moves: Value }) => (($.moves === 1 ? "Solved in 1 move" : text`Solved in ${$.moves} moves`)),
+  predicted: ($: { right: Value; all: Value }) => (text`${$.right} of ${$.all} predicted`),
+  levelNumber: ($: { chapter: Value; level: Value; levels: Value }) => (text`Chapter ${$.chapter}, level ${$.level} of ${$.levels}`),
+  levels: "Levels",
+  previous: "Previous level",
+  skip: "Skip to the next level",
+  unknownLevel: ($: { name: Value }) => (text`The course has no level called ${$.name}.`),
+  storedLocally: "Your progress and your solutions are kept in this browser only.",
+  notStored: "An embedded playground stores nothing. Your progress lasts until you leave this page.",
+  moveProgress: "Move to another browser",
+  linkLabel: "Open this link there. It adds your progress to what that browser has.",
+  progressAdded: ($: { count: Value }) => (($.count === 1 ? "The progress in the link was added: 1 more level is done." : text`The progress in the link was added: ${$.count} more levels are done.`)),
+  badLink: {
+    damaged: "The link with your progress is damaged, perhaps cut short. Nothing was changed. Copy it again, whole.",
+    newer: "The link with your progress comes from a newer Highwater. Nothing was changed.",
+  },
+  storageProblems: {
+    damaged: "The progress stored in this browser is damaged. It is left as it is, and new progress is not saved.",
+    newer: "The progress in this browser was stored by a newer Highwater. It is left as it is, and new progress is not saved.",
+    refused: "This browser refuses to store your progress. It lasts until you leave this page.",
+  },
+  backUp: "Back it up and start saving again",
+});

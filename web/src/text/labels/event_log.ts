@@ -1,13 +1,11 @@
 // Written by `npm run labels` from messages/en/page/event_log.ftl.
 
-import english from '../../../../messages/en/page/event_log.ftl?raw';
 import { labelFile } from '../label_file';
 
-export const eventLogWords = labelFile<{
-  readonly title: string;
-  readonly empty: string;
-  readonly goToEvent: string;
-  readonly showRule: string;
-  readonly whyRefused: string;
-}>('event_log', english, [
-]);
+export const eventLogWords = labelFile('event_log', {
+  title: "What happened",
+  empty: "Nothing yet. The story begins here.",
+  goToEvent: "Go to this moment (seconds since the start)",
+  showRule: "The rule behind this",
+  whyRefused: "Why was this refused?",
+});

@@ -1,21 +1,23 @@
 // Written by `npm run labels` from messages/en/page/finder.ftl.
 
-import english from '../../../../messages/en/page/finder.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const finderWords = labelFile<{
-  readonly title: string;
-  readonly search: string;
-  readonly placeholder: string;
-  readonly examples: Record<'lost' | 'duplicate' | 'restart' | 'slow' | 'isr', string>;
-  readonly examplesLabel: string;
-  readonly otherGroup: string;
-  readonly isOpen: string;
-  readonly storyLength: (args: { steps: Value; minutes: Value }) => string;
-  readonly resultCount: (args: { count: Value }) => string;
-  readonly noMatch: (args: { query: Value }) => string;
-}>('finder', english, [
-  'storyLength',
-  'resultCount',
-  'noMatch',
-]);
+export const finderWords = labelFile('finder', {
+  title: "What do you want to know?",
+  search: "Search stories",
+  placeholder: "A question, a setting or an error",
+  examples: {
+    lost: "lost",
+    duplicate: "duplicate",
+    restart: "restart",
+    slow: "slow",
+    isr: "ISR",
+  },
+  examplesLabel: "Common searches",
+  otherGroup: "More stories",
+  isOpen: "open now",
+  storyLength: ($: { steps: Value; minutes: Value }) => (($.steps === 1 ? text`${$.steps} step · ${$.minutes} min` : text`${$.steps} steps · ${$.minutes} min`)),
+  resultCount: ($: { count: Value }) => (($.count === 1 ? "1 story" : text`${$.count} stories, the closest first`)),
+  noMatch: ($: { query: Value }) => (text`No story matches “${$.query}”. Here are all of them.`),
+});

@@ -1,46 +1,38 @@
 // Written by `npm run labels` from messages/en/page/group.ftl.
 
-import english from '../../../../messages/en/page/group.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const groupWords = labelFile<{
-  readonly members: (args: { count: Value }) => string;
-  readonly name: (args: { name: Value }) => string;
-  readonly lag: (args: { lag: Value }) => string;
-  readonly epochLabel: (args: { protocol: Value; epoch: Value }) => string;
-  readonly whyLag: (args: { name: Value }) => string;
-  readonly coordinator: (args: { coordinator: Value; loading: Value }) => string;
-  readonly inPartition: (args: { words: Value; partition: Value }) => string;
-  readonly addMember: string;
-  readonly moreMembers: (args: { count: Value }) => string;
-  readonly position: (args: { node: Value; offset: Value }) => [string, string];
-  readonly saved: (args: { group: Value; offset: Value }) => [string, string];
-  readonly pending: (args: { offset: Value }) => [string, string];
-  readonly nothingSaved: string;
-  readonly noMembers: string;
-  readonly rebalancing: string;
-  readonly reads: (args: { partitions: Value }) => string;
-  readonly holds: (args: { partitions: Value }) => string;
-  readonly doesNotPoll: string;
-  readonly hasNoPartition: string;
-  readonly notAMember: string;
-  readonly partitionCount: (args: { count: Value }) => string;
-  readonly recordKinds: Record<'empty' | 'open' | 'commit' | 'abort' | 'done' | 'delete' | 'group', string>;
-  readonly savedAt: (args: { offset: Value }) => string;
-}>('group', english, [
-  'members',
-  'name',
-  'lag',
-  'epochLabel',
-  'whyLag',
-  'coordinator',
-  'inPartition',
-  'moreMembers',
-  'position',
-  'saved',
-  'pending',
-  'reads',
-  'holds',
-  'partitionCount',
-  'savedAt',
-]);
+export const groupWords = labelFile('group', {
+  members: ($: { count: Value }) => (($.count === 1 ? text`${$.count} member` : text`${$.count} members`)),
+  name: ($: { name: Value }) => (text`group ${$.name}`),
+  lag: ($: { lag: Value }) => ((selects($.lag, 'none') ? "lag unknown" : text`lag ${$.lag}`)),
+  epochLabel: ($: { protocol: Value; epoch: Value }) => ((selects($.protocol, 'classic') ? text`generation ${$.epoch}` : text`group epoch ${$.epoch}`)),
+  whyLag: ($: { name: Value }) => (text`Why? The lag of group ${$.name}`),
+  coordinator: ($: { coordinator: Value; loading: Value }) => ((selects($.coordinator, 'none') ? "no coordinator" : (selects($.loading, 'true') ? text`broker ${$.coordinator} loads it` : text`broker ${$.coordinator} coordinates`))),
+  inPartition: ($: { words: Value; partition: Value }) => (text`${$.words}, in ${$.partition}`),
+  addMember: "Add a member",
+  moreMembers: ($: { count: Value }) => (text`+${$.count} more`),
+  position: ($: { node: Value; offset: Value }) => ([text`${$.node} reads ${$.offset} next`, text`${$.node} at ${$.offset}`] as [string, string]),
+  saved: ($: { offset: Value; group: Value }) => ([text`${$.group} saved ${$.offset}`, text`saved ${$.offset}`] as [string, string]),
+  pending: ($: { offset: Value }) => ([text`${$.offset} if the transaction commits`, text`pending ${$.offset}`] as [string, string]),
+  nothingSaved: "nothing saved",
+  noMembers: "no members",
+  rebalancing: "rebalancing",
+  reads: ($: { partitions: Value }) => (text`reads ${$.partitions}`),
+  holds: ($: { partitions: Value }) => (text`holds ${$.partitions}`),
+  doesNotPoll: "does not poll",
+  hasNoPartition: "has no partition",
+  notAMember: "not a member",
+  partitionCount: ($: { count: Value }) => (($.count === 1 ? text`${$.count} partition` : text`${$.count} partitions`)),
+  recordKinds: {
+    empty: "empty",
+    open: "open",
+    commit: "commit",
+    abort: "abort",
+    done: "done",
+    delete: "delete",
+    group: "group",
+  },
+  savedAt: ($: { offset: Value }) => (text`at ${$.offset}`),
+});

@@ -1,24 +1,46 @@
 // Written by `npm run labels` from messages/en/page/help.ftl.
 
-import english from '../../../../messages/en/page/help.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const helpWords = labelFile<{
-  readonly title: string;
-  readonly description: string;
-  readonly howToRead: string;
-  readonly conformance: string;
-  readonly gallery: string;
-  readonly globalKeys: string;
-  readonly stageKeys: string;
-  readonly timeBarKeys: string;
-  readonly glossary: string;
-  readonly leftOutTitle: string;
-  readonly leftOutIntroduction: string;
-  readonly showLeftOut: (args: { points: Value }) => string;
-  readonly globalEffects: Record<'nextStep' | 'previousStep' | 'back' | 'forward' | 'undo' | 'redo' | 'help' | 'escape', string>;
-  readonly stageEffects: Record<'move' | 'ends' | 'open' | 'select' | 'drag' | 'menu', string>;
-  readonly timeBarEffects: Record<'play' | 'step' | 'event' | 'pace' | 'switch' | 'marks' | 'ends', string>;
-}>('help', english, [
-  'showLeftOut',
-]);
+export const helpWords = labelFile('help', {
+  title: "Help",
+  description: "A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.",
+  howToRead: "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. Internals adds a line under each follower's log that says how far the leader knows it to be.",
+  conformance: "How the model compares with a real Kafka cluster",
+  gallery: "Every story, with the code to embed it",
+  globalKeys: "Keys that work anywhere",
+  stageKeys: "Keys on the stage and the overview",
+  timeBarKeys: "Keys in the time bar",
+  glossary: "Glossary",
+  leftOutTitle: "What this model leaves out",
+  leftOutIntroduction: "Everything here is Kafka 4.3, except for what follows. Each point says what you will therefore not see.",
+  showLeftOut: ($: { points: Value }) => (text`Show all ${$.points} points`),
+  globalEffects: {
+    nextStep: "the next step of the story (on the full page)",
+    previousStep: "the step before (on the full page)",
+    back: "one step back",
+    forward: "one step forward",
+    undo: "undo your last action; its run is kept as a branch",
+    redo: "redo",
+    help: "this help",
+    escape: "close what is open, clear the selection",
+  },
+  stageEffects: {
+    move: "move to the next item",
+    ends: "move to the first broker or the last replica",
+    open: "open the menu of a broker, partition or client; on a replica, inspect it and then move among its records",
+    select: "add a broker to the selection, like Shift and a click",
+    drag: "a connection sideways to add latency: the further, the more",
+    menu: "open the menu of any item, like a right click or a long press",
+  },
+  timeBarEffects: {
+    play: "play, pause",
+    step: "one step back or forward",
+    event: "the previous or next event",
+    pace: "slower, faster",
+    switch: "switch between this run and the last one shown",
+    marks: "on a lane: move between marks, and go to one",
+    ends: "go to the start or the end",
+  },
+});

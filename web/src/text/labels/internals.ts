@@ -1,57 +1,35 @@
 // Written by `npm run labels` from messages/en/page/internals.ftl.
 
-import english from '../../../../messages/en/page/internals.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const internalsWords = labelFile<{
-  readonly title: string;
-  readonly messagesHeading: string;
-  readonly noMessages: string;
-  readonly more: (args: { count: Value }) => string;
-  readonly logEnd: (args: { offset: Value }) => string;
-  readonly lastStable: (args: { offset: Value }) => string;
-  readonly logStart: (args: { offset: Value }) => string;
-  readonly notHeardYet: string;
-  readonly followerLag: (args: { micros: number }) => string;
-  readonly highWatermarkWaitsFor: (args: { ids: readonly (number | string)[] }) => string;
-  readonly leaderKnowledge: (args: { offset: Value; follower: Value }) => string;
-  readonly active: string;
-  readonly metadata: string;
-  readonly metadataOffset: (args: { offset: Value }) => string;
-  readonly metadataBehind: (args: { count: Value }) => string;
-  readonly everyBrokerHasMetadata: string;
-  readonly brokerBehind: (args: { count: Value; id: Value }) => string;
-  readonly elr: (args: { ids: Value }) => string;
-  readonly minInsync: (args: { count: Value }) => string;
-  readonly sent: (args: { count: Value }) => string;
-  readonly acknowledged: (args: { count: Value }) => string;
-  readonly failed: (args: { count: Value }) => string;
-  readonly waiting: (args: { count: Value }) => string;
-  readonly inFlight: (args: { count: Value }) => string;
-  readonly position: (args: { offset: Value }) => string;
-  readonly lag: (args: { lag: Value }) => string;
-  readonly waitedFor: (args: { request: Value; micros: number }) => string;
-  readonly connectionState: (args: { from: Value; to: Value; state: Value }) => string;
-}>('internals', english, [
-  'more',
-  'logEnd',
-  'lastStable',
-  'logStart',
-  'followerLag',
-  'highWatermarkWaitsFor',
-  'leaderKnowledge',
-  'metadataOffset',
-  'metadataBehind',
-  'brokerBehind',
-  'elr',
-  'minInsync',
-  'sent',
-  'acknowledged',
-  'failed',
-  'waiting',
-  'inFlight',
-  'position',
-  'lag',
-  'waitedFor',
-  'connectionState',
-]);
+export const internalsWords = labelFile('internals', {
+  title: "Internals",
+  messagesHeading: "In flight or parked",
+  noMessages: "nothing",
+  more: ($: { count: Value }) => (text`and ${$.count} more`),
+  logEnd: ($: { offset: Value }) => (text`LEO ${$.offset}`),
+  lastStable: ($: { offset: Value }) => (text`LSO ${$.offset}`),
+  logStart: ($: { offset: Value }) => (text`starts at ${$.offset}`),
+  notHeardYet: "leader has not heard from it",
+  followerLag: ($: { micros: number }) => (text`late ${functions.DURATION($.micros)}`),
+  highWatermarkWaitsFor: ($: { ids: readonly (number | string)[] }) => ((functions.COUNT($.ids) === 0 ? "HW waits for no follower" : functions.COUNT($.ids) === 1 ? text`HW waits for broker ${$.ids}` : text`HW waits for brokers ${$.ids}`)),
+  leaderKnowledge: ($: { offset: Value; follower: Value }) => (($.offset === -1 ? text`The leader has not heard from broker ${$.follower} in this epoch` : text`Broker ${$.follower}'s last fetch told the leader that it has everything below ${$.offset}`)),
+  active: "active",
+  metadata: "metadata",
+  metadataOffset: ($: { offset: Value }) => (text`offset ${$.offset}`),
+  metadataBehind: ($: { count: Value }) => (text`metadata −${$.count}`),
+  everyBrokerHasMetadata: "every running broker has the newest",
+  brokerBehind: ($: { count: Value; id: Value }) => (($.count === 1 ? text`broker ${$.id} lacks ${$.count} record` : text`broker ${$.id} lacks ${$.count} records`)),
+  elr: ($: { ids: Value }) => (text`ELR ${$.ids}`),
+  minInsync: ($: { count: Value }) => (text`min.insync.replicas ${$.count}`),
+  sent: ($: { count: Value }) => (text`sent ${$.count}`),
+  acknowledged: ($: { count: Value }) => (text`acked ${$.count}`),
+  failed: ($: { count: Value }) => (text`failed ${$.count}`),
+  waiting: ($: { count: Value }) => (text`${$.count} in accumulator`),
+  inFlight: ($: { count: Value }) => (text`${$.count} in flight`),
+  position: ($: { offset: Value }) => ((selects($.offset, 'none') ? "position unknown" : text`position ${$.offset}`)),
+  lag: ($: { lag: Value }) => (text`lag ${$.lag}`),
+  waitedFor: ($: { request: Value; micros: number }) => (text`${$.request}, for ${functions.DURATION($.micros)} so far`),
+  connectionState: ($: { from: Value; to: Value; state: Value }) => (text`${$.from} → ${$.to} ${$.state}`),
+});

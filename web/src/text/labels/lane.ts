@@ -1,52 +1,60 @@
 // Written by `npm run labels` from messages/en/page/lane.ftl.
 
-import english from '../../../../messages/en/page/lane.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const laneWords = labelFile<{
-  readonly isr: string;
-  readonly offsets: string;
-  readonly clients: string;
-  readonly acts: string;
-  readonly actsAndViolations: string;
-  readonly legend: string;
-  readonly legendTitle: string;
-  readonly bandLane: (args: { partition: Value }) => Record<'leader' | 'isr', string>;
-  readonly clientLane: (args: { partition: Value }) => string;
-  readonly originalRun: string;
-  readonly actLane: string;
-  readonly otherPartitions: string;
-  readonly showInFull: (args: { partition: Value }) => string;
-  readonly leaderBand: (args: { leader: Value; epoch: Value }) => string;
-  readonly interval: (args: { to: number | null; from: number }) => string;
-  readonly leaderDescription: (args: { hasLeader: Value; band: Value; interval: Value }) => string;
-  readonly isrDescription: (args: { isr: Value; interval: Value }) => string;
-  readonly clientEvents: (args: { records: Value }) => Record<'sent' | 'acknowledged' | 'refused' | 'failed' | 'read', string>;
-  readonly clientMark: (args: { count: Value; event: Value; time: number }) => string;
-  readonly act: (args: { byHand: Value; time: number; line: Value }) => string;
-  readonly violation: (args: { invariant: Value; partition: Value; statement: Value; time: number }) => string;
-  readonly fork: (args: { name: Value; time: number }) => string;
-  readonly ledBy: (args: { leader: Value; partition: Value }) => string;
-  readonly thenLedBy: (args: { leader: Value; earlier: Value; time: number }) => string;
-  readonly moreChanges: (args: { count: Value; earlier: Value }) => string;
-  readonly noOffsets: string;
-  readonly offsetsDescription: (args: { firstHw: Value; lastHw: Value; firstEnd: Value; lastEnd: Value }) => string;
-  readonly symbols: Record<'leader' | 'nobody' | 'isr' | 'offsets' | 'sent' | 'acknowledged' | 'read' | 'refused' | 'failed' | 'by-hand' | 'told' | 'fork' | 'finding' | 'shrunk' | 'wait', string>;
-}>('lane', english, [
-  'bandLane',
-  'clientLane',
-  'showInFull',
-  'leaderBand',
-  'interval',
-  'leaderDescription',
-  'isrDescription',
-  'clientEvents',
-  'clientMark',
-  'act',
-  'violation',
-  'fork',
-  'ledBy',
-  'thenLedBy',
-  'moreChanges',
-  'offsetsDescription',
-]);
+export const laneWords = labelFile('lane', {
+  isr: "ISR",
+  offsets: "HW / LEO",
+  clients: "clients",
+  acts: "actions",
+  actsAndViolations: "actions, alerts",
+  legend: "Lane symbols",
+  legendTitle: "What the lanes show",
+  bandLane: ($: { partition: Value }) => ({
+    leader: text`Who leads ${$.partition}`,
+    isr: text`Who is in the ISR of ${$.partition}`,
+  }),
+  clientLane: ($: { partition: Value }) => (text`What clients did and were told in ${$.partition}`),
+  originalRun: "original",
+  actLane: "Actions, branches and violated invariants",
+  otherPartitions: "Other partitions",
+  showInFull: ($: { partition: Value }) => (text`Show ${$.partition} in full`),
+  leaderBand: ($: { leader: Value; epoch: Value }) => ((selects($.leader, 'none') ? text`no leader, epoch ${$.epoch}` : text`broker ${$.leader}, epoch ${$.epoch}`)),
+  interval: ($: { to: number | null; from: number }) => ((selects($.to, 'none') ? text`from ${functions.CLOCK($.from)} s on` : text`from ${functions.CLOCK($.from)} s to ${functions.CLOCK(($.to ?? 0))} s`)),
+  leaderDescription: ($: { hasLeader: Value; band: Value; interval: Value }) => ((selects($.hasLeader, 'true') ? text`${$.band}, leads ${$.interval}.` : text`${$.band} ${$.interval}.`)),
+  isrDescription: ($: { isr: Value; interval: Value }) => (text`ISR ${$.isr}, ${$.interval}.`),
+  clientEvents: ($: { records: Value }) => ({
+    sent: ($.records === 0 ? "A producer sent records" : $.records === 1 ? text`A producer sent ${$.records} record` : text`A producer sent ${$.records} records`),
+    acknowledged: ($.records === 1 ? "A producer was told that 1 record is stored" : $.records === 0 ? "A producer was told that records are stored" : text`A producer was told that ${$.records} records are stored`),
+    refused: "A broker refused records; the producer may try again",
+    failed: ($.records === 0 ? "A call failed permanently, records" : $.records === 1 ? text`A call failed permanently, ${$.records} record` : text`A call failed permanently, ${$.records} records`),
+    read: ($.records === 0 ? "A consumer read records" : $.records === 1 ? text`A consumer read ${$.records} record` : text`A consumer read ${$.records} records`),
+  }),
+  clientMark: ($: { count: Value; event: Value; time: number }) => (($.count === 1 ? text`${$.event}, ${functions.CLOCK($.time)} s.` : text`${$.event}, ${$.count} times from here on, ${functions.CLOCK($.time)} s.`)),
+  act: ($: { byHand: Value; time: number; line: Value }) => ((selects($.byHand, 'true') ? text`Your command at ${functions.CLOCK($.time)} s: ${$.line}` : text`Story command at ${functions.CLOCK($.time)} s: ${$.line}`)),
+  violation: ($: { invariant: Value; partition: Value; statement: Value; time: number }) => (text`${$.invariant} does not hold in ${$.partition}: ${$.statement}, ${functions.CLOCK($.time)} s.`),
+  fork: ($: { name: Value; time: number }) => (text`The run “${$.name}” branches off at ${functions.CLOCK($.time)} s.`),
+  ledBy: ($: { leader: Value; partition: Value }) => ((selects($.leader, 'none') ? text`${$.partition}, led by nobody` : text`${$.partition}, led by broker ${$.leader}`)),
+  thenLedBy: ($: { leader: Value; earlier: Value; time: number }) => ((selects($.leader, 'none') ? text`${$.earlier}, from ${functions.CLOCK($.time)} s by nobody` : text`${$.earlier}, from ${functions.CLOCK($.time)} s by broker ${$.leader}`)),
+  moreChanges: ($: { count: Value; earlier: Value }) => (($.count === 1 ? text`${$.earlier}, and ${$.count} change more` : text`${$.earlier}, and ${$.count} changes more`)),
+  noOffsets: "No offsets.",
+  offsetsDescription: ($: { firstHw: Value; lastHw: Value; firstEnd: Value; lastEnd: Value }) => (text`High watermark ${$.firstHw} to ${$.lastHw}, log end offset ${$.firstEnd} to ${$.lastEnd}.`),
+  symbols: {
+    leader: "who leads, in the color of its leader epoch",
+    nobody: "no leader",
+    isr: "the in-sync replicas",
+    offsets: "high watermark, and log end offset (dotted) where it is ahead",
+    sent: "records sent",
+    acknowledged: "acknowledged to the producer",
+    read: "records read by a consumer",
+    refused: "refused by a broker",
+    failed: "failed permanently",
+    'by-hand': "what you did",
+    told: "what the story did",
+    fork: "another run branches off",
+    finding: "an invariant was violated",
+    shrunk: "another partition, whose ISR has shrunk",
+    wait: "a long wait, which playback shortens",
+  },
+});

@@ -1,10 +1,8 @@
 // Written by `npm run labels` from messages/en/page/language.ftl.
 
-import english from '../../../../messages/en/page/language.ftl?raw';
 import { labelFile } from '../label_file';
 
-export const languageWords = labelFile<{
-  readonly label: string;
-  readonly modelMade: string;
-}>('language', english, [
-]);
+export const languageWords = labelFile('language', {
+  label: "Language",
+  modelMade: "Translations are model-made. To correct or add one, see docs/translations.md in the source.",
+});

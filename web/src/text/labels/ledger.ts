@@ -1,39 +1,52 @@
 // Written by `npm run labels` from messages/en/page/ledger.ftl.
 
-import english from '../../../../messages/en/page/ledger.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const ledgerWords = labelFile<{
-  readonly title: string;
-  readonly close: string;
-  readonly viewSelector: string;
-  readonly views: Record<'records' | 'costs', string>;
-  readonly caption: string;
-  readonly columns: Record<'record' | 'producer' | 'with' | 'place' | 'told' | 'copies' | 'fate', string>;
-  readonly noneYet: string;
-  readonly historyLabel: (args: { record: Value }) => string;
-  readonly inPageCache: string;
-  readonly onDisk: string;
-  readonly noCopy: string;
-  readonly processDown: string;
-  readonly showFlushed: string;
-  readonly formerPlace: (args: { partition: Value; offset: Value }) => string;
-  readonly acknowledged: (args: { micros: number }) => string;
-  readonly failed: (args: { error: Value; micros: number }) => string;
-  readonly timedOut: (args: { micros: number }) => string;
-  readonly noResult: Record<'nothing' | 'unasked' | 'unknown', string>;
-  readonly copy: (args: { process: Value; broker: Value; place: Value }) => string;
-  readonly fates: Record<'waiting' | 'uncommitted' | 'committed' | 'undecided' | 'not-stored' | 'lost', string>;
-  readonly aborted: string;
-  readonly inOpenTransaction: (args: { fate: Value }) => string;
-  readonly duplicated: (args: { fate: Value }) => string;
-}>('ledger', english, [
-  'historyLabel',
-  'formerPlace',
-  'acknowledged',
-  'failed',
-  'timedOut',
-  'copy',
-  'inOpenTransaction',
-  'duplicated',
-]);
+export const ledgerWords = labelFile('ledger', {
+  title: "Durability ledger",
+  close: "Close the ledger",
+  viewSelector: "What to show",
+  views: {
+    records: "Records",
+    costs: "Costs",
+  },
+  caption: "One row per record that was handed to send(), the newest first",
+  columns: {
+    record: "Record",
+    producer: "Producer",
+    with: "acks",
+    place: "Partition @ offset",
+    told: "Producer was told",
+    copies: "Copies, by broker",
+    fate: "State",
+  },
+  noneYet: "No record has been sent yet.",
+  historyLabel: ($: { record: Value }) => (text`What became of ${$.record}`),
+  inPageCache: "in the page cache",
+  onDisk: "flushed to disk",
+  noCopy: "no copy",
+  processDown: "process down",
+  showFlushed: "Show flushed data on the stage",
+  formerPlace: ($: { partition: Value; offset: Value }) => (text`${$.partition}, was @ ${$.offset}`),
+  acknowledged: ($: { micros: number }) => (text`success, after ${functions.DURATION($.micros)}`),
+  failed: ($: { error: Value; micros: number }) => (text`${$.error}, after ${functions.DURATION($.micros)}`),
+  timedOut: ($: { micros: number }) => (text`timeout, after ${functions.DURATION($.micros)}`),
+  noResult: {
+    nothing: "nothing yet",
+    unasked: "nothing (acks=0)",
+    unknown: "nothing: connection lost",
+  },
+  copy: ($: { process: Value; broker: Value; place: Value }) => ((selects($.process, 'down') ? text`broker ${$.broker}: ${$.place}, process down` : selects($.process, 'paused') ? text`broker ${$.broker}: ${$.place}, process paused` : text`broker ${$.broker}: ${$.place}`)),
+  fates: {
+    waiting: "on its way",
+    uncommitted: "not committed",
+    committed: "committed",
+    undecided: "undecided",
+    'not-stored': "not stored",
+    lost: "lost",
+  },
+  aborted: "stored, aborted",
+  inOpenTransaction: ($: { fate: Value }) => (text`${$.fate}, transaction open`),
+  duplicated: ($: { fate: Value }) => (text`${$.fate}, twice`),
+});

@@ -1,49 +1,96 @@
 // Written by `npm run labels` from messages/en/page/menu.ftl.
 
-import english from '../../../../messages/en/page/menu.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const menuWords = labelFile<{
-  readonly actions: string;
-  readonly moreActions: string;
-  readonly doesNotExist: string;
-  readonly needsEngine: string;
-  readonly connections: string;
-  readonly connectionWith: (args: { node: string | readonly string[] }) => string;
-  readonly connection: (args: { from: string | readonly string[]; to: string | readonly string[] }) => string;
-  readonly appliesOnlyTo: (args: { nodes: string | readonly string[] }) => string;
-  readonly selectMore: Record<'label' | 'help', string>;
-  readonly chooseMore: string;
-  readonly actOnAll: string;
-  readonly clearSelection: string;
-  readonly nothingToDo: string;
-  readonly back: string;
-  readonly storyLine: string;
-  readonly options: string;
-  readonly optionsOf: (args: { action: Value }) => string;
-  readonly presets: string;
-  readonly brokers: string;
-  readonly direction: string;
-  readonly directions: (args: { from: Value; to: Value }) => Record<'both' | 'there' | 'back', string>;
-  readonly traffic: string;
-  readonly allTraffic: string;
-  readonly addMember: Record<'label' | 'help', string>;
-  readonly addTransactionalProducer: Record<'label' | 'help', string>;
-  readonly controllersLabel: string;
-  readonly quorum: (args: { combined: Value; count: Value }) => string;
-  readonly electionHelp: Record<'preferred' | 'unclean', string>;
-  readonly allItsConnections: string;
-  readonly allConnectionsOf: (args: { node: string | readonly string[] }) => string;
-  readonly fields: Record<'by' | 'bandwidth-rate' | 'bandwidth-only' | 'capacity-size' | 'split-side' | 'split-other' | 'size' | 'throttle' | 'consume-by' | 'consume-from' | 'create-partitions-count' | 'groups-reset-offsets-of' | 'transaction-copy-of' | 'transaction-copy-to' | 'per-second' | 'below' | 'max' | 'wait' | 'to' | 'name' | 'key' | 'value' | 'count' | 'headers' | 'partition' | 'partitions' | 'assignment' | 'replicas' | 'replication-factor' | 'group' | 'from', string>;
-  readonly sections: (args: { name: Value }) => Record<'cluster' | 'topic' | 'partition' | 'producer' | 'consumer' | 'group' | 'rack', string>;
-  readonly quorumSection: string;
-}>('menu', english, [
-  'connectionWith',
-  'connection',
-  'appliesOnlyTo',
-  'optionsOf',
-  'directions',
-  'quorum',
-  'allConnectionsOf',
-  'sections',
-]);
+export const menuWords = labelFile('menu', {
+  actions: "Actions",
+  moreActions: "More actions",
+  doesNotExist: "This does not exist at the moment shown. Step to a moment when it does.",
+  needsEngine: "The details appear when the engine has loaded.",
+  connections: "Connections",
+  connectionWith: ($: { node: string | readonly string[] }) => (text`with ${functions.NODE($.node)}`),
+  connection: ($: { from: string | readonly string[]; to: string | readonly string[] }) => (text`Between ${functions.NODE($.from)} and ${functions.NODE($.to)}`),
+  appliesOnlyTo: ($: { nodes: string | readonly string[] }) => (text`${functions.CAPITAL_NODE($.nodes)} only`),
+  selectMore: {
+    label: "Select others as well",
+    help: "The next action then applies to all of them.",
+  },
+  chooseMore: "Now choose the others.",
+  actOnAll: "Act on all of them",
+  clearSelection: "Clear selection",
+  nothingToDo: "No action is available for this.",
+  back: "Back",
+  storyLine: "Story line:",
+  options: "More options",
+  optionsOf: ($: { action: Value }) => (text`Options for “${$.action}”`),
+  presets: "Common values",
+  brokers: "Brokers",
+  direction: "Direction",
+  directions: ($: { from: Value; to: Value }) => ({
+    both: "both ways",
+    there: text`${$.from} → ${$.to}`,
+    back: text`${$.to} → ${$.from}`,
+  }),
+  traffic: "Traffic",
+  allTraffic: "all traffic",
+  addMember: {
+    label: "Add a group member",
+    help: "Members of a group share the partitions.",
+  },
+  addTransactionalProducer: {
+    label: "Add a transactional producer",
+    help: "Send records, then commit or abort.",
+  },
+  controllersLabel: "Controllers (runs the story again)",
+  quorum: ($: { combined: Value; count: Value }) => ((selects($.combined, 'true') ? text`${$.count} in the brokers` : text`${$.count}`)),
+  electionHelp: {
+    preferred: "The first replica of the assignment leads again.",
+    unclean: "If there is no leader, any live replica may lead. Records may be lost.",
+  },
+  allItsConnections: "all its connections",
+  allConnectionsOf: ($: { node: string | readonly string[] }) => (text`All connections of ${functions.NODE($.node)}`),
+  fields: {
+    by: "Extra latency",
+    'bandwidth-rate': "Bytes per second",
+    'bandwidth-only': "Limit only",
+    'capacity-size': "Disk capacity",
+    'split-side': "One side",
+    'split-other': "The other side",
+    size: "Size of each value",
+    throttle: "Throttle",
+    'consume-by': "Consumer",
+    'consume-from': "Start at",
+    'create-partitions-count': "New number of partitions",
+    'groups-reset-offsets-of': "Topics or partitions",
+    'transaction-copy-of': "Consumer",
+    'transaction-copy-to': "Target topic",
+    'per-second': "Records per second",
+    below: "Delete below offset",
+    max: "Time limit",
+    wait: "Wait for",
+    to: "New offset",
+    name: "Name",
+    key: "Key",
+    value: "Value",
+    count: "Count",
+    headers: "Headers",
+    partition: "Partition",
+    partitions: "Partitions",
+    assignment: "Assignment",
+    replicas: "Replicas",
+    'replication-factor': "Replication factor",
+    group: "Group",
+    from: "From",
+  },
+  sections: ($: { name: Value }) => ({
+    cluster: text`Cluster ${$.name}`,
+    topic: text`Topic ${$.name}`,
+    partition: text`Partition ${$.name}`,
+    producer: text`Producer ${$.name}`,
+    consumer: text`Consumer ${$.name}`,
+    group: text`Group ${$.name}`,
+    rack: text`Rack ${$.name}`,
+  }),
+  quorumSection: "Quorum",
+});

@@ -1,10 +1,8 @@
 // Written by `npm run labels` from messages/en/page/metric.ftl.
 
-import english from '../../../../messages/en/page/metric.ftl?raw';
 import { labelFile } from '../label_file';
 
-export const metricWords = labelFile<{
-  readonly title: string;
-  readonly note: string;
-}>('metric', english, [
-]);
+export const metricWords = labelFile('metric', {
+  title: "Metrics (JMX)",
+  note: "What this process reports now. PerSec metrics are counts since it started.",
+});

@@ -1,31 +1,31 @@
 // Written by `npm run labels` from messages/en/page/overview.ftl.
 
-import english from '../../../../messages/en/page/overview.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const overviewWords = labelFile<{
-  readonly label: string;
-  readonly find: string;
-  readonly onlyTroubled: string;
-  readonly health: Record<'w' | 'u' | 'm' | 'n', string>;
-  readonly pageRange: (args: { first: Value; last: Value; total: Value }) => string;
-  readonly previous: string;
-  readonly next: string;
-  readonly leads: (args: { count: Value }) => string;
-  readonly inSync: (args: { count: Value; of: Value }) => string;
-  readonly recordsBehind: (args: { count: Value }) => string;
-  readonly legendSummary: string;
-  readonly legend: (args: { leader: Value; preferred: Value; eligible: Value; joining: Value }) => string;
-  readonly partitionCount: (args: { count: Value }) => string;
-  readonly found: (args: { count: Value; found: Value }) => string;
-  readonly troubled: (args: { count: Value }) => Record<'noLeader' | 'underMinIsr' | 'underReplicated', string>;
-}>('overview', english, [
-  'pageRange',
-  'leads',
-  'inSync',
-  'recordsBehind',
-  'legend',
-  'partitionCount',
-  'found',
-  'troubled',
-]);
+export const overviewWords = labelFile('overview', {
+  label: "All partitions: a row for each broker, a column for each partition",
+  find: "find a partition",
+  onlyTroubled: "only those in trouble",
+  health: {
+    w: "all replicas in sync",
+    u: "under-replicated",
+    m: "under min ISR",
+    n: "no leader",
+  },
+  pageRange: ($: { first: Value; last: Value; total: Value }) => (text`${$.first}–${$.last} of ${$.total}`),
+  previous: "Previous partitions",
+  next: "Next partitions",
+  leads: ($: { count: Value }) => (text`leads ${$.count}`),
+  inSync: ($: { count: Value; of: Value }) => (text`${$.count} of ${$.of} in sync`),
+  recordsBehind: ($: { count: Value }) => (text`−${$.count}`),
+  legendSummary: "Pick a partition to see its logs. What the tiles mean",
+  legend: ($: { leader: Value; preferred: Value; eligible: Value; joining: Value }) => (text`The number is where a log ends. ${$.leader} leader · ${$.preferred} preferred leader · ${$.eligible} may lead (ELR) · ${$.joining} joining the ISR · partly filled: behind · dashed: out of the ISR · hatched: offline · double frame: its log diverges · wavy line: in trouble`),
+  partitionCount: ($: { count: Value }) => (($.count === 1 ? text`${$.count} partition` : text`${$.count} partitions`)),
+  found: ($: { count: Value; found: Value }) => (($.count === 1 ? text`${$.found} of ${$.count} partition` : text`${$.found} of ${$.count} partitions`)),
+  troubled: ($: { count: Value }) => ({
+    noLeader: text`${$.count} without a leader`,
+    underMinIsr: text`${$.count} under min ISR`,
+    underReplicated: text`${$.count} under-replicated`,
+  }),
+});

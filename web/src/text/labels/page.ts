@@ -1,72 +1,73 @@
 // Written by `npm run labels` from messages/en/page/page.ftl.
 
-import english from '../../../../messages/en/page/page.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const pageWords = labelFile<{
-  readonly documentTitle: string;
-  readonly name: string;
-  readonly playgroundLabel: (args: { story: Value }) => string;
-  readonly close: string;
-  readonly navigation: string;
-  readonly freePlay: string;
-  readonly learn: string;
-  readonly stories: string;
-  readonly yourCluster: string;
-  readonly share: string;
-  readonly tools: string;
-  readonly produce: string;
-  readonly cluster: string;
-  readonly clusterActions: string;
-  readonly settings: string;
-  readonly console: string;
-  readonly ledger: string;
-  readonly whatIf: string;
-  readonly metrics: string;
-  readonly findLoss: string;
-  readonly storyText: string;
-  readonly help: string;
-  readonly layers: string;
-  readonly idleMessages: string;
-  readonly diskLayer: string;
-  readonly loadingEngine: (args: { acts: Value }) => string;
-  readonly computingRun: string;
-  readonly stopComputing: string;
-  readonly cannotPlayEmbed: string;
-  readonly notKafka: string;
-  readonly rulesOff: (args: { names: readonly (number | string)[] }) => string;
-  readonly openRules: string;
-  readonly changedStoryTitle: (args: { title: Value }) => string;
-  readonly untitled: string;
-  readonly nextStep: string;
-  readonly next: (args: { what: Value }) => string;
-  readonly skipTo: (args: { what: Value }) => string;
-  readonly tryThis: (args: { what: Value }) => string;
-  readonly nextStory: string;
-  readonly nextLevel: string;
-  readonly playOn: string;
-  readonly letItCopy: string;
-  readonly changesButton: (args: { count: Value }) => string;
-  readonly changesTitle: string;
-  readonly showAllBrokers: (args: { count: Value }) => string;
-  readonly viewSwitches: Record<'overview' | 'internals', string>;
-  readonly viewSwitchHints: Record<'overview' | 'internals', string>;
-  readonly startOver: string;
-  readonly undo: string;
-  readonly details: string;
-  readonly closeDetails: string;
-  readonly openInFull: string;
-  readonly sidePanel: string;
-  readonly tabs: Record<'happened' | 'why' | 'inspector' | 'produce', string>;
-  readonly changedUntitledStory: string;
-}>('page', english, [
-  'playgroundLabel',
-  'loadingEngine',
-  'rulesOff',
-  'changedStoryTitle',
-  'next',
-  'skipTo',
-  'tryThis',
-  'changesButton',
-  'showAllBrokers',
-]);
+export const pageWords = labelFile('page', {
+  documentTitle: "Highwater: how Apache Kafka keeps copies of a partition",
+  name: "Highwater",
+  playgroundLabel: ($: { story: Value }) => (text`Highwater: ${$.story}`),
+  close: "Close",
+  navigation: "Main navigation",
+  freePlay: "Free play",
+  learn: "Learn",
+  stories: "Stories",
+  yourCluster: "Your cluster",
+  share: "Share",
+  tools: "Tools",
+  produce: "Produce",
+  cluster: "Cluster",
+  clusterActions: "Actions on the cluster",
+  settings: "Settings",
+  console: "Console",
+  ledger: "Ledger",
+  whatIf: "What if …?",
+  metrics: "Metrics",
+  findLoss: "Can my settings lose a record?",
+  storyText: "Story text",
+  help: "Help",
+  layers: "Also on the stage",
+  idleMessages: "heartbeats and idle fetches",
+  diskLayer: "what is flushed to disk",
+  loadingEngine: ($: { acts: Value }) => (($.acts === 0 ? "Loading the engine …" : $.acts === 1 ? "Loading the engine … Your action waits for it." : text`Loading the engine … ${$.acts} actions wait for it.`)),
+  computingRun: "Computing the run …",
+  stopComputing: "Stop",
+  cannotPlayEmbed: "This example cannot be played",
+  notKafka: "This is not Kafka any more.",
+  rulesOff: ($: { names: readonly (number | string)[] }) => ((functions.COUNT($.names) === 1 ? text`The rule ${$.names} is switched off.` : text`Rules switched off: ${$.names}.`)),
+  openRules: "Rules",
+  changedStoryTitle: ($: { title: Value }) => (text`${$.title}, changed`),
+  untitled: "A simulated Kafka cluster.",
+  nextStep: "Next step",
+  next: ($: { what: Value }) => (text`Next: ${$.what}`),
+  skipTo: ($: { what: Value }) => (text`Skip to: ${$.what}`),
+  tryThis: ($: { what: Value }) => (text`Try: ${$.what}`),
+  nextStory: "Next story",
+  nextLevel: "Next level",
+  playOn: "Play on",
+  letItCopy: "Let it copy",
+  changesButton: ($: { count: Value }) => (text`What changed (${$.count})`),
+  changesTitle: "What changed since your action, the most important first",
+  showAllBrokers: ($: { count: Value }) => (text`Brokers without a copy are left out. Show all ${$.count}`),
+  viewSwitches: {
+    overview: "All partitions",
+    internals: "Internals",
+  },
+  viewSwitchHints: {
+    overview: "Every replica on every broker, to pick what the stage shows",
+    internals: "What the leader knows of each follower, metadata lag, and every message",
+  },
+  startOver: "Start over",
+  undo: "Undo",
+  details: "Details",
+  closeDetails: "Close the details",
+  openInFull: "Open in full",
+  sidePanel: "Explanation and actions",
+  tabs: {
+    happened: "Events",
+    why: "Why",
+    inspector: "Inspector",
+    produce: "Produce",
+  },
+  changedUntitledStory: "A story, changed",
+});

@@ -1,18 +1,12 @@
 // Written by `npm run labels` from messages/en/page/picture.ftl.
 
-import english from '../../../../messages/en/page/picture.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const pictureWords = labelFile<{
-  readonly footer: (args: { story: Value; time: number }) => string;
-  readonly title: (args: { story: Value; time: number }) => string;
-  readonly outcome: (args: { outcome: Value }) => string;
-  readonly clusterSize: (args: { brokers: Value; partitions: Value }) => string;
-  readonly titleWithHeadline: (args: { story: Value; time: number; headline: Value }) => string;
-}>('picture', english, [
-  'footer',
-  'title',
-  'outcome',
-  'clusterSize',
-  'titleWithHeadline',
-]);
+export const pictureWords = labelFile('picture', {
+  footer: ($: { story: Value; time: number }) => (text`${$.story} · at ${functions.CLOCK($.time)} s · Highwater`),
+  title: ($: { story: Value; time: number }) => (text`${$.story}, at ${functions.CLOCK($.time)} s`),
+  outcome: ($: { outcome: Value }) => (text`In the end: ${$.outcome}`),
+  clusterSize: ($: { brokers: Value; partitions: Value }) => (($.brokers === 1 ? text`${$.partitions} partitions on ${$.brokers} broker.` : text`${$.partitions} partitions on ${$.brokers} brokers.`)),
+  titleWithHeadline: ($: { story: Value; time: number; headline: Value }) => (text`${$.story}, at ${functions.CLOCK($.time)} s: ${$.headline}`),
+});

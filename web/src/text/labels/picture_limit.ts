@@ -1,14 +1,10 @@
 // Written by `npm run labels` from messages/en/page/picture_limit.ftl.
 
-import english from '../../../../messages/en/page/picture_limit.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const pictureLimitWords = labelFile<{
-  readonly tooManyCaptions: (args: { most: Value }) => string;
-  readonly gifTooLong: (args: { seconds: Value; most: Value }) => string;
-  readonly tooManyPixels: (args: { width: Value; height: Value; millions: Value }) => string;
-}>('picture_limit', english, [
-  'tooManyCaptions',
-  'gifTooLong',
-  'tooManyPixels',
-]);
+export const pictureLimitWords = labelFile('picture_limit', {
+  tooManyCaptions: ($: { most: Value }) => (text`An SVG or PNG shows at most ${$.most} captions, and this interval has more. Choose a shorter one.`),
+  gifTooLong: ($: { seconds: Value; most: Value }) => (text`The GIF would play for ${$.seconds} s, and the limit is ${$.most} s. Choose a shorter interval or a higher speed.`),
+  tooManyPixels: ($: { width: Value; height: Value; millions: Value }) => (text`The picture would have ${$.width} × ${$.height} pixels, and the limit is ${$.millions} million. An SVG has no such limit.`),
+});

@@ -1,27 +1,23 @@
 // Written by `npm run labels` from messages/en/page/picture_tab.ftl.
 
-import english from '../../../../messages/en/page/picture_tab.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const pictureTabWords = labelFile<{
-  readonly extent: string;
-  readonly moment: string;
-  readonly interval: string;
-  readonly dark: string;
-  readonly speed: string;
-  readonly gifDuration: (args: { seconds: Value; most: Value }) => string;
-  readonly intervalReversed: string;
-  readonly download: (args: { format: Value }) => string;
-  readonly downloadGif: string;
-  readonly loading: string;
-  readonly encoding: string;
-  readonly stop: string;
-  readonly stopped: string;
-  readonly saved: (args: { name: Value; kilobytes: Value }) => string;
-  readonly encoderNotLoaded: string;
-  readonly failed: string;
-}>('picture_tab', english, [
-  'gifDuration',
-  'download',
-  'saved',
-]);
+export const pictureTabWords = labelFile('picture_tab', {
+  extent: "What to show",
+  moment: "This moment",
+  interval: "An interval",
+  dark: "Dark background",
+  speed: "Speed of the GIF",
+  gifDuration: ($: { seconds: Value; most: Value }) => (text`The GIF plays for ${$.seconds} s; the limit is ${$.most} s. SVG and PNG show one picture for each caption.`),
+  intervalReversed: "The interval ends before it begins.",
+  download: ($: { format: Value }) => (text`Download ${$.format}`),
+  downloadGif: "Animated GIF …",
+  loading: "Loading the encoder …",
+  encoding: "Making the file",
+  stop: "Stop",
+  stopped: "Stopped.",
+  saved: ($: { name: Value; kilobytes: Value }) => (text`Downloaded ${$.name}, ${$.kilobytes} KB.`),
+  encoderNotLoaded: "The encoder could not be loaded. Try again.",
+  failed: "The browser could not draw the picture. SVG works without that.",
+});

@@ -1,23 +1,27 @@
 // Written by `npm run labels` from messages/en/page/playback.ftl.
 
-import english from '../../../../messages/en/page/playback.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const playbackWords = labelFile<{
-  readonly shortenedWait: (args: { isBackwards: Value; micros: number }) => string;
-  readonly eventBurst: (args: { micros: number; count: Value; event: Value }) => string;
-  readonly nothingScheduled: string;
-  readonly runLimitReached: string;
-  readonly clusterAtRest: string;
-  readonly nextTimer: string;
-  readonly goToTimer: string;
-  readonly processActs: (args: { processes: Value }) => Record<'crash' | 'stop' | 'start' | 'pause' | 'resume' | 'isolate' | 'roll' | 'power-loss' | 'lose-disk', string>;
-  readonly processCount: (args: { count: Value }) => string;
-  readonly controllers: (args: { ids: readonly (number | string)[] }) => string;
-}>('playback', english, [
-  'shortenedWait',
-  'eventBurst',
-  'processActs',
-  'processCount',
-  'controllers',
-]);
+export const playbackWords = labelFile('playback', {
+  shortenedWait: ($: { isBackwards: Value; micros: number }) => ((selects($.isBackwards, 'true') ? text`wait shortened: ${functions.DURATION($.micros)} earlier` : text`wait shortened: ${functions.DURATION($.micros)} later`)),
+  eventBurst: ($: { micros: number; count: Value; event: Value }) => (($.micros === 0 ? text`${$.count} × ${$.event}` : text`${$.count} × ${$.event}, within ${functions.DURATION($.micros)}`)),
+  nothingScheduled: "Playing stopped: nothing is scheduled any more. Start a process, or produce a record.",
+  runLimitReached: "Playing stopped: a run is limited to one hour of simulated time, or a million steps.",
+  clusterAtRest: "The cluster has come to rest. Play shows its heartbeats and idle fetches.",
+  nextTimer: "Next timer:",
+  goToTimer: "Go there",
+  processActs: ($: { processes: Value }) => ({
+    crash: text`crash ${$.processes}`,
+    stop: text`stop ${$.processes}`,
+    start: text`start ${$.processes}`,
+    pause: text`pause ${$.processes}`,
+    resume: text`resume ${$.processes}`,
+    isolate: text`isolate ${$.processes}`,
+    roll: text`restart ${$.processes}`,
+    'power-loss': text`power loss of ${$.processes}`,
+    'lose-disk': text`lose the disk of ${$.processes}`,
+  }),
+  processCount: ($: { count: Value }) => (text`${$.count} processes`),
+  controllers: ($: { ids: readonly (number | string)[] }) => (text`controllers ${functions.AND($.ids)}`),
+});

@@ -1,19 +1,17 @@
 // Written by `npm run labels` from messages/en/page/question.ftl.
 
-import english from '../../../../messages/en/page/question.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const questionWords = labelFile<{
-  readonly predict: string;
-  readonly numbered: (args: { number: Value; all: Value }) => string;
-  readonly beforeQuestion: string;
-  readonly chooseHint: string;
-  readonly watchHint: string;
-  readonly right: string;
-  readonly wrong: string;
-  readonly unanswered: string;
-  readonly rightAnswerPrefix: string;
-  readonly ownAnswerPrefix: string;
-}>('question', english, [
-  'numbered',
-]);
+export const questionWords = labelFile('question', {
+  predict: "Predict",
+  numbered: ($: { number: Value; all: Value }) => (text`Predict: question ${$.number} of ${$.all}`),
+  beforeQuestion: "The story stops before an outcome and asks what you expect.",
+  chooseHint: "Choose one, or go on without.",
+  watchHint: "Go on, and the run will show it.",
+  right: "The run shows that you were right.",
+  wrong: "The run went another way.",
+  unanswered: "This is what the run showed.",
+  rightAnswerPrefix: "What happened:",
+  ownAnswerPrefix: "Your answer:",
+});

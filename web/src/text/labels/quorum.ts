@@ -1,31 +1,21 @@
 // Written by `npm run labels` from messages/en/page/quorum.ftl.
 
-import english from '../../../../messages/en/page/quorum.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const quorumWords = labelFile<{
-  readonly controllers: string;
-  readonly log: string;
-  readonly state: (args: { state: Value; majority: Value; voters: Value }) => string;
-  readonly whyState: string;
-  readonly batchDescription: (args: { state: Value; offset: number; records: number; epoch: Value; change: Value }) => string;
-  readonly emptyBatch: string;
-  readonly logEnd: (args: { offset: Value }) => string;
-  readonly uncommitted: (args: { count: Value }) => string;
-  readonly cutOff: (args: { names: Value }) => string;
-  readonly isolated: string;
-  readonly firstLine: (args: { change: Value; subject: Value }) => string;
-  readonly secondLine: (args: { change: Value; subject: Value }) => string;
-  readonly change: (args: { change: Value; subject: Value }) => string;
-  readonly role: (args: { role: Value; isActive: Value; votes: Value; majority: Value; hasVoted: Value }) => string;
-}>('quorum', english, [
-  'state',
-  'batchDescription',
-  'logEnd',
-  'uncommitted',
-  'cutOff',
-  'firstLine',
-  'secondLine',
-  'change',
-  'role',
-]);
+export const quorumWords = labelFile('quorum', {
+  controllers: "controllers",
+  log: "metadata log",
+  state: ($: { state: Value; majority: Value; voters: Value }) => ((selects($.state, 'active') ? text`${$.majority} of ${$.voters} must agree` : selects($.state, 'electing') ? "election ahead" : "no majority")),
+  whyState: "Why? The state of the controllers",
+  batchDescription: ($: { state: Value; offset: number; records: number; epoch: Value; change: Value }) => ((selects($.state, 'diverges') ? text`${functions.OFFSETS($.offset, $.records)}, epoch ${$.epoch}: ${$.change}; will be cut` : selects($.state, 'committed') ? text`${functions.OFFSETS($.offset, $.records)}, epoch ${$.epoch}: ${$.change}; committed` : selects($.state, 'uncommitted') ? text`${functions.OFFSETS($.offset, $.records)}, epoch ${$.epoch}: ${$.change}; not known to be committed` : text`${functions.OFFSETS($.offset, $.records)}, epoch ${$.epoch}: ${$.change}`)),
+  emptyBatch: "empty",
+  logEnd: ($: { offset: Value }) => (text`log ends at ${$.offset}`),
+  uncommitted: ($: { count: Value }) => (($.count === 1 ? text`${$.count} record not committed` : text`${$.count} records not committed`)),
+  cutOff: ($: { names: Value }) => (text`cut off from ${$.names}`),
+  isolated: "cut off",
+  firstLine: ($: { change: Value; subject: Value }) => ((selects($.change, 'elected') ? "new" : selects($.change, 'voters') ? "voters" : selects($.change, 'registered') ? text`${$.subject}` : selects($.change, 'unregistered') ? text`${$.subject}` : selects($.change, 'fenced') ? text`${$.subject}` : selects($.change, 'unfenced') ? text`${$.subject}` : selects($.change, 'stopping') ? text`${$.subject}` : selects($.change, 'topic') ? "topic" : selects($.change, 'deleted') ? "delete" : selects($.change, 'leader') ? text`${$.subject}` : selects($.change, 'isr') ? "in sync" : selects($.change, 'replicas') ? "assign" : selects($.change, 'config') ? "setting" : "producer")),
+  secondLine: ($: { change: Value; subject: Value }) => ((selects($.change, 'elected') ? "leader" : selects($.change, 'voters') ? text`${$.subject}` : selects($.change, 'registered') ? "starts" : selects($.change, 'unregistered') ? "removed" : selects($.change, 'fenced') ? "gone" : selects($.change, 'unfenced') ? "ready" : selects($.change, 'stopping') ? "stops" : selects($.change, 'topic') ? text`${$.subject}` : selects($.change, 'deleted') ? text`${$.subject}` : selects($.change, 'leader') ? "leads" : selects($.change, 'isr') ? text`${$.subject}` : selects($.change, 'replicas') ? text`${$.subject}` : selects($.change, 'config') ? "changed" : "ids")),
+  change: ($: { change: Value; subject: Value }) => ((selects($.change, 'elected') ? text`${$.subject} leads the quorum` : selects($.change, 'voters') ? text`the voters are ${$.subject}` : selects($.change, 'registered') ? text`${$.subject} is registered` : selects($.change, 'unregistered') ? text`${$.subject} is unregistered` : selects($.change, 'fenced') ? text`${$.subject} is fenced` : selects($.change, 'unfenced') ? text`${$.subject} is unfenced` : selects($.change, 'stopping') ? text`${$.subject} is in controlled shutdown` : selects($.change, 'topic') ? text`topic ${$.subject} is created` : selects($.change, 'deleted') ? text`topic ${$.subject} is deleted` : selects($.change, 'leader') ? text`a partition's leader is ${$.subject}` : selects($.change, 'isr') ? text`a partition's ISR is ${$.subject}` : selects($.change, 'replicas') ? text`replicas of ${$.subject} are assigned` : selects($.change, 'config') ? "a setting changes" : text`${$.subject} gets a block of producer ids`)),
+  role: ($: { role: Value; isActive: Value; votes: Value; majority: Value; hasVoted: Value }) => ((selects($.role, 'leader') ? (selects($.isActive, 'true') ? "★ active" : "☆ acts as leader") : selects($.role, 'follower') ? "follows" : selects($.role, 'observer') ? "observer" : selects($.role, 'prospective') ? "seeks votes" : selects($.role, 'candidate') ? text`${$.votes} of ${$.majority} votes` : selects($.role, 'resigned') ? "stepped down" : (selects($.hasVoted, 'true') ? "has voted" : "has no leader"))),
+});

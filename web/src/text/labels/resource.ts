@@ -1,39 +1,40 @@
 // Written by `npm run labels` from messages/en/page/resource.ftl.
 
-import english from '../../../../messages/en/page/resource.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const resourceWords = labelFile<{
-  readonly rackState: Record<'up' | 'partly-down' | 'down', string>;
-  readonly isolated: string;
-  readonly controls: Record<'crash' | 'start' | 'isolate' | 'heal', string>;
-  readonly moreActions: string;
-  readonly split: string;
-  readonly splitDescription: (args: { one: Value; other: Value }) => string;
-  readonly resources: Record<'networkIn' | 'networkOut' | 'disk' | 'both', string>;
-  readonly idle: (args: { name: Value; limit: Value }) => string;
-  readonly inUse: (args: { name: Value; limit: Value; replication: Value; clients: Value; used: Value }) => [string, string];
-  readonly throttle: (args: { rate: Value }) => [string, string];
-  readonly disk: (args: { usage: Value }) => string;
-  readonly halted: (args: { usage: Value }) => [string, string];
-  readonly usage: (args: { used: Value; capacity: Value }) => string;
-  readonly recovery: (args: { bytes: Value; micros: number }) => [string, string];
-  readonly sameFetch: string;
-  readonly sizeOfEach: (args: { size: Value }) => string;
-  readonly behind: (args: { bytes: Value }) => string;
-  readonly catchingUp: (args: { rate: Value; micros: number }) => [string, string];
-  readonly notCatchingUp: (args: { rate: Value; writes: Value }) => [string, string, string];
-}>('resource', english, [
-  'splitDescription',
-  'idle',
-  'inUse',
-  'throttle',
-  'disk',
-  'halted',
-  'usage',
-  'recovery',
-  'sizeOfEach',
-  'behind',
-  'catchingUp',
-  'notCatchingUp',
-]);
+export const resourceWords = labelFile('resource', {
+  rackState: {
+    up: "",
+    'partly-down': "partly down",
+    down: "down",
+  },
+  isolated: "cut off",
+  controls: {
+    crash: "Crash",
+    start: "Start",
+    isolate: "Cut off",
+    heal: "Heal",
+  },
+  moreActions: "More actions",
+  split: "split",
+  splitDescription: ($: { one: Value; other: Value }) => (text`Network split between ${$.one} and ${$.other}`),
+  resources: {
+    networkIn: "network in",
+    networkOut: "network out",
+    disk: "disk speed",
+    both: "bandwidth",
+  },
+  idle: ($: { name: Value; limit: Value }) => (text`${$.name} ${$.limit}/s, idle`),
+  inUse: ($: { name: Value; limit: Value; used: Value; replication: Value; clients: Value }) => ([text`${$.name} ${$.limit}/s: replication ${$.replication} %, clients ${$.clients} %`, text`${$.name} ${$.limit}/s: ${$.used} % used`] as [string, string]),
+  throttle: ($: { rate: Value }) => ([text`replication throttled to ${$.rate}/s`, text`throttle ${$.rate}/s`] as [string, string]),
+  disk: ($: { usage: Value }) => (text`disk ${$.usage}`),
+  halted: ($: { usage: Value }) => ([text`halted, disk full: ${$.usage}`, "halted: disk full"] as [string, string]),
+  usage: ($: { used: Value; capacity: Value }) => (text`${$.used} of ${$.capacity}`),
+  recovery: ($: { micros: number; bytes: Value }) => ([text`recovering its log: ${$.bytes} to read, ${functions.DURATION($.micros)} left`, text`recovering, ${functions.DURATION($.micros)} left`] as [string, string]),
+  sameFetch: "same fetch",
+  sizeOfEach: ($: { size: Value }) => (text`${$.size} each`),
+  behind: ($: { bytes: Value }) => (text`${$.bytes} behind`),
+  catchingUp: ($: { rate: Value; micros: number }) => ([text`copies ${$.rate}/s, ${functions.DURATION($.micros)} left`, text`${$.rate}/s, ${functions.DURATION($.micros)} left`] as [string, string]),
+  notCatchingUp: ($: { rate: Value; writes: Value }) => ([text`not catching up: copies ${$.rate}/s, writes add ${$.writes}/s`, text`copies ${$.rate}/s, writes ${$.writes}/s`, "not catching up"] as [string, string, string]),
+});

@@ -1,14 +1,12 @@
 // Written by `npm run labels` from messages/en/page/rule.ftl.
 
-import english from '../../../../messages/en/page/rule.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const ruleWords = labelFile<{
-  readonly title: string;
-  readonly source: string;
-  readonly switchesHeading: string;
-  readonly since: (args: { version: Value }) => string;
-  readonly isOff: string;
-}>('rule', english, [
-  'since',
-]);
+export const ruleWords = labelFile('rule', {
+  title: "The rule",
+  source: "In Kafka’s source:",
+  switchesHeading: "Parts that you can switch off under Settings:",
+  since: ($: { version: Value }) => (text`since ${$.version}`),
+  isOff: "It is switched off here.",
+});

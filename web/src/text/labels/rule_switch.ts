@@ -1,17 +1,14 @@
 // Written by `npm run labels` from messages/en/page/rule_switch.ftl.
 
-import english from '../../../../messages/en/page/rule_switch.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const ruleSwitchWords = labelFile<{
-  readonly introduction: string;
-  readonly search: string;
-  readonly noMatch: string;
-  readonly source: (args: { since: Value; source: Value }) => string;
-  readonly off: string;
-  readonly on: string;
-  readonly switchLabel: (args: { name: Value }) => string;
-}>('rule_switch', english, [
-  'source',
-  'switchLabel',
-]);
+export const ruleSwitchWords = labelFile('rule_switch', {
+  introduction: "Switch one of Kafka’s safety rules off to see what it prevents. It applies to every process from this moment on.",
+  search: "Search rules",
+  noMatch: "No rule matches.",
+  source: ($: { since: Value; source: Value }) => (text`since ${$.since} · ${$.source}`),
+  off: "off",
+  on: "on",
+  switchLabel: ($: { name: Value }) => (text`Rule ${$.name}`),
+});

@@ -1,44 +1,60 @@
 // Written by `npm run labels` from messages/en/page/setting.ftl.
 
-import english from '../../../../messages/en/page/setting.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const settingWords = labelFile<{
-  readonly search: string;
-  readonly noMatch: string;
-  readonly scopes: Record<'all' | 'topic' | 'broker' | 'controller' | 'producer' | 'consumer', string>;
-  readonly scopeSelector: string;
-  readonly ownerSelector: Record<'topic' | 'broker' | 'controller' | 'producer' | 'consumer', string>;
-  readonly noOwner: Record<'topic' | 'broker' | 'controller' | 'producer' | 'consumer', string>;
-  readonly moreSettings: (args: { count: Value }) => Record<'topic' | 'broker' | 'controller' | 'producer' | 'consumer', string>;
-  readonly dynamicNote: string;
-  readonly staticNote: string;
-  readonly isSet: string;
-  readonly brokersDiffer: (args: { values: Value }) => string;
-  readonly defaultIs: (args: { value: Value }) => string;
-  readonly apply: string;
-  readonly applyAndRerun: string;
-  readonly applyFromHere: string;
-  readonly applyFromHereHint: string;
-  readonly resetToDefault: string;
-  readonly applied: (args: { name: Value; value: Value }) => string;
-  readonly pending: string;
-  readonly wasRerun: (args: { isChecked: Value; name: Value }) => string;
-  readonly rerunWithoutActs: string;
-  readonly openInEditor: string;
-  readonly emptyByDefault: string;
-  readonly wasReset: (args: { name: Value }) => string;
-  readonly atLeast: (args: { least: Value }) => string;
-  readonly range: (args: { least: Value; most: Value }) => string;
-  readonly clusterDefault: string;
-  readonly allBrokers: string;
-}>('setting', english, [
-  'moreSettings',
-  'brokersDiffer',
-  'defaultIs',
-  'applied',
-  'wasRerun',
-  'wasReset',
-  'atLeast',
-  'range',
-]);
+export const settingWords = labelFile('setting', {
+  search: "Search settings",
+  noMatch: "No setting matches.",
+  scopes: {
+    all: "All",
+    topic: "Topic",
+    broker: "Broker",
+    controller: "Controller",
+    producer: "Producer",
+    consumer: "Consumer",
+  },
+  scopeSelector: "Show the settings of",
+  ownerSelector: {
+    topic: "Which topic",
+    broker: "Which broker",
+    controller: "Which controller",
+    producer: "Which producer",
+    consumer: "Which consumer",
+  },
+  noOwner: {
+    topic: "There is no topic.",
+    broker: "There is no broker.",
+    controller: "There is no controller.",
+    producer: "There is no producer.",
+    consumer: "There is no consumer.",
+  },
+  moreSettings: ($: { count: Value }) => ({
+    topic: text`${$.count} more topic settings`,
+    broker: text`${$.count} more broker settings`,
+    controller: text`${$.count} more controller settings`,
+    producer: text`${$.count} more producer settings`,
+    consumer: text`${$.count} more consumer settings`,
+  }),
+  dynamicNote: "Changes apply to the running cluster.",
+  staticNote: "Read at startup, so a change reruns the story.",
+  isSet: "set",
+  brokersDiffer: ($: { values: Value }) => (text`The brokers differ: ${$.values}.`),
+  defaultIs: ($: { value: Value }) => (text`Default ${$.value}`),
+  apply: "Apply",
+  applyAndRerun: "Apply and rerun",
+  applyFromHere: "Apply from here on",
+  applyFromHereHint: "Only the model can do this. Kafka would need a restart or a new client.",
+  resetToDefault: "Reset to default",
+  applied: ($: { name: Value; value: Value }) => (text`Set ${$.name} to ${$.value}.`),
+  pending: "The change is on its way to the controller, and applies when the run continues.",
+  wasRerun: ($: { isChecked: Value; name: Value }) => ((selects($.isChecked, 'true') ? text`The story was rerun with the new ${$.name}. The previous run is kept as a branch.` : text`The story was rerun with the new ${$.name}, without its expect lines, which no longer hold. The previous run is kept as a branch.`)),
+  rerunWithoutActs: "Rerun without my actions",
+  openInEditor: "Open in the editor",
+  emptyByDefault: "Empty by default",
+  wasReset: ($: { name: Value }) => (text`Reset ${$.name} to its default.`),
+  atLeast: ($: { least: Value }) => (text`at least ${$.least}`),
+  range: ($: { least: Value; most: Value }) => (text`${$.least} to ${$.most}`),
+  clusterDefault: "cluster default",
+  allBrokers: "all brokers",
+});

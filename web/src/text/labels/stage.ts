@@ -1,131 +1,168 @@
 // Written by `npm run labels` from messages/en/page/stage.ftl.
 
-import english from '../../../../messages/en/page/stage.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { functions, text } from '../phrases';
 
-export const stageWords = labelFile<{
-  readonly stage: string;
-  readonly noTopic: string;
-  readonly filesStay: string;
-  readonly morePartitions: (args: { count: Value }) => string;
-  readonly showPartition: (args: { name: Value }) => string;
-  readonly isr: (args: { ids: readonly (number | string)[] }) => [string, string, string];
-  readonly tooFew: (args: { needed: Value }) => [string, string, string];
-  readonly needs: (args: { needed: Value }) => string;
-  readonly later: (args: { micros: number }) => string;
-  readonly verbs: Record<'crash' | 'start' | 'resume', string>;
-  readonly verbOn: (args: { verb: Value; node: string | readonly string[] }) => string;
-  readonly others: (args: { node: string | readonly string[] }) => string;
-  readonly linkVerbOn: (args: { verb: Value; from: Value; to: Value }) => string;
-  readonly topic: (args: { name: Value }) => string;
-  readonly links: Record<'cut' | 'held' | 'slow' | 'cutOneWay', string>;
-  readonly linksBriefly: Record<'cut' | 'held' | 'slow', string>;
-  readonly leader: string;
-  readonly stillNamed: string;
-  readonly named: string;
-  readonly leaderInOldEpoch: (args: { epoch: Value }) => string;
-  readonly down: string;
-  readonly downBy: Record<'stopped' | 'crashed' | 'power-lost' | 'disk-lost' | 'halted', string>;
-  readonly membership: Record<'in' | 'out' | 'joining' | 'leaving', string>;
-  readonly joined: string;
-  readonly leaderUnaware: string;
-  readonly beingWritten: string;
-  readonly stillInIsr: string;
-  readonly notAwaited: string;
-  readonly lastEpoch: (args: { epoch: Value }) => string;
-  readonly eligible: string;
-  readonly notEligible: string;
-  readonly ledLast: string;
-  readonly writeDelay: (args: { micros: number }) => string;
-  readonly linkDelay: (args: { micros: number }) => string;
-  readonly logStart: (args: { offset: Value }) => string;
-  readonly copiesInBursts: (args: { micros: number }) => string;
-  readonly flag: [string, string, string];
-  readonly flagAt: (args: { offset: Value }) => string;
-  readonly endsOutOfSight: (args: { offset: Value }) => string;
-  readonly leaderKnows: (args: { offset: Value }) => string;
-  readonly sequence: (args: { number: Value }) => string;
-  readonly lastStable: string;
-  readonly shownAs: string;
-  readonly onlyHere: string;
-  readonly lost: string;
-  readonly diverges: string;
-  readonly differs: string;
-  readonly truncated: string;
-  readonly span: (args: { names: Value }) => Record<'lost' | 'duplicate' | 'reordered', string>;
-  readonly reused: (args: { names: Value; offset: Value }) => string;
-  readonly lag: (args: { node: Value; records: Value }) => string;
-  readonly behind: (args: { records: Value }) => string;
-  readonly fetch: (args: { offset: Value }) => string;
-  readonly fetchesWait: (args: { count: Value }) => string;
-  readonly fetchHeld: string;
-  readonly answerHeld: string;
-  readonly oldAnswerHeld: string;
-  readonly refused: string;
-  readonly ackWaits: string;
-  readonly session: (args: { seconds: Value }) => string;
-  readonly lagTime: (args: { seconds: Value }) => string;
-  readonly lagTimeOver: string;
-  readonly controller: string;
-  readonly producer: string;
-  readonly producerTo: (args: { partition: Value }) => string;
-  readonly consumer: string;
-  readonly readsFrom: (args: { broker: Value }) => string;
-  readonly readsNext: (args: { positions: readonly (number | string)[] }) => string;
-  readonly took: (args: { result: Value; micros: number }) => string;
-  readonly wasTold: string;
-  readonly hasRead: string;
-  readonly told: Record<'waiting' | 'retrying' | 'written' | 'sent' | 'failed' | 'unknown', string>;
-  readonly failedEarlier: string;
-  readonly toldMark: Record<'lost' | 'duplicate' | 'reordered' | 'stored' | 'missed', string>;
-  readonly readMark: Record<'lost' | 'duplicate' | 'reordered' | 'missed' | 'stored', string>;
-  readonly send: string;
-  readonly loseAnswer: string;
-  readonly loseAnswerHint: string;
-  readonly waitFor: string;
-  readonly acks: Record<'none' | 'leader' | 'all', string>;
-  readonly why: string;
-  readonly stepperUnits: (args: { count: Value }) => Record<'partitions' | 'copies' | 'minIsr', string>;
-  readonly stepperLess: Record<'partitions' | 'copies' | 'minIsr', string>;
-  readonly stepperMore: Record<'partitions' | 'copies' | 'minIsr', string>;
-  readonly seconds: (args: { seconds: Value }) => string;
-  readonly shortRoles: Record<'leaderInOldEpoch' | 'believes-to-lead' | 'unaware' | 'follows-in-other-epoch' | 'offline', string>;
-  readonly writtenOnTry: (args: { attempts: Value }) => string;
-  readonly linkVerbs: Record<'slow' | 'cut' | 'heal', string>;
-}>('stage', english, [
-  'morePartitions',
-  'showPartition',
-  'isr',
-  'tooFew',
-  'needs',
-  'later',
-  'verbOn',
-  'others',
-  'linkVerbOn',
-  'topic',
-  'leaderInOldEpoch',
-  'lastEpoch',
-  'writeDelay',
-  'linkDelay',
-  'logStart',
-  'copiesInBursts',
-  'flagAt',
-  'endsOutOfSight',
-  'leaderKnows',
-  'sequence',
-  'span',
-  'reused',
-  'lag',
-  'behind',
-  'fetch',
-  'fetchesWait',
-  'session',
-  'lagTime',
-  'producerTo',
-  'readsFrom',
-  'readsNext',
-  'took',
-  'stepperUnits',
-  'seconds',
-  'writtenOnTry',
-]);
+export const stageWords = labelFile('stage', {
+  stage: "The cluster: a row for each broker, a column for each partition",
+  noTopic: "no topic",
+  filesStay: "any old files stay on its disk",
+  morePartitions: ($: { count: Value }) => (text`+${$.count}`),
+  showPartition: ($: { name: Value }) => (text`Show ${$.name}`),
+  isr: ($: { ids: readonly (number | string)[] }) => ([(functions.COUNT($.ids) === 0 ? "in sync (ISR): nobody" : functions.COUNT($.ids) === 1 ? text`in sync (ISR): broker ${$.ids}` : text`in sync (ISR): brokers ${$.ids}`), (functions.COUNT($.ids) === 0 ? "ISR: nobody" : functions.COUNT($.ids) === 1 ? text`ISR: broker ${$.ids}` : text`ISR: brokers ${$.ids}`), text`ISR: b${functions.JOIN($.ids, { separator: " b" })}`] as [string, string, string]),
+  tooFew: ($: { needed: Value }) => ([text`too few, needs ${$.needed} copies`, "too few", "too few"] as [string, string, string]),
+  needs: ($: { needed: Value }) => (text`needs ${$.needed}`),
+  later: ($: { micros: number }) => (text`${functions.DURATION($.micros)} later`),
+  verbs: {
+    crash: "Crash",
+    start: "Start it again",
+    resume: "Resume",
+  },
+  verbOn: ($: { verb: Value; node: string | readonly string[] }) => (text`${$.verb}: ${functions.NODE($.node)}`),
+  others: ($: { node: string | readonly string[] }) => (text`Stop, pause, power loss and more: ${functions.NODE($.node)}`),
+  linkVerbOn: ($: { verb: Value; from: Value; to: Value }) => (text`${$.verb}: broker ${$.from} to broker ${$.to}`),
+  topic: ($: { name: Value }) => (text`Topic ${$.name}`),
+  links: {
+    cut: "cut off from",
+    held: "held link to",
+    slow: "slow link to",
+    cutOneWay: "no route to",
+  },
+  linksBriefly: {
+    cut: "cut link",
+    held: "held link",
+    slow: "slow link",
+  },
+  leader: "★ leader",
+  stillNamed: "still named leader",
+  named: "named leader",
+  leaderInOldEpoch: ($: { epoch: Value }) => (text`★ leader, still in epoch ${$.epoch}`),
+  down: "down",
+  downBy: {
+    stopped: "down: stopped",
+    crashed: "down: crashed",
+    'power-lost': "down: no power",
+    'disk-lost': "down: disk lost",
+    halted: "down",
+  },
+  membership: {
+    in: "in sync",
+    out: "not in sync",
+    joining: "joining the ISR",
+    leaving: "leaving the ISR",
+  },
+  joined: "joined the ISR",
+  leaderUnaware: "leader unaware",
+  beingWritten: "being written",
+  stillInIsr: "still in the ISR",
+  notAwaited: "the leader does not wait for it",
+  lastEpoch: ($: { epoch: Value }) => (text`log ends in epoch ${$.epoch}`),
+  eligible: "may lead (ELR)",
+  notEligible: "not eligible",
+  ledLast: "last known leader",
+  writeDelay: ($: { micros: number }) => (text`${functions.DURATION($.micros)} per write`),
+  linkDelay: ($: { micros: number }) => (text`link +${functions.DURATION($.micros)}`),
+  logStart: ($: { offset: Value }) => (text`deleted before ${$.offset}`),
+  copiesInBursts: ($: { micros: number }) => (text`copies in bursts, ${functions.DURATION($.micros)} left`),
+  flag: ["safe up to here: high watermark", "safe: high watermark", "high watermark"] as [string, string, string],
+  flagAt: ($: { offset: Value }) => (text`high watermark ${$.offset}`),
+  endsOutOfSight: ($: { offset: Value }) => (text`← its log ends at ${$.offset}`),
+  leaderKnows: ($: { offset: Value }) => (text`leader knows ${$.offset}`),
+  sequence: ($: { number: Value }) => (text`#${$.number}`),
+  lastStable: "last stable offset",
+  shownAs: "shown as",
+  onlyHere: "only here",
+  lost: "lost",
+  diverges: "will be cut",
+  differs: "differs",
+  truncated: "cut",
+  span: ($: { names: Value }) => ({
+    lost: text`${$.names} lost`,
+    duplicate: text`${$.names} twice`,
+    reordered: text`${$.names} out of order`,
+  }),
+  reused: ($: { names: Value; offset: Value }) => (text`${$.names} lost, offset ${$.offset} reused`),
+  lag: ($: { node: Value; records: Value }) => (text`${$.node} lag ${$.records}`),
+  behind: ($: { records: Value }) => (($.records === 1 ? text`${$.records} record behind` : text`${$.records} records behind`)),
+  fetch: ($: { offset: Value }) => (text`fetch ${$.offset}`),
+  fetchesWait: ($: { count: Value }) => (($.count === 1 ? "1 fetch waits" : text`${$.count} fetches wait`)),
+  fetchHeld: "fetch held",
+  answerHeld: "answer held",
+  oldAnswerHeld: "old answer held",
+  refused: "refused",
+  ackWaits: "ack waits",
+  session: ($: { seconds: Value }) => (text`session ends in ${$.seconds} s`),
+  lagTime: ($: { seconds: Value }) => (text`lag limit in ${$.seconds} s`),
+  lagTimeOver: "over the lag limit",
+  controller: "controller",
+  producer: "producer",
+  producerTo: ($: { partition: Value }) => (text`producer → ${$.partition}`),
+  consumer: "consumer",
+  readsFrom: ($: { broker: Value }) => (text`from broker ${$.broker}`),
+  readsNext: ($: { positions: readonly (number | string)[] }) => ((functions.COUNT($.positions) === 0 ? "" : text`next offset ${$.positions}`)),
+  took: ($: { result: Value; micros: number }) => (text`${$.result} in ${functions.DURATION($.micros)}`),
+  wasTold: "was told",
+  hasRead: "has read",
+  told: {
+    waiting: "waiting",
+    retrying: "tries again",
+    written: "✓ written",
+    sent: "sent",
+    failed: "✕ failed",
+    unknown: "no answer",
+  },
+  failedEarlier: "✕ failed earlier",
+  toldMark: {
+    lost: "but lost",
+    duplicate: "twice",
+    reordered: "out of order",
+    stored: "but stored",
+    missed: "",
+  },
+  readMark: {
+    lost: "since lost",
+    duplicate: "again",
+    reordered: "out of order",
+    missed: "never seen",
+    stored: "",
+  },
+  send: "Send a record",
+  loseAnswer: "Lose the answer",
+  loseAnswerHint: "Sends a record, and loses the leader’s answer on its way back",
+  waitFor: "and wait for",
+  acks: {
+    none: "nobody",
+    leader: "the leader",
+    all: "all in sync",
+  },
+  why: "Why?",
+  stepperUnits: ($: { count: Value }) => ({
+    partitions: ($.count === 1 ? "partition" : "partitions"),
+    copies: ($.count === 1 ? "copy" : "copies"),
+    minIsr: "must be in sync",
+  }),
+  stepperLess: {
+    partitions: "Fewer partitions (starts again)",
+    copies: "Fewer copies",
+    minIsr: "Lower min.insync.replicas",
+  },
+  stepperMore: {
+    partitions: "More partitions",
+    copies: "More copies",
+    minIsr: "Raise min.insync.replicas",
+  },
+  seconds: ($: { seconds: Value }) => (text`${$.seconds} s`),
+  shortRoles: {
+    leaderInOldEpoch: "★ leader",
+    'believes-to-lead': "believes it leads",
+    unaware: "elected",
+    'follows-in-other-epoch': "follower",
+    offline: "offline",
+  },
+  writtenOnTry: ($: { attempts: Value }) => (text`✓ written on try ${$.attempts}`),
+  linkVerbs: {
+    slow: "slow",
+    cut: "cut",
+    heal: "heal",
+  },
+});

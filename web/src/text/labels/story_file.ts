@@ -1,14 +1,10 @@
 // Written by `npm run labels` from messages/en/page/story_file.ftl.
 
-import english from '../../../../messages/en/page/story_file.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const storyFileWords = labelFile<{
-  readonly httpError: (args: { address: Value; status: Value }) => string;
-  readonly foundWebPage: (args: { address: Value }) => string;
-  readonly unreachable: (args: { address: Value }) => string;
-}>('story_file', english, [
-  'httpError',
-  'foundWebPage',
-  'unreachable',
-]);
+export const storyFileWords = labelFile('story_file', {
+  httpError: ($: { address: Value; status: Value }) => (text`${$.address}: the server answered ${$.status}. Check that the site publishes the story file at that address.`),
+  foundWebPage: ($: { address: Value }) => (text`${$.address}: found a web page instead of a story. Check that the site publishes the story file at that address.`),
+  unreachable: ($: { address: Value }) => (text`${$.address}: the file could not be fetched. Check the address and the connection; another origin has to allow it (CORS).`),
+});

@@ -1,28 +1,25 @@
 // Written by `npm run labels` from messages/en/page/terminal.ftl.
 
-import english from '../../../../messages/en/page/terminal.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const terminalWords = labelFile<{
-  readonly command: string;
-  readonly placeholder: string;
-  readonly record: string;
-  readonly recordPlaceholder: string;
-  readonly run: string;
-  readonly send: string;
-  readonly stop: string;
-  readonly suggestions: string;
-  readonly transcript: string;
-  readonly runningOutput: (args: { command: Value }) => string;
-  readonly waitingForRecords: string;
-  readonly failed: string;
-  readonly notInEffect: string;
-  readonly save: string;
-  readonly saveAndRun: string;
-  readonly cancel: string;
-  readonly earlierLines: (args: { count: Value }) => string;
-  readonly stopped: string;
-}>('terminal', english, [
-  'runningOutput',
-  'earlierLines',
-]);
+export const terminalWords = labelFile('terminal', {
+  command: "Kafka command",
+  placeholder: "Type or paste a Kafka command",
+  record: "Record to send",
+  recordPlaceholder: "Each line is a record",
+  run: "Run",
+  send: "Send",
+  stop: "Stop",
+  suggestions: "Suggestions",
+  transcript: "Commands and their output",
+  runningOutput: ($: { command: Value }) => (text`Output of ${$.command}`),
+  waitingForRecords: "Waiting for records. The prompt is free meanwhile.",
+  failed: "failed",
+  notInEffect: "undone, or later than the moment shown",
+  save: "Save",
+  saveAndRun: "Save and run",
+  cancel: "Cancel",
+  earlierLines: ($: { count: Value }) => (text`${$.count} earlier lines are not shown. Narrow the output with grep or head.`),
+  stopped: "Stopped. This line changed nothing, and the lines after it were not run.",
+});

@@ -1,27 +1,23 @@
 // Written by `npm run labels` from messages/en/page/time.ftl.
 
-import english from '../../../../messages/en/page/time.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const timeWords = labelFile<{
-  readonly timeBar: string;
-  readonly start: string;
-  readonly back: string;
-  readonly stepBack: string;
-  readonly playBackwards: string;
-  readonly play: string;
-  readonly pause: string;
-  readonly step: string;
-  readonly pace: string;
-  readonly eventPace: string;
-  readonly steadyPace: string;
-  readonly paceOption: (args: { kind: Value; number: Value }) => string;
-  readonly scrubber: string;
-  readonly stepNumber: (args: { steps: Value }) => string;
-  readonly stepOf: (args: { step: Value; steps: Value }) => string;
-  readonly slowMotionNote: string;
-}>('time', english, [
-  'paceOption',
-  'stepNumber',
-  'stepOf',
-]);
+export const timeWords = labelFile('time', {
+  timeBar: "Time",
+  start: "To the start",
+  back: "Back",
+  stepBack: "Step back",
+  playBackwards: "Play backwards",
+  play: "Play",
+  pause: "Pause",
+  step: "Step",
+  pace: "Pace",
+  eventPace: "event pace",
+  steadyPace: "steady pace",
+  paceOption: ($: { kind: Value; number: Value }) => ((selects($.kind, 'event') ? text`event pace ${$.number}×` : text`${$.number} s per second`)),
+  scrubber: "Place in the run",
+  stepNumber: ($: { steps: Value }) => (text`step ${$.steps}`),
+  stepOf: ($: { step: Value; steps: Value }) => (text`${$.step} of ${$.steps}`),
+  slowMotionNote: "slowed network in slow motion",
+});

@@ -1,21 +1,29 @@
 // Written by `npm run labels` from messages/en/page/transaction.ftl.
 
-import english from '../../../../messages/en/page/transaction.ftl?raw';
-import { labelFile, type Value } from '../label_file';
+import { labelFile, selects, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const transactionWords = labelFile<{
-  readonly state: Record<'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error', string>;
-  readonly buttons: Record<'begin' | 'commit' | 'abort', string>;
-  readonly buttonLabel: (args: { verb: Value; node: Value }) => string;
-  readonly lastStableLabels: (args: { isHanging: Value; who: Value }) => [string, string, string];
-  readonly openCell: string;
-  readonly commitCell: [string, string];
-  readonly abortCell: [string, string];
-  readonly commitKey: string;
-  readonly abortKey: string;
-  readonly producerId: (args: { id: Value }) => string;
-}>('transaction', english, [
-  'buttonLabel',
-  'lastStableLabels',
-  'producerId',
-]);
+export const transactionWords = labelFile('transaction', {
+  state: {
+    initializing: "initializing",
+    ready: "no transaction",
+    'in-transaction': "transaction open",
+    committing: "committing",
+    aborting: "aborting",
+    'abortable-error': "must abort",
+    'fatal-error': "fatal error",
+  },
+  buttons: {
+    begin: "Begin",
+    commit: "Commit",
+    abort: "Abort",
+  },
+  buttonLabel: ($: { verb: Value; node: Value }) => (text`${$.verb}: transaction of ${$.node}`),
+  lastStableLabels: ($: { isHanging: Value; who: Value }) => ([(selects($.isHanging, 'true') ? text`last stable offset: hanging, from ${$.who}` : text`last stable offset: held by ${$.who}`), (selects($.isHanging, 'true') ? text`last stable: hanging, from ${$.who}` : text`last stable: held by ${$.who}`), (selects($.isHanging, 'true') ? text`hanging, from ${$.who}` : text`held by ${$.who}`)] as [string, string, string]),
+  openCell: "open",
+  commitCell: ["commit", "✓"] as [string, string],
+  abortCell: ["abort", "✕"] as [string, string],
+  commitKey: "✓ commit marker",
+  abortKey: "✕ abort marker",
+  producerId: ($: { id: Value }) => (text`producer ${$.id}`),
+});

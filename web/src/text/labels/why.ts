@@ -1,17 +1,14 @@
 // Written by `npm run labels` from messages/en/page/why.ftl.
 
-import english from '../../../../messages/en/page/why.ftl?raw';
 import { labelFile, type Value } from '../label_file';
+import { text } from '../phrases';
 
-export const whyWords = labelFile<{
-  readonly nothingToAsk: string;
-  readonly askAboutHighWatermark: string;
-  readonly otherQuestions: string;
-  readonly rootCause: string;
-  readonly stepsBetween: (args: { count: Value }) => string;
-  readonly moreBranches: (args: { count: Value }) => string;
-  readonly allCausesApply: string;
-}>('why', english, [
-  'stepsBetween',
-  'moreBranches',
-]);
+export const whyWords = labelFile('why', {
+  nothingToAsk: "Select a record, a replica or a waiting request to ask about it.",
+  askAboutHighWatermark: "Ask about the high watermark",
+  otherQuestions: "Other questions",
+  rootCause: "Root cause",
+  stepsBetween: ($: { count: Value }) => (text`${$.count} steps between`),
+  moreBranches: ($: { count: Value }) => (text`${$.count} more`),
+  allCausesApply: "All of these at once:",
+});
