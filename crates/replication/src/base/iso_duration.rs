@@ -1,4 +1,4 @@
-//! ISO 8601 durations of the form `PnDTnHnMn.nS`, as `auto.offset.reset=by_duration:…` takes them.
+//! ISO 8601 durations of the form `PnDTnHnMn.nS`, as `auto.offset.reset=by_duration:…` and `--by-duration` take them.
 //!
 //! Source: java.time.Duration.parse, toString; KIP-1106.
 

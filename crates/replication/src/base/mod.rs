@@ -12,7 +12,7 @@ pub mod error_code;
 pub mod group;
 pub mod group_event;
 pub mod id;
-mod iso_duration;
+pub mod iso_duration;
 mod lookup_hints;
 pub mod map;
 pub mod metric;

@@ -3,6 +3,7 @@
 //! Source: ConsumerGroupCommand, ConsumerGroupCommandOptions.
 
 use itertools::Itertools;
+use replication::base::iso_duration;
 use replication::base::set::Set;
 
 use crate::context::{Context, Effect};
@@ -12,7 +13,7 @@ use crate::options::{
 };
 use crate::printed::Tool;
 use crate::printed::groups::{self, GroupsTool, Reset, ResetError, ResetTo, Show};
-use crate::text::{quoted, split_while};
+use crate::text::quoted;
 
 const STATES: &str = "PreparingRebalance CompletingRebalance Stable Dead Empty Assigning Reconciling";
 const TYPES: &str = "Classic Consumer";
@@ -277,40 +278,8 @@ fn parse_target(options: &Options<'_>) -> Outcome<ResetTo> {
         "to-offset" => ResetTo::Offset(number()?),
         "shift-by" => ResetTo::ShiftBy(number()?),
         "by-duration" => ResetTo::Age(
-            parse_duration_ms(&value.to_ascii_uppercase())
-                .ok_or_else(|| Failure::usage("--by-duration PnDTnHnMnS, such as PT1M30S"))?,
+            iso_duration::parse(value).ok_or_else(|| Failure::usage("--by-duration PnDTnHnMnS, such as PT1M30S"))?.0,
         ),
         _ => return Err(Failure::not_modelled(&format!("--{target}"))),
     })
-}
-
-/// Parses an ISO 8601 duration such as `PT1M30S`. Source: java.time.Duration.parse.
-fn parse_duration_ms(text: &str) -> Option<i64> {
-    let mut rest = text.strip_prefix('P').filter(|rest| rest.ends_with(['D', 'H', 'M', 'S']))?;
-    let mut total = 0i64;
-    for (unit, unit_ms) in [('D', 86_400_000), ('H', 3_600_000), ('M', 60_000), ('S', 1_000)] {
-        if unit == 'H' && !rest.is_empty() {
-            rest = rest.strip_prefix('T')?;
-        }
-        let (amount, after) = split_while(rest, |c| c.is_ascii_digit() || c == '.');
-        let Some(after) = after.strip_prefix(unit) else { continue };
-        let (whole, fraction) = amount.split_once('.').filter(|_| unit == 'S').unwrap_or((amount, ""));
-        // Pad or cut the fraction to three digits.
-        let fraction_ms: i64 = [fraction, "000"].concat()[..3].parse().ok()?;
-        total = total.checked_add(whole.parse::<i64>().ok()?.checked_mul(unit_ms)?.checked_add(fraction_ms)?)?;
-        rest = after;
-    }
-    rest.is_empty().then_some(total)
-}
-
-#[cfg(test)]
-mod tests {
-    /// Five examples from Duration.parse's documentation, then four malformed durations.
-    #[test]
-    fn durations_are_read_as_java_reads_them() {
-        let read = ["PT20.345S", "PT15M", "PT10H", "P2D", "P2DT3H4M", "P", "PT", "P1H", "PT1S1M"]
-            .map(super::parse_duration_ms);
-        let valid = [20_345, 900_000, 36_000_000, 172_800_000, 183_840_000].map(Some);
-        assert_eq!((&read[..5], &read[5..]), (&valid[..], &[None; 4][..]));
-    }
 }
