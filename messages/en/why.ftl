@@ -70,7 +70,7 @@ why-lies-on = { COUNT($brokers) ->
 }
 why-flushed-nowhere = No broker has flushed it to disk: Kafka leaves that to the operating system.
 why-flushed-everywhere = Every copy is flushed to disk.
-why-flushed-on = It is flushed to disk on { broker-list }.
+why-flushed-on = It is flushed to disk on { $flushed }.
 why-lies-nowhere = No replica's log has offset { $offset } of { $partition }.
 why-never-stored = No leader ever wrote it. Only { $producer } may still have a copy.
 why-sender-gone = The process of { $producer } that sent it has exited, so nobody is left to receive the answer.

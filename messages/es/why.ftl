@@ -85,8 +85,8 @@ why-lies-on = { COUNT($brokers) ->
 why-flushed-nowhere = Ningún broker lo volcó a disco: Kafka deja eso al sistema operativo.
 # en: 9b10793e
 why-flushed-everywhere = Todas las copias están volcadas a disco.
-# en: 13d8230d
-why-flushed-on = Está volcado a disco en { broker-list }.
+# en: c4af50ef
+why-flushed-on = Está volcado a disco en { $flushed }.
 # en: 61f2e6f8
 why-lies-nowhere = El log de ninguna réplica tiene el offset { $offset } de { $partition }.
 # en: eaa727c1

@@ -79,8 +79,8 @@ why-lies-on = 它在 Broker { $brokers } 的日志里。
 why-flushed-nowhere = 没有 Broker 把它刷盘：Kafka 把这件事交给操作系统。
 # en: 9b10793e
 why-flushed-everywhere = 每个副本都已刷盘。
-# en: 13d8230d
-why-flushed-on = 它已在 { broker-list } 上刷盘。
+# en: c4af50ef
+why-flushed-on = 它已在 { $flushed } 上刷盘。
 # en: 61f2e6f8
 why-lies-nowhere = 没有哪个副本的日志包含 { $partition } 的偏移量 { $offset }。
 # en: eaa727c1

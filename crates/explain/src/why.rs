@@ -1,11 +1,7 @@
 //! The answers to the user's "Why?" questions, as messages. `view::why::read` finds the causes.
 
-mod capacity;
 mod cause;
-mod group;
 mod question;
-mod quorum;
-mod transaction;
 
 use replication::base::id::RecordId;
 use serde::Serialize;

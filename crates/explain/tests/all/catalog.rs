@@ -10,6 +10,7 @@ use proc_macro2::{TokenStream, TokenTree};
 use simulation::observe::Change;
 use simulation::observe::field::{Fields, Value};
 use view::event::{Event, PlainEvent};
+use view::why::Fact;
 
 /// The functions that a Fluent message may call.
 const FUNCTIONS: [&str; 9] =
@@ -133,6 +134,13 @@ fn plain_event_calls() -> impl Iterator<Item = Call> {
     })
 }
 
+/// The facts of "why?" name their messages where they are declared.
+fn fact_calls() -> impl Iterator<Item = Call> {
+    Fact::declarations().into_iter().flat_map(|(ids, variables)| {
+        ids.iter().map(move |id| (id.to_string(), variables.iter().map(ToString::to_string).collect()))
+    })
+}
+
 /// The messages that are missing or unused, and the variables that a call does not pass.
 fn problems(catalog: &BTreeMap<String, Needs>, calls: &[Call]) -> Vec<String> {
     let mut problems = Vec::new();
@@ -157,6 +165,7 @@ fn problems(catalog: &BTreeMap<String, Needs>, calls: &[Call]) -> Vec<String> {
 #[test]
 fn every_message_exists_is_used_and_gets_its_arguments() {
     let mut calls = Vec::from_iter(plain_event_calls());
+    calls.extend(fact_calls());
     for source in read_all(&repository("crates/explain/src")) {
         find_calls(source.parse().unwrap(), &mut calls);
     }

@@ -1,115 +1,58 @@
 //! The facts about consumer groups with which the page answers a user's "why?". Times are durations in µs.
 
-use serde::Serialize;
+use super::define::facts;
 
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
-pub enum GroupFact {
-    Lag {
-        group: String,
-        partition: String,
-        committed: Option<i64>,
-        high_watermark: Option<i64>,
-    },
-    /// Only transaction markers lie between the committed offset and the high watermark.
-    OnlyMarkers,
-    PendingInTransaction {
-        offset: i64,
-    },
-    /// No consumer of the group owns or reads the partition.
-    NobodyReads {
-        partition: String,
-        members: u32,
-    },
-    Reads {
-        consumer: String,
-        position: Option<i64>,
-    },
-    NextCommit {
-        consumer: String,
-        /// `None` without `enable.auto.commit`.
-        due_in: Option<i64>,
-    },
-    /// A commit is under way, or an automatic one waits for a coordinator.
-    Committing {
-        consumer: String,
-    },
-    /// The consumer's last commit succeeded.
-    Committed {
-        consumer: String,
-    },
-    CommitFailed {
-        consumer: String,
-        exception: String,
-        error: String,
-    },
-    /// The group's state at its coordinator.
-    Is {
-        group: String,
-        state: Option<String>,
-        epoch: i32,
-        members: u32,
-    },
-    /// The latest change of the group, and the member that caused it, if any.
-    LastChange {
-        cause: String,
-        member: Option<String>,
-        ago: i64,
-    },
-    /// A classic group's first rebalance waits for more members to join.
-    InitialDelay {
-        ends_in: i64,
-    },
-    /// The coordinator waits for this consumer to send a request of this API, and to give up these partitions.
-    WaitsFor {
-        consumer: String,
-        api: String,
-        to_give_up: Vec<String>,
-    },
-    /// The member belongs to an earlier start of this consumer, or to a membership that it has given up.
-    Abandoned {
-        consumer: String,
-    },
-    SessionEnds {
-        consumer: String,
-        ends_in: i64,
-    },
-    NextHeartbeat {
-        consumer: String,
-        due_in: i64,
-    },
-    NotPolling {
-        consumer: String,
-        leaves_in: Option<i64>,
-    },
-    /// The consumer's group membership has failed with this exception.
-    Throws {
-        consumer: String,
-        exception: String,
-    },
-    /// Why a consumer does not fetch: its phase of group membership, or `stable` while it asks for committed offsets.
-    NotFetching {
-        consumer: String,
-        phase: String,
-    },
-    /// The consumer has no partition, because there are more members than partitions.
-    Spare {
-        consumer: String,
-    },
-    /// The partition of `__consumer_offsets` that stores the group.
-    LivesIn {
-        group: String,
-        partition: String,
-    },
-    /// `__consumer_offsets` has fewer than the expected number of partitions, and lacks the group's.
-    PartitionMissing {
-        partitions: i32,
-    },
-    /// The coordinator is still loading the group from its log.
-    Loading {
-        broker: i32,
-    },
-    SeeksCoordinator {
-        consumer: String,
-    },
+facts! {
+    pub enum GroupFact {
+        Lag { group: String, partition: String, committed: Option<i64>, high_watermark: Option<i64> } => {
+            say "why-group-lag-without-offset" if committed.is_none(),
+                "why-group-lag-without-leader" if high_watermark.is_none(),
+                "why-group-lag";
+            with lag = high_watermark.zip(*committed).map(|(end, committed)| end - committed);
+        }
+        /// Only transaction markers lie between the committed offset and the high watermark.
+        OnlyMarkers => { say "why-group-only-markers"; }
+        PendingInTransaction { offset: i64 } => { say "why-group-pending-in-transaction"; }
+        /// No consumer of the group owns or reads the partition.
+        NobodyReads { partition: String, members: u32 } => { say "why-group-nobody-reads"; }
+        Reads { consumer: String, position: Option<i64> } => { say "why-group-reads"; }
+        NextCommit {
+            consumer: String,
+            /// `None` without `enable.auto.commit`.
+            due_in: Option<i64>,
+        } => { say "why-group-next-commit"; }
+        /// A commit is under way, or an automatic one waits for a coordinator.
+        Committing { consumer: String } => { say "why-group-committing"; }
+        /// The consumer's last commit succeeded.
+        Committed { consumer: String } => { say "why-group-committed"; }
+        CommitFailed { consumer: String, exception: String, error: String } => { say "why-group-commit-failed"; }
+        /// The group's state at its coordinator.
+        Is { group: String, state: Option<String>, epoch: i32, members: u32 } => { say "why-group-is"; }
+        /// The latest change of the group, and the member that caused it, if any.
+        LastChange { cause: String, member: Option<String>, ago: i64 } => { say "why-group-last-change"; }
+        /// A classic group's first rebalance waits for more members to join.
+        InitialDelay { ends_in: i64 } => { say "why-group-initial-delay"; }
+        /// The coordinator waits for this consumer to send a request of this API, and to give up these partitions.
+        WaitsFor { consumer: String, api: String, to_give_up: Vec<String> } => { say "why-group-waits-for"; }
+        /// The member belongs to an earlier start of this consumer, or to a membership that it has given up.
+        Abandoned { consumer: String } => { say "why-group-abandoned"; }
+        SessionEnds { consumer: String, ends_in: i64 } => { say "why-group-session-ends"; }
+        NextHeartbeat { consumer: String, due_in: i64 } => { say "why-group-next-heartbeat"; }
+        NotPolling { consumer: String, leaves_in: Option<i64> } => { say "why-group-not-polling"; }
+        /// The consumer's group membership has failed with this exception.
+        Throws { consumer: String, exception: String } => { say "why-group-throws"; }
+        /// Why a consumer does not fetch: its phase of group membership, or `stable` while it asks for committed offsets.
+        NotFetching { consumer: String, phase: String } => {
+            say "why-group-fetches-offsets" if matches!(phase.as_str(), "stable" | "unsubscribed"), "why-group-joining";
+        }
+        /// The consumer has no partition, because there are more members than partitions.
+        Spare { consumer: String } => { say "why-group-spare"; }
+        /// The partition of `__consumer_offsets` that stores the group.
+        LivesIn { group: String, partition: String } => { say "why-group-lives-in"; }
+        /// `__consumer_offsets` has fewer than the expected number of partitions, and lacks the group's.
+        PartitionMissing { partitions: i32 } => { say "why-group-partition-missing"; }
+        /// The coordinator is still loading the group from its log.
+        Loading { broker: i32 } => { say "why-group-loading"; }
+        SeeksCoordinator { consumer: String } => { say "why-group-seeks-coordinator"; }
+    }
 }

@@ -4,11 +4,12 @@
 //! A story is a scenario as text, and an answer is a chain of facts in which each explains the one before it.
 //! Times are in µs.
 
+use replication::base::why::NotElected;
 use view::board::viewport::Viewport;
 use view::board::{Board, LinkState, ProcessState};
 use view::event::Event;
 use view::session::{SessionView, story_text};
-use view::why::{Cause, ElectionReason, Fact, NotElectedReason, Question};
+use view::why::{Cause, ElectionReason, Fact, Question};
 
 const PARTITION: &str = "orders.placed-0";
 
@@ -174,8 +175,8 @@ fn an_offline_partition_names_who_may_lead_and_what_keeps_each() {
         let is = move |fact: &Fact| matches!(fact, Fact::NotElected { broker: b, because, .. } if *b == broker && *because == why);
         heads.iter().any(is)
     };
-    assert!(unelected(1, NotElectedReason::Fenced) && unelected(2, NotElectedReason::Fenced), "{heads:?}");
-    assert!(unelected(3, NotElectedReason::NotInIsr), "{heads:?}");
+    assert!(unelected(1, NotElected::Fenced) && unelected(2, NotElected::Fenced), "{heads:?}");
+    assert!(unelected(3, NotElected::NotInIsr), "{heads:?}");
     assert!(heads.iter().any(|fact| matches!(fact, Fact::UncleanElection { allowed: false, .. })), "{heads:?}");
 }
 
@@ -201,11 +202,11 @@ fn leadership_names_the_election_and_why_the_preferred_replica_does_not_lead() {
         facts_of(&branches.next().expect("a branch is about broker 1").chain)
     };
     let preferred = of_preferred(&chain);
-    assert!(matches!(preferred[0], Fact::NotElected { because: NotElectedReason::Fenced, .. }), "{preferred:?}");
+    assert!(matches!(preferred[0], Fact::NotElected { because: NotElected::Fenced, .. }), "{preferred:?}");
     assert!(matches!(preferred.last(), Some(Fact::ProcessIs { state: ProcessState::Down, .. })), "{preferred:?}");
     at_caption(&mut session, "follower");
     let preferred = of_preferred(&session.why(&leadership()));
-    assert!(matches!(preferred[0], Fact::NotElected { because: NotElectedReason::Eligible, .. }), "{preferred:?}");
+    assert!(matches!(preferred[0], Fact::NotElected { because: NotElected::Eligible, .. }), "{preferred:?}");
     // leader.imbalance.check.interval.seconds is 300.
     assert!(
         matches!(preferred[1], Fact::PreferredCheck { ends_in: Some(ends_in), .. } if ends_in <= 300_000_000),

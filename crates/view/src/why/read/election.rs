@@ -14,7 +14,7 @@ use simulation::queries::Role;
 use super::{Chain, ChainExt, LookupCache, WhyContext, branch, maybe, one};
 use crate::board::read::hosted_partition;
 use crate::name::{self, numbers};
-use crate::why::{ElectionReason, Fact, NotElectedReason};
+use crate::why::{ElectionReason, Fact};
 
 /// The leader, and why. The reason for its election is looked up in the step in which it was elected.
 pub(super) fn leadership(history: &mut History, cache: &mut LookupCache, partition: &str) -> Option<Chain> {
@@ -143,22 +143,7 @@ impl WhyContext<'_> {
     }
 
     fn not_elected(&self, id: TopicPartition, broker: BrokerId, because: NotElected) -> Fact {
-        Fact::NotElected {
-            broker: broker.0,
-            partition: self.partition_name(id),
-            because: match because {
-                NotElected::NotRegistered => NotElectedReason::NotRegistered,
-                NotElected::Fenced => NotElectedReason::Fenced,
-                NotElected::ShuttingDown => NotElectedReason::ShuttingDown,
-                NotElected::Leaving => NotElectedReason::Leaving,
-                NotElected::UncleanShutdown => NotElectedReason::UncleanShutdown,
-                NotElected::DirectoryLost => NotElectedReason::DirectoryLost,
-                NotElected::NotInIsr => NotElectedReason::NotInIsr,
-                NotElected::InElrButIsrNotEmpty => NotElectedReason::InElrButIsrNotEmpty,
-                NotElected::LastKnownButElrNotEmpty => NotElectedReason::LastKnownButElrNotEmpty,
-                NotElected::Eligible => NotElectedReason::Eligible,
-            },
-        }
+        Fact::NotElected { broker: broker.0, partition: self.partition_name(id), because }
     }
 
     /// When the controller next checks whether to move leadership back to the preferred replica, `broker`.

@@ -8,7 +8,7 @@ use replication::base::offset::Offset;
 use replication::client::producer::RecordState;
 use replication::client::producer::batch::ProducerBatch;
 use replication::log::log::Log;
-use simulation::ground_truth::{BatchTruth, LossCause, Outcome, RecordTruth};
+use simulation::ground_truth::{BatchTruth, Outcome, RecordTruth};
 use simulation::history::History;
 use simulation::ledger::{self, Fate, Ledger};
 
@@ -16,7 +16,7 @@ use super::producer::in_flight;
 use super::{Chain, ChainExt, WhyContext, branch, maybe, one};
 use crate::board;
 use crate::ledger::read::{alternatives, cause};
-use crate::why::{Fact, LossKind};
+use crate::why::Fact;
 
 impl<'a> WhyContext<'a> {
     /// Whether the record at an offset is committed, according to the acting leader.
@@ -229,11 +229,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     for removal in ledger.removals(batch) {
         chain.add(Fact::LostFrom {
             broker: removal.broker.0,
-            cause: match removal.cause {
-                LossCause::Truncation => LossKind::Truncation,
-                LossCause::PowerLoss => LossKind::PowerLoss,
-                LossCause::DiskLoss => LossKind::DiskLoss,
-            },
+            cause: removal.cause,
             ago: context.time_since(removal.at),
         });
     }

@@ -4,6 +4,7 @@
 use replication::base::config::{Acks, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
 use replication::base::time::{Micros, SimTime};
+use replication::base::why::NotElected as Obstacle;
 use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use simulation::act::{Act, ClientKind, Device, LinkSelector, Operation};
@@ -15,7 +16,7 @@ use crate::board::read::board;
 use crate::board::viewport::Viewport;
 use crate::time::Clock;
 use crate::why::capacity::CapacityFact;
-use crate::why::{Cause, Fact, NotElectedReason, Question};
+use crate::why::{Cause, Fact, Question};
 
 /// Whether a fact may end a chain: it has no further cause, or it says what will change the situation.
 fn is_root(fact: &Fact) -> bool {
@@ -67,10 +68,9 @@ fn is_root(fact: &Fact) -> bool {
         | ProducerFault { .. }
         | Refused { .. } => true,
         // These three reasons continue with the broker's session. The others need no further cause.
-        NotElected { because, .. } => !matches!(
-            because,
-            NotElectedReason::NotRegistered | NotElectedReason::Fenced | NotElectedReason::ShuttingDown
-        ),
+        NotElected { because, .. } => {
+            !matches!(because, Obstacle::NotRegistered | Obstacle::Fenced | Obstacle::ShuttingDown)
+        }
         Capacity { fact } => {
             !matches!(fact, CapacityFact::Backlog { .. } | CapacityFact::Transfer { .. } | CapacityFact::Moving { .. })
         }

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::offset::Offset;
+use replication::base::why::NotElected as Obstacle;
 use replication::message::fetch::FetchPartition;
 use replication::message::{Body, Purpose, Request};
 use replication::node::Node;
@@ -18,7 +19,7 @@ use super::snapshot::{ActingLeader, Snapshot};
 use crate::board::read::as_broker;
 use crate::board::{LinkState, ProcessState};
 use crate::name;
-use crate::why::{CountedAs, Fact, NotElectedReason};
+use crate::why::{CountedAs, Fact};
 
 /// Whether a fact is true. `None` for kinds of fact that are not checked here.
 pub fn holds(snapshot: Snapshot<'_>, fact: &Fact) -> Option<bool> {
@@ -217,18 +218,16 @@ pub fn holds(snapshot: Snapshot<'_>, fact: &Fact) -> Option<bool> {
             let fenced = registered.is_some_and(|registration| registration.fenced);
             let stopping = registered.is_some_and(|registration| registration.in_controlled_shutdown);
             match because {
-                NotElectedReason::NotRegistered => registered.is_none(),
-                NotElectedReason::DirectoryLost => record.in_lost_directory.contains(&BrokerId(*broker)),
-                NotElectedReason::Fenced => fenced,
-                NotElectedReason::ShuttingDown => stopping && !fenced,
-                NotElectedReason::NotInIsr => !in_isr && !fenced && !stopping,
-                NotElectedReason::InElrButIsrNotEmpty => {
+                Obstacle::NotRegistered => registered.is_none(),
+                Obstacle::DirectoryLost => record.in_lost_directory.contains(&BrokerId(*broker)),
+                Obstacle::Fenced => fenced,
+                Obstacle::ShuttingDown => stopping && !fenced,
+                Obstacle::NotInIsr => !in_isr && !fenced && !stopping,
+                Obstacle::InElrButIsrNotEmpty => {
                     !in_isr && record.elr.contains(&BrokerId(*broker)) && !record.isr.is_empty()
                 }
-                NotElectedReason::Eligible => registered.is_some() && !fenced && !stopping && record.leader.is_some(),
-                NotElectedReason::Leaving
-                | NotElectedReason::UncleanShutdown
-                | NotElectedReason::LastKnownButElrNotEmpty => return None,
+                Obstacle::Eligible => registered.is_some() && !fenced && !stopping && record.leader.is_some(),
+                Obstacle::Leaving | Obstacle::UncleanShutdown | Obstacle::LastKnownButElrNotEmpty => return None,
             }
         }
         BrokerIsFenced { broker, .. } => snapshot.cluster.metadata().unwrap().brokers[&BrokerId(*broker)].fenced,

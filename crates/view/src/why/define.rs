@@ -1,0 +1,91 @@
+//! The macro that turns a table of facts into an enum and its wording.
+//!
+//! An entry gives a fact's fields, and then these clauses, which have the fields in scope:
+//!
+//! - `say "id" if condition, "other-id";` adds a sentence: the first of these messages whose condition holds, if any.
+//!   Each field is a variable of the message.
+//! - `with name = value, …;` adds variables, or replaces fields of the same name.
+//!
+//! A table may begin with `[include Variant(Table), …]`, which makes the facts of other tables part of it.
+
+use std::fmt::Debug;
+
+use serde::Serializer;
+
+macro_rules! facts {
+    (
+        $(#[$table_doc:meta])*
+        pub enum $table:ident {
+            $([include $($part:ident($part_table:ty)),+])?
+            $(
+                $(#[$doc:meta])*
+                $fact:ident $({ $($(#[$field_doc:meta])* $field:ident: $type:ty),* $(,)? })? => {
+                    $(say $($id:literal $(if $condition:expr)?),+;)+
+                    $(with $($variable:ident = $value:expr),+;)?
+                }
+            )*
+        }
+    ) => {
+        $(#[$table_doc])*
+        #[derive(serde::Serialize, Clone, PartialEq, Debug)]
+        #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+        pub enum $table {
+            $($($part { fact: $part_table },)+)?
+            $($(#[$doc])* $fact $({ $($(#[$field_doc])* $field: $type),* })?,)*
+        }
+
+        impl $table {
+            /// The messages that state this fact, and their variables.
+            pub fn wording(&self) -> $crate::why::wording::Wording {
+                match self {
+                    $($($table::$part { fact } => fact.wording(),)+)?
+                    $($table::$fact $({ $($field),* })? => $crate::why::wording::Wording::new(
+                        &[$(&[$(($id, facts!(@first $($condition,)? true))),+]),+],
+                        &[$($((stringify!($field), $field),)*)? $($((stringify!($variable), &$value),)+)?],
+                    ),)*
+                }
+            }
+
+            /// For each kind of fact, the ids of all its messages and the names of its variables.
+            pub fn declarations() -> Vec<(&'static [&'static str], &'static [&'static str])> {
+                let own: Vec<(&[&str], &[&str])> = vec![$((
+                    &[$($($id,)+)+],
+                    &[$($(stringify!($field),)*)? $($(stringify!($variable),)+)?],
+                )),*];
+                [own, $($(<$part_table>::declarations()),+)?].concat()
+            }
+        }
+    };
+    (@first $first:expr $(, $default:expr)?) => { $first };
+}
+
+pub(super) use facts;
+
+/// Serialises a variant without fields as serde's `rename_all = "kebab-case"` would. The engine's enums need this,
+/// because the engine does not depend on serde.
+pub(super) fn kebab_case<S: Serializer>(variant: &impl Debug, serializer: S) -> Result<S::Ok, S::Error> {
+    let mut name = String::new();
+    for letter in format!("{variant:?}").chars() {
+        if letter.is_ascii_uppercase() && !name.is_empty() {
+            name.push('-');
+        }
+        name.push(letter.to_ascii_lowercase());
+    }
+    serializer.serialize_str(&name)
+}
+
+#[cfg(test)]
+mod tests {
+    use replication::base::why::NotElected;
+
+    use crate::why::Fact;
+
+    #[test]
+    fn an_enum_of_the_engine_is_serialised_like_one_of_the_view() {
+        let fact = Fact::NotElected { broker: 2, partition: "t-0".into(), because: NotElected::InElrButIsrNotEmpty };
+        assert_eq!(
+            serde_json::to_string(&fact).unwrap(),
+            r#"{"kind":"not-elected","broker":2,"partition":"t-0","because":"in-elr-but-isr-not-empty"}"#
+        );
+    }
+}
