@@ -145,7 +145,7 @@ function messages(id) {
   return /\/web\/src\/text\/catalog\.ts$/.test(id) ? 'messages' : null;
 }
 
-/** The engine's glue and the code that starts it are one chunk. */
+/** The engine's glue, the code that starts it and the formatter of its messages are one chunk. */
 function engine(id) {
-  return id.endsWith('/web/src/engine/start.ts') ? 'engine' : null;
+  return /\/web\/src\/(engine\/start|text\/formatter)\.ts$/.test(id) ? 'engine' : null;
 }

@@ -33,10 +33,10 @@ others = Stop, pause, power loss and more: { NODE($node) }
 linkVerbOn = { $verb }: broker { $from } to broker { $to }
 topic = Topic { $name }
 links =
-    .cut = cut off from
-    .held = held link to
-    .slow = slow link to
-    .cutOneWay = no route to
+    .cut = cut off from { $peers }
+    .held = held link to { $peers }
+    .slow = slow link to { $peers }
+    .cutOneWay = no route to { $peers }
 linksBriefly =
     .cut = cut link
     .held = held link
@@ -142,6 +142,7 @@ told =
     .failed = ✕ failed
     .unknown = no answer
 failedEarlier = ✕ failed earlier
+resultAndFate = { $result }, { $fate }
 
 # What became of a record: `toldMark` follows the result that its producer got, `readMark` a record that was read.
 toldMark =

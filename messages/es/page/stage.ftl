@@ -41,12 +41,12 @@ others = Detener, pausar, cortar la luz y más: { NODE($node) }
 linkVerbOn = { $verb }: del broker { $from } al broker { $to }
 # en: e7e1d6d3
 topic = Topic { $name }
-# en: 3abf77da
+# en: 3db13cba
 links =
-    .cut = aislado de
-    .held = retenido con
-    .slow = lento con
-    .cutOneWay = sin ruta a
+    .cut = aislado de { $peers }
+    .held = retenido con { $peers }
+    .slow = lento con { $peers }
+    .cutOneWay = sin ruta a { $peers }
 # en: 3cb77f76
 linksBriefly =
     .cut = sin red
@@ -195,6 +195,8 @@ told =
     .unknown = sin resp.
 # en: 7659d1cd
 failedEarlier = ✕ falló antes
+# en: ca8b392a
+resultAndFate = { $result }, { $fate }
 # en: 28c370a8
 toldMark =
     .lost = y perdido

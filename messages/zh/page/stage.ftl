@@ -39,12 +39,12 @@ others = 停止、暂停、断电等：{ NODE($node) }
 linkVerbOn = { $verb }：Broker { $from } 到 Broker { $to }
 # en: e7e1d6d3
 topic = 主题 { $name }
-# en: 3abf77da
+# en: 3db13cba
 links =
-    .cut = 连接断开：
-    .held = 连接扣留：
-    .slow = 连接缓慢：
-    .cutOneWay = 无法发往
+    .cut = 连接断开： { $peers }
+    .held = 连接扣留： { $peers }
+    .slow = 连接缓慢： { $peers }
+    .cutOneWay = 无法发往 { $peers }
 # en: 3cb77f76
 linksBriefly =
     .cut = 连接断开
@@ -190,6 +190,8 @@ told =
     .unknown = 无响应
 # en: 7659d1cd
 failedEarlier = ✕ 此前失败
+# en: ca8b392a
+resultAndFate = { $result }, { $fate }
 # en: 28c370a8
 toldMark =
     .lost = 但已丢失

@@ -8,6 +8,7 @@ import type { PlannerInput } from '../engine/planner_service';
 import { InvalidInputError } from '../engine/worker_client';
 import { readTextFiles } from '../text/file_text';
 import { clusterWords as words } from '../text/labels/cluster';
+import { rememberLanguage } from '../text/language';
 import { NO_CHOICES } from './inputs';
 
 /** The limit for files. It is twice the planner's limit for text, because UTF-16 files are twice as large. */
@@ -51,6 +52,7 @@ export class ClusterState {
 }
 
 export class ClusterModel {
+  readonly #restoreLanguage = rememberLanguage();
   state = new ClusterState();
   readonly planner = new PlannerClient();
   /** The latest paste, which may turn out to be a story. */
@@ -206,6 +208,7 @@ export class ClusterModel {
   #fail(error: unknown, change: Partial<ClusterState> = {}): void {
     this.#isLoadingColumns = false;
     this.set({ ...change, pendingInput: null });
+    this.#restoreLanguage();
     this.showRejection(error instanceof InvalidInputError ? error.message : words.failed({ detail: String(error) }));
   }
 }

@@ -10,6 +10,7 @@ import type { Store } from '../model/store/store';
 import { setModal } from '../panel/controls';
 import { sharedStyleSheet } from '../render/sheet';
 import { clusterWords as words } from '../text/labels/cluster';
+import { rememberLanguage } from '../text/language';
 import { partLoading } from '../text/problem';
 import { analysisView, type PageActions } from './answers';
 import { builderForm } from './builder';
@@ -19,6 +20,7 @@ import { ClusterModel } from './model';
 import { pasteForm } from './paste_form';
 
 export class ClusterPage {
+  readonly #restoreLanguage = rememberLanguage();
   readonly #root: ShadowRoot;
   readonly #model = new ClusterModel(
     () => this.#draw(),
@@ -83,6 +85,7 @@ export class ClusterPage {
   }
 
   #draw(): void {
+    this.#restoreLanguage();
     const model = this.#model;
     const { analysis, pasteFieldText, builderOpen } = model.state;
     const isBusy = model.state.pendingInput !== null;

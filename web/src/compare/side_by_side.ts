@@ -12,6 +12,7 @@ import type { Store } from '../model/store/store';
 import { adoptStyle, createElement } from '../render/nodes';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
+import { setLanguage } from '../text/language';
 import style from './side_by_side.css?inline';
 import { changeList, comparisonView } from './templates';
 
@@ -108,6 +109,7 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
   }
 
   function draw(): void {
+    setLanguage(store.language);
     if (result === null) return;
     const { comparison, state } = store;
     render(comparison === null ? changeList(result, state, send) : comparisonView(comparison, send), panel);

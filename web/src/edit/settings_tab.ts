@@ -14,6 +14,7 @@ import { errorNote } from '../panel/menu_form';
 import { valueField } from '../panel/value_field';
 import { appliedNote, defaultLabel, ownerName, rangeLabel } from '../text/edit';
 import { settingWords as words } from '../text/labels/setting';
+import { setLanguage } from '../text/language';
 import { matchesQuery, searchField } from './search';
 import { configLine, effectiveValues, isSetExplicitly, ownersIn, setupLineOwner } from './setting_values';
 
@@ -221,6 +222,7 @@ export function createSettingsTab(
       const text = store.read(() => store.engine.withoutExpectations(source.text)) ?? source.text;
       error = await store.rerun({ ...source, text }, storyHeading, 'here');
     }
+    setLanguage(store.language);
     showResult(
       row,
       error && { error, source },

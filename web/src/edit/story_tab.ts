@@ -10,6 +10,7 @@ import type { Store } from '../model/store/store';
 import { button, inputValue } from '../panel/controls';
 import { readTextFiles } from '../text/file_text';
 import { storyWords as words } from '../text/labels/story';
+import { setLanguage } from '../text/language';
 import { withThousandsSeparators } from '../text/quantity';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
@@ -256,6 +257,7 @@ export function createStoryTab(store: Store, redraw: () => void, onRunStarted: (
     if (file === undefined) return;
     const isTooLarge = file.size > MAX_FILE_BYTES;
     const content = isTooLarge ? null : await readTextFiles([file]).catch(() => null);
+    setLanguage(store.language);
     if (isTooLarge)
       fileMessage = words.tooLarge({
         name: file.name,

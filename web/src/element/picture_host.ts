@@ -10,6 +10,7 @@ import type { PictureIntents } from '../render/input';
 import type { OverviewView, OverviewViewport } from '../render/overview_view';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
+import { setLanguage } from '../text/language';
 
 /** `canAct` says whether the user may act on the cluster through the picture, or only select things. */
 export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boolean) {
@@ -44,6 +45,7 @@ export function mountPicture(root: ShadowRoot, store: Store, canAct: () => boole
     };
     const element = root.querySelector('.overview') as HTMLElement;
     const setViewport = (viewport: OverviewViewport) => updateViewports({ overview: viewport });
+    setLanguage(store.language);
     overview = new script.OverviewView(element, { ...intents, openPartition, setViewport });
     draw();
   }

@@ -24,7 +24,9 @@ export async function loadOwnStory(element: HTMLElement): Promise<StoryRequest |
 
 /** The text of the file that `src` names, or why there is none. Never rejects. */
 async function fetchStoryFile(src: string): Promise<{ text: string } | { problem: string }> {
+  const restoreLanguage = rememberLanguage();
   const fromGivenAddress = await fetchText(src);
+  restoreLanguage();
   const isAbsolute = /^(\/|\w+:)/.test(src);
   const isPageAFolder = /\/(index\.html)?$/.test(location.pathname);
   if ('text' in fromGivenAddress || isAbsolute || !isPageAFolder) return fromGivenAddress;
@@ -35,13 +37,17 @@ async function fetchStoryFile(src: string): Promise<{ text: string } | { problem
 }
 
 async function fetchText(address: string): Promise<{ text: string } | { problem: string }> {
+  const restoreLanguage = rememberLanguage();
   try {
     const response = await fetch(address);
+    restoreLanguage();
     if (!response.ok) return { problem: words.httpError({ address: response.url, status: response.status }) };
     const { text } = decodeText(new Uint8Array(await response.arrayBuffer()));
+    restoreLanguage();
     // Development servers answer every unknown address with the site's own page.
     return /^\s*</.test(text) ? { problem: words.foundWebPage({ address: response.url }) } : { text };
   } catch {
+    restoreLanguage();
     return { problem: words.unreachable({ address }) };
   }
 }

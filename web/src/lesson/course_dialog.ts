@@ -12,6 +12,7 @@ import { pageAddress } from '../share/address';
 import { pack, unpack } from '../share/packed';
 import { copyLinkWords } from '../text/labels/copy_link';
 import { courseWords as words } from '../text/labels/course';
+import { setLanguage } from '../text/language';
 import style from './learn.css?inline';
 
 /** The start of the URL fragment in a link that carries progress. */
@@ -49,6 +50,7 @@ export class CourseDialog extends Modal {
   /** Adds the progress that a link's fragment carries, and reports the result. */
   async importProgress(fragment: string): Promise<void> {
     const unpacked = await unpack(fragment.slice(PROGRESS_LINK.length));
+    setLanguage(this.#store.language);
     const progressOrProblem = 'text' in unpacked ? readProgress(unpacked.text) : 'damaged';
     const doneBefore = this.#countDone(this.levels);
     if (typeof progressOrProblem === 'string') this.#notice = words.badLink[progressOrProblem];
@@ -106,6 +108,7 @@ export class CourseDialog extends Modal {
 
   async #copyProgressLink(): Promise<void> {
     const address = this.#addressOf('') + PROGRESS_LINK + (await pack(writeProgress(this.progress.all)));
+    setLanguage(this.#store.language);
     const copyStatus = (await copyText(address)) ? copyLinkWords.copied : copyLinkWords.notCopied;
     this.#progressLink = { address, copyStatus };
     this.#redraw();

@@ -12,6 +12,7 @@ import { iconButton } from '../panel/controls';
 import { isTyping } from '../panel/keys';
 import { fnv1aHash } from '../share/hash';
 import { courseWords as words } from '../text/labels/course';
+import { setLanguage } from '../text/language';
 import { withTranslatedTitles } from '../text/translation';
 import { ChallengePlay } from './challenge';
 import { challengeView } from './challenge_view';
@@ -85,6 +86,7 @@ export class Learn {
     const course = await this.#store.download('course', import('../engine/course'), retry);
     if (this.#lifetime.signal.aborted) return;
     if (course === null) return this.#requestPage(null);
+    setLanguage(this.#store.language);
     this.#course.chapters = withTranslatedTitles(course.chapters);
     this.update();
   }
@@ -205,6 +207,7 @@ export class Learn {
   }
 
   readonly #draw = (): void => {
+    setLanguage(this.#store.language);
     const lesson = this.#lesson;
     const container = this.#container;
     const { shownRun, whatIf } = this.#store.state;

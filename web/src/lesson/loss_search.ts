@@ -9,6 +9,7 @@ import { InvalidInputError } from '../engine/worker_client';
 import type { Store } from '../model/store/store';
 import { button, collapsible } from '../panel/controls';
 import { lossWords as words } from '../text/labels/loss';
+import { rememberLanguage } from '../text/language';
 import { partLoading } from '../text/problem';
 
 type Dialog = { redraw(): void; close(): void };
@@ -42,6 +43,7 @@ export class LossSearch {
     this.#report = this.#error = null;
     this.#isRunning = true;
     this.dialog.redraw();
+    const restoreLanguage = rememberLanguage();
     const isCurrent = () => this.#isRunning && this.#request === request;
     try {
       for await (const report of this.#client.search({ text, request })) {
@@ -50,6 +52,7 @@ export class LossSearch {
         this.dialog.redraw();
       }
     } catch (error) {
+      restoreLanguage();
       if (isCurrent())
         this.#error = error instanceof InvalidInputError ? error.message : words.failed({ detail: String(error) });
     }

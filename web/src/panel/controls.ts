@@ -6,6 +6,7 @@ import { html, type nothing, type TemplateResult } from 'lit/html.js';
 import type { ScreenRect, Send, Tab } from '../model/store/intent';
 import type { ShownRun, State } from '../model/store/state';
 import { pageWords } from '../text/labels/page';
+import { rememberLanguage } from '../text/language';
 import { type Icon, icon } from './icon';
 
 export type OptionalTemplate = TemplateResult | typeof nothing;
@@ -133,13 +134,16 @@ export function setModal(dialog: HTMLDialogElement, isOpen: boolean): void {
   else if (!dialog.open) dialog.showModal();
 }
 
-/** Resolves to false if the browser does not allow copying. */
+/** Resolves to false if the browser does not allow copying. The caller goes on in its element's language. */
 export async function copyText(text: string): Promise<boolean> {
+  const restoreLanguage = rememberLanguage();
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
     return false;
+  } finally {
+    restoreLanguage();
   }
 }
 

@@ -4,6 +4,7 @@
 import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { adoptStyle } from '../render/nodes';
+import { rememberLanguage } from '../text/language';
 import { closeButton, optionsFromLabels, tabList } from './controls';
 import frameStyle from './modal.css?inline';
 
@@ -67,6 +68,7 @@ interface TabbedOptions<Tab extends string> extends ModalOptions {
 }
 
 export class TabbedDialog<Tab extends string> extends Modal {
+  readonly #restoreLanguage = rememberLanguage();
   readonly #options: TabbedOptions<Tab>;
 
   constructor(root: ShadowRoot, options: TabbedOptions<Tab>) {
@@ -78,6 +80,7 @@ export class TabbedDialog<Tab extends string> extends Modal {
    * Shows the dialog with this tab; null closes it. A new tab gets a new element, and so starts scrolled to its top.
    */
   draw(tab: Tab | null): void {
+    this.#restoreLanguage();
     const { name, words, panel, onTabChange, onClose } = this.#options;
     if (tab === null) this.close();
     else

@@ -23,6 +23,7 @@ import { rackDivider } from '../scene/stage/resources';
 import { tileSymbols } from '../text/board';
 import { boardWords } from '../text/labels/board';
 import { overviewWords as text } from '../text/labels/overview';
+import { rememberLanguage } from '../text/language';
 import { overviewSummary, topicSummary } from '../text/overview';
 import { handleInput, type PictureIntents } from './input';
 import { adoptStyle, createElement, scaleOf } from './nodes';
@@ -49,6 +50,7 @@ const MAP_CELL_PX = 10;
 const TOUCH_MAP_CELL_PX = 24;
 
 export class OverviewView {
+  readonly #restoreLanguage = rememberLanguage();
   readonly #content = createElement('div', '');
   readonly #root = createElement('div', 'ov', this.#content);
   /** Calls `draw`, and keeps the focus and the tooltip correct. */
@@ -97,6 +99,7 @@ export class OverviewView {
   }
 
   #measure(): void {
+    this.#restoreLanguage();
     const size = { width: this.#root.clientWidth, em: Number.parseFloat(getComputedStyle(this.#root).fontSize) };
     if (this.#frame === null || size.width === 0 || JSON.stringify(size) === JSON.stringify(this.#size)) return;
     this.#size = size;

@@ -2,6 +2,7 @@
 // readable.
 
 import type { LinkContent } from '../model/saved/link_content';
+import { rememberLanguage } from '../text/language';
 import type { ProblemText } from '../text/problem';
 import { linkProblems } from '../text/share';
 import * as v1 from './link_v1';
@@ -19,7 +20,9 @@ export async function readLink(fragment: string): Promise<{ linked: LinkContent 
   const [, version, packed] = fragment.match(/^\s*#?v(\d{1,6})\.(.*)$/is) ?? [];
   if (packed === undefined || Number(version) < 1) return { trouble: linkProblems.damaged() };
   if (Number(version) > NEWEST_VERSION) return { trouble: linkProblems.newerFormat(Number(version)) };
+  const restoreLanguage = rememberLanguage();
   const unpacked = await unpackPasted(packed);
+  restoreLanguage();
   if ('error' in unpacked) return { trouble: linkProblems[unpacked.error]() };
   const parsed = v1.parse(unpacked.text);
   return 'invalidKey' in parsed ? { trouble: linkProblems.invalidField(parsed.invalidKey) } : { linked: parsed };

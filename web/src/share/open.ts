@@ -4,6 +4,7 @@
 import type { Engine } from '../engine/engine';
 import type { OpenedLink } from '../model/saved/link_content';
 import { pageWords } from '../text/labels/page';
+import { rememberLanguage } from '../text/language';
 import type { ProblemText } from '../text/problem';
 import { linkDifferenceNotice, linkProblems } from '../text/share';
 import { readLink } from './link';
@@ -11,7 +12,9 @@ import { storyHash } from './story_hash';
 
 /** Returns the link with its story, or else the error message for the user. */
 export async function openLink(fragment: string, engine: Engine): Promise<OpenedLink | { trouble: ProblemText }> {
+  const restoreLanguage = rememberLanguage();
   const result = await readLink(fragment);
+  restoreLanguage();
   if ('trouble' in result) return result;
   const { story, outcome: linkOutcome, engine: linkVersion } = result.linked;
   const shippedStory = 'name' in story ? engine.stories().find(({ name }) => name === story.name) : undefined;

@@ -6,6 +6,7 @@ import { inNextTask } from '../model/run/slices';
 import { button } from '../panel/controls';
 import { saveFile } from '../panel/download';
 import { pictureTabWords as words } from '../text/labels/picture_tab';
+import { rememberLanguage } from '../text/language';
 
 type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) => Promise<void>) => Promise<Blob>;
 
@@ -13,6 +14,7 @@ type Encode = (encoders: typeof import('./canvas'), onProgress: (share: number) 
 const SLICE_MS = 40;
 
 export class PictureFiles {
+  readonly #restoreLanguage = rememberLanguage();
   /**
    * The file being made, and the share of it that is done, from 0 to 1. `save` stops when this is no longer its job.
    */
@@ -57,18 +59,22 @@ export class PictureFiles {
       if (this.#job === job && performance.now() - sliceStart > SLICE_MS) {
         this.showStatus('');
         await new Promise<void>(inNextTask);
+        this.#restoreLanguage();
         sliceStart = performance.now();
       }
       if (this.#job !== job) throw new DOMException('stopped', 'AbortError');
     };
     const encoders = await withTimeout('share', import('./canvas')).catch(() => null);
+    this.#restoreLanguage();
     if (this.#job !== job) return;
     if (encoders === null) return this.finish(words.encoderNotLoaded);
     this.showStatus('');
     try {
       const file = await encode(encoders, onProgress);
+      this.#restoreLanguage();
       if (this.#job === job) this.download(name, file);
     } catch (error) {
+      this.#restoreLanguage();
       if (this.#job === job) this.finish(error instanceof RangeError ? error.message : words.failed);
     }
   }

@@ -9,6 +9,7 @@ import { initialConsole } from '../model/run/console';
 import type { Store } from '../model/store/store';
 import { button, inputValue } from '../panel/controls';
 import { terminalWords as words } from '../text/labels/terminal';
+import { setLanguage } from '../text/language';
 import { createPrompt } from './prompt';
 import { Terminal } from './terminal';
 import { transcript } from './transcript';
@@ -65,6 +66,7 @@ export function createTerminalView(root: ShadowRoot, store: Store) {
   }
 
   function draw(): void {
+    setLanguage(store.language);
     if (!container?.isConnected) return;
     const showsTranscript = store.state.console?.tool === 'typed';
     const output = showsTranscript ? transcript(terminal, (job) => perform(() => terminal.stop(job))) : nothing;

@@ -1,8 +1,8 @@
-// Formats the engine's messages in English, with the Fluent files bundled in. `messages.ts` loads this script on
-// demand.
+// The Fluent files of the engine's sentences in English. `messages.ts` loads this script on demand.
 
-import { createFormatter } from './formatter';
+const files = import.meta.glob<string>('../../../messages/en/*.ftl', { query: '?raw', import: 'default', eager: true });
 
-const files = import.meta.glob('../../../messages/en/*.ftl', { query: '?raw', import: 'default', eager: true });
+export const sentences = Object.values(files).join('\n');
 
-export const format = createFormatter(Object.values(files));
+/** English needs no translation. */
+export const dictionary = {};

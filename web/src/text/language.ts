@@ -2,7 +2,7 @@
 //
 // The elements of a page share one copy of the scripts, and each may have another language. As with gettext, there is a
 // current language, which an element sets whenever its code begins to run: in its events, in each change of its store,
-// and in each drawing. Code that words a text after an `await` or in a timer must set it again.
+// and in each drawing. Code that words a text after an `await` or in a timer must set it again (`rememberLanguage`).
 
 /** Translations of texts that are written in English outside `messages`, by their `dictionaryKey`. */
 export type Dictionary = Record<string, string>;

@@ -2,7 +2,6 @@
 // sentences are text already, so the page can draw before that.
 
 import type { Arg } from '../engine/explain';
-import { createFormatter } from './formatter';
 import { type Language, language } from './language';
 
 const formatters = new Map<Language | null, (value: Arg) => string>();
@@ -13,10 +12,10 @@ export async function loadMessages(wanted = language): Promise<void> {
 }
 
 async function loadFormatter(wanted: Language | null) {
-  if (wanted === null) return (await import('./catalog')).format;
-  const { sentences, dictionary } = await wanted.loadSentences();
-  Object.assign(wanted.dictionary, dictionary);
-  return createFormatter([sentences], wanted.tag);
+  const catalog = wanted?.loadSentences() ?? import('./catalog');
+  const [{ createFormatter }, { sentences, dictionary }] = await Promise.all([import('./formatter'), catalog]);
+  if (wanted !== null) Object.assign(wanted.dictionary, dictionary);
+  return createFormatter([sentences], wanted?.tag);
 }
 
 /** A message as text in the current language. A string is returned as it is. */

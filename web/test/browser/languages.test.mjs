@@ -275,3 +275,31 @@ test('an embed is English without a lang, plays translated without the engine, a
   assert.deepEqual(problems, []);
   await page.close();
 });
+
+test('elements in different languages keep their own while both play, resize and open a dialog', async () => {
+  const element = (lang) =>
+    `<highwater-playground lang="${lang}" story="${FIVE_STORIES[1]}" style="height: 700px"></highwater-playground>`;
+  const { page, problems } = await openEmbed(site, element('zh') + element('en'), {
+    viewport: { width: 1200, height: 1500 },
+  });
+  await shown(page, 1);
+  const elements = page.locator('highwater-playground');
+  await page.waitForFunction(() =>
+    [...document.querySelectorAll('highwater-playground')].every(({ digest }) => digest),
+  );
+  await elements.evaluateAll((all) => all.map((one) => Reflect.get(one, 'play').call(one)));
+  await setViewport(page, { width: 1000, height: 1500 });
+  await elements.first().getByRole('button', { name: '分享' }).click();
+  await elements.first().locator('dialog[open] textarea').waitFor();
+  const [chinese, english] = await elements.evaluateAll((all) =>
+    all.map(({ shadowRoot }) =>
+      ['.st-stage', '.time-bar', 'dialog'].map((part) => shadowRoot?.querySelector(part)?.textContent ?? ''),
+    ),
+  );
+  for (const text of chinese) assert.match(text, /\p{Script=Han}/u);
+  assert.doesNotMatch(chinese.join(), /in sync|Copy link|\bstep\b/);
+  assert.match(english[0], /in sync/);
+  assert.doesNotMatch(english.join(), /\p{Script=Han}/u);
+  assert.deepEqual(problems, []);
+  await page.close();
+});

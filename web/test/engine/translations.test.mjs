@@ -1,12 +1,62 @@
-// The tools that type the labels, and compare translations with the English.
+// The tools that compile the labels, and compare translations with the English.
 
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { runnerImport } from 'vite';
+import { compileLabels } from '../../../tools/translations/compile_labels.mjs';
 import { fluentEntries, updateFluent } from '../../../tools/translations/fluent.mjs';
 import { entriesOf } from '../../../tools/translations/languages.mjs';
+
+const load = async (file) =>
+  (await runnerImport(fileURLToPath(new URL(`../../src/text/${file}`, import.meta.url)), { configFile: false })).module;
+const { selects } = await load('label_file.ts');
+const { functions, text } = await load('phrases.ts');
+
+function compiled(source, english = source) {
+  const code = compileLabels(source, { english });
+  return new Function('selects', 'functions', 'text', `return ${code}`)(selects, functions, text);
+}
+
+test('each form of message compiles to its kind of label', () => {
+  const words = compiled(`plain = Close { "{" }it{ "}" }
+    again
+odd = \`$\\ { $name }
+waits = { NODE($node) } waits { DURATION($micros) } for { $ids }
+    .short = waits
+tabs =
+    .one = First
+    .out-of-sync = { plain }
+count = { $count ->
+    [0] none
+    [one] one record
+    [none] unknown
+   *[other] { $count } records
+}`);
+  assert.equal(words.plain, 'Close {it} again');
+  assert.equal(words.odd({ name: '<b>' }), '`$\\ <b>');
+  assert.deepEqual(words.waits({ node: 'b1', micros: 1200, ids: [2, 3] }), ['broker 1 waits 1.2 ms for 2, 3', 'waits']);
+  assert.deepEqual(words.tabs, { one: 'First', 'out-of-sync': 'Close {it} again' });
+  assert.deepEqual(
+    [0, 1, 1234, null].map((count) => words.count({ count })),
+    ['none', 'one record', '1234 records', 'unknown'],
+  );
+});
+
+test('a translation that needs no variable is still a function', () => {
+  const english = 'unit = { $count ->\n [1] copy\n *[other] copies\n}';
+  assert.equal(compiled('unit = 副本', english).unit({ count: 2 }), '副本');
+});
+
+test('a broken label is refused by its id', () => {
+  assert.throws(() => compileLabels('a = fine\nb = { $x'), /cannot parse the message b/);
+  assert.throws(() => compileLabels('a = one\na = two'), /two messages with the id a/);
+  assert.throws(() => compileLabels('a = { BYTES($x) }'), /a calls BYTES/);
+  assert.throws(() => compileLabels('a = { b }'), /a refers to b/);
+});
 
 test('a text whose English has changed is missing, and wrong placeholders are broken', () => {
   const texts = ['Close', 'Close it', 'offset {offset}', 'Open'].map((english) => ({ context: 'c', english }));

@@ -12,10 +12,13 @@ import type { Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
 import { groupMoments } from '../../src/model/playback/grouping';
 import { eventSchedule } from '../../src/model/playback/pacing';
 import { LOG_LINES } from '../../src/model/run/recent_events';
-import { format } from '../../src/text/catalog';
+import { sentences } from '../../src/text/catalog';
+import { createFormatter } from '../../src/text/formatter';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 import { viewport } from '../fixtures/viewport';
+
+const format = createFormatter([sentences]);
 
 let engine: Engine;
 let files: Map<string, Uint8Array>;

@@ -224,7 +224,7 @@ describe('fetch arrows', () => {
   });
 
   it('break the line of a role, which goes on after them or below the records, and loses no detail', () => {
-    const panel = { ...(drawnLog(boards.start, 2) as PanelScene), roleDetails: ' · in sync · epoch 2' };
+    const panel = { ...(drawnLog(boards.start, 2) as PanelScene), roleDetails: ['in sync', 'epoch 2'] };
     const { rect, grid } = panel;
     const piecesAround = (width: number, height: number) =>
       rolePieces({ ...panel, obstacles: [{ x: rect.x + 100, y: rect.y, width, height }] }).map(

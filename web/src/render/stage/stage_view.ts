@@ -9,6 +9,7 @@ import { heightsFor, type StageContents, type StageSize, smallFontSize, stageLay
 import { contentsOf, type StageScene, stageScene } from '../../scene/stage/scene';
 import { partitionsOnStage } from '../../scene/stage/selection';
 import { needsResources } from '../../scene/stage/subjects';
+import { rememberLanguage } from '../../text/language';
 import { handleInput, type PictureIntents } from '../input';
 import { adoptStyle, createElement } from '../nodes';
 import { clients } from './clients';
@@ -40,6 +41,7 @@ const LAYERS = [
 type LayerScript = { style: string; extend(inner: StageBuilder, frame: Frame): StageBuilder };
 
 export class StageView {
+  readonly #restoreLanguage = rememberLanguage();
   readonly #stillParts = createElement('div', '');
   readonly #movingParts = createElement('div', 'st-motion');
   /** An element whose width is the user's font size, so that a change of it can be observed. */
@@ -67,6 +69,7 @@ export class StageView {
   }
 
   update(frame: Frame): void {
+    this.#restoreLanguage();
     const before = this.#frame;
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
@@ -133,6 +136,7 @@ export class StageView {
   }
 
   #resize(): void {
+    this.#restoreLanguage();
     const available = this.#measure();
     const isSameSize = JSON.stringify(available) === JSON.stringify(this.#availableSize);
     if (this.#frame === null || available.width === 0 || isSameSize) return;

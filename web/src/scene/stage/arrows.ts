@@ -12,6 +12,7 @@ import { pointAlong, type Route, roundedRoute, segmentBoxes } from '../route';
 import { type BaseScene, cellRect, findPanel } from './base_scene';
 import { labelWidth, smallFontSize } from './layout';
 import type { PanelScene } from './replica';
+import { detailsText } from './role';
 
 export interface ArrowLine {
   route: Route;
@@ -112,7 +113,8 @@ function controlsRect(follower: PanelScene, leader: PanelScene, label: Rect): Re
     return y >= bottom(label) && notes.every(({ endsAtX }) => endsAtX) ? { x, y, width, height } : null;
   }
   const y = Math.max(panel.y, cell.y - height - 2);
-  const isClearOfRole = y > panel.y + ROLE_HEIGHT * smallEm || x > panel.x + em + labelWidth(role + roleDetails, em);
+  const isClearOfRole =
+    y > panel.y + ROLE_HEIGHT * smallEm || x > panel.x + em + labelWidth(role + detailsText(roleDetails), em);
   return y + height <= label.y && isClearOfRole ? { x, y, width, height } : null;
 }
 

@@ -55,7 +55,8 @@ export function sentRecords(sent: SentRecordView[], acksOf?: (record: SentRecord
 function resultLabel({ result, mark, attempts }: SentRecordView): string {
   if (mark === null) return result === 'written' && attempts > 1 ? text.writtenOnTry({ attempts }) : text.told[result];
   // A lost record reads "written, but lost". After "failed" the loss is no surprise, so the "but" is dropped.
-  return `${text.told[result]}, ${mark === 'lost' && result === 'failed' ? text.lost : text.toldMark[mark]}`;
+  const fate = mark === 'lost' && result === 'failed' ? text.lost : text.toldMark[mark];
+  return text.resultAndFate({ result: text.told[result], fate });
 }
 
 /** The records that a consumer has read from these partitions. */

@@ -13,7 +13,7 @@ import { bottom, clamp, freeStretches, type Rect } from '../geometry';
 import { LABEL_SAFETY, labelWidth, type StageContents } from './layout';
 import { dedupeLabels } from './messages';
 import type { PanelScene } from './replica';
-import { fitRoleDetails, splitRoleDetails } from './role';
+import { fitRoleDetails } from './role';
 import type { RowScene, StageScene } from './scene';
 import { brokersOnStage, partitionsOnStage, partitionViews } from './selection';
 import { racksOnStage } from './subjects';
@@ -206,7 +206,7 @@ function placeGauges(gauges: Gauge[], row: RowScene, { layout: { em }, arrowBoxe
 function withRecordSize(panel: PanelScene | null): PanelScene | null {
   const [size, ...otherSizes] = new Set(panel?.records.map(({ view }) => view.size));
   if (panel === null || size === undefined || otherSizes.length > 0) return panel;
-  const details = [...splitRoleDetails(panel.roleDetails), text.sizeOfEach({ size: formatBytes(size) })];
+  const details = [...panel.roleDetails, text.sizeOfEach({ size: formatBytes(size) })];
   return { ...panel, roleDetails: fitRoleDetails(panel, details) };
 }
 

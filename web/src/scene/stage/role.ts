@@ -15,8 +15,8 @@ import { isCaptionAbout } from './subjects';
 
 export interface RoleLine extends PlacedReplica {
   role: string;
-  /** The text after the role, such as " · in sync · epoch 2". */
-  roleDetails: string;
+  /** The labels after the role, such as "in sync" and "epoch 2". */
+  roleDetails: readonly string[];
   /** What the text keeps clear of: arrows, and whatever else is drawn above or below the records. */
   obstacles: readonly Rect[];
 }
@@ -91,17 +91,20 @@ export function roleDetailsOf(placed: PlacedReplica): string[] {
   ].filter((detail) => detail !== false);
 }
 
+/** The text after a role: " · in sync · epoch 2". */
+export const detailsText = (details: readonly string[]): string => details.map((detail) => ` · ${detail}`).join('');
+
 /** The width in px of the box around a role and its details. */
 const boxWidth = (role: string, details: string, em: number) =>
   (labelWidth(role, em, { bold: true }) + labelWidth(details, em)) * SAFETY_FACTOR.line + PADDING * smallFontSize(em);
 
-/** Joins as many of `details` as fit after the role. Earlier ones have priority. */
-export function fitRoleDetails({ rect, em, role }: PlacedReplica & { role: string }, details: string[]): string {
-  const fits = (line: string) => boxWidth(role, line, em) <= rect.width - MARGIN * smallFontSize(em);
-  return details.reduce((line, detail) => (fits(`${line} · ${detail}`) ? `${line} · ${detail}` : line), '');
+/** As many of `details` as fit after the role. Earlier ones have priority. */
+export function fitRoleDetails({ rect, em, role }: PlacedReplica & { role: string }, details: string[]): string[] {
+  const fits = (line: string[]) => boxWidth(role, detailsText(line), em) <= rect.width - MARGIN * smallFontSize(em);
+  const fitting: string[] = [];
+  for (const detail of details) if (fits([...fitting, detail])) fitting.push(detail);
+  return fitting;
 }
-
-export const splitRoleDetails = (joined: string): string[] => joined.split(' · ').slice(1);
 
 /** Breaks the line where an obstacle is in the way. It goes on after the obstacle, and then below the records. */
 export function rolePieces({ rect, grid, em, role, roleDetails, obstacles }: RoleLine) {
@@ -111,15 +114,15 @@ export function rolePieces({ rect, grid, em, role, roleDetails, obstacles }: Rol
   const above = { x: rect.x + 0.55 * smallEm, y, width: rect.width - MARGIN * smallEm, height: 1.2 * smallEm };
   const below = { ...above, y: rect.y + grid.cellsTop + grid.cellHeight + 0.25 * smallEm };
   const stretches = (grid.hasNotes ? [above, below] : [above]).flatMap((line) => freeStretches(line, obstacles));
-  const unplaced = [role, ...splitRoleDetails(roleDetails)];
+  const unplaced = [role, ...roleDetails];
   const pieces: (Point & { bold: string; plain: string })[] = [];
   for (const stretch of stretches) {
     const bold = pieces.length === 0 ? role : '';
-    const candidates = unplaced.map((_, last) => unplaced.slice(0, last + 1).join(' · '));
-    const fitting = candidates.filter((words) => boxWidth(bold, words.slice(bold.length), em) <= stretch.width);
-    const words = unplaced.splice(0, fitting.length).join(' · ');
-    if (words !== '') pieces.push({ ...stretch, bold, plain: words.slice(bold.length) });
+    const plainOf = (labels: string[]) => (bold === '' ? labels.join(' · ') : detailsText(labels.slice(1)));
+    const candidates = unplaced.map((_, last) => plainOf(unplaced.slice(0, last + 1)));
+    const fittingCount = candidates.filter((plain) => boxWidth(bold, plain, em) <= stretch.width).length;
+    if (fittingCount > 0) pieces.push({ ...stretch, bold, plain: plainOf(unplaced.splice(0, fittingCount)) });
   }
   // With too little space the line stays whole, and arrows pass behind it.
-  return unplaced.length === 0 ? pieces : [{ ...above, bold: role, plain: roleDetails }];
+  return unplaced.length === 0 ? pieces : [{ ...above, bold: role, plain: detailsText(roleDetails) }];
 }

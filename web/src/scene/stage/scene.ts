@@ -213,11 +213,12 @@ function brokerHeader(frame: Frame, broker: BrokerView, rect: Rect, layout: Stag
   const faults = (['cut', 'held', 'slow'] as const).flatMap((state) => {
     const links = ownLinks.filter((link) => link.state === state && !link.split);
     const peers = [...new Set(links.flatMap(({ from, to }) => [from, to]))].filter((node) => !/^b\d+$/.test(node));
-    const words = text.links[state === 'cut' && links.every(({ from }) => from === broker.node) ? 'cutOneWay' : state];
-    return peers.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, words, peers };
+    const isOneWay = state === 'cut' && links.every(({ from }) => from === broker.node);
+    const words = text.links({ peers: peers.map(nodeName) })[isOneWay ? 'cutOneWay' : state];
+    return peers.length === 0 || (isFreePlay && state === 'slow') ? [] : { state, words };
   });
   const withState = (labels: string[]) => [brokerStateLabel(broker), ...labels].filter(Boolean).join(', ');
-  const long = withState(faults.map(({ words, peers }) => `${words} ${peers.map(nodeName).join(', ')}`));
+  const long = withState(faults.map(({ words }) => words));
   const brief = withState(faults.map(({ state }) => text.linksBriefly[state]));
   // The longest wording adds the delay of a slow link, if all the broker's faulty links have that same delay.
   const [delay, ...otherDelays] = new Set(ownLinks.map((link) => link.delay));

@@ -11,7 +11,7 @@ import { lagCountdown, sessionCountdown } from '../timer';
 import { type BaseScene, cellRect } from './base_scene';
 import { labelWidth } from './layout';
 import type { PanelScene } from './replica';
-import { SAFETY_FACTOR } from './role';
+import { detailsText, SAFETY_FACTOR } from './role';
 
 type Countdown = 'session' | 'lagTime' | 'seconds';
 
@@ -146,7 +146,7 @@ function placeTimer(
   const logEndX = replica.role === 'offline' ? cell.x + panel.truncatedRecords.length * cell.width : grid.detourX;
   const afterLog = { x: logEndX + 1.7 * em, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) };
   if (fitsAt(withWords.label, afterLog.x + em, panel)) return { ...afterLog, ...withWords };
-  const roleWidth = labelWidth(panel.role + panel.roleDetails, em) * SAFETY_FACTOR.role;
+  const roleWidth = labelWidth(panel.role + detailsText(panel.roleDetails), em) * SAFETY_FACTOR.role;
   const afterRole = { x: rect.x + roleWidth + 2 * em, y: rect.y + em, radius: 0.5 * em };
   if (afterRole.x + labelWidth(withWords.label, em) + em < cell.x) return { ...afterRole, ...withWords };
   if (fitsAt(bare.label, afterLog.x + em, panel)) return { ...afterLog, ...bare };

@@ -22,12 +22,12 @@ export const stageWords = labelFile('stage', {
   others: ($: { node: string | readonly string[] }) => (text`Stop, pause, power loss and more: ${functions.NODE($.node)}`),
   linkVerbOn: ($: { verb: Value; from: Value; to: Value }) => (text`${$.verb}: broker ${$.from} to broker ${$.to}`),
   topic: ($: { name: Value }) => (text`Topic ${$.name}`),
-  links: {
-    cut: "cut off from",
-    held: "held link to",
-    slow: "slow link to",
-    cutOneWay: "no route to",
-  },
+  links: ($: { peers: Value }) => ({
+    cut: text`cut off from ${$.peers}`,
+    held: text`held link to ${$.peers}`,
+    slow: text`slow link to ${$.peers}`,
+    cutOneWay: text`no route to ${$.peers}`,
+  }),
   linksBriefly: {
     cut: "cut link",
     held: "held link",
@@ -112,6 +112,7 @@ export const stageWords = labelFile('stage', {
     unknown: "no answer",
   },
   failedEarlier: "✕ failed earlier",
+  resultAndFate: ($: { result: Value; fate: Value }) => (text`${$.result}, ${$.fate}`),
   toldMark: {
     lost: "but lost",
     duplicate: "twice",

@@ -11,7 +11,7 @@ import { consumerPositionsOn } from '../../replica';
 import { cellRect } from '../base_scene';
 import { LABEL_SAFETY, labelWidth, smallFontSize } from '../layout';
 import type { PanelScene } from '../replica';
-import { fitRoleDetails, splitRoleDetails } from '../role';
+import { fitRoleDetails } from '../role';
 
 /**
  * A mark to place. `saved` is a committed offset, `pending` one committed in an open transaction, and `stable` the last
@@ -144,7 +144,7 @@ export function placeMarks(panel: PanelScene): { panel: PanelScene; marks: MarkS
     ...unplaced,
     ...displaced.flatMap(({ isWarning, label }) => (isWarning ? label : [])),
     ...(isWatermarkLabelDisplaced ? [stageWords.flagAt({ offset: highWatermark })] : []),
-    ...splitRoleDetails(panel.roleDetails).filter((detail) => detail !== stageWords.lastStable),
+    ...panel.roleDetails.filter((detail) => detail !== stageWords.lastStable),
   ]);
   // A follower's own last stable offset matters only to those who read from it.
   const lastStableX = isLeader || below.length > 0 ? panel.lastStableX : null;

@@ -87,7 +87,7 @@ function withKindLabels(panel: PanelScene): PanelScene {
   // A marker's shortest label is a tick or a cross. A key to the newest one follows the replica's role, space
   // permitting.
   const keys = records.flatMap(({ view, kindLabel }) => markerKey(view.nature, kindLabel));
-  return { ...panel, records, roleDetails: [panel.roleDetails, ...keys.slice(-1)].join(' · ') };
+  return { ...panel, records, roleDetails: [...panel.roleDetails, ...keys.slice(-1)] };
 }
 
 /** The explanation of a marker whose cell has space only for its shortest label. */
