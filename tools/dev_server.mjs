@@ -21,7 +21,7 @@ export function devServer() {
     config: () => ({ optimizeDeps: { entries: ['web/src/element/index.ts'] } }),
     resolveId: (id) => (/^\.?\/highwater-playground\.js$/.test(id) ? join(root, 'web/src/element/index.ts') : null),
     // There is no bundled main script to preload.
-    transformIndexHtml: (html) => html.replace('./highwater-playground.mounted.js', '/web/src/element/mounted.ts'),
+    transformIndexHtml: (html) => html.replace(/\.?\/highwater-playground\.mounted\.js/, '/web/src/element/mounted.ts'),
     configureServer({ middlewares }) {
       middlewares.use(({ url = '' }, response, next) => {
         const path = new URL(url, 'http://localhost').pathname.replace(BESIDE_THE_SCRIPTS, '');

@@ -8,8 +8,8 @@
 // - other_on_demand: the ceiling for each later file that has none of its own
 // - all_on_demand: the later files together, without WebAssembly
 //
-// Reels and xz files are compressed already, and count as they are. The scripts of translations take the place of the
-// English ones, and are not counted.
+// Reels and xz files are compressed already, and count as they are. The scripts of translations, which English readers
+// do not download, are not counted.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -37,7 +37,7 @@ export function downloads(folder = root) {
   const idle = withImports(dist, 'highwater-playground.js');
   const first = [...new Set([...idle, ...withImports(dist, 'highwater-playground.mounted.js')])];
   const files = readdirSync(dist).filter((file) => /\.(js|css|wasm|xz|ftl)$/.test(file));
-  const prefixes = files.flatMap((file) => file.match(/^.*\.[a-z]{2}_(?=mounted\.js$)/) ?? []);
+  const prefixes = files.flatMap((file) => file.match(/^.*\.[a-z]{2}_(?=first\.js$)/) ?? []);
   const shipped = files.filter((file) => !prefixes.some((prefix) => file.startsWith(prefix)));
   const reels = readdirSync(join(dist, 'stories')).filter((file) => file.endsWith('.reel'));
   return {
