@@ -293,7 +293,7 @@ test('elements in different languages keep their own while both play, resize and
   await elements.first().locator('dialog[open] textarea').waitFor();
   const [chinese, english] = await elements.evaluateAll((all) =>
     all.map(({ shadowRoot }) =>
-      ['.st-stage', '.time-bar', 'dialog'].map((part) => shadowRoot?.querySelector(part)?.textContent ?? ''),
+      ['.st-stage', '.time-bar', 'dialog[open]'].map((part) => shadowRoot?.querySelector(part)?.textContent ?? ''),
     ),
   );
   for (const text of chinese) assert.match(text, /\p{Script=Han}/u);
