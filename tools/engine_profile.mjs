@@ -7,6 +7,13 @@ import { cargoHome, output, root } from './command.mjs';
 /** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
 const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
 
+/**
+ * Less inlining: of no function whose stack frame is over 32 bytes, and of `#[inline]` functions only the small ones.
+ * These options are internal to LLVM, and another compiler may refuse them. So an option stands here only if it saves
+ * 1 % of the packed engine by itself; these save 1.6 % and 1.1 %.
+ */
+const lessInlining = ['-Cllvm-args=-inline-max-stacksize=32', '-Cllvm-args=-inlinehint-threshold=100'];
+
 /** Paths that do not depend on where this machine keeps things, so that everybody ships the same bytes. */
 function remapped() {
   // Where rustup's component `rust-src` is installed, the compiler names its files instead of the library's own paths.
@@ -28,5 +35,6 @@ function remapped() {
 export function engineProfile(quick) {
   const env = { CARGO_TARGET_DIR: join(root, 'target') };
   if (quick || process.env.HIGHWATER_QUICK === '1') return { name: 'quick', env };
-  return { name: 'wasm', env: { ...env, CARGO_ENCODED_RUSTFLAGS: [...remapped(), ...simd].join('\x1f') } };
+  const flags = [...remapped(), ...simd, ...lessInlining];
+  return { name: 'wasm', env: { ...env, CARGO_ENCODED_RUSTFLAGS: flags.join('\x1f') } };
 }
