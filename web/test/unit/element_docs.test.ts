@@ -97,9 +97,9 @@ it('events are those that are dispatched, and are listed in the README', () => {
 });
 
 it('custom properties are those of the tokens, with their defaults, and are listed in the README', () => {
-  // `tokens` is the style sheet that declares them. Its media queries override the defaults for forced colours and
-  // printing.
-  const [defaults = ''] = tokens.split('@media');
+  // `tokens` is the style sheet that declares them. Its at-rules override the defaults for older browsers, forced
+  // colours and printing.
+  const [defaults = ''] = tokens.split(/@supports|@media/);
   const declared = [...defaults.matchAll(/(--hw-[\w-]+): (.*);/g)].map(([, name, value]) => [name, value]);
   expect(manifest.cssProperties.map((property) => [property.name, property.default])).toEqual(declared);
   expect(namesInReadmeTable('custom property').sort()).toEqual(sortedNames(manifest.cssProperties));
