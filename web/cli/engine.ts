@@ -11,7 +11,7 @@ import '../../tools/node20.mjs';
 
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 
-/** The WebAssembly module has no story texts, so `withStories` adds the shipped stories to it. */
+/** `withStories` gives the stories the titles and the order that the page has for them. */
 export function startEngine(): CheckingEngine {
   glue.initSync({ module: readFileSync(new URL(packageUrl('../highwater-playground.wasm'))) });
   return withStories(glue, () => shippedStories);

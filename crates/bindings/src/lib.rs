@@ -19,6 +19,7 @@ mod opening;
 mod released_cursor;
 mod released_names;
 mod request;
+mod stories;
 
 // Linking this crate installs its allocator.
 use allocator as _;

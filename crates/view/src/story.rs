@@ -4,6 +4,7 @@ pub mod check;
 pub mod command;
 pub mod config;
 pub mod editing;
+pub mod playable;
 pub mod rule;
 
 use serde::Serialize;

@@ -140,6 +140,8 @@ fn declarations() -> String {
         crate::why::Branch,
         crate::event::message_trace::MessageTrace,
         crate::board::metric::MetricView,
+        crate::story::playable::PlayablePart,
+        crate::story::playable::FailedLine,
         crate::session::lesson::Ask,
         crate::session::lesson::AskAnswer,
         crate::session::lesson::Challenge,

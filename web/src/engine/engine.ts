@@ -31,7 +31,10 @@ type CursorMethods =
 // A method that takes or returns one of the engine's objects is declared again, with the page's type for that object.
 
 export interface Engine
-  extends Without<typeof glue, ModuleSetup | UnusedFunctions | 'open' | 'startOpening' | 'startShell'> {
+  extends Without<
+    typeof glue,
+    ModuleSetup | UnusedFunctions | 'stories' | 'storyText' | 'open' | 'startOpening' | 'startShell'
+  > {
   /** The shipped stories that are known so far. See `EngineHost.storyLibrary`. */
   stories(): StoryListing[];
   /** Throws when no story has that name. */

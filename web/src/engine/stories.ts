@@ -1,4 +1,4 @@
-// Adds the shipped stories to an engine. Their texts are not part of the WebAssembly module.
+// Adds the shipped stories to an engine. The page's copy of the WebAssembly module lacks their texts.
 
 import type { Engine } from './engine';
 import type { StoryListing } from './view';

@@ -1327,6 +1327,18 @@ mbean: string, name: string,
  */
 value: number, };
 
+export type PlayablePart = { text: string, userActions: string, 
+/**
+ * `None` if the whole run plays.
+ */
+failed: FailedLine | null, };
+
+export type FailedLine = { 
+/**
+ * Its number in the story text, from 1.
+ */
+number: number, text: string, reason: string, };
+
 export type Ask = { id: string, at: Place, question: string, answers: Array<AskAnswer>, 
 /**
  * The point at which the run has shown the right answer.

@@ -5,6 +5,8 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { pageModule } from '../../../tools/page_module.mjs';
+import * as glue from '../../engine/engine.js';
 import { brokenLines, interfaceLines } from './interface.mjs';
 
 const folder = 'web/test/fixtures/released_interfaces';
@@ -51,4 +53,19 @@ test('a signature may grow, but not change', () => {
   assert.equal(breaks('open(text: number, until?: number | null): any'), true);
   assert.equal(breaks('open(text: string): any'), true);
   assert.equal(brokenLines(['engine: version(): string'], ['engine: version(): number']).length, 1);
+});
+
+test('the module gives its stories as 0c618b0 did, and the page downloads it without their texts', () => {
+  glue.initSync({ module: readFileSync('web/engine/engine_bg.wasm') });
+  const name = 'replication_factor_one';
+  const { summary, ...listing } =
+    glue.stories().find((/** @type {{ name: string }} */ story) => story.name === name) ?? {};
+  assert.deepEqual(listing, { name, title: 'Replication factor one', group: null });
+  assert.ok(glue.storyText(name).startsWith(`# ${summary?.slice(0, 20)}`));
+  assert.throws(() => glue.storyText('none'), { code: 'unknown-story' });
+
+  const downloaded = pageModule();
+  assert.ok(WebAssembly.validate(downloaded));
+  assert.ok(glue.stories().length >= 86);
+  for (const { name } of glue.stories()) assert.ok(!downloaded.includes(glue.storyText(name)), name);
 });

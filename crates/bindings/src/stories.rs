@@ -1,0 +1,32 @@
+//! The shipped stories, and the part of a stored run that still plays.
+//!
+//! The page downloads the shipped stories apart from the engine, so its packed copy of the module has blanks in place
+//! of their texts (`tools/page_module.mjs`).
+
+use view::session::{self, OpenOptions};
+use view::story::playable;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::{to_js, to_u64};
+
+/// The stories that come with the engine.
+#[wasm_bindgen(unchecked_return_type = "view.StoryListing[]")]
+#[must_use]
+pub fn stories() -> JsValue {
+    to_js(&session::stories())
+}
+
+/// The text of a shipped story. Throws a `StoryError` if there is none of this name.
+#[wasm_bindgen(js_name = storyText)]
+pub fn story_text(name: &str) -> Result<String, JsValue> {
+    session::story_text(name).map_err(|error| to_js(&error))
+}
+
+/// For a run that `open` refuses: the story and the actions up to the line that fails, with the rest as comments.
+/// Throws a `StoryError` if nothing can be played, or not within `work_limit`.
+#[wasm_bindgen(js_name = playablePart, unchecked_return_type = "view.PlayablePart")]
+pub fn playable_part(text: &str, user_actions: &str, work_limit: Option<f64>) -> Result<JsValue, JsValue> {
+    let options = OpenOptions { user_actions, work_limit: work_limit.map(to_u64), ..OpenOptions::default() };
+    playable::playable_part(text, options).map(|part| to_js(&part)).map_err(|error| to_js(&error))
+}

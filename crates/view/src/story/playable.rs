@@ -1,0 +1,34 @@
+//! The part of a stored run that still plays, as plain data; see `scenario::session::playable`.
+
+use scenario::session::playable;
+use serde::Serialize;
+
+use crate::session::{OpenOptions, story_error};
+use crate::story::StoryError;
+
+/// A story and user actions that open without an error. The lines that are not played are comments in `text`.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct PlayablePart {
+    pub text: String,
+    pub user_actions: String,
+    /// `None` if the whole run plays.
+    pub failed: Option<FailedLine>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct FailedLine {
+    /// Its number in the story text, from 1.
+    pub number: u32,
+    pub text: String,
+    pub reason: String,
+}
+
+pub fn playable_part(text: &str, options: OpenOptions<'_>) -> Result<PlayablePart, StoryError> {
+    let part = playable::playable_part(text, options).map_err(|error| story_error(&error))?;
+    let failed =
+        part.failed.map(|line| FailedLine { number: line.number, text: line.text, reason: line.error.message() });
+    Ok(PlayablePart { text: part.text, user_actions: part.user_actions, failed })
+}
