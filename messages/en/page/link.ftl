@@ -38,3 +38,8 @@ outcome = { $isSameOutcome ->
     [true] The result at this moment matches the one stored in the link.
    *[false] The result at this moment differs from the one stored in the link, so its author saw something else.
 }
+
+# The link's moment was found by its result. $before and $now are seconds.
+moved =
+    .title = The moment of this link now comes at another time.
+    .text = It was at { $before } s and is now at { $now } s, with the same leaders, logs and client results.

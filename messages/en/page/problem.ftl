@@ -53,3 +53,15 @@ recoveries =
     .first-story = Play the first story
     .start-again = Start again
     .play-anyway = Play it anyway
+
+# A link or saved work with a line that fails since the model was corrected. $text is that line.
+failedLine =
+    .title = This run stops at line { $number }, which no longer holds.
+    .text = Line { $number }, “{ $text }”: { $reason }. The story text keeps that line and the rest as comments.
+        docs/compatibility.md lists the corrections of the model.
+
+# Opens the list of corrections, which is in English.
+corrections = What was corrected, from docs/compatibility.md
+levelUnknown =
+    .title = The course has no level called { $name }.
+    .text = Available levels: { $names }.

@@ -61,3 +61,12 @@ recoveries =
     .first-story = Ver la primera historia
     .start-again = Empezar de nuevo
     .play-anyway = Reproducir igualmente
+
+failedLine =
+    .title = Esta ejecución se detiene en la línea { $number }, que ya no se cumple.
+    .text = Línea { $number }, «{ $text }»: { $reason }. El texto de la historia conserva esa línea y el resto como
+        comentarios. docs/compatibility.md enumera las correcciones del modelo.
+corrections = Qué se corrigió, de docs/compatibility.md (en inglés)
+levelUnknown =
+    .title = El curso no tiene ningún nivel llamado { $name }.
+    .text = Niveles disponibles: { $names }.

@@ -7,7 +7,7 @@ import type { Send } from '../model/store/intent';
 import { copyLinkWords } from '../text/labels/copy_link';
 import { pageWords } from '../text/labels/page';
 import { problemWords } from '../text/labels/problem';
-import { type Problem, problemText } from '../text/problem';
+import { type Correction, type Problem, problemText } from '../text/problem';
 import { button, copyText, iconButton, type OptionalTemplate } from './controls';
 
 /** An error or notice with a button for recovery. `panicLink` is a link that reproduces a panic of the engine. */
@@ -17,12 +17,24 @@ export function problemBanner(
   onDismiss: (() => void) | null,
   panicLink: string | null = null,
 ): TemplateResult {
-  const { title, text, recovery, isNotice } = problemText(problem);
+  const { title, text, recovery, isNotice, corrections = [] } = problemText(problem);
   return html`<section class="trouble ${isNotice ? 'calm' : ''}" role=${isNotice ? 'status' : 'alert'}>
-    <div><h2>${title}</h2><p>${text}</p>${panicLink === null ? nothing : panicLinkField(panicLink)}</div>
+    <div><h2>${title}</h2><p>${text}</p>
+      ${corrections.length === 0 ? nothing : correctionList(corrections)}
+      ${panicLink === null ? nothing : panicLinkField(panicLink)}</div>
     ${recovery === null ? nothing : button(problemWords.recoveries[recovery], onRecover, 'primary')}
     ${onDismiss === null ? nothing : iconButton('close', pageWords.close, onDismiss, 'plain')}
   </section>`;
+}
+
+function correctionList(corrections: Correction[]): TemplateResult {
+  const withCode = (text: string) =>
+    text.split('`').map((part, i) => (i % 2 === 1 ? html`<code>${part}</code>` : part));
+  const item = ({ runs, text }: Correction) => html`<dt>${withCode(runs)}</dt><dd>${withCode(text)}</dd>`;
+  return html`<details class="corrections">
+    <summary>${problemWords.corrections}</summary>
+    <dl lang="en" tabindex="0">${corrections.map(item)}</dl>
+  </details>`;
 }
 
 /**

@@ -5,8 +5,9 @@ import type { Engine } from '../engine/engine';
 import type { OpenedLink } from '../model/saved/link_content';
 import { pageWords } from '../text/labels/page';
 import { rememberLanguage } from '../text/language';
-import type { ProblemText } from '../text/problem';
-import { linkDifferenceNotice, linkProblems } from '../text/share';
+import { failedLineNotice, type ProblemText } from '../text/problem';
+import { linkDifferenceNotice, linkProblems, movedMomentNotice } from '../text/share';
+import { correctionsSince } from './corrections';
 import { readLink } from './link';
 import { storyHash } from './story_hash';
 
@@ -25,12 +26,18 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   const title = /^say free-play /m.test(text) ? pageWords.freePlay : '';
   const isSameStory = 'text' in story || storyHash(text) === story.hash;
   const differences = { made: linkVersion, here: engine.engineVersion(), isSameStory };
+  const withCorrections = (notice: ProblemText) => ({ ...notice, corrections: correctionsSince(linkVersion) });
   return {
     content: result.linked,
     text,
     metadata: shippedStory ?? { name: null, title, summary: '' },
     isUnchanged: isSameStory && linkVersion === engine.engineVersion(),
-    noticeForOutcome: (outcome) => linkDifferenceNotice({ ...differences, isSameOutcome: outcome === linkOutcome }),
+    noticeForOutcome(outcome) {
+      const notice = linkDifferenceNotice({ ...differences, isSameOutcome: outcome === linkOutcome });
+      return notice === null || notice.isNotice ? notice : withCorrections(notice);
+    },
+    noticeForMove: (time) => withCorrections(movedMomentNotice(result.linked.at.time, time)),
+    noticeForFailedLine: (line) => withCorrections(failedLineNotice(line)),
     noticeForError: ({ code, message }) =>
       linkProblems[code === 'too-much-work' ? 'slowToPlay' : 'storyBroken'](message),
   };

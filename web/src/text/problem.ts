@@ -1,12 +1,14 @@
 // Error messages and notices: what went wrong, and what the user can do.
 
+import type { FailedLine } from '../engine/view';
 import { problemWords as words } from './labels/problem';
 import { withThousandsSeparators } from './quantity';
 
 export type Problem =
   | { kind: 'no-webassembly' }
   | { kind: 'engine-did-not-load'; detail: string }
-  | { kind: 'story-unknown'; name: string; names: readonly string[] }
+  /** With `isLevel`, the names are those of the course's levels. */
+  | { kind: 'story-unknown'; name: string; names: readonly string[]; isLevel?: true }
   | { kind: 'story-broken'; message: string }
   | { kind: 'opening-stopped' }
   /** The engine panicked at step `position`, and the run was replayed up to step `rebuilt`. */
@@ -24,7 +26,18 @@ export interface ProblemText {
   recovery: 'try-again' | 'first-story' | 'start-again' | 'play-anyway' | null;
   /** Set for a notice that is not an error. */
   isNotice?: boolean;
+  /** The corrections of the model that may be the cause. */
+  corrections?: Correction[];
 }
+
+/** A row of docs/compatibility.md, in English: the runs that it affects, and what has changed. Code is in backticks. */
+export interface Correction {
+  runs: string;
+  text: string;
+}
+
+/** For a link or saved work that ends before one of its lines. */
+export const failedLineNotice = (line: FailedLine): ProblemText => ({ ...words.failedLine(line), recovery: null });
 
 /** A part of the page that is downloaded when it is needed. */
 export type LazyPart = keyof typeof words.parts;
@@ -49,7 +62,7 @@ export function problemText(problem: Problem): ProblemText {
     case 'engine-did-not-load':
       return { ...words.engineDidNotLoad(problem), recovery: 'try-again' };
     case 'story-unknown':
-      return { ...words.storyUnknown(problem), recovery: 'first-story' };
+      return { ...(problem.isLevel ? words.levelUnknown : words.storyUnknown)(problem), recovery: 'first-story' };
     case 'story-broken':
       return { title: words.storyBroken, text: problem.message, recovery: 'first-story' };
     case 'opening-stopped':

@@ -2,6 +2,7 @@
 
 import { linkWords as words } from './labels/link';
 import type { ProblemText } from './problem';
+import { formatSeconds } from './quantity';
 
 /** An error in a link. The page then offers to play the first story instead. */
 const badLink = (texts: { title: string; text: string }): ProblemText => ({ ...texts, recovery: 'first-story' });
@@ -19,8 +20,7 @@ export const linkProblems = {
 };
 
 /**
- * Says how a link's engine version, story or result differs; null if none does. `made` is the link's version, `here`
- * this page's.
+ * Says how a link's story or result differs; null if neither does. `made` is the link's version, `here` this page's.
  */
 export function linkDifferenceNotice(link: {
   made: string;
@@ -30,11 +30,17 @@ export function linkDifferenceNotice(link: {
 }): ProblemText | null {
   const { made, here, isSameStory, isSameOutcome } = link;
   const isSameVersion = made === here;
-  if (isSameVersion && isSameStory && isSameOutcome) return null;
+  if (isSameStory && isSameOutcome) return null;
   const sentences: string[] = [];
   if (!isSameVersion) sentences.push(words.otherVersion({ made, here }));
   if (!isSameStory) sentences.push(words.storyChanged);
   sentences.push(words.outcome({ isSameOutcome }));
   const title = isSameOutcome ? words.sameResult : words.otherResult({ isSameVersion });
   return { title, text: sentences.join(' '), recovery: null, isNotice: isSameOutcome };
+}
+
+/** The run has changed, but it still has the link's result. The times are in µs since the story's begin. */
+export function movedMomentNotice(before: number, now: number): ProblemText {
+  const times = { before: formatSeconds(before), now: formatSeconds(now) };
+  return { ...words.moved(times), recovery: null, isNotice: true };
 }

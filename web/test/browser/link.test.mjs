@@ -120,18 +120,26 @@ test('what came of a link that was shown from a reel is said once the engine is 
   });
 });
 
-test('a link from another version says so, and whether it came out the same', async () => {
+test('a link from another version has a notice only if its result differs, with the corrections', async () => {
   const { link } = byAbout('at a caption');
   await withLink(await changed(link, { engine: '0.0.1' }), async (page) => {
     await shown(page);
-    await trouble(page).getByText('This link is from another version, and gives the same result.').waitFor();
+    assert.equal(await trouble(page).count(), 0);
+  });
+  await withLink(await changed(link, { engine: '0.0.1', outcome: 'f'.repeat(16) }), async (page) => {
     await trouble(page).getByText('It was made with engine 0.0.1;').waitFor();
+    await trouble(page).getByText('What was corrected').click();
+    await trouble(page).getByText('fences a silent broker').waitFor();
     await trouble(page).getByRole('button', { name: 'Close' }).click();
     await trouble(page).waitFor({ state: 'detached' });
   });
-  await withLink(await changed(link, { engine: '0.0.1', outcome: 'f'.repeat(16) }), async (page) => {
-    await trouble(page).getByText('and gives a different result').waitFor();
-    await page.locator('.time-bar').waitFor();
+});
+
+test('a link with a line that no longer holds plays up to it', async () => {
+  const text = 'cluster brokers=3\ntopic t\nbegin\nrun 1s\ncrash b9\nrun 1s\n';
+  await withLink(await changed(byAbout('at a caption').link, { story: { text } }), async (page) => {
+    await trouble(page).getByText('Line 5, “crash b9”: unknown broker b9').waitFor();
+    assert.match(await of(page, 'text'), /\nrun 1s\n# crash b9\n# run 1s\n/);
   });
 });
 
@@ -156,8 +164,7 @@ test('a bad link says what is wrong and leads to the first story', async () => {
       await changed(link, { story: { name: 'no_such_story', hash: '0'.repeat(16) } }),
       'There is no story called no_such_story',
     ],
-    [await changed(link, { story: { text: 'cluster brokers=3\ncrash b9' } }), 'unknown broker b9'],
-    [await changed(link, { byHand: 'crash b9' }), 'The story of this link cannot be played.'],
+    [await changed(link, { story: { text: 'cluster brokers=three' } }), 'The story of this link cannot be played.'],
   ]) {
     await withLink(fragment, async (page) => {
       await trouble(page).getByText(words).first().waitFor();

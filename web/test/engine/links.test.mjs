@@ -63,10 +63,12 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
       assert.deepEqual([shownRun.position, shownRun.time], [corrected?.position ?? position, time]);
       assert.equal(found.outcome, outcome);
       assert.equal(trouble, null);
-      assert.equal(await share.makeLink(store), link, 'it is written as it was');
+      const inThisVersion = await share.writeLink({ ...opened.content, engine: engine.engineVersion() });
+      assert.equal(await share.makeLink(store), inThisVersion);
+      assert.equal(await share.writeLink(opened.content), link, 'it is written as it was');
     } else {
       assert.notEqual(found.outcome, outcome);
-      assert.match(trouble.words.title, /otherwise|not come out/);
+      assert.match(trouble.words.title, /different result/);
     }
     store.close();
   });
@@ -153,5 +155,18 @@ function play({ content: linked, text, noticeForError }, work, counts, link) {
     if (error.code === undefined) throw error;
     assert.notEqual(noticeForError(error).text, '');
     counts.broken += 1;
+    if (error.code !== 'too-much-work') openPlayablePart(text, linked.byHand, work);
   }
+}
+
+/** Whatever part of a broken run the engine calls playable has to open. */
+function openPlayablePart(text, userActions, work) {
+  let part;
+  try {
+    part = engine.playablePart(text, userActions, work);
+  } catch (error) {
+    if (error.code === undefined) throw error;
+    return;
+  }
+  engine.open(part.text, part.userActions).free();
 }

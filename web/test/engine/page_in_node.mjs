@@ -77,8 +77,7 @@ export class Page {
     const { report } = engine.whatIf(this.store.storyText ?? '', change ?? '');
     return report?.sides.map(({ story }) => {
       const session = engine.open(story);
-      session.positionAt(Number(time));
-      const outcome = session.outcomeDigest();
+      const outcome = session.outcomeDigestAt(session.positionAt(Number(time)).position);
       session.free();
       return outcome;
     });

@@ -5,13 +5,13 @@
 //   { "links": ["RELEASE/STORY/CAPTION", "RELEASE/STORY"], "changes": ["position"],
 //     "why": "What Kafka does, and the source." }
 // "changes" may name "position" (the number of steps), "time", "caption", "results" (the times of the acts, a
-// challenge's state or a comparison) and "outcome" (the page then shows its notice).
+// challenge's state or a comparison) and "outcome" (the page shows a notice).
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { isDeepStrictEqual } from 'node:util';
-import { engine, Page, share } from './page_in_node.mjs';
+import { Page, share } from './page_in_node.mjs';
 import { readReleasedLinks } from './released_links.mjs';
 
 /** @import { ReleasedLink } from './released_links.mjs' */
@@ -34,7 +34,7 @@ async function changesOf({ name, position, time, link, results }) {
   const resultsNow = results && page.results;
   page.store.close();
 
-  const { at, engine: madeWith } = opened.content;
+  const { at } = opened.content;
   /** @type {Record<string, string>} */
   const changes = {};
   if (shownRun.time !== time) changes.time = `${shownRun.time} µs instead of ${time}`;
@@ -44,9 +44,7 @@ async function changesOf({ name, position, time, link, results }) {
   const { captions } = shownRun.timeline;
   if (at.caption !== null && !captions.some(({ id, position }) => id === at.caption && position === shownRun.position))
     changes.caption = `${at.caption} does not begin here`;
-  // The page always mentions that a link is from another version, calmly if its outcome is the same.
-  const onlyNamesVersion = madeWith !== engine.engineVersion() && notice?.isNotice;
-  if (trouble !== null && !onlyNamesVersion) changes.outcome = notice?.text ?? trouble.kind;
+  if (trouble !== null) changes.outcome = notice?.text ?? trouble.kind;
   return changes;
 }
 

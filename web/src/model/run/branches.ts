@@ -36,6 +36,8 @@ export class Branches {
   #lastId = 0;
   /** The ids of the branches whose last action was undone. */
   #redoStack: number[] = [];
+  /** The ids of the restored branches that have not been shown yet. Their positions may be those of another version. */
+  #unvisited = new Set<number>();
 
   constructor(private readonly presenter: Presenter) {}
 
@@ -132,7 +134,8 @@ export class Branches {
     const { shownRun } = this.presenter;
     if (target === undefined || target === previous) return null;
     this.leave();
-    const keepsTime = previous !== null && shownRun !== null && isSameStory(previous.story, target.story);
+    const isComparable = previous !== null && shownRun !== null && target.run.failedLine === null;
+    const keepsTime = isComparable && isSameStory(previous.story, target.story);
     return this.#makeCurrent(target, keepsTime ? matchingPlace(target, previous, shownRun) : target.at);
   }
 
@@ -205,6 +208,7 @@ export class Branches {
     }));
     this.#lastId = Math.max(...all.map(({ id }) => id));
     this.#redoStack = undone;
+    this.#unvisited = new Set(all.map(({ id }) => id));
     const branch = this.#find(current) as BranchRecord;
     return this.#makeCurrent(branch, branch.at);
   }
@@ -257,7 +261,10 @@ export class Branches {
     this.#all = [...this.#all.filter((other) => other !== branch), branch];
   }
 
-  #makeCurrent(branch: BranchRecord, place: Place): Destination {
+  #makeCurrent(branch: BranchRecord, requested: Place): Destination {
+    const isFirstVisit = this.#unvisited.delete(branch.id);
+    const place = isFirstVisit ? branch.run.placeOfStored(requested) : requested;
+    if (isFirstVisit) branch.seen = Math.min(branch.seen, branch.run.timeline.end.position);
     this.#current = branch;
     this.#markAsLastShown(branch);
     this.presenter.run = branch.run;

@@ -3,6 +3,7 @@
 // command.
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../../engine/engine';
+import type { PlayablePart } from '../../engine/view';
 
 /**
  * Yields its progress in percent, after about every `UNITS_PER_YIELD` units of work. If `next()` passes it a deadline
@@ -45,6 +46,29 @@ export function* freeOnFailure<T extends { free(): void }>(resource: T, computat
 export function* openSession(engine: Engine, request: Parameters<Engine['open']>): Computation<Session> {
   const pending = engine.startOpening?.(...request);
   return pending === undefined ? engine.open(...request) : (yield* computePending(pending)).finish();
+}
+
+/**
+ * Like `openSession`, for a link or saved work. If one of its lines no longer holds, the session has the part before
+ * that line.
+ */
+export function* openPlayablePart(
+  engine: Engine,
+  request: Parameters<Engine['open']>,
+): Computation<PlayablePart & { session: Session }> {
+  const [text, givenActions, until, maxWorkUnits, isShipped] = request;
+  const userActions = givenActions ?? '';
+  try {
+    return { text, userActions, failed: null, session: yield* openSession(engine, request) };
+  } catch (error) {
+    if (!isStoryError(error) || error.code === 'too-much-work') throw error;
+    const part = engine.playablePart(text, userActions, maxWorkUnits);
+    const end = part.failed === null ? until : 0;
+    return {
+      ...part,
+      session: yield* openSession(engine, [part.text, part.userActions, end, maxWorkUnits, isShipped]),
+    };
+  }
 }
 
 /** Runs a story line (one command) on a copy of the session. `Session.finishAct` then makes the copy the real run. */

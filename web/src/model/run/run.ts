@@ -7,10 +7,17 @@
 
 import { type Engine, isStoryError, type PendingRun, type Session } from '../../engine/engine';
 import { mergeTimeline, type Timeline } from '../../engine/timeline';
-import type { ActView, Board, MomentKindView, Place, RunExtension } from '../../engine/view';
-import type { Viewport } from '../../engine/viewport';
+import type { ActView, Board, FailedLine, MomentKindView, Place, RunExtension } from '../../engine/view';
+import { emptyViewport, type Viewport } from '../../engine/viewport';
 import { lastUserAct, userActsAfter } from './branch';
-import { type Computation, freeOnFailure, openSession, playOnCopy, runToEnd, UNITS_PER_YIELD } from './computation';
+import {
+  type Computation,
+  freeOnFailure,
+  openPlayablePart,
+  playOnCopy,
+  runToEnd,
+  UNITS_PER_YIELD,
+} from './computation';
 
 /** What a run can be opened from: its story, and the user's acts as `Session.userActsText` writes them. */
 export interface RunSource {
@@ -60,12 +67,14 @@ export class Run {
   cannotExtend = false;
   /** The call during which the engine panicked, until the run is rebuilt. */
   failedCall: EngineCall | null = null;
+  /** The line of a link or of saved work that no longer holds. The run ends before it. */
+  failedLine: FailedLine | null = null;
 
   /** `initialActsText` has the user's acts that come with the story, as from a link. */
   constructor(
     private engine: Engine,
-    readonly story: string,
-    private readonly initialActsText = '',
+    public story: string,
+    private initialActsText = '',
     session: Session | null = engine.open(story, initialActsText),
   ) {
     this.#loadedSession = session;
@@ -152,6 +161,19 @@ export class Run {
    */
   clampTime(position: number, time: number): number {
     return Math.min(time, (this.session.validUntil?.(position) ?? Number.POSITIVE_INFINITY) - 1);
+  }
+
+  /**
+   * A place that was stored, perhaps by a version that took another number of steps. Its time decides, and its position
+   * only among the steps of that time.
+   */
+  placeOfStored({ position, time }: Place): Place {
+    const { end } = this.timeline;
+    if (this.failedLine !== null && time >= end.time) return end;
+    const timeAt = (position: number) => this.session.board(position, emptyViewport).time;
+    const isTooLate = position > end.position || timeAt(position) > time;
+    const isTooEarly = position < end.position && timeAt(position + 1) < time;
+    return { position: isTooLate || isTooEarly ? this.positionAtTime(time) : position, time };
   }
 
   /**
@@ -310,7 +332,13 @@ export class Run {
   /** Replays an unloaded run. If that is cancelled, it stays unloaded. */
   *load(): Computation<Session> {
     if (this.#loadedSession !== null) return this.#loadedSession;
-    const session = yield* openSession(this.engine, [this.story, this.initialActsText]);
+    const { session, text, userActions, failed } = yield* openPlayablePart(this.engine, [
+      this.story,
+      this.initialActsText,
+    ]);
+    this.story = text;
+    this.initialActsText = userActions;
+    if (failed !== null) [this.failedLine, this.#replayEnd] = [failed, 0];
     this.#loadedSession = yield* freeOnFailure(session, this.#replayChanges(session));
     return session;
   }

@@ -6,7 +6,7 @@ import { type Engine, type EngineHost, isStoryError } from '../../engine/engine'
 import type { StoryError } from '../../engine/view';
 import { groupMoments } from '../playback/grouping';
 import type { Presenter } from '../store/presenter';
-import { type Computation, freeOnFailure, openSession, UNITS_PER_YIELD } from './computation';
+import { type Computation, freeOnFailure, openPlayablePart, openSession, UNITS_PER_YIELD } from './computation';
 import { Run } from './run';
 
 /** Limits the first slice in work units (about one per step), not time, so small jobs are synchronous everywhere. */
@@ -16,6 +16,7 @@ const SAMPLE_UNITS = 1_000;
 const MIN_SAMPLE_PERCENT = (100 * SAMPLE_UNITS) / FIRST_SLICE_UNITS;
 const SLICE_MS = 20;
 
+type OpenRequest = Parameters<Engine['open']>;
 export type OpenResult = { run: Run } | { error: StoryError };
 
 interface Job<T> {
@@ -36,10 +37,19 @@ export class SliceRunner {
   ) {}
 
   /** Opens a run and plays it on to `time` (µs), in place of any job under way. */
-  open(host: EngineHost, request: Parameters<Engine['open']>, onDone: (result: OpenResult) => void, time = 0): void {
+  open(host: EngineHost, request: OpenRequest, onDone: (result: OpenResult) => void, time = 0): void {
+    this.#open(host, () => newRun(host.engine, request), onDone, time);
+  }
+
+  /** Like `open`, for a link or saved work: a line that no longer holds ends the run, and is its `failedLine`. */
+  openStored(host: EngineHost, request: OpenRequest, onDone: (result: OpenResult) => void, time = 0): void {
+    this.#open(host, () => storedRun(host.engine, request), onDone, time);
+  }
+
+  #open(host: EngineHost, create: () => Computation<Run>, onDone: (result: OpenResult) => void, time: number): void {
     this.stop();
-    this.reopen = () => this.open(host, request, onDone, time);
-    this.start({ kind: 'opening', computation: openRun(host.engine, request, time), onDone }, host);
+    this.reopen = () => this.#open(host, create, onDone, time);
+    this.start({ kind: 'opening', computation: openRun(create(), time), onDone }, host);
   }
 
   /** Finishes a short job at once and returns false. A long job replaces any that is under way, and returns true. */
@@ -116,10 +126,19 @@ function runLaterSlice<T>(computation: Computation<T>): IteratorResult<number, T
   return progress;
 }
 
-function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Computation<OpenResult> {
+function* newRun(engine: Engine, request: OpenRequest): Computation<Run> {
+  const [story, userActsText] = request;
+  return new Run(engine, story, userActsText ?? '', yield* openSession(engine, request));
+}
+
+function* storedRun(engine: Engine, request: OpenRequest): Computation<Run> {
+  const { text, userActions, session, failed } = yield* openPlayablePart(engine, request);
+  return Object.assign(new Run(engine, text, userActions, session), { failedLine: failed });
+}
+
+function* openRun(creation: Computation<Run>, time: number): Computation<OpenResult> {
   try {
-    const [story, userActsText] = request;
-    const run = new Run(engine, story, userActsText ?? '', yield* openSession(engine, request));
+    const run = yield* creation;
     return { run: yield* freeOnFailure(run, prepareRun(run, time)) };
   } catch (error) {
     if (isStoryError(error)) return { error };
@@ -133,7 +152,7 @@ function* openRun(engine: Engine, request: Parameters<Engine['open']>, time: num
  */
 export function* prepareRun(run: Run, time: number): Computation {
   yield* run.load();
-  if (time > 0) yield* run.extendInSlices(time);
+  if (time > 0 && run.failedLine === null) yield* run.extendInSlices(time);
   yield 100;
   const { timeline } = run; // The getter reads the timeline from the engine and caches it.
   yield 100;

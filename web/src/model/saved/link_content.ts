@@ -1,7 +1,7 @@
 // A shared link holds a run's inputs, not the cluster's state. Opening it replays the story and the user's acts up to
 // the same moment.
 
-import type { StoryError } from '../../engine/view';
+import type { FailedLine, StoryError } from '../../engine/view';
 import type { ProblemText } from '../../text/problem';
 import type { Pace } from '../playback/pacing';
 import type { StoryMetadata } from '../run/branch';
@@ -20,8 +20,8 @@ export interface LinkContent extends Pick<State, 'selected' | 'openPartition' | 
   byHand: string;
   /**
    * The place to show. `time` is in µs since the story's begin. Several positions may share it, so `back` counts back
-   * from the last of them. `caption` is the id of a caption there, which locates the place if another engine version
-   * has different timing.
+   * from the last of them. `caption` is the id of a caption there, which locates the place if the run's timing has
+   * changed.
    */
   at: { time: number; back: number; caption: string | null };
   /** The playback speed. Null keeps the recipient's own. */
@@ -40,6 +40,10 @@ export interface OpenedLink {
   isUnchanged: boolean;
   /** The notice to show for the actual outcome, if any. */
   noticeForOutcome: (outcome: string) => ProblemText | null;
+  /** The notice for a run that has the link's outcome at this other time, in µs since the story's begin. */
+  noticeForMove: (time: number) => ProblemText;
+  /** The notice for a run that ends early, because one of its lines no longer holds. */
+  noticeForFailedLine: (line: FailedLine) => ProblemText;
   /** The message for a story that the engine refuses, or that needs more work than a link may take. */
   noticeForError: (error: StoryError) => ProblemText;
 }

@@ -5,6 +5,7 @@
 
 import { isStoryError } from '../../engine/engine';
 import type { Place, StoryError } from '../../engine/view';
+import { failedLineNotice } from '../../text/problem';
 import { linesToReadNewPartitions } from '../playback/free_play';
 import { PAUSED } from '../playback/player';
 import { isSameStory, metadataOfChangedStory, type StoryMetadata } from '../run/branch';
@@ -182,8 +183,7 @@ export class Actions extends StorePart {
     const { host } = this.presenter;
     const show = (opened: OpenResult) => {
       if ('error' in opened) return onDone(false);
-      opened.run.extendToPosition(savedPlace.position);
-      if (opened.run.timeline.end.position < savedPlace.position) return onDone(false);
+      if (opened.run.failedLine === null) opened.run.extendToPosition(savedPlace.position);
       const destination = this.branches.restore(branches, opened.run);
       const hasSelection = view.selected !== null;
       this.presenter.set({ ...engineLists(host.engine), ...view, story: destination.story, sideOpen: hasSelection });
@@ -191,7 +191,7 @@ export class Actions extends StorePart {
       this.#showDestination(destination);
       onDone(true);
     };
-    this.sliceRunner.open(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
+    this.sliceRunner.openStored(host, [branches.texts[textIndex] ?? '', userActsText], show, savedPlace.time);
   }
 
   /** Shows the run that was switched to, paused. If it belongs to another story, the selection is cleared. */
@@ -203,6 +203,9 @@ export class Actions extends StorePart {
     this.presenter.set({ story, ...PAUSED, menu: null });
     this.presenter.replanAndShow(place);
     this.presenter.announce();
+    const failedLine = this.presenter.run?.failedLine;
+    if (failedLine && !this.presenter.run?.isChanged)
+      this.presenter.showProblem({ kind: 'link', words: failedLineNotice(failedLine) });
   }
 }
 

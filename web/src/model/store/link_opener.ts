@@ -1,11 +1,11 @@
 // Opens shared links. If the user has acted in the run on screen, it is kept as a branch to return to. A bad link
-// leaves it on screen. A link points to the time `at.time` (µs after the story begins). Several steps may share that
-// time, so `at.back` counts back from the last of them. The methods call `beforeShow` once the link is known to be
-// good, before anything changes on screen.
+// leaves it on screen. The methods call `beforeShow` once the link is known to be good, before anything changes on
+// screen.
 
 import type { Engine, EngineHost } from '../../engine/engine';
 import type { Place } from '../../engine/view';
 import type { ProblemText } from '../../text/problem';
+import { placeAtLinkTime, placeOfLink } from '../run/link_place';
 import { Run } from '../run/run';
 import type { OpenedLink } from '../saved/link_content';
 import { engineLists, StorePart } from './store_part';
@@ -22,10 +22,12 @@ export class LinkOpener extends StorePart {
     const isShipped = 'name' in story;
     const playAnyway = () => this.open(host, link, beforeShow, Number.POSITIVE_INFINITY);
     this.presenter.afterHandover = null;
-    this.sliceRunner.open(host, [link.text, userActsText, at.time, maxWorkUnits, isShipped], (opened) => {
+    this.sliceRunner.openStored(host, [link.text, userActsText, at.time, maxWorkUnits, isShipped], (opened) => {
       if ('error' in opened) return this.refuse(link.noticeForError(opened.error), playAnyway);
       beforeShow();
-      this.#checkOutcome(opened.run, link, this.#show(opened.run, link));
+      const place = placeOfLink(opened.run, link.content);
+      this.#show(opened.run, link, place);
+      this.#checkOutcome(opened.run, link, place);
     });
   }
 
@@ -45,32 +47,27 @@ export class LinkOpener extends StorePart {
     const isInReelGap = run.clampTime(lastPosition, time) < time;
     if (isInReelGap || !run.session.hasPosition?.(lastPosition - at.back)) return false;
     beforeShow();
-    const place = this.#show(run, link);
+    const place = placeAtLinkTime(run, link.content);
+    this.#show(run, link, place);
     this.presenter.afterHandover = { position: place.position, work: (run) => this.#checkOutcome(run, link, place) };
     return true;
   }
 
-  /** Puts the link's run and view settings on screen, and returns the place shown. */
-  #show(run: Run, { content, metadata }: OpenedLink): Place {
+  /** Puts the link's run and view settings on screen. */
+  #show(run: Run, { content, metadata }: OpenedLink, place: Place): void {
     const { engine } = this.presenter.host;
-    const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null, at } = content;
+    const { selected, openPartition, pace, idleMessages, diskLayer, whatIf = null } = content;
     const view = { selected, openPartition, idleMessages, diskLayer, whatIf, ...(pace !== null && { pace }) };
     this.player.halt();
     this.resetState({ ...engineLists(engine), ...this.branches.begin(run, metadata), ...view, story: metadata });
     this.presenter.set({ isFromLink: true, ...(selected !== null && { sideOpen: true, tab: 'inspector' }) });
     this.presenter.replan();
-    const { begin, captions } = run.timeline;
-    // Another version of the engine may have other timing, so the link's caption then locates the moment.
-    const caption = content.engine === engine.engineVersion() ? null : captions.find(({ id }) => id === at.caption);
-    const time = begin.time + at.time;
-    const place = caption ?? { position: Math.max(begin.position, run.positionAtTime(time) - at.back), time };
     this.presenter.showAt(place);
     this.prefillDraft();
-    return place;
   }
 
   #checkOutcome(run: Run, link: OpenedLink, place: Place): void {
-    const words = link.noticeForOutcome(run.outcomeAt(place).outcome);
+    const words = noticeFor(run, link, place);
     if (words !== null) this.presenter.showProblem({ kind: 'link', words });
   }
 
@@ -88,4 +85,16 @@ export class LinkOpener extends StorePart {
     const recovery = words.recovery === 'first-story' ? null : words.recovery;
     this.presenter.showProblem({ kind: 'link', words: { ...words, recovery } }, retry);
   }
+}
+
+/** What to say about a link that is shown at this place; null if its run is unchanged. */
+function noticeFor(run: Run, link: OpenedLink, place: Place): ProblemText | null {
+  if (run.failedLine !== null) return link.noticeForFailedLine(run.failedLine);
+  const { outcome } = run.outcomeAt(place);
+  const stored = placeAtLinkTime(run, link.content);
+  const hasMoved = place.time !== stored.time && outcome === link.content.outcome;
+  // If the link's own time has that outcome too, only a caption has moved.
+  if (hasMoved && run.outcomeAt(stored).outcome !== outcome)
+    return link.noticeForMove(place.time - run.timeline.begin.time);
+  return link.noticeForOutcome(outcome);
 }

@@ -38,4 +38,8 @@ export const linkWords = labelFile('link', {
   otherVersion: ($: { made: Value; here: Value }) => (text`It was made with engine ${$.made}; this is ${$.here}.`),
   storyChanged: "The story has been changed since; it is played as it is now.",
   outcome: ($: { isSameOutcome: Value }) => ((selects($.isSameOutcome, 'true') ? "The result at this moment matches the one stored in the link." : "The result at this moment differs from the one stored in the link, so its author saw something else.")),
+  moved: ($: { before: Value; now: Value }) => ({
+    title: "The moment of this link now comes at another time.",
+    text: text`It was at ${$.before} s and is now at ${$.now} s, with the same leaders, logs and client results.`,
+  }),
 });

@@ -60,4 +60,13 @@ export const problemWords = labelFile('problem', {
     'start-again': "Start again",
     'play-anyway': "Play it anyway",
   },
+  failedLine: ($: { number: Value; text: Value; reason: Value }) => ({
+    title: text`This run stops at line ${$.number}, which no longer holds.`,
+    text: text`Line ${$.number}, “${$.text}”: ${$.reason}. The story text keeps that line and the rest as comments. docs/compatibility.md lists the corrections of the model.`,
+  }),
+  corrections: "What was corrected, from docs/compatibility.md",
+  levelUnknown: ($: { name: Value; names: Value }) => ({
+    title: text`The course has no level called ${$.name}.`,
+    text: text`Available levels: ${$.names}.`,
+  }),
 });
