@@ -12,11 +12,13 @@ import type { Store } from '../model/store/store';
 import { adoptStyle, createElement } from '../render/nodes';
 import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
-import { setLanguage } from '../text/language';
+import { inLanguage, setLanguage } from '../text/language';
+import { say } from '../text/messages';
 import style from './side_by_side.css?inline';
 import { changeList, comparisonView } from './templates';
 
-export function createWhatIfPanel(root: ShadowRoot, store: Store) {
+/** `onProblem` is told why the requested change cannot be compared. */
+export function createWhatIfPanel(root: ShadowRoot, store: Store, onProblem: (message: string) => void) {
   const panel = createElement('section', 'what-if');
   const send: Send = (intent) => store.send(intent);
   const requestClose = () => send({ kind: 'what-if', whatIf: null });
@@ -92,6 +94,9 @@ export function createWhatIfPanel(root: ShadowRoot, store: Store) {
     });
     // `store.read` gives null if the engine has panicked. The page reports that itself.
     if (result === null) return void requestClose();
+    const { problem } = result;
+    // A listener of the element's event may call its methods, so it is told after the page has been drawn.
+    if (problem !== null) queueMicrotask(() => inLanguage(store.language, () => onProblem(say(problem))));
     store.comparison?.seek(time === 'shown' ? shownRun.time : (time ?? store.comparison.end));
     draw();
     panel.parentElement?.scrollTo(0, 0);

@@ -6,6 +6,7 @@ import type { State } from '../model/store/state';
 import type { Store } from '../model/store/store';
 import { setLanguage } from '../text/language';
 import type { LazyPart } from '../text/problem';
+import { dispatchProblem } from './events';
 
 interface Dialog<Request> {
   open(request: Request): void;
@@ -30,6 +31,7 @@ interface DialogKind<Request, Script> {
 }
 
 export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store, onLinkCopied: (link: string) => void) {
+  const reportBadChange = (message: string) => dispatchProblem(host, { kind: 'story-broken', message });
   return [
     lazyDialog(store, {
       part: 'editor',
@@ -88,7 +90,7 @@ export function createDialogs(host: HTMLElement, root: ShadowRoot, store: Store,
       part: 'comparison',
       request: (state) => (state.whatIf === null ? null : state),
       script: () => import('../compare/side_by_side'),
-      create: ({ createWhatIfPanel }) => createWhatIfPanel(root, store),
+      create: ({ createWhatIfPanel }) => createWhatIfPanel(root, store, reportBadChange),
       intent: (state) => ({ kind: 'what-if', whatIf: state?.whatIf ?? null }),
     }),
     lazyDialog(store, {

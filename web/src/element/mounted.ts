@@ -40,7 +40,7 @@ import { followPageTheme } from './page_theme';
 import { listenForPastes } from './pastes';
 import { mountPicture } from './picture_host';
 import { findWork, saveWork, WORK_KEY } from './stored_work';
-import { loadLevel, loadOwnStory, watchInlineStory } from './story_source';
+import { findUnknownLevel, loadLevel, loadOwnStory, watchInlineStory } from './story_source';
 
 /** The full page remembers under this key whether the details panel is open. */
 const DETAILS_KEY = 'highwater-details';
@@ -205,7 +205,11 @@ export class MountedPlayground {
     setLanguage(this.#language);
     const isFreePlay = this.#entry.opensFreePlay(this.#host);
     const request = level ?? (isFreePlay ? { text: FREE_PLAY } : await loadOwnStory(this.#host));
+    // The full page answers a wrong name with the list of levels. In an embed that dialog would cover the host's page.
+    const unknownLevel = level === null && !this.#isFullPage ? await findUnknownLevel(coursePage) : null;
+    setLanguage(this.#language);
     if (loadNumber !== this.#latestLoad) return;
+    if (unknownLevel !== null) return this.#showFallback(unknownLevel);
     if (coursePage !== null && level === null) this.#queuedIntents.push({ kind: 'learn', page: coursePage });
     if (request !== null && 'problem' in request)
       this.#showFallback({ kind: 'story-broken', message: request.problem }, this.open);

@@ -5,9 +5,10 @@ import type { StoryRequest } from '../model/store/story_opener';
 import { decodeText } from '../text/file_text';
 import { storyFileWords as words } from '../text/labels/story_file';
 import { rememberLanguage, withLabels } from '../text/language';
-import { partMissing, problemText } from '../text/problem';
+import { type Problem, partMissing, problemText } from '../text/problem';
 import { withTranslatedTitles } from '../text/translation';
 import { inlineStory } from './inline_story';
+import { storyAddresses } from './story_address';
 
 /**
  * The story from the attribute `src`, else from the element's content, else from the attribute `story`. Null without
@@ -24,15 +25,12 @@ export async function loadOwnStory(element: HTMLElement): Promise<StoryRequest |
 
 /** The text of the file that `src` names, or why there is none. Never rejects. */
 async function fetchStoryFile(src: string): Promise<{ text: string } | { problem: string }> {
+  const [, inParentFolder] = storyAddresses(src, location.pathname);
   const restoreLanguage = rememberLanguage();
   const fromGivenAddress = await fetchText(src);
   restoreLanguage();
-  const isAbsolute = /^(\/|\w+:)/.test(src);
-  const isPageAFolder = /\/(index\.html)?$/.test(location.pathname);
-  if ('text' in fromGivenAddress || isAbsolute || !isPageAFolder) return fromGivenAddress;
-  // MkDocs, Hugo and Astro publish `page.md` as `page/`, so a file that the writer put beside `page.md` is one folder
-  // up.
-  const fromParentFolder = await fetchText(`../${src}`);
+  if ('text' in fromGivenAddress || inParentFolder === undefined) return fromGivenAddress;
+  const fromParentFolder = await fetchText(inParentFolder);
   return 'text' in fromParentFolder ? fromParentFolder : fromGivenAddress;
 }
 
@@ -60,6 +58,14 @@ export async function loadLevel(name: string | null) {
   restoreLanguage();
   if (course === null) return { problem: problemText(partMissing('course')).text };
   return withTranslatedTitles(course.storyOfLevel(name));
+}
+
+/** The problem that the course has no level of this name; null if it has, or without a name. */
+export async function findUnknownLevel(name: string | null): Promise<Problem | null> {
+  if (!name) return null;
+  const { chapters } = await import('../engine/course');
+  const names = chapters.flatMap(({ levels }) => levels.map((level) => level.name));
+  return names.includes(name) ? null : { kind: 'story-unknown', name, names, isLevel: true };
 }
 
 /**

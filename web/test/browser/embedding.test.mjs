@@ -101,6 +101,7 @@ test('a story that cannot be played leaves the fallback, and a story file can ta
   for (const [attributes, code, error] of [
     ['', '<pre>clustre brokers=3</pre>', /line 1.*clustre/],
     ['story="none"', '', /no story called none/],
+    ['learn="three_copys"', '', /no level called three_copys.*three_copies/],
     ['src="index.html"', '', /a web page instead of a story/],
     ['src="none.story"', '', /none\.story: the server answered 404/],
   ]) {
@@ -114,6 +115,20 @@ test('a story that cannot be played leaves the fallback, and a story file can ta
   await page.evaluate("document.querySelector('highwater-playground').src = 'payments.story'");
   await page.getByRole('heading', { name: 'Two copies.' }).waitFor();
   assert.ok(!(await page.getByText('Fallback').isVisible()));
+});
+
+test('a change that cannot be compared is reported to the page', async (context) => {
+  const page = await blankPage(context);
+  const message = await page.evaluate(
+    (html) => {
+      document.body.innerHTML = html;
+      return new Promise((resolve) =>
+        addEventListener('highwater-trouble', (event) => resolve(Object(event).detail.message), true),
+      );
+    },
+    element('', 'story="replication_factor_one" what-if="ack=all"'),
+  );
+  assert.match(message, /“ack=all” is not a change/);
 });
 
 test('on a published site the error is folded away', async (context) => {
