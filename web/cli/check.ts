@@ -5,17 +5,24 @@
 
 import { relative } from 'node:path';
 import type { CheckOptions, CheckResult, Problem } from '../package/check';
+import { chapters } from '../src/engine/course';
 import { isStoryError } from '../src/engine/engine';
 import { openLink } from '../src/share/open';
+import { loadMessages } from '../src/text/messages';
+import { compare } from './comparison';
 import { restartEngine, startEngine } from './engine';
 import { type Example, findExamples, type WrittenStory } from './examples';
-import { findFiles, resolveStorySrc } from './files';
+import { findFiles } from './files';
 import { firstDifference, recordingEdit, separatorIndex } from './recorded_output';
 import { type Edit, SourceFile } from './source_file';
+import { resolveStorySrc } from './story_src';
+
+/** A story that passed with an earlier version can fail after a correction of the model. */
+const SEE_CORRECTIONS = 'after an upgrade, see compatibility.md in the package';
 
 export async function check(
   patterns: string | readonly string[],
-  { update = false, cwd = process.cwd() }: CheckOptions = {},
+  { update = false, cwd = process.cwd(), base }: CheckOptions = {},
 ): Promise<CheckResult> {
   const allPatterns = [patterns].flat();
   const excluded = new Set(
@@ -28,7 +35,7 @@ export async function check(
       if (found.length === 0) throw new Error(`No file matches ${pattern} in ${cwd}.`);
       return found.filter((path) => !excluded.has(path));
     });
-  const checker = new Checker(cwd, update);
+  const checker = new Checker(cwd, update, base);
   for (const path of new Set(paths)) {
     if (/\.story$/i.test(path)) checker.checkStoryFile(path);
     else await checker.checkPage(path);
@@ -46,6 +53,7 @@ class Checker {
   constructor(
     readonly cwd: string,
     readonly update: boolean,
+    readonly base: string | undefined,
   ) {}
 
   async checkPage(path: string): Promise<void> {
@@ -73,41 +81,54 @@ class Checker {
     return { ...this.#result, updated: [...this.#edits.keys()].map(({ path }) => relative(this.cwd, path)) };
   }
 
-  /**
-   * Picks the story as the element does: from `link`, else `src`, else the element's content, else the attribute
-   * `story`.
-   */
-  async #checkExample(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
-    const { link, src, at, story: shippedName } = attributes;
+  async #checkExample(file: SourceFile, example: Example): Promise<void> {
+    const { attributes } = example;
+    const { link, learn, src, at, story: shippedName, 'what-if': change } = attributes;
     // Vue's `:src` and a `{…}` expression are computed at run time; an address with `//` is remote.
-    const isBound = [':link', ':src', ':story'].some((bound) => bound in attributes);
-    const isComputed = isBound || [link, src || shippedName].some((value) => value?.includes('{'));
+    const isBound = [':link', ':learn', ':src', ':story'].some((bound) => bound in attributes);
+    const isComputed = isBound || [link, learn, src || shippedName].some((value) => value?.includes('{'));
     const isRemote = /^(\w+:)?\/\//.test(src || shippedName || '');
     if (isComputed || isRemote) {
-      this.#result.skipped.push(this.#problem(file, line, 'not checked: the story is remote or computed'));
+      this.#result.skipped.push(this.#problem(file, example.line, 'not checked: the story is remote or computed'));
       return;
     }
-    let text: string | null = null;
-    if (link) await this.#checkLink(link);
-    else if (src) {
-      const path = resolveStorySrc(src, file.path);
-      if (path === undefined) throw new Error(`src="${src}": no such file beside the page, in static/ or in public/`);
-      text = this.checkStoryFile(path);
-    } else if (story !== null) text = this.#runStory(file, story, { addsOutput: false });
-    else if (shippedName) {
-      this.#result.stories += 1;
-      text = this.#engine.storyText(shippedName);
-    }
+    if (link) return this.#checkLink(link);
+    const text = this.#checkStoryOf(file, example);
     if (text !== null && at) this.#checkAtAttribute(text, at);
+    if (text !== null && change && !change.includes('{')) await this.#checkComparison(text, change);
+  }
+
+  /**
+   * Picks the story as the element does without a link: from `learn`, else `src`, else the element's content, else the
+   * attribute `story`, else the first one. Returns its text, or null if it fails.
+   */
+  #checkStoryOf(file: SourceFile, { attributes, story }: Example): string | null {
+    const { learn, src, story: shippedName } = attributes;
+    const levelText = learn ? textOfLevel(learn) : null;
+    if (levelText === null && src) return this.checkStoryFile(resolveStorySrc(src, file.path, this.base));
+    if (levelText === null && story !== null) return this.#runStory(file, story, { addsOutput: false });
+    if (learn || shippedName) this.#result.stories += 1;
+    return levelText ?? this.#engine.storyText(shippedName || (this.#engine.stories()[0]?.name ?? ''));
   }
 
   async #checkLink(link: string): Promise<void> {
     this.#result.stories += 1;
     const opened = await openLink(link, this.#engine);
     if ('trouble' in opened) throw new Error(`${opened.trouble.title} ${opened.trouble.text}`);
-    // Opening the story runs it, and throws if it fails.
-    const { byHand: userActsText } = opened.content;
-    this.#engine.open(opened.text, userActsText).free();
+    const { byHand: userActsText, whatIf } = opened.content;
+    const { text, userActions, failed } = this.#engine.playablePart(opened.text, userActsText);
+    if (failed !== null)
+      throw new Error(`the link stops at line ${failed.number}, ${failed.text}: ${failed.reason} (${SEE_CORRECTIONS})`);
+    if (whatIf === undefined) return;
+    const session = this.#engine.open(text, userActions);
+    const runText = session.text();
+    session.free();
+    await this.#checkComparison(runText, whatIf.change);
+  }
+
+  async #checkComparison(text: string, change: string): Promise<void> {
+    await loadMessages();
+    compare(this.#engine, text, change);
   }
 
   #checkAtAttribute(text: string, at: string): void {
@@ -153,7 +174,7 @@ class Checker {
       this.#reportProblem(
         file,
         line,
-        `the recorded output differs: found ${found}; expected ${expected} (--update rewrites it)`,
+        `the recorded output differs: found ${found}; expected ${expected} (--update rewrites it; ${SEE_CORRECTIONS})`,
       );
       return;
     }
@@ -176,6 +197,15 @@ class Checker {
   #problem({ path }: SourceFile, lineIndex: number, message: string, column = 1): Problem {
     return { file: relative(this.cwd, path), line: lineIndex + 1, column, message };
   }
+}
+
+/** Null for the level that has no story. Throws if the course has no level of this name. */
+function textOfLevel(name: string): string | null {
+  const levels = chapters.flatMap(({ levels }) => levels);
+  const level = levels.find((level) => level.name === name);
+  if (level === undefined)
+    throw new Error(`found learn="${name}"; expected ${levels.map(({ name }) => name).join(', ')}`);
+  return level.text;
 }
 
 /** The error's text, without the line and column within the story. Restarts the engine if the error is a panic. */

@@ -9,9 +9,10 @@ import { PICTURE_HELP } from './picture_help';
 import { PLAN_HELP, plan } from './plan';
 
 const HELP = `Usage:
-  highwater-playground check [--update] PATTERN...
+  highwater-playground check [--update] [--base PATH] PATTERN...
       Runs the stories in files, folders or globs such as "docs/**/*.md". "!PATTERN" leaves files out.
       --update writes the recorded output of .story files, and of stories in pages that have a line ---.
+      --base is the path that the site is published under, such as /handbook/, if its configuration does not tell.
   highwater-playground copy FOLDER
       Copies the files that a site serves into FOLDER, such as static/highwater.
 ${PICTURE_HELP}
@@ -32,6 +33,7 @@ async function main(): Promise<number> {
     allowPositionals: true,
     options: {
       update: { type: 'boolean', short: 'u', default: false },
+      base: { type: 'string' },
       help: { type: 'boolean', short: 'h' },
       version: { type: 'boolean', short: 'v' },
     },
@@ -40,7 +42,7 @@ async function main(): Promise<number> {
   if (values.version) console.log(version);
   else if (values.help || command === 'help') console.log(HELP);
   else if (command === 'check' && firstArgument !== undefined)
-    return checkAndReport([firstArgument, ...moreArguments], values.update);
+    return checkAndReport([firstArgument, ...moreArguments], values.update, values.base);
   else if (command === 'copy' && firstArgument !== undefined && moreArguments.length === 0) {
     copy(firstArgument);
     console.log(
@@ -54,8 +56,8 @@ async function main(): Promise<number> {
   return 0;
 }
 
-async function checkAndReport(patterns: string[], update: boolean): Promise<number> {
-  const { files, stories, problems, skipped, updated } = await check(patterns, { update });
+async function checkAndReport(patterns: string[], update: boolean, base?: string): Promise<number> {
+  const { files, stories, problems, skipped, updated } = await check(patterns, { update, base });
   const count = (n: number, singular: string, plural = `${singular}s`) => `${n} ${n === 1 ? singular : plural}`;
   for (const { file, line, column, message } of [...skipped, ...problems])
     console.log(`${file}:${line}:${column}: ${message}`);

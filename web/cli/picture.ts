@@ -8,15 +8,19 @@ import { parseArgs } from 'node:util';
 import { type Engine, isStoryError } from '../src/engine/engine';
 import { captionStop } from '../src/engine/timeline';
 import type { Place } from '../src/engine/view';
+import { Comparison, placeAtTime } from '../src/model/playback/comparison';
+import { isFreePlay } from '../src/model/playback/free_play';
 import { openingPlace } from '../src/model/run/opening_place';
 import { Run } from '../src/model/run/run';
-import { RunCamera } from '../src/share/picture/camera';
+import { type Camera, RunCamera } from '../src/share/picture/camera';
+import { comparisonCamera } from '../src/share/picture/comparison_camera';
 import { captureAnimation, captureStoryboard } from '../src/share/picture/interval';
 import { commonSizes, type Picture, renderPicture } from '../src/share/picture/picture';
 import { encodeGif, pngScale } from '../src/share/picture/pixels';
 import { loadMessages } from '../src/text/messages';
 import { storyTitle } from '../src/text/page';
 import { sentenceCase } from '../src/text/quantity';
+import { compare } from './comparison';
 import { startEngine } from './engine';
 import { PICTURE_HELP } from './picture_help';
 import { Rasteriser } from './rasteriser';
@@ -28,6 +32,7 @@ const options = {
   from: stringOption,
   to: stringOption,
   out: { type: 'string', short: 'o' },
+  'what-if': stringOption,
   theme: stringOption,
   speed: stringOption,
   width: stringOption,
@@ -59,6 +64,7 @@ function parseRequest(args: string[]) {
     font,
     format,
     isInterval,
+    change: values['what-if'],
     theme: oneOf('--theme', values.theme ?? 'light', ['light', 'dark']),
     speed: numberIn('--speed', values.speed?.replace(/[x×]$/i, '') ?? '1', 0.25, 100),
     width:
@@ -128,25 +134,55 @@ export async function pictureCommand(args: string[]): Promise<number> {
     console.error(`${request.story}:${error.line}:${error.column}: ${error.reason}`);
     return 1;
   }
-  const file = await drawFile(new RunCamera(engine, run, title), request);
+  const camera = new RunCamera(engine, run, title);
+  const subject = request.change === undefined ? oneRun(camera) : twoRuns(engine, camera, request.change);
+  const file = await drawFile(subject, request);
   mkdirSync(dirname(request.out), { recursive: true });
   writeFileSync(request.out, file);
   console.log(`${request.out}: ${Math.ceil(file.length / 1000)} KB`);
   return 0;
 }
 
-async function drawFile(camera: RunCamera, request: ReturnType<typeof parseRequest>): Promise<Uint8Array> {
-  const { at, theme, width, format } = request;
+/** What is drawn: a camera, the places that apply if none is named, and the meaning of a named one. */
+interface Subject {
+  camera: Camera;
+  defaults: Record<'at' | 'from' | 'to', Place>;
+  resolve(typed: string): Place;
+}
+
+function oneRun(camera: RunCamera): Subject {
   const { run } = camera;
-  const from = request.from === undefined ? openingPlace(run) : resolvePlace(run, request.from);
-  const to = request.to === undefined ? camera.endOfPlay : resolvePlace(run, request.to);
+  const atCaptionStop = true;
+  const defaults = { at: openingPlace(run, atCaptionStop), from: openingPlace(run), to: camera.endOfPlay };
+  return { camera, defaults, resolve: (typed) => resolvePlace(run, typed) };
+}
+
+/** The story beside a run with one change. A caption's id means the time that it has in the story. */
+function twoRuns(engine: Engine, storyCamera: RunCamera, change: string): Subject {
+  const { run, storyTitle } = storyCamera;
+  const report = compare(engine, run.session.text(), change);
+  const comparison = new Comparison(engine, report, isFreePlay(run.timeline), () => {});
+  // The comparison's pictures are derived from the page's state, which a shot fills.
+  storyCamera.shot(openingPlace(run));
+  const end = placeAtTime(comparison.end);
+  return {
+    camera: comparisonCamera(comparison, storyCamera.state, storyTitle),
+    defaults: { at: end, from: placeAtTime(0), to: end },
+    resolve: (typed) => placeAtTime(resolvePlace(comparison.runs[0], typed).time),
+  };
+}
+
+async function drawFile(subject: Subject, request: ReturnType<typeof parseRequest>): Promise<Uint8Array> {
+  const { theme, width, format } = request;
+  const { camera, defaults, resolve } = subject;
+  const place = (name: keyof typeof defaults) =>
+    request[name] === undefined ? defaults[name] : resolve(request[name]);
+  const from = place('from');
+  const to = place('to');
   if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
   const frames = format === '.gif' ? captureAnimation(camera, { from, to }, request.speed) : null;
   const renderStill = (): Picture => {
-    const atCaptionStop = true;
-    const shots = request.isInterval
-      ? captureStoryboard(camera, { from, to })
-      : [camera.shot(at === undefined ? openingPlace(run, atCaptionStop) : resolvePlace(run, at))];
+    const shots = request.isInterval ? captureStoryboard(camera, { from, to }) : [camera.shot(place('at'))];
     return renderPicture(shots, theme, commonSizes(shots, width));
   };
   if (format === '.svg') return Buffer.from(renderStill().svg);

@@ -8,6 +8,11 @@ export interface CheckOptions {
   update?: boolean;
   /** What patterns and reported paths are relative to. The working directory by default. */
   cwd?: string;
+  /**
+   * The path that the site is published under, such as `/handbook/`. By default it is read from the configuration of
+   * VitePress, Docusaurus or MkDocs.
+   */
+  base?: string | undefined;
 }
 
 export interface Problem {

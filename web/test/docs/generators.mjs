@@ -22,6 +22,7 @@ import { asciidoc, markdown, mdx, vue, withFrontMatter } from './pages.mjs';
  * @property {string[]} [dark] What to click for the dark theme. Without it, the site follows the system.
  * @property {boolean} [clientSide] It changes pages without loading a new document.
  * @property {number} [port] MkDocs navigates on the client only at the address that its configuration names.
+ * @property {string} [nested] The address of guide/page.md, if `check` reads this generator's configuration.
  * @property {RegExp} [tolerated] Known errors in the browser's console.
  */
 
@@ -39,6 +40,8 @@ export const generators = {
     pages: 'docs',
     assets: 'docs',
     output: 'site',
+    base,
+    nested: 'guide/page/',
     port: 4380,
     // Instant navigation runs the story's script as JavaScript.
     tolerated: new RegExp(`${firstTry.source}|SyntaxError.*replaceWith`),
@@ -60,6 +63,7 @@ export const generators = {
   vitepress: {
     base,
     dialect: vue,
+    nested: 'guide/page.html',
     tool: 'vitepress',
     build: 'vitepress build',
     pages: '.',
@@ -82,6 +86,7 @@ export const generators = {
   docusaurus: {
     base,
     dialect: mdx,
+    nested: 'guide/page',
     tool: 'docusaurus',
     build: 'docusaurus build',
     pages: 'docs',

@@ -6,9 +6,10 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
 import { generators } from './generators.mjs';
 import { installPackage } from './installed.mjs';
-import { formsOf, story } from './pages.mjs';
+import { formsOf, story, TRIED_ATTRIBUTES } from './pages.mjs';
 import { looksAt, playsAStep, visit } from './reader.mjs';
 import { serve } from './serve.mjs';
 import { buildSite } from './sites.mjs';
@@ -82,6 +83,47 @@ for (const [name, generator] of Object.entries(generators)) {
       await pasted.getByRole('button', { name: 'Open in full' }).click();
       assert.equal((await looksAt((await opened).locator('highwater-playground'))).position, shared.position);
     });
+  });
+}
+
+for (const [name, generator] of Object.entries(generators).filter(([, { nested }]) => nested)) {
+  test(`${name}: check passes exactly the embeds that play`, async (context) => {
+    const { pages, output } = buildSite(name, generator, { files, pasted: shared.code.get(name) });
+    const file = join(pages, `guide/page.${generator.dialect.extension}`);
+    /** @type {typeof import('../../package/check')} */
+    const { check } = await import(pathToFileURL(join(project, 'node_modules/highwater-playground/cli/check.js')).href);
+    const lines = readFileSync(file, 'utf8').split('\n');
+    const failingLines = (await check(file)).problems.map(({ line }) => lines[line - 1] ?? '');
+    const passing = TRIED_ATTRIBUTES.filter((one) => !failingLines.some((line) => line.includes(` ${one} `)));
+
+    const playing = await visit(output, { ...generator, tolerated: /\.story|There is no/ }, async (page, address) => {
+      // The event does not bubble, but it can be captured.
+      await page.addInitScript(() =>
+        addEventListener(
+          'highwater-trouble',
+          ({ target }) => /** @type {Element} */ (target).toggleAttribute('data-trouble', true),
+          true,
+        ),
+      );
+      await page.goto(address + generator.nested);
+      await page.waitForLoadState('networkidle');
+      const found = [];
+      for (const [index, attributes] of TRIED_ATTRIBUTES.entries()) {
+        const element = page.locator('highwater-playground').nth(index);
+        await element.evaluate((node) => node.scrollIntoView({ behavior: 'instant', block: 'center' }));
+        const content = element.locator(attributes.includes('what-if') ? '.what-if-sides' : '.time-bar, [part=lesson]');
+        await content
+          .or(element.and(page.locator('[data-trouble]')))
+          .first()
+          .waitFor({ state: 'attached' });
+        if ((await element.getAttribute('data-trouble')) === null) found.push(attributes);
+      }
+      assert.equal(await page.locator('dialog[open]').count(), 0);
+      return found;
+    });
+    context.diagnostic(`${playing.length} of ${TRIED_ATTRIBUTES.length} play: ${playing.join('; ')}`);
+    assert.ok(playing.length >= 4 && playing.length < TRIED_ATTRIBUTES.length);
+    assert.deepEqual(passing, playing);
   });
 }
 

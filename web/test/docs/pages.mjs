@@ -102,3 +102,21 @@ export function pagesOf(generator, pasted) {
     Object.entries(pages).map(([name, blocks]) => [`${name}.${extension}`, `${blocks.join('\n\n')}\n`]),
   );
 }
+
+/**
+ * The attributes of the elements on guide/page.md, right and wrong. payments.story is where the recipe puts it, and
+ * beside.story is beside that page.
+ */
+export const TRIED_ATTRIBUTES = [
+  ...['', '../', '../../', '../../../', '/', '/handbook/', '/other/'].map((path) => `src="${path}payments.story"`),
+  ...['', '/guide/', '/handbook/guide/'].map((path) => `src="${path}beside.story"`),
+  ...['learn="three_copies"', 'learn="three_copys"', 'story="replication_factor_two"'],
+  ...['acks=all', 'ack=all'].map((change) => `story="acks_1_record_is_lost_when_its_leader_dies" what-if="${change}"`),
+];
+
+/** @param {import('./generators.mjs').Generator} generator */
+export function nestedPage({ dialect }) {
+  const element = (/** @type {string} */ attributes) =>
+    `<highwater-playground ${attributes} controls="minimal">\nA fallback.\n</highwater-playground>`;
+  return `${[dialect.head('Nested page'), ...TRIED_ATTRIBUTES.map(element)].join('\n\n')}\n`;
+}

@@ -4,7 +4,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pagesOf, story } from './pages.mjs';
+import { nestedPage, pagesOf, story } from './pages.mjs';
 import { install, shell, unlessDone } from './tools.mjs';
 
 const sites = join(import.meta.dirname, 'sites');
@@ -33,7 +33,10 @@ export function buildSite(name, generator, { files, pasted }) {
   const needsPackages = existsSync(join(tool, 'package.json'));
   const site = needsPackages ? join(tool, `site-${name}`) : join(tmpdir(), `highwater-site-${name}`);
   const pages = pagesOf(generator, pasted);
-  const input = [readFileSync(`${tool}.installed`, 'utf8'), generator.build, configurationOf(name), pages];
+  const nested = generator.nested
+    ? { [`page.${generator.dialect.extension}`]: nestedPage(generator), 'beside.story': story }
+    : {};
+  const input = [readFileSync(`${tool}.installed`, 'utf8'), generator.build, configurationOf(name), pages, nested];
 
   /** @type {(folder: string, file: string, text: string) => void} */
   const write = (folder, file, text) => {
@@ -46,6 +49,7 @@ export function buildSite(name, generator, { files, pasted }) {
     cpSync(join(sites, name), site, { recursive: true });
     cpSync(files, join(site, generator.assets, 'highwater'), { recursive: true });
     for (const [file, text] of Object.entries(pages)) write(generator.pages, file, text);
+    for (const [file, text] of Object.entries(nested)) write(join(generator.pages, 'guide'), file, text);
     write(generator.stories ?? generator.pages, 'payments.story', story);
     if (needsPackages) cpSync(join(tool, 'package.json'), join(site, 'package.json'));
     shell(generator.build, site, generator.tool);

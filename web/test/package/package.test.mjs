@@ -81,7 +81,7 @@ for (const [file, form] of Object.entries(forms)) {
     // The Rust command line recorded this story's output.
     const shipped = readFileSync('crates/scenario/stories/replication_factor_one.story', 'utf8').trimEnd();
     const cwd = folderWith({ [file]: form(shipped.replace(/\n---\n[\s\S]*/, '\n---\nstale\nlines')) });
-    assert.match((await check(file, { cwd })).problems[0]?.message ?? '', /expected "stale"/);
+    assert.match((await check(file, { cwd })).problems[0]?.message ?? '', /expected "stale".*compatibility\.md/);
     assert.deepEqual((await check(file, { cwd, update: true })).updated, [file]);
     assert.equal(readFileSync(join(cwd, file), 'utf8'), form(shipped));
     assert.deepEqual((await check(file, { cwd })).problems, []);
@@ -116,6 +116,74 @@ test('attributes that lead nowhere fail, and a story file is run once', async ()
   const { files, problems } = await check('docs', { cwd });
   assert.deepEqual([files, problems.map(({ line }) => line)], [3, [4, 5, 6, 7]]);
 });
+
+test('a level and a change that do not exist fail, with the ones that do', async () => {
+  const lost = 'story="acks_1_record_is_lost_when_its_leader_dies"';
+  const good = ['learn="three_copies"', 'learn=""', `${lost} what-if="acks=all"`, 'learn="three_copies" src="none"'];
+  const bad = ['learn="three_copys"', `${lost} what-if="ack=all"`, `${lost} what-if="acks=2"`];
+  const cwd = folderWith({ 'a.html': [...good, ...bad].map((one) => `<highwater-playground ${one} />`).join('\n') });
+  const { problems } = await check('.', { cwd });
+  assert.deepEqual(
+    problems.map(({ line, message }) => [line, message.match(/three_copies|(?<=: .*)acks=all/)?.[0]]),
+    [
+      [5, 'three_copies'],
+      [6, 'acks=all'],
+      [7, 'acks=all'],
+    ],
+  );
+});
+
+// The story is at the top of the served folder, and the site is under /handbook/. web/test/docs tries the real tools.
+const vitePress = "export default { themeConfig: { sidebar: { '/a/': { base: '/a/' } } }, base: '/handbook/' }";
+const docusaurus = "const baseUrl = '/handbook/';\nexport default { baseUrl, presets: [['classic', {}]] }";
+const SOURCES = ['a.story', '../a.story', '../../a.story', '/a.story', '/handbook/a.story', '/other/a.story'];
+for (const { name, files, head = '', base, passing } of [
+  {
+    name: 'VitePress',
+    files: { 'docs/.vitepress/config.mts': vitePress, 'docs/public/a.story': story, 'docs/guide/a.story': story },
+    passing: ['../a.story', '/handbook/a.story'],
+  },
+  {
+    name: 'VitePress with a computed path',
+    files: { 'docs/.vitepress/config.js': 'export default { base: process.env.BASE }', 'docs/public/a.story': story },
+    passing: ['../a.story', '/a.story', '/handbook/a.story', '/other/a.story'],
+  },
+  {
+    name: 'Docusaurus',
+    files: { 'docusaurus.config.ts': docusaurus, 'static/a.story': story },
+    passing: ['../../a.story', '/handbook/a.story'],
+  },
+  {
+    name: 'Docusaurus with a slug',
+    files: { 'docusaurus.config.ts': docusaurus, 'static/a.story': story },
+    head: '---\r\nslug: /start\r\n---\r\n',
+    passing: ['../a.story', '/handbook/a.story'],
+  },
+  {
+    name: 'MkDocs',
+    files: { 'mkdocs.yml': 'site_url: "https://example.org/handbook" # ours\r\n', 'docs/a.story': story },
+    passing: ['../a.story', '../../a.story', '/handbook/a.story'],
+  },
+  {
+    name: 'an unknown generator with --base',
+    files: { 'docs/public/a.story': story },
+    base: 'handbook',
+    passing: ['../a.story', '../../a.story', '/handbook/a.story'],
+  },
+]) {
+  test(`src passes only at an address that is served: ${name}`, async () => {
+    const page = 'docs/guide/page.md';
+    const elements = SOURCES.map((src) => `<highwater-playground src="${src}" />`).join('\n');
+    const { problems } = await check(page, { cwd: folderWith({ ...files, [page]: head + elements }), base });
+    const fails = (/** @type {string} */ src) => problems.some(({ message }) => message.startsWith(`src="${src}"`));
+    assert.deepEqual(
+      SOURCES.filter((src) => !fails(src)),
+      passing,
+    );
+    for (const { message } of problems)
+      assert.ok(passing.includes(message.match(/write src="(.*)"/)?.[1] ?? ''), message);
+  });
+}
 
 test('a broken invariant fails unless the story expects it', async () => {
   const folder = 'crates/scenario/stories';
@@ -201,6 +269,16 @@ test('picture writes the same SVG, PNG and GIF again, however the story was save
   assert.ok(reader.numFrames() > 1);
   const headline = pixels.subarray(0, 4 * reader.width * 60);
   assert.ok(headline.filter((value) => value < 60).length > 1000, 'the headline is drawn, so the font was found');
+});
+
+test('picture draws a comparison, with both outcomes', () => {
+  const cwd = folderWith({});
+  const words = ['picture', 'acks_1_record_is_lost_when_its_leader_dies', '--out', 'x.svg', '--what-if'];
+  assert.equal(command(cwd, ...words, 'acks=all').stderr, '');
+  const svg = readFileSync(join(cwd, 'x.svg'), 'utf8');
+  assert.deepEqual([/>acks=1</.test(svg), />acks=all</.test(svg)], [true, true]);
+  const { status, stderr } = command(cwd, ...words, 'ack=all');
+  assert.deepEqual([status, stderr.includes('acks=all')], [2, true]);
 });
 
 test('picture says what is wrong, and then writes nothing', () => {

@@ -11,7 +11,7 @@ import type { PlaybackPlan } from '../../model/playback/playback_plan';
 import type { SchedulePoint } from '../../model/playback/schedule';
 import type { Run } from '../../model/run/run';
 import { Presenter } from '../../model/store/presenter';
-import { initialState, type ShownRun } from '../../model/store/state';
+import { initialState, type ShownRun, type State } from '../../model/store/state';
 import { hasOverview } from '../../model/subjects/picture';
 import { type Frame, frameOf, viewportOf } from '../../scene/frame';
 import { partitionsOnStage } from '../../scene/stage/selection';
@@ -75,6 +75,11 @@ export class RunCamera implements Camera {
     this.#presenter.set({ openPartition, overview, idleMessages, diskLayer });
     this.#presenter.run = run;
     this.endOfPlay = this.planUpTo(null).end;
+  }
+
+  /** The state that the page would have at the last shot. */
+  get state(): State {
+    return this.#presenter.state;
   }
 
   /** The interval starts before the events at the time `from`, or at the caption with that time if there is one. */

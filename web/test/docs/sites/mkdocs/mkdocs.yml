@@ -1,6 +1,6 @@
 site_name: Documentation
 # Client-side navigation works only on the address that is named here; the test serves it there.
-site_url: http://127.0.0.1:4380/
+site_url: http://127.0.0.1:4380/handbook/
 theme:
   name: material
   font: false

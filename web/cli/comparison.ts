@@ -1,0 +1,14 @@
+// Compares a story with a changed run of it, for the element's attribute `what-if` and the option `--what-if`.
+
+import type { Engine } from '../src/engine/engine';
+import type { WhatIfReport } from '../src/engine/explain';
+import { say } from '../src/text/messages';
+
+/** Throws with the reason and the possible changes if the runs cannot be compared. The messages must be loaded. */
+export function compare(engine: Engine, text: string, change: string): WhatIfReport {
+  const { report, problem, settings } = engine.whatIf(text, change);
+  if (report !== null) return report;
+  const changes = settings.flatMap(({ name, values }) => values.map((value) => `${name}=${value}`));
+  const reason = problem === null ? 'No change is named.' : say(problem);
+  throw new Error(changes.length === 0 ? reason : `${reason} The changes for this story: ${changes.join(', ')}`);
+}

@@ -1,0 +1,62 @@
+// Resolves an element's `src` attribute to a file on disk, by the addresses that the browser would request.
+
+import { dirname, join } from 'node:path';
+import { unescape as unescapeUrl } from 'node:querystring';
+import { storyAddresses } from '../src/element/story_address';
+import { isFile } from './files';
+import { ancestors, type Site, sitesOf, withoutLeadingFolders } from './site';
+
+/** Stands for an unknown path of the site. An address that climbs out of it is not the site's. */
+const SOME_BASE = '/site/';
+
+/** Throws if the site serves no file there. `base` is the site's path, if the user gave it. */
+export function resolveStorySrc(src: string, page: string, base?: string): string {
+  const sites = sitesOf(page, base);
+  const file = [...sites.flatMap((site) => requestedFiles(src, site)), ...inAttachments(src, page)].find(isFile);
+  if (file !== undefined) return file;
+
+  const [site] = sites;
+  const isKnown = sites.length === 1 && site?.base != null;
+  const where = isKnown ? `at ${requestedPaths(src, site)[0]}` : 'at that address';
+  throw new Error(`src="${src}": the site serves no file ${where}; ${advice(src, sites)}`);
+}
+
+/** The paths that the browser requests, in their order. */
+function requestedPaths(src: string, { base, addresses }: Site): string[] {
+  return addresses.flatMap((address) => {
+    const page = new URL(
+      `https://site.invalid${base ?? SOME_BASE}${address.split('/').map(encodeURIComponent).join('/')}`,
+    );
+    return storyAddresses(src, page.pathname).map((tried) => unescapeUrl(new URL(tried, page).pathname));
+  });
+}
+
+function requestedFiles(src: string, site: Site): string[] {
+  const base = site.base ?? SOME_BASE;
+  const belowBase = requestedPaths(src, site).flatMap((path) => {
+    // Any leading folders may be the path of a site whose path is unknown.
+    if (site.base === null && src.startsWith('/')) return withoutLeadingFolders(path.slice(1));
+    return path.startsWith(base) ? [path.slice(base.length)] : [];
+  });
+  return belowBase.flatMap((path) => site.folders.map((folder) => join(folder, path)));
+}
+
+/** Antora publishes the folder `attachments` as `_attachments`. */
+function inAttachments(src: string, page: string): string[] {
+  const [, name] = unescapeUrl(src).match(/_attachments\/([^?#]*)/) ?? [];
+  return name === undefined ? [] : ancestors(dirname(page)).map((root) => join(root, 'attachments', name));
+}
+
+/** Names the right `src` if the site has a file of that name elsewhere, and otherwise where the file belongs. */
+function advice(src: string, sites: Site[]): string {
+  const names = withoutLeadingFolders(unescapeUrl(src.replace(/[?#].*/, ''))).filter((name) => /^[^./]/.test(name));
+  for (const { base, folders, addresses } of sites) {
+    const name = names.find((name) => folders.some((folder) => isFile(join(folder, name))));
+    if (name === undefined) continue;
+    const toRoot = '../'.repeat((addresses[0] ?? '').split('/').length - 1);
+    return `write src="${base ?? toRoot}${name}"`;
+  }
+  const [site] = sites;
+  if (sites.length > 1 || site === undefined) return 'put the story beside the page, in static/ or in public/';
+  return `it serves the files in ${site.folders.join(', ')}`;
+}
